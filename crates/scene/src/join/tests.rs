@@ -70,6 +70,12 @@ fn the_parts_of_a_count_become_one_bar() {
 }
 
 #[test]
+fn a_low_room_still_has_all_three_parts() {
+    let low = drawing(&open_step(LESSON, 4, 46_900_000), ViewId::Join, (390.0, 215.0));
+    assert_eq!((things(&low, "task-").len(), low.faults()), (3, Vec::new()));
+}
+
+#[test]
 fn runs_of_other_shapes_are_legible() {
     for (link, seconds) in [
         (

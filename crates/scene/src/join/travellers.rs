@@ -44,7 +44,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
             }
             None => (end, end.centre()),
         };
-        let tile = tile(sheet, journey, within(rect, sheet.size));
+        let tile = tile(sheet, journey, within(rect, (sheet.size.0, scene.layout.body.bottom())));
         // One that never travels, because there are too many, has no way.
         sheet.record(tile.along(scene.journeys.has_legs().then_some(origin)));
     }

@@ -69,8 +69,9 @@ impl Axis {
         format!("{sign}{}", text.strip_prefix('0').unwrap_or(&text))
     }
 
-    pub(super) fn draw(&self, sheet: &mut Sheet, model: &WindowsModel) {
-        let (font, floor) = (sheet.font, sheet.size.1 - 2.0 * sheet.font);
+    /// Its lines reach down to `floor`.
+    pub(super) fn draw(&self, sheet: &mut Sheet, model: &WindowsModel, floor: f64) {
+        let font = sheet.font;
         let radius = (self.bottom - font - 10.0) / 2.0;
         let y = self.bottom - radius - 1.0;
         let mut line = PathData::lines(&[(self.left, y), (self.right, y)]);

@@ -20,7 +20,7 @@ use model::WindowsModel;
 use partitura_engine::sim::World;
 
 /// The least height of the buckets of one store, with their bars.
-const LEAST_ROW: f64 = 110.0;
+const LEAST_ROW: f64 = 100.0;
 
 /// Whether the run counts in windows.
 pub(crate) fn applies(world: &World) -> bool {
@@ -29,13 +29,17 @@ pub(crate) fn applies(world: &World) -> bool {
 
 pub(crate) fn draw(sheet: &mut Sheet) {
     let top = (0.12 * sheet.size.1).clamp(44.0, 66.0);
-    let room = sheet.size.1 - top - 4.0;
-    let most_rows = ((room / LEAST_ROW) as usize).max(1);
+    // Two applications can always be compared.
+    let most_rows = (((sheet.size.1 - top - 4.0) / LEAST_ROW) as usize).max(2);
     let Some(model) = WindowsModel::new(sheet.world, &sheet.run.account().streams, most_rows) else {
         return sheet.nothing_to_show("No application of this run counts in windows.");
     };
+    let room = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * LEAST_ROW);
+    if top + room + 4.0 > sheet.size.1 + 0.5 {
+        sheet.grow_to(top + room + 4.0);
+    }
     let axis = Axis::new(sheet, &model, top);
-    axis.draw(sheet, &model);
+    axis.draw(sheet, &model, top + room - 2.0 * sheet.font);
     let height = room / model.rows.len() as f64;
     let eased = sheet.ease(0, "row height", height).max(height);
     for (place, row) in model.rows.iter().enumerate() {

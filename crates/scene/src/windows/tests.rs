@@ -52,6 +52,13 @@ fn a_late_click_stays_beside_its_bucket_and_is_in_that_of_a_longer_grace_period(
 }
 
 #[test]
+fn a_low_room_still_has_both_applications() {
+    let low = drawing(&open_step(LESSON, 3, 103_900_000), ViewId::Windows, (390.0, 215.0));
+    assert_eq!(["store-0", "store-1"].map(|id| low.thing(id).value), [Some(1), Some(0)]);
+    assert_eq!(low.faults(), [""; 0]);
+}
+
+#[test]
 fn the_question_shows_no_dropped_click() {
     let drawing = wide(&open_step(LESSON, 2, 82_500_001));
     assert!(drawing.things.iter().all(|thing| !thing.id.contains("dropped")));
