@@ -9,6 +9,7 @@ pub mod requests;
 pub mod round_trips;
 mod spells;
 pub mod streams;
+pub mod system;
 pub mod tally;
 pub mod traffic;
 
@@ -25,7 +26,7 @@ use milestones::{Milestones, mark_of};
 use other_brokers::OtherBrokerHistories;
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
 use partitura_engine::sim::Focus;
-use partitura_engine::trace::{Event, Fact, MarkKind};
+use partitura_engine::trace::{Event, Fact, MarkKind, Region};
 use partitura_lesson::Step;
 use reading::ProcessedRecords;
 use reason::Reasons;
@@ -34,6 +35,7 @@ use round_trips::RoundTrips;
 use spells::Spells;
 use std::collections::BTreeMap;
 use streams::StreamActivity;
+use system::SystemTraffic;
 use tally::Tally;
 use traffic::Traffic;
 
@@ -69,6 +71,8 @@ pub struct Account {
     pub other_brokers: OtherBrokerHistories,
     /// What the stream applications did with their last records, for the views *Windows* and *Join*.
     pub streams: StreamActivity,
+    /// How records move between all parts of the run, for the view *System*.
+    pub system: SystemTraffic,
     /// Why each rebalance began, for the view *Groups*.
     pub reasons: Reasons,
     /// The moments that *Previous* jumps back to.
@@ -119,6 +123,7 @@ impl Account {
                 requests: std::mem::take(&mut self.requests),
                 other_brokers: std::mem::take(&mut self.other_brokers),
                 streams: std::mem::take(&mut self.streams),
+                system: std::mem::take(&mut self.system),
                 history: self.history.only_marks(),
                 ..Self::default()
             };
@@ -134,12 +139,14 @@ impl Account {
         let group = world.group_key(&self.group);
         let mut may_lose = None;
         self.traffic.prepare(world, story);
+        self.system.trails.expect(story, world.dictionary());
         for event in world.trace().since(self.absorbed) {
             self.watch.absorb(event, world.world());
             self.clients.absorb(event, world.world());
             self.requests.absorb(event, world.world());
             self.other_brokers.absorb(event);
             self.streams.absorb(event, world.world());
+            self.system.absorb(event, Region::East, world.world());
             if !world.concerns(event) {
                 continue;
             }
@@ -193,6 +200,7 @@ impl Account {
                 _ => {}
             }
         }
+        self.system.absorb_west(world.world());
         if let Some(event) = may_lose {
             self.count_lost(world, &event);
         }

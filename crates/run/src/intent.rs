@@ -45,6 +45,8 @@ pub enum Intent {
     Act(Command),
     /// Shows another topic or group.
     Show(Selection),
+    /// Follows the next record of the shown topic through the map.
+    FollowRecord,
     /// Adds a topic with a group, and shows it.
     AddTopic,
     /// Removes the topic that is shown.

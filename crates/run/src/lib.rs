@@ -104,6 +104,12 @@ impl Run {
         self.step = step;
     }
 
+    /// Keeps the trail of the next record of the shown topic. This changes nothing in the run, and is in no link.
+    pub fn follow_next_record(&mut self) {
+        let topic = &self.world.focus(&self.selection).topic().name;
+        self.account.system.trails.follow_next(topic);
+    }
+
     /// The step of the lesson that a moment belongs to, from 0. The open step wins over others of the same moment.
     fn step_at(&self, at_us: Micros) -> usize {
         let steps = &self.plan.scenario.steps;

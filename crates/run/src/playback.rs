@@ -333,6 +333,7 @@ impl Playback {
                 self.show(&selection);
                 self.arrive_soon();
             }
+            Intent::FollowRecord => self.runs.iter_mut().for_each(|(_, run)| run.follow_next_record()),
             Intent::AddTopic => return self.add_topic(),
             Intent::RemoveTopic => return self.remove_topic(),
             Intent::GoTo(at_us) => self.jump(at_us),

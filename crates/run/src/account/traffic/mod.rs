@@ -12,6 +12,7 @@ mod tests;
 mod work;
 
 pub use detours::{Detour, DetourPlace, Detours};
+pub(super) use meter::Meter;
 pub use named::{NamedRecord, NamedRecords};
 pub use routes::{Route, RouteKey, Routes};
 pub use samples::{Sample, Samples};

@@ -1,0 +1,143 @@
+//! The way of a named record through all parts of a run.
+
+use super::Party;
+use crate::RecordName;
+use crate::account::traffic::RecordId;
+use partitura_engine::base::{BrokerId, Dictionary, NodeId, Offset, PartitionId, System};
+use partitura_engine::sim::World;
+use partitura_engine::trace::{Event, Fact, Region};
+
+/// A thing that has happened to a record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Hop {
+    /// It was sent to the partition.
+    Sent(Party, PartitionId),
+    /// The partition's leader has it, at that offset.
+    Stored(PartitionId, Offset),
+    /// That consumer has taken it from the partition, and is done with it.
+    Read(Party, NodeId, PartitionId),
+    /// The application could not process it.
+    Failed(usize),
+    /// The service, the database, Connect, or a consumer of another broker has had it.
+    Reached(System),
+}
+
+/// A record, and how far it has come.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Trail {
+    /// Its subject and its number.
+    pub id: RecordId,
+    /// Each hop once, the oldest first.
+    pub hops: Vec<(Region, Hop)>,
+}
+
+/// The trails of the records that a lesson points at, and of the one that a person follows.
+#[derive(Debug, Clone, Default)]
+pub struct Trails {
+    story: Vec<Trail>,
+    followed: Option<Trail>,
+    /// The topic whose next record is followed.
+    awaited: Option<String>,
+}
+
+impl Trails {
+    const MOST_HOPS: usize = 96;
+
+    /// The trail of a record, if it has one.
+    pub fn of(&self, id: RecordId) -> Option<&Trail> {
+        self.story.iter().chain(&self.followed).find(|trail| trail.id == id)
+    }
+
+    /// The record that a person follows.
+    pub fn followed(&self) -> Option<RecordId> {
+        self.followed.as_ref().map(|trail| trail.id)
+    }
+
+    /// Whether a person waits for a record to follow.
+    pub fn is_awaiting(&self) -> bool {
+        self.awaited.is_some()
+    }
+
+    /// Follows the next record of that topic, in place of the one before.
+    pub(crate) fn follow_next(&mut self, topic: &str) {
+        (self.followed, self.awaited) = (None, Some(topic.to_owned()));
+    }
+
+    /// A key that is not known yet gets its trail later.
+    pub(in crate::account) fn expect(&mut self, story: &[RecordName], texts: &Dictionary) {
+        for id in story
+            .iter()
+            .filter_map(|name| Some((texts.find_key(&name.subject)?, name.sequence)))
+        {
+            if self.story.iter().all(|trail| trail.id != id) {
+                self.story.push(Trail { id, hops: Vec::new() });
+            }
+        }
+    }
+
+    #[inline]
+    pub(super) fn is_wanted(&self) -> bool {
+        !self.story.is_empty() || self.followed.is_some() || self.awaited.is_some()
+    }
+
+    pub(super) fn absorb(&mut self, event: &Event, hop: Option<(RecordId, Hop)>, region: Region, world: &World) {
+        if let Some((id, hop)) = hop {
+            if self.awaited.take_if(|topic| begins(hop, topic, world)).is_some() {
+                self.followed = Some(Trail { id, hops: Vec::new() });
+            }
+            return self.add(id, region, hop);
+        }
+        let (
+            NodeId::Broker(broker),
+            Fact::Appended {
+                partition,
+                base_offset,
+                as_leader: true,
+                ..
+            },
+        ) = (event.node, event.fact)
+        else {
+            return;
+        };
+        let replica = world.replica_at(BrokerId(broker), partition);
+        let entry = replica.and_then(|replica| replica.log().entries_from(base_offset).next());
+        for (offset, record) in entry.into_iter().flat_map(|entry| entry.records()) {
+            self.add(
+                (record.subject, record.sequence),
+                region,
+                Hop::Stored(partition, offset),
+            );
+        }
+    }
+
+    fn add(&mut self, id: RecordId, region: Region, hop: Hop) {
+        for trail in self
+            .story
+            .iter_mut()
+            .chain(&mut self.followed)
+            .filter(|trail| trail.id == id)
+        {
+            if trail.hops.len() < Self::MOST_HOPS && !trail.hops.contains(&(region, hop)) {
+                trail.hops.push((region, hop));
+            }
+        }
+    }
+}
+
+/// Whether the hop is the first one of a record that is meant for the topic.
+fn begins(hop: Hop, topic: &str, world: &World) -> bool {
+    let setup = world.setup();
+    let is_derived = setup.groups.iter().any(|group| group.application.output_topic == topic)
+        || setup.systems.regions.is_copy(topic);
+    match hop {
+        Hop::Reached(System::Service) => is_derived || setup.systems.service_topic == topic,
+        Hop::Sent(Party::Producers, partition) => {
+            is_derived
+                || setup
+                    .find_topic(topic)
+                    .and_then(|place| world.on_topic(place).topic_id())
+                    == Some(partition.topic)
+        }
+        _ => false,
+    }
+}
