@@ -10,7 +10,6 @@ mod keys;
 pub mod log;
 mod queue;
 mod retries;
-mod system;
 
 pub use keys::KeysView;
 
@@ -33,7 +32,6 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         // *Keys* takes the whole page. A slide shows the flow instead.
         ViewId::Flow | ViewId::Keys => html! { <flow::FlowView {side} /> },
         ViewId::Brokers => html! { <brokers::BrokersView {side} /> },
-        ViewId::System => html! { <system::SystemView {side} /> },
         ViewId::Log => html! { <log::LogView {side} /> },
         ViewId::Groups => html! { <groups::GroupsView {side} /> },
         ViewId::Retries => html! { <retries::RetriesView {side} /> },
@@ -41,7 +39,6 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         ViewId::Disks => html! { <disks::DisksView {side} /> },
         ViewId::Clients => html! { <clients::ClientsView {side} /> },
         // No record travels from one of these pictures to the next.
-        #[allow(unreachable_patterns)]
         _ => html! { <drawing::DrawingView key={view.name()} {side} /> },
     };
     html! { <div class="stage-frame"><TroubleDescription {side} /><>{ picture }</></div> }

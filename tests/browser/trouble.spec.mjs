@@ -27,8 +27,8 @@ async function expectInAllViews(page, link, sentence, check) {
 test("records that wait for a leader that is cut off are seen in all views", async ({ page }) => {
   await expectInAllViews(page, CUT, "393 records wait for broker 1", {
     async system() {
-      await expect(id(page, "part-producers of events")).toContainText("393 records wait for broker 1");
-      await expect(id(page, "part-broker 1")).toContainText("cut off, fenced");
+      await expect(id(page, "part-producers of events")).toHaveAccessibleName(/393 records wait for broker 1/);
+      await expect(id(page, "system")).toContainText("Broker 1: cut off, fenced");
       await expectAccessibleInBothThemes(page);
     },
     log: () => expect(id(page, "log-events-1-B2")).toContainText("393 wait in producers"),

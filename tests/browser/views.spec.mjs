@@ -51,7 +51,7 @@ test("in System a topic leads to its flow, and a broker to the brokers", async (
   await expectView(page, "flow");
   await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
   await id(page, "view-system").click();
-  await page.getByRole("button", { name: "Open Broker 2 in Brokers" }).press("Enter");
+  await id(page, "part-broker 2").press("Enter");
   await expectView(page, "brokers");
 });
 

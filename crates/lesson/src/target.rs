@@ -219,7 +219,14 @@ impl<'a> Known<'a> {
         names.extend(setup.has_system(System::Connect).then_some("outbox"));
         names.extend(setup.names(Scope::Topic).into_iter().chain(all_groups(setup)));
         // The parts of west have its name in front, and its copy of a topic has that of east.
-        let prefixes = ["west ", "producers of ", "consumers of ", "east."];
+        let prefixes = [
+            "west ",
+            "producers of ",
+            "consumers of ",
+            "sink of ",
+            "retries of ",
+            "east.",
+        ];
         let own = prefixes
             .iter()
             .fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name));

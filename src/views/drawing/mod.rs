@@ -7,6 +7,7 @@ use crate::components::size::use_size;
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
 use crate::dialogs::sizing;
+use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
@@ -58,7 +59,7 @@ pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
     let sheet = drawing.as_ref().map(|drawing| {
         let redraw = Callback::from(move |()| update.force_update());
         html! {
-            <div class="flow-sheet" style={format!("height:{}px", drawing.size.1)}>
+            <div class="flow-sheet" style={format!("width:{}px;height:{}px", drawing.size.0, drawing.size.1)}>
                 <p id={summary} class="visually-hidden" data-testid="stage-summary">{ words }</p>
                 <Travellers<Drawing>
                     scene={drawing.clone()}
@@ -106,7 +107,14 @@ fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
             .text(view.title())
     };
     let sizing = button("quiet", "sizing").on(context.callback(|context, _| sizing::open(context)));
-    html! { <>{ for scenes.map(way) }{ sizing.text("How big?") }</> }
+    let follow = (open == ViewId::System).then(|| {
+        button("quiet", "follow-record")
+            .title("Names the next record of the topic, and shows how far it comes")
+            .pressed(page.run(side).account().system.trails.is_awaiting())
+            .on(context.callback(|context, _| context.execute(Intent::FollowRecord)))
+            .text("Follow a record")
+    });
+    html! { <>{ follow }{ for scenes.map(way) }{ sizing.text("How big?") }</> }
 }
 
 fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {

@@ -62,15 +62,21 @@ impl Sheet<'_> {
         ]
     }
 
+    /// The virtual time in which a dot passes these courses.
+    pub(crate) fn crossing_us(&self, courses: &[Course]) -> Micros {
+        let length: f64 = courses.iter().map(|course| course.span()).sum();
+        (length / PIXELS_PER_S * 1e6 * self.speed) as Micros
+    }
+
     /// Puts dots on an edge, for records that are too many to follow. `passed` has the records that have entered it,
     /// each with that moment, the newest first. Those that would cover each other are left out.
     pub(crate) fn stream(&mut self, courses: &[Course], width: f64, passed: impl Iterator<Item = (Micros, RecordId)>) {
         let per_us = PIXELS_PER_S / 1e6 / self.speed;
-        let length: f64 = courses.iter().map(|course| course.span()).sum();
+        let crossing_us = self.crossing_us(courses);
         let slot_us = ((LEAST_GAP / (width / 5.0).max(1.0) / per_us) as Micros).max(1);
         let mut dots: Vec<(Micros, Dot)> = Vec::new();
         for (at_us, (subject, sequence)) in passed {
-            if self.now.saturating_sub(at_us) as f64 * per_us > length {
+            if self.now.saturating_sub(at_us) > crossing_us {
                 break;
             }
             // The first record of each slot of time stands for it, so the same dots are chosen in each frame.

@@ -57,6 +57,16 @@ impl<'r> Sheet<'r> {
                 None => named.push((id, label)),
             }
         }
+        let on_its_way = run
+            .account()
+            .system
+            .trails
+            .followed()
+            .filter(|id| named.iter().all(|(other, _)| other != id));
+        named.extend(on_its_way.map(|(key, sequence)| {
+            let subject = shown.palette.text(key).to_owned();
+            ((key, sequence), Some(RecordName { subject, sequence }.words()))
+        }));
         let step = playback.step().filter(|_| playback.is_lesson());
         let of_step = step.into_iter().flat_map(|step| &step.highlight);
         let of_step = of_step.filter_map(|pointer| texts.find_key(pointer.target.key()?));
@@ -99,6 +109,11 @@ impl<'r> Sheet<'r> {
     /// Whether records at that rate, in virtual time, come too fast for the eye to follow each one on its way.
     pub(crate) fn is_too_fast(&self, per_s: u32) -> bool {
         f64::from(per_s) * self.speed > 4.0
+    }
+
+    /// The same for its width.
+    pub(crate) fn widen_to(&mut self, width: f64) {
+        self.drawing.size.0 = self.drawing.size.0.max(width.ceil());
     }
 
     /// Whether the key is not of the story, and steps back.

@@ -29,6 +29,12 @@ impl Drawing {
             .map(|(_, rect)| *rect)
     }
 
+    /// Whether one of its layers has exactly that text.
+    pub(crate) fn says(&self, text: &str) -> bool {
+        let mut shapes = self.layers.iter().flat_map(|layer| layer.shapes.iter());
+        shapes.any(|shape| matches!(shape, Shape::Text(label, _) if label.text == text))
+    }
+
     /// The thing with that id.
     pub(crate) fn thing(&self, id: &str) -> &FlowThing {
         let found = self.things.iter().find(|thing| thing.id == id);

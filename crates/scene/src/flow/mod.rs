@@ -8,6 +8,7 @@
 
 mod animated;
 mod columns;
+mod consumer_look;
 mod describe;
 mod dots;
 mod hash;
@@ -41,8 +42,9 @@ pub use sprites::Sprites;
 pub use thing::{FlowTarget, FlowThing, next_thing};
 pub use tile::Tile;
 
+pub(crate) use consumer_look::ConsumerLook;
 pub(crate) use layout::{PileScale, rate_words, striped};
-pub(crate) use model::virtual_per_wall;
+pub(crate) use model::{usual_rate, virtual_per_wall};
 pub(crate) use motion::Mover;
 pub(crate) use record::RecordLook;
 pub(crate) use tag_places::TagPlaces;

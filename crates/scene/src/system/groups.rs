@@ -1,243 +1,237 @@
-//! The cards of the groups that read a topic, and of what their applications do.
+//! The cards of those that read: a group, a share group, and the consumers of another broker.
 
-use super::card::{Card, CardTone};
-use super::topics;
-use crate::destination::Destination;
-use crate::palette::Palette;
-use partitura_engine::apps::application::{MigrationSide, Operation};
-use partitura_engine::apps::consumer_app::Store;
-use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::NodeId;
-use partitura_engine::observe::GroupView;
+use super::card::{Card, Heading, Row, RowOf};
+use super::layout::STORE;
+use super::topics::{click, half_pile, longest_log, positions};
+use crate::brokers::geometry::Rect;
+use crate::flow::{ConsumerLook, FlowTarget, Ink, striped};
+use crate::process::ProcessStatus;
+use crate::trouble_marks::TroubleMark;
+use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::apps::systems::OtherConsumer;
+use partitura_engine::base::{NodeId, System};
+use partitura_engine::observe::{ShareGroupView, ShareMemberView};
 use partitura_engine::sim::Focus;
-use partitura_run::format::{counted, grouped, lasted, short_moment};
-use std::collections::BTreeMap;
+use partitura_engine::trace::Region;
+use partitura_run::account::system::{Party, Passage};
+use partitura_run::format::{capitalised, counted, grouped};
+use partitura_run::trouble::Severity;
+use partitura_run::view_id::ViewId;
 
-/// The most counts on a card, and the most windows.
-const COUNTS: usize = 4;
-const WINDOWS: usize = 3;
-
-/// Whether a group has consumers, or has had some.
-pub(super) fn is_used(group: Focus) -> bool {
-    group.own_apps().next().is_some() || group.reads().processed > 0
+/// A row of such a card.
+struct Member<'w> {
+    look: ConsumerLook,
+    /// What it reads.
+    passages: Vec<&'w Passage>,
+    /// The records that wait for it, if they are drawn here.
+    waiting: u64,
 }
 
-/// The groups and the share groups of a topic.
-pub(super) fn cards(topic: Focus, palette: &Palette) -> Vec<Card> {
-    let view = topic.view();
-    let is_mirrored = topic.mirrored().is_some();
-    let shown = topic
-        .groups()
-        .zip(&view.groups)
-        .filter(|(group, _)| is_mirrored || is_used(*group));
-    let mut cards: Vec<Card> = shown.map(|(group, view)| one(group, view, palette)).collect();
-    for group in topic.share_groups() {
-        let mut card = Card::new(&group.id, "share group", &group.id);
-        card.inside = Some(Destination::flow(topic));
-        let counts = &topic.writes().share;
-        card.show(group.partitions.iter().map(|partition| partition.lag).sum(), "waiting");
-        card.say(
-            CardTone::Plain,
-            &format!("{} processed", grouped(counts.processed - counts.processed_again)),
-        );
-        card.count(CardTone::Warn, counts.out_of_order, "out of order");
-        card.count(CardTone::Warn, counts.processed_again, "processed again");
-        card.is_fed = topic.rate() > 0;
-        cards.push(card);
-    }
-    cards
-}
-
-fn one(group: Focus, view: &GroupView, palette: &Palette) -> Card {
-    let (name, application) = (group.group().name(), &group.group().application);
-    let mut card = Card::new(name, "group", name);
-    card.inside = Some(Destination::flow(group));
-    let consumers: Vec<u8> = group.own_apps().map(|(number, _)| number).collect();
-    let running = consumers
-        .iter()
-        .filter(|number| group.is_running(NodeId::Consumer(**number)))
-        .count();
-    let (effects, lag) = (
-        group.effects(),
-        view.partitions.iter().map(|partition| partition.lag).sum(),
-    );
-    if running == 0 {
-        card.is_down = true;
-        card.say(
-            if consumers.is_empty() {
-                CardTone::Plain
-            } else {
-                CardTone::Bad
-            },
-            "no consumer runs",
-        );
-    }
-    // An idle group in the other region has no lag that matters.
-    if !consumers.is_empty() {
-        card.show(lag, "lag");
-    }
-    card.is_fed = running > 0 && (lag > 0 || group.rate() > 0);
-    match application.stream.operation {
-        Operation::Count => count(&mut card, group),
-        Operation::Join => join(&mut card, group),
-        operation => {
-            let verb = if operation == Operation::Repartition {
-                "written again by key"
-            } else {
-                "processed"
-            };
-            // Each region has a card of its own.
-            let here = group.sink();
-            card.say(CardTone::Plain, &format!("{} {verb}", grouped(here.applied)));
-            card.count(CardTone::Warn, here.repeated, "processed again");
-            // Without keys no order is promised, and a replay goes back on purpose.
-            if here.repeated == 0 && group.topic().workload.key != KeyRule::None {
-                card.count(CardTone::Warn, group.reads().out_of_order, "out of order");
-            }
-        }
-    }
-    card.count(CardTone::Bad, effects.lost, "never read");
-    troubles(&mut card, group);
-    if let Some((migration, _)) = group
-        .migration()
-        .filter(|_| group.beside_other_brokers().group().name() == name)
-    {
-        let is_in_charge = migration.step().in_charge() == MigrationSide::Kafka;
-        card.say(
-            if is_in_charge { CardTone::Good } else { CardTone::Plain },
-            if is_in_charge {
-                "has the effects"
-            } else {
-                "in the shadow"
-            },
-        );
-    }
-    if let Some(first) = consumers.first().filter(|_| !group.setup().systems.regions.is_west) {
-        let node = NodeId::Consumer(*first);
-        card.switch = Some(super::card::status_of(node, &group).switch(node));
-    }
-    let output = group
-        .topics()
-        .find(|topic| topic.topic().name == application.output_topic);
-    card.next.extend(output.map(|output| topics::alone(output, palette)));
-    card
-}
-
-fn troubles(card: &mut Card, group: Focus) {
-    // While the service is down, the mark of the card says so.
-    if !group.is_sink_down() {
-        card.count(CardTone::Bad, group.reads().retries.failed_attempts, "failed attempts");
-    }
-    for (_, app) in group.own_apps() {
-        if app.waits_for_schema() {
-            card.say(CardTone::Bad, "waits for the registry");
-        }
-        if let Some((read, all)) = app.restore_progress() {
-            card.bar = Some(read * 100 / all.max(1));
-            card.say(CardTone::Warn, "rebuilds its state");
-        }
-    }
-    let stream = group.stream();
-    if stream.refusal.is_some() {
-        card.say(CardTone::Bad, "its topics are not co-partitioned");
-    }
-    if stream.restored > 0 && card.bar.is_none() {
-        let text = format!(
-            "rebuilt from {} in {}",
-            counted(stream.restored, "record"),
-            lasted(stream.restore_us)
-        );
-        card.say(CardTone::Good, &text);
-    }
-}
-
-/// The last windows, or else the counts of the first keys. A key in several stores has several counts.
-fn count(card: &mut Card, group: Focus) {
-    let running = || {
-        group
-            .own_apps()
-            .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)))
-    };
-    let stores = || running().flat_map(|(_, app)| app.stores());
-    let config = &group.group().application.stream;
-    let mut counts: BTreeMap<i64, Vec<u64>> = BTreeMap::new();
-    for ((start, subject), count) in stores().flat_map(|store| store.counts.iter()) {
-        let place = if config.window_us > 0 {
-            *start
-        } else {
-            subject.index() as i64
+/// If other groups read the same topic, its lanes cannot say whose pile they have. So each consumer shows its own.
+pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
+    let group = card.focus;
+    let (name, application, troubles) = (group.group().name(), &group.group().application, card.troubles(group));
+    let (positions, view) = (positions(group), card.sheet.shown.view.clone());
+    let member = |(number, app): (u8, &ConsumerApp)| {
+        let node = NodeId::Consumer(number);
+        let own = || positions.iter().filter(move |(.., owner)| *owner == number);
+        let passages: Vec<&Passage> = own()
+            .filter_map(|(id, ..)| card.traffic.passage(Party::Group(group.group), *id))
+            .collect();
+        let behind = |(id, position, _): &(_, u64, _)| {
+            Some(
+                longest_log(group.world(), *id)?
+                    .high_watermark()
+                    .saturating_sub(*position),
+            )
         };
-        counts.entry(place).or_default().push((*count).into());
-    }
-    if config.window_us > 0 {
-        let time = stores().map(|store| store.stream_time).min().unwrap_or(0);
-        for (start, counts) in counts
+        let waiting: u64 = own().filter_map(behind).sum();
+        let known = view
+            .consumers
             .iter()
-            .skip(counts.len().saturating_sub(WINDOWS))
-            .filter(|(start, _)| **start >= 0)
-        {
-            let (from, sum) = (start.cast_unsigned(), grouped(counts.iter().sum()));
-            let is_closed = (from + config.window_us + config.grace_us).cast_signed() <= time;
-            let (from, to) = (short_moment(from), short_moment(from + config.window_us));
-            card.say(
-                CardTone::Plain,
-                &format!("{from} to {to}: {sum}, {}", if is_closed { "closed" } else { "open" }),
-            );
-        }
-        return card.count(CardTone::Bad, group.stream().late, "too late, not counted");
-    }
-    for (index, counts) in counts.iter().take(COUNTS) {
-        let key = group.dictionary().key_at(*index as usize);
-        let parts: Vec<String> = counts.iter().copied().map(grouped).collect();
-        let tone = if parts.len() > 1 {
-            CardTone::Warn
-        } else {
-            CardTone::Plain
+            .find(|consumer| consumer.node == node && card.node.region == Region::East);
+        let per_s: f64 = passages.iter().map(|passage| passage.per_s(card.sheet.now)).sum();
+        let look = ConsumerLook {
+            node: Some(node),
+            status: known.map_or_else(|| ProcessStatus::of(node, &group), ProcessStatus::from_consumer),
+            has_partitions: app.consumer().owned().len() > 0,
+            busy: (app.processing_us() > 0).then(|| (per_s * app.processing_us() as f64 / 1e6).min(1.0)),
+            severity: troubles.of_node(node).map(|trouble| trouble.severity),
+            notice: app
+                .restore_progress()
+                .map(|_| "restores".to_owned())
+                .filter(|_| group.is_there(node)),
         };
-        card.say(
-            tone,
-            &format!(
-                "{}: {}",
-                key.map_or("", |key| group.dictionary().key_text(key)),
-                parts.join(" | ")
-            ),
-        );
+        Member {
+            look,
+            passages,
+            waiting: if shares_a_topic { waiting } else { 0 },
+        }
+    };
+    let members: Vec<Member> = group.own_apps().map(member).collect();
+    let (count, mut room) = (members.len(), card.body);
+    let mut facts = vec![
+        counted(count as u64, "consumer"),
+        format!("{} processed", grouped(group.sink().applied)),
+    ];
+    if card.node.has_counts() && card.most_rows > 1 {
+        let rows = 40.0 * count.clamp(1, card.most_rows) as f64;
+        room.h *= rows / (rows + STORE);
+        let top = room.bottom() + 6.0;
+        facts.extend(super::store::draw(
+            card,
+            Rect::new(room.x, top, room.w, card.body.bottom() - top),
+        ));
     }
-    let cached: usize = stores().map(Store::cached).sum();
-    if cached > 0 {
-        card.say(
-            CardTone::Plain,
-            &format!("{} only in its cache", counted(cached as u64, "count")),
-        );
+    let is_down = count > 0 && members.iter().all(|member| member.look.status.is_gone());
+    draw_members(card, members, room);
+    if card.node.region == Region::East && group.group == card.sheet.world.group {
+        card.sheet.target("group", card.ports.rect);
     }
-    card.count(CardTone::Bad, group.stream().incomplete, "dropped: no key");
-    if stores().next().is_some() && stores().all(|store| store.is_restored) {
-        let (counted, processed) = (
-            group.counts(None).sum::<u64>() + group.stream().incomplete,
-            group.effects().applied,
-        );
-        card.count(CardTone::Bad, counted.saturating_sub(processed), "counted twice");
-        card.count(
-            CardTone::Bad,
-            processed.saturating_sub(counted),
-            "missing in the counts",
-        );
+    let note = match application.stream.operation {
+        Operation::None => "group",
+        Operation::Repartition => "repartitions",
+        Operation::Count if application.stream.window_us > 0 => "counts in windows",
+        Operation::Count => "counts by key",
+        Operation::Join => "joins",
+        Operation::Map => "stream step",
+    };
+    card.frame(Heading {
+        mark: troubles
+            .of_group()
+            .map(TroubleMark::from)
+            .or_else(|| standstill(group).filter(|_| card.may_tell())),
+        is_down,
+        facts,
+        ..Heading::new(name, note, click(card))
+    });
+}
+
+/// Why an application does not work although its group is healthy.
+fn standstill(group: Focus) -> Option<TroubleMark> {
+    let (label, sentence) = if group.own_apps().any(|(_, app)| app.waits_for_schema()) {
+        ("no schema", "It waits for the registry.")
+    } else {
+        group.stream().refusal?;
+        ("join refused", "Its topics are not co-partitioned.")
+    };
+    Some(TroubleMark {
+        severity: Severity::Fault,
+        label: label.to_owned(),
+        sentence: sentence.to_owned(),
+    })
+}
+
+pub(super) fn draw_share_group(card: &mut Card, group: &ShareGroupView) {
+    let member = |member: &ShareMemberView| {
+        let status = if member.closed {
+            ProcessStatus::Closed
+        } else {
+            member.process.into()
+        };
+        Member::plain(member.node, status, !member.partitions.is_empty())
+    };
+    draw_members(card, group.members.iter().map(member).collect(), card.body);
+    card.frame(Heading {
+        facts: vec![counted(group.members.len() as u64, "member")],
+        ..Heading::new(&group.id, "share group", FlowTarget::Elsewhere(ViewId::Queue.into()))
+    });
+}
+
+pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
+    let Some(other) = card.focus.world().other_broker(system) else {
+        return;
+    };
+    let member = |(number, consumer): (u8, &OtherConsumer)| {
+        let status = if consumer.is_up() {
+            ProcessStatus::Running
+        } else {
+            ProcessStatus::Crashed
+        };
+        let waiting = other.held_by(usize::from(number - 1));
+        Member {
+            waiting,
+            ..Member::plain(NodeId::Worker(number), status, true)
+        }
+    };
+    draw_members(card, (1..).zip(other.consumers()).map(member).collect(), card.body);
+    let (title, click) = (
+        format!("Consumers of {}", capitalised(system.title())),
+        FlowTarget::Elsewhere(ViewId::OtherBrokers.into()),
+    );
+    card.frame(Heading::new(
+        title,
+        format!("{} processed", grouped(other.figures().processed())),
+        click,
+    ));
+}
+
+impl Member<'_> {
+    fn plain(node: NodeId, status: ProcessStatus, has_partitions: bool) -> Self {
+        let look = ConsumerLook {
+            node: Some(node),
+            status,
+            has_partitions,
+            busy: None,
+            severity: None,
+            notice: None,
+        };
+        Self {
+            look,
+            passages: Vec::new(),
+            waiting: 0,
+        }
     }
 }
 
-fn join(card: &mut Card, group: Focus) {
-    let stream = group.stream();
-    if group.group().application.stream.table == group.topic().name {
-        card.id.push_str(" as a table");
-        for (number, app) in group.own_apps().take(COUNTS) {
-            let rows: u64 = app.stores().iter().map(|store| store.total(None)).sum();
-            card.say(
-                CardTone::Plain,
-                &format!("consumer {number} knows {}", counted(rows, "row")),
-            );
+/// If there is no room for all, the worst come first, and the last row stands for all others.
+fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
+    if members.len() > card.most_rows {
+        members.sort_by_key(|member| {
+            (
+                member.look.severity.is_none(),
+                member.look.severity,
+                !member.look.has_partitions,
+            )
+        });
+        let others = members.len() + 1 - card.most_rows;
+        members.truncate(card.most_rows);
+        if let Some(last) = members.last_mut() {
+            (last.look.node, last.look.notice) = (None, Some(format!("{others} consumers")));
         }
-    } else if stream.refusal.is_none() {
-        card.say(CardTone::Plain, &format!("{} joined", grouped(stream.joined)));
-        card.count(CardTone::Bad, stream.unjoined, "without their row");
+    }
+    let rects = Card::rows_in(room, members.len());
+    for (mut member, rect) in members.into_iter().zip(rects) {
+        let part = super::number_of((&card.node.name, member.look.node));
+        member.look.busy = member.look.busy.map(|busy| card.sheet.settle(part, busy, 0.03));
+        let (shapes, strip) = member.look.shapes(rect);
+        card.shapes.extend(shapes);
+        if member.waiting > 4 {
+            let (waiting, ink) = (member.waiting as f64, member.look.severity.map_or(Ink::Warn, Ink::from));
+            let length = strip.w * waiting / (waiting + half_pile(card.focus));
+            card.shapes.extend(striped(Rect { w: length, ..strip }, ink));
+        } else if !member.look.status.is_gone() && member.look.notice.is_none() && strip.h >= 10.0 {
+            let mut last: Vec<_> = member
+                .passages
+                .iter()
+                .flat_map(|passage| passage.since(card.sheet.now).take(8))
+                .collect();
+            last.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
+            card.strip(strip, last.into_iter().map(|(_, record)| record));
+        }
+        if let Some(NodeId::Consumer(number)) = member.look.node.filter(|_| card.node.region == Region::East) {
+            card.sheet.target(format!("consumer {number}"), rect);
+        }
+        card.ports.rows.push(Row {
+            of: member.look.node.map_or(RowOf::Rest, RowOf::Consumer),
+            rect,
+            seat: Rect {
+                w: (0.8 * strip.h).round(),
+                ..strip
+            },
+            pile: None,
+            free: (0.0, 0.0),
+        });
     }
 }

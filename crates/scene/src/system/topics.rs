@@ -1,99 +1,259 @@
-//! The cards of a topic and of its producers.
+//! The cards of a topic, of a group's retry topics, and of its dead letters.
 
-use super::card::{Card, CardTone, TILES};
-use super::groups;
+use super::card::{Card, Heading, RowOf};
+use super::graph::{Node, Part};
+use super::lanes::{Lane, Records, records_between};
 use crate::destination::Destination;
-use crate::palette::Palette;
-use partitura_engine::base::ErrorCode;
-use partitura_engine::observe::Unit;
-use partitura_engine::sim::Focus;
-use partitura_engine::wire::Credentials;
-use partitura_run::format::{counted, grouped, with_unit};
+use crate::flow::{FlowTarget, usual_rate};
+use crate::menu::parts::SystemPart;
+use crate::trouble_marks::TroubleMark;
+use partitura_engine::apps::application::{Restore, Role};
+use partitura_engine::base::{NodeId, Offset, PartitionId};
+use partitura_engine::observe::TierView;
+use partitura_engine::server::broker::Replica;
+use partitura_engine::sim::{Focus, World};
+use partitura_engine::trace::Region;
+use partitura_lesson::Detail;
+use partitura_run::account::system::Party;
+use partitura_run::format::{counted, grouped, lasted};
+use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind};
+use partitura_run::view_id::ViewId;
 
-/// The producers of a topic.
-pub(super) fn producers(topic: Focus) -> Card {
-    let (setup, writes) = (topic.topic(), topic.writes());
-    let mut card = Card::new(
-        &format!("producers of {}", setup.name),
-        "",
-        &counted(setup.producers.into(), "producer"),
-    );
-    card.inside = Some(Destination::flow(topic));
-    card.show(writes.acknowledged, "acknowledged");
-    card.is_fed = topic.rate() > 0;
-    let credentials = setup.producer.credentials;
-    let about = if credentials != Credentials::Valid {
-        credentials.name().replace('-', " ")
-    } else if topic.rate() > 0 {
-        let size = with_unit(setup.workload.value_bytes.into(), Unit::Bytes);
-        format!("{} per second, {size} each", grouped(topic.rate().into()))
-    } else {
-        "no traffic".to_owned()
-    };
-    card.say(CardTone::Plain, &about);
-    card.count(CardTone::Bad, writes.too_large, "× RecordTooLargeException");
-    card.count(
-        CardTone::Bad,
-        writes.send_timed_out,
-        if writes.acknowledged == 0 {
-            "× TimeoutException: Topic not present in metadata"
-        } else {
-            "× TimeoutException in send()"
-        },
-    );
-    card.count(
-        CardTone::Bad,
-        writes.unauthenticated,
-        &format!("× {}", credentials.exception()),
-    );
-    for (error, records) in &writes.failed_by_error {
-        let exception = match error {
-            ErrorCode::ClusterAuthorizationFailed => "ClusterAuthorizationException: Cluster authorization failed",
-            ErrorCode::TopicAuthorizationFailed => "TopicAuthorizationException: Not authorized to access topics",
-            error => error.name(),
-        };
-        card.count(CardTone::Bad, *records, &format!("× {exception}"));
-    }
-    card
+/// The log of a partition: that of its leader, or else the longest on any disk.
+pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
+    let leader = world
+        .authoritative_image()
+        .leader(id)
+        .and_then(|leader| world.replica_at(leader, id));
+    let replicas = || world.brokers().filter_map(|broker| broker.replica(id));
+    leader.or_else(|| replicas().max_by_key(|replica| replica.log().end()))
 }
 
-/// A topic, without its readers.
-pub(super) fn alone(topic: Focus, palette: &Palette) -> Card {
-    let name = &topic.topic().name;
-    let mut card = Card::new(name, "topic", name);
-    card.inside = Some(Destination::flow(topic));
-    let (mut records, mut latest) = (0, Vec::new());
-    for replica in topic.longest_logs() {
-        let log = replica.log();
-        records += log.records();
-        let batches = log.entries_backwards().take(TILES).map(|entry| &entry.batch);
-        for batch in batches {
-            let last = batch.records().iter().enumerate().rev().take(TILES);
-            latest.extend(last.map(|(place, record)| (batch.sent_us(place), record.subject, record.sequence)));
+/// The next offset of each partition that a running consumer of the group has, with that consumer.
+pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
+    let running = group
+        .own_apps()
+        .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)));
+    let owned = running.flat_map(|(number, app)| app.consumer().owned().map(move |owned| (owned, number)));
+    owned
+        .filter(|(owned, _)| owned.is_placed)
+        .map(|(owned, number)| (owned.partition, owned.processed, number))
+        .collect()
+}
+
+/// How far a group has come with rebuilding its state from that kind of topic, from 0 to 1.
+pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
+    let running = group
+        .own_apps()
+        .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)));
+    let (read, all) = running
+        .filter_map(|(_, app)| app.restore_progress())
+        .reduce(|a, b| (a.0 + b.0, a.1 + b.1))?;
+    (group.group().application.stream.restore == from).then(|| read as f64 / all.max(1) as f64)
+}
+
+/// A reader of a topic, and where it is.
+struct Reader<'n, 'w> {
+    node: &'n Node<'w>,
+    positions: Vec<(PartitionId, Offset, u8)>,
+    restored: Option<f64>,
+}
+
+impl Reader<'_, '_> {
+    /// The next offset that it reads, and the highest that it has reached.
+    fn front(&self, card: &Card, id: PartitionId, replica: &Replica) -> (Offset, Offset) {
+        let focus = self.node.focus;
+        if let Part::ShareGroup(_, group) = &self.node.part {
+            let lag = group
+                .partitions
+                .iter()
+                .find(|state| state.partition == id.index)
+                .map_or(0, |state| state.lag);
+            return (replica.high_watermark().saturating_sub(lag), 0);
+        }
+        if let Some(share) = self.restored {
+            return ((share * replica.high_watermark() as f64) as Offset, 0);
+        }
+        let reached = card
+            .traffic
+            .passage(Party::Group(focus.group), id)
+            .map_or(0, |passage| passage.reached());
+        let position = self
+            .positions
+            .iter()
+            .find(|(other, ..)| *other == id)
+            .map(|(_, position, _)| *position);
+        let committed = || focus.committed_offset(focus.group().name(), id).flatten();
+        // A group that has not begun may begin at the end.
+        let first = if focus.reads().processed == 0 && focus.own_apps().next().is_some() {
+            replica.high_watermark()
+        } else {
+            reached
+        };
+        (position.or_else(committed).unwrap_or(first), reached)
+    }
+}
+
+/// A lane has the pile of the reader that is furthest behind. Without a reader, it has all its records.
+pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Node>) {
+    let topic = card.focus;
+    let readers: Vec<Reader> = readers
+        .iter()
+        .map(|node| Reader {
+            node,
+            positions: positions(node.focus),
+            restored: restored_share(node.focus, Restore::Replay),
+        })
+        .collect();
+    let restored = writer.and_then(|writer| restored_share(writer.focus, Restore::Changelog));
+    let ids = (0..topic.partition_count()).filter_map(|index| Some(topic.topic_id()?.partition_at(index)));
+    let mut lanes: Vec<Lane> = ids
+        .filter_map(|id| Some(lane(card, id, longest_log(topic.world(), id)?, &readers, restored)))
+        .collect();
+    let kept: u64 = topic.longest_logs().map(|replica| replica.log().records()).sum();
+    let waiting: u64 = lanes.iter().map(|lane| lane.waiting).sum();
+    if lanes.len() > card.most_rows {
+        keep_the_worst(&mut lanes, card.most_rows);
+    }
+    card.lanes(&lanes, half_pile(topic));
+    if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
+        for row in card.ports.rows.clone() {
+            if let RowOf::Partition(index) = row.of {
+                card.sheet.target(format!("partition {index}"), row.rect);
+            }
         }
     }
-    latest.sort_by_key(|(sent_us, ..)| *sent_us);
-    card.is_fed = latest
-        .last()
-        .is_some_and(|(sent_us, ..)| topic.now() < sent_us + 1_500_000);
-    let shown = latest.iter().skip(latest.len().saturating_sub(TILES));
-    card.hold(&mut shown.map(|(_, subject, sequence)| (*subject, *sequence)), palette);
-    card.show(records, if records == 1 { "record" } else { "records" });
-    let compacted = if topic.topic().log.cleanup.compact {
-        ", compacted"
-    } else {
-        ""
+    // Waiting records are on the card of the producers, and a lag is on that of its group.
+    let is_own = |trouble: &&Trouble| {
+        !trouble.partitions.is_empty()
+            && trouble.kind != TroubleKind::RecordsWait
+            && trouble.kind.area() != TroubleArea::Reading
     };
-    card.say(
-        CardTone::Plain,
-        &(counted(topic.partition_count().into(), "partition") + compacted),
-    );
-    card
+    let note = if topic.topic().log.cleanup.compact {
+        "topic, compacted"
+    } else {
+        "topic"
+    };
+    let mut facts = vec![
+        counted(topic.partition_count().into(), "partition"),
+        counted(kept, "record"),
+    ];
+    facts.extend((!readers.is_empty()).then(|| format!("{} not read yet", grouped(waiting))));
+    card.frame(Heading {
+        mark: card.troubles(topic).iter().find(is_own).map(TroubleMark::from),
+        facts,
+        ..Heading::new(&topic.topic().name, note, click(card))
+    });
 }
 
-/// A topic with the groups that read it.
-pub(super) fn with_readers(topic: Focus, palette: &Palette) -> Card {
-    let mut card = alone(topic, palette);
-    card.next = groups::cards(topic, palette);
-    card
+/// A click leads into the flow. West has none.
+pub(super) fn click(card: &Card) -> FlowTarget {
+    match card.node.region {
+        Region::East => FlowTarget::Elsewhere(Destination::flow(card.focus)),
+        west => FlowTarget::Part(SystemPart::Region(west), Some(ViewId::Regions)),
+    }
+}
+
+/// The pile that fills half of a lane: the records of a few seconds.
+pub(super) fn half_pile(topic: Focus) -> f64 {
+    (4.0 * usual_rate(topic) / f64::from(topic.topic().partitions.max(1))).max(25.0)
+}
+
+fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reader], restored: Option<f64>) -> Lane<'w> {
+    let (log, end) = (replica.log(), replica.high_watermark());
+    let fronts = readers.iter().map(|reader| (reader.front(card, id, replica), reader));
+    let slowest = fronts.min_by_key(|((front, _), _)| *front);
+    let (front, reached) = slowest.map_or(((restored.unwrap_or(0.0) * end as f64) as Offset, 0), |(front, _)| {
+        front
+    });
+    let front = front.max(log.start()).min(end);
+    let waiting = match slowest {
+        // The offset of a transaction's marker is no record.
+        Some(_) if records_between(log, front, end).next().is_none() => 0,
+        Some(_) => end - front,
+        None => (log.records() as f64 * (1.0 - restored.unwrap_or(0.0))) as u64,
+    };
+    let own = card.troubles(card.focus);
+    let own = own
+        .all_of_partition(id.index)
+        .filter(|trouble| trouble.kind.area() != TroubleArea::Reading && trouble.is_fault());
+    let of_reader = slowest
+        .filter(|(_, reader)| matches!(reader.node.part, Part::Group))
+        .and_then(|(_, reader)| {
+            let troubles = card.troubles(card.focus.world().on(card.focus.topic, reader.node.focus.group));
+            Some(troubles.of_partition_in(id.index, TroubleArea::Reading)?.severity)
+        });
+    let shows_log = card
+        .sheet
+        .shown
+        .details
+        .chosen()
+        .is_some_and(|details| details.has(Detail::Offsets));
+    Lane {
+        of: RowOf::Partition(id.index),
+        label: format!("P{}", id.index),
+        waiting,
+        again: reached.saturating_sub(front).min(waiting),
+        kept: if shows_log { log.records() } else { 0 },
+        records: Records::Log(log, front, end),
+        trouble: own.map(|trouble| trouble.severity).chain(of_reader).min(),
+    }
+}
+
+/// Leaves that many lanes. The last one stands for all others, and has the pile of the worst of them.
+fn keep_the_worst(lanes: &mut Vec<Lane>, most: usize) {
+    // Small piles come and go all the time, and must not reorder the lanes.
+    let size = |lane: &Lane| lane.waiting.max(31).ilog2();
+    lanes.sort_by_key(|lane| (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(size(lane))));
+    let others = lanes.len() + 1 - most;
+    lanes[most - 1..].sort_by_key(|lane| (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(lane.waiting)));
+    lanes.truncate(most);
+    if let Some(last) = lanes.last_mut() {
+        (last.of, last.label) = (RowOf::Rest, if most > 1 { format!("+{others}") } else { String::new() });
+    }
+}
+
+pub(super) fn draw_retries(card: &mut Card) {
+    let tiers = card.focus.retries().tiers;
+    let lane = |tier: &TierView| {
+        let records = tier.first.iter().map(|failed| (failed.subject, failed.sequence));
+        Lane::listing(RowOf::Tier(tier.tier), lasted(tier.delay_us), tier.waiting, records)
+    };
+    let mut lanes: Vec<Lane> = tiers.iter().map(lane).collect();
+    if lanes.len() > card.most_rows {
+        keep_the_worst(&mut lanes, card.most_rows);
+    }
+    card.lanes(&lanes, 40.0);
+    let name = card.focus.topic_for(Role::Retry(1));
+    let title = if tiers.len() > 1 {
+        format!("{}…{}", name, tiers.len())
+    } else {
+        name
+    };
+    card.frame(Heading {
+        short_title: Some("Retries"),
+        facts: tiers
+            .iter()
+            .map(|tier| format!("{} in {}", counted(tier.waiting, "record"), tier.topic))
+            .collect(),
+        ..Heading::new(title, counted(tiers.len() as u64, "retry topic"), click(card))
+    });
+}
+
+pub(super) fn draw_dead_letters(card: &mut Card) {
+    let retries = card.focus.retries();
+    let letters = retries
+        .dead_letters
+        .iter()
+        .map(|failed| (failed.subject, failed.sequence));
+    let lane = Lane {
+        trouble: (retries.dead > 0 && card.may_tell()).then_some(Severity::Warning),
+        ..Lane::listing(RowOf::Rest, String::new(), retries.dead, letters)
+    };
+    card.lanes(&[lane], 40.0);
+    let title = card.focus.topic_for(Role::DeadLetter);
+    card.frame(Heading {
+        short_title: Some("Dead"),
+        ..Heading::new(title, counted(retries.dead, "dead letter"), click(card))
+    });
 }

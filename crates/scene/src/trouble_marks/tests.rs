@@ -3,6 +3,7 @@
 mod intended;
 mod looks;
 
+use crate::flow::{Layer, Shape};
 use crate::shown::ShownRun;
 use looks::{Moment, VIEWS};
 use partitura_engine::base::Micros;
@@ -158,13 +159,10 @@ fn stuck_records_are_marked_at_their_partition_and_their_producers() {
     assert_eq!(moment.queue().topic.marks.partitions[&1].label, label);
     assert_eq!(moment.log().topics[0].marks.partitions[&1].label, label);
     let system = moment.system();
-    let producers = &system.bands[0].trees[0];
-    assert_eq!(
-        producers.mark.as_ref().unwrap().label,
-        format!("{waiting} records wait for broker 1")
-    );
-    assert_eq!(producers.next[0].mark.as_ref().unwrap().label, "not writable");
-    assert_eq!(system.brokers[0].lines[0].1, "cut off, fenced");
+    let words = |part: &str| system.thing(&format!("part-{part}")).words.clone();
+    assert!(words("producers of events").contains(&format!("{waiting} records wait for broker 1")));
+    assert_eq!(words("broker 1"), "Broker 1: cut off, fenced.");
+    assert!(system.says("✕ not writable"));
 }
 
 #[test]
@@ -196,11 +194,11 @@ fn system_counts_the_leaders_of_all_topics_and_marks_each_topic_with_its_own_tro
     let playback = play(parts, 12);
     let moment = moment(&playback);
     let system = moment.system();
-    let leads: Vec<&str> = system.brokers.iter().map(|card| &*card.lines[0].1).collect();
-    assert_eq!(leads, ["leads 2 partitions"; 3]);
-    let cards = system.bands[0].trees.iter().flat_map(|tree| tree.all());
-    let marked: Vec<_> = cards
-        .filter_map(|card| Some((&*card.id, &*card.mark.as_ref()?.label)))
-        .collect();
-    assert_eq!(marked, [("sink", "lag grows")]);
+    assert!((1..=3).all(|broker| system.says(&format!("Broker {broker}: leads 2 partitions"))));
+    let is_marked = |layer: &&Layer| {
+        let is_mark = |shape: &Shape| matches!(shape, Shape::Text(label, _) if label.text == "✕ lag grows");
+        layer.shapes.iter().any(is_mark)
+    };
+    let marked: Vec<&str> = system.layers.iter().filter(is_marked).map(|layer| &*layer.id).collect();
+    assert_eq!(marked, ["part-sink"]);
 }

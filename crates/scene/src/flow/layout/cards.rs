@@ -42,8 +42,8 @@ impl PlacedCard {
         self.rect.h >= 40.0 && self.rect.w >= 110.0
     }
 
-    /// The newest record is next to the dial, and pushes the older ones to the right.
-    pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<Tile> {
+    /// The room for its records, up to `right`.
+    pub(in crate::flow) fn strip(&self, right: f64) -> Rect {
         let (height, y) = match self.has_two_rows() {
             true => (
                 (0.38 * self.rect.h).clamp(16.0, 24.0).round(),
@@ -51,7 +51,18 @@ impl PlacedCard {
             ),
             false => ((self.rect.h - 10.0).clamp(14.0, 20.0), self.rect.centre().y),
         };
-        let (size, mut x) = (((0.84 * height).round().max(15.0), height), self.room().0);
+        Rect::new(
+            self.room().0,
+            y - height / 2.0,
+            (right - self.room().0).max(0.0),
+            height,
+        )
+    }
+
+    /// The newest record is next to the dial, and pushes the older ones to the right.
+    pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<Tile> {
+        let strip = self.strip(right);
+        let (size, mut x, y) = (((0.84 * strip.h).round().max(15.0), strip.h), strip.x, strip.centre().y);
         let mut tiles = Vec::new();
         for record in records {
             let mut tile = Tile::new(record, Point::new(0.0, y), size);
@@ -124,7 +135,7 @@ impl FlowScene {
                 ),
                 None => ("consumer-rest".to_owned(), FlowTarget::Elsewhere(ViewId::Groups.into())),
             };
-            let (shapes, right) = card_shapes(consumer, &card, busy);
+            let (shapes, right) = card_shapes(consumer, &card, busy, !consumer.records.is_empty());
             self.add_layer(&id, shapes);
             let records = if consumer.mood == Mood::Crashed {
                 &[][..]
@@ -140,7 +151,12 @@ impl FlowScene {
 }
 
 /// The shapes, and the right edge of the room that is left for records.
-fn card_shapes(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>) -> (Vec<Shape>, f64) {
+pub(in crate::flow) fn card_shapes(
+    consumer: &FlowConsumer,
+    card: &PlacedCard,
+    busy: Option<f64>,
+    has_records: bool,
+) -> (Vec<Shape>, f64) {
     let (rect, trouble) = (card.rect, consumer.severity.map(Ink::from));
     let frame = match (consumer.mood, trouble) {
         (Mood::Crashed, _) => Ink::Paper.fill().edged(Ink::Bad, 1.5).dashed(),
@@ -183,7 +199,7 @@ fn card_shapes(consumer: &FlowConsumer, card: &PlacedCard, busy: Option<f64>) ->
         let name = words_at(left, y, 12.0, &consumer.name).strong();
         // The dial has the number, too.
         let whole_name = (name.width() <= right - left).then(|| Ink::Text.text(name.clone()));
-        let has_no_records = consumer.records.is_empty() || consumer.mood == Mood::Crashed;
+        let has_no_records = !has_records || consumer.mood == Mood::Crashed;
         match state(y) {
             Some(_) if has_no_records => {
                 let below = state(rect.centre().y + 0.19 * rect.h).map(|state| (state.at.y, state.start()));

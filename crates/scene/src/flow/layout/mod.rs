@@ -16,7 +16,7 @@ mod tags;
 mod tail;
 
 pub(super) use bands::PlacedBand;
-pub(super) use cards::PlacedCard;
+pub(super) use cards::{PlacedCard, card_shapes};
 pub(super) use lanes::PlacedLane;
 pub(super) use links::PlacedLink;
 pub(crate) use pile::{PileScale, striped};

@@ -1,6 +1,6 @@
 //! A lag is a length. The first records of a pile are tiles, and the others are pressed into a bar.
 
-use crate::brokers::geometry::Rect;
+use crate::brokers::geometry::{Point, Rect};
 use crate::flow::model::FlowLane;
 use crate::flow::shape::{Ink, PathData, Shape};
 use crate::palette::Colour;
@@ -19,8 +19,13 @@ pub(crate) struct PileScale {
 
 impl PileScale {
     pub(crate) fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
+        Self::with_tiles(0.3, room, tile_width, half_lag)
+    }
+
+    /// The tiles take that share of the room.
+    pub(crate) fn with_tiles(share: f64, room: f64, tile_width: f64, half_lag: f64) -> Self {
         let pitch = tile_width + 3.0;
-        let tiles = ((0.3 * room / pitch) as u64).clamp(1, FlowLane::TILES);
+        let tiles = ((share * room / pitch) as u64).clamp(1, FlowLane::TILES);
         let bar = ((room - tiles as f64 * pitch).max(1.0), half_lag);
         Self { tiles, pitch, bar }
     }
@@ -37,10 +42,58 @@ impl PileScale {
     }
 
     /// The bar of a lane whose pile begins at `front`. It widens from the height of a tile to that of the lane.
-    pub(super) fn bar(&self, lane: &FlowLane, front: f64, y: f64, (low, high): (f64, f64)) -> Vec<Shape> {
-        let start = self.length(self.tiles);
+    pub(super) fn bar(&self, lane: &FlowLane, front: f64, y: f64, heights: (f64, f64)) -> Vec<Shape> {
+        let front = Point::new(front, y);
+        match lane.partition {
+            Some(_) => self.pressed(lane.waiting, lane.again, &lane.stripes, front, heights),
+            // The lane of all other partitions has no tiles.
+            None => self.drawn(
+                [(0.0, self.length(lane.waiting), Ink::Edge, false)].into_iter(),
+                front,
+                heights,
+            ),
+        }
+    }
+
+    /// The same for any pile. `again` records at its front were processed before. Each of the `stripes` has the number
+    /// of records in front of it, its colour, and whether it is quiet.
+    pub(crate) fn pressed(
+        &self,
+        waiting: u64,
+        again: u64,
+        stripes: &[(u64, Colour, bool)],
+        front: Point,
+        heights: (f64, f64),
+    ) -> Vec<Shape> {
+        let ends = stripes.iter().skip(1).map(|(in_front, ..)| *in_front).chain([waiting]);
+        let stretches = stripes
+            .iter()
+            .zip(ends)
+            .flat_map(|((in_front, colour, is_quiet), end)| {
+                let (from, to) = ((*in_front).max(self.tiles), end.min(waiting));
+                let again = again.clamp(from, to.max(from));
+                let own = (
+                    again,
+                    to,
+                    Ink::without_letters(*colour),
+                    *is_quiet && *colour != Colour::NONE,
+                );
+                [(from, again, Ink::Warn, true), own]
+            });
+        let stretches = stretches.map(|(from, to, ink, is_quiet)| (self.length(from), self.length(to), ink, is_quiet));
+        self.drawn(stretches, front, heights)
+    }
+
+    /// Each stretch has its two distances from the front, its colour, and whether it is quiet.
+    fn drawn(
+        &self,
+        stretches: impl Iterator<Item = (f64, f64, Ink, bool)>,
+        front: Point,
+        (low, high): (f64, f64),
+    ) -> Vec<Shape> {
+        let (start, Point { x: front, y }) = (self.length(self.tiles), front);
         let mut paths: BTreeMap<(Ink, bool), PathData> = BTreeMap::new();
-        let mut add = |from: f64, to: f64, ink: Ink, is_quiet: bool| {
+        for (from, to, ink, is_quiet) in stretches.filter(|(from, to, ..)| from < to) {
             // Wide stripes are cut, so that the bar looks like the many records that it is.
             let parts = ((to - from) / 5.0).round().max(1.0);
             let width = (to - from) / parts;
@@ -50,30 +103,6 @@ impl PileScale {
                 let gap = if width > 2.5 { 1.0 } else { 0.0 };
                 let stripe = Rect::new(front - near - width, y - height / 2.0, width - gap, height);
                 paths.entry((ink, is_quiet)).or_default().add_box(stripe, 0.0);
-            }
-        };
-        if lane.partition.is_none() && lane.waiting > 0 {
-            add(0.0, self.length(lane.waiting), Ink::Edge, false);
-        }
-        let ends = lane
-            .stripes
-            .iter()
-            .skip(1)
-            .map(|(in_front, ..)| *in_front)
-            .chain([lane.waiting]);
-        for ((in_front, colour, is_quiet), end) in lane.stripes.iter().zip(ends) {
-            let (from, to) = ((*in_front).max(self.tiles), end.min(lane.waiting));
-            let again = lane.again.clamp(from, to.max(from));
-            if from < again {
-                add(self.length(from), self.length(again), Ink::Warn, true);
-            }
-            if again < to {
-                add(
-                    self.length(again),
-                    self.length(to),
-                    Ink::without_letters(*colour),
-                    *is_quiet && *colour != Colour::NONE,
-                );
             }
         }
         let paint = |(ink, is_quiet): (Ink, bool)| ink.fill().faded(if is_quiet { 0.7 } else { 1.0 });

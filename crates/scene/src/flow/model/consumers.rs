@@ -151,7 +151,7 @@ pub(super) fn handled(story: &Story, record: &HandledRecord, station: Station) -
     shown
 }
 
-fn mood(status: ProcessStatus, has_partitions: bool) -> Mood {
+pub(in crate::flow) fn mood(status: ProcessStatus, has_partitions: bool) -> Mood {
     match status {
         ProcessStatus::Crashed | ProcessStatus::DiskLost => Mood::Crashed,
         ProcessStatus::Closed | ProcessStatus::Stopped => Mood::Closed,

@@ -7,7 +7,7 @@ mod sources;
 mod story;
 mod tail;
 
-pub(super) use consumers::{FlowConsumer, FlowLink, Mood};
+pub(super) use consumers::{FlowConsumer, FlowLink, Mood, mood};
 pub(super) use lanes::FlowLane;
 pub(super) use retries::SideLane;
 pub(super) use sources::{FlowBand, FlowSource, TypedKey};
@@ -247,7 +247,7 @@ pub(crate) fn virtual_per_wall(speed: Speed) -> f64 {
 }
 
 /// The highest rate of the scenario, so that the scales stay while it plays. A higher rate of now takes its place.
-fn usual_rate(world: Focus) -> f64 {
+pub(crate) fn usual_rate(world: Focus) -> f64 {
     let later = world
         .setup()
         .commands_for(world.topic)

@@ -5,6 +5,8 @@ use crate::brokers::label::LabelTone;
 use crate::brokers::layout::Layout;
 use crate::clients::ClientsScene;
 use crate::disks::DisksScene;
+use crate::drawing::Drawing;
+use crate::drawing::tests::drawing;
 use crate::flow::{FlowModel, FlowRequest, FlowScene, Ink, Motion, Shape};
 use crate::groups::GroupsScene;
 use crate::groups::chart::Chart;
@@ -12,14 +14,12 @@ use crate::log::scene::LogScene;
 use crate::queue::QueueScene;
 use crate::retries::scene::RetriesScene;
 use crate::shown::ShownRun;
-use crate::system::SystemScene;
-use crate::system::card::{Card, CardTone};
 use crate::trouble_marks::{TopicMarks, TroubleMark};
 use partitura_run::Run;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Severity;
-use partitura_run::view_id::{ChartLanes, ChartWindow};
+use partitura_run::view_id::{ChartLanes, ChartWindow, ViewId};
 
 /// The worst thing that a view draws; `None` if it looks healthy.
 type Alarm = fn(&Moment) -> Option<Severity>;
@@ -59,10 +59,8 @@ pub(super) struct Moment<'r> {
 }
 
 impl Moment<'_> {
-    pub(super) fn system(&self) -> SystemScene {
-        let (run, shown) = (self.run, &self.shown);
-        SystemScene::from_world(run.focus(), &shown.palette, Vec::new())
-            .with_troubles(run.focus(), &|other| shown.marked_troubles_of(run, other))
+    pub(super) fn system(&self) -> Drawing {
+        drawing(self.playback, ViewId::System, (1000.0, 600.0))
     }
 
     pub(super) fn log(&self) -> LogScene {
@@ -97,19 +95,20 @@ fn of_topic(marks: &TopicMarks) -> Option<Severity> {
 }
 
 fn system(moment: &Moment) -> Option<Severity> {
-    let scene = moment.system();
-    let cards = scene.bands.iter().flat_map(|band| &band.trees).flat_map(Card::all);
-    let marks = cards.chain(&scene.brokers).filter_map(|card| card.mark.as_ref());
-    let states = scene
-        .brokers
-        .iter()
-        .flat_map(|card| &card.lines)
-        .filter_map(|(tone, _)| match tone {
-            CardTone::Bad => Some(Severity::Fault),
-            CardTone::Warn => Some(Severity::Warning),
-            CardTone::Plain | CardTone::Good => None,
-        });
-    states.chain(worst(marks.chain(&scene.mark))).min()
+    let map = moment.system();
+    let shapes = map.layers.iter().flat_map(|layer| layer.shapes.iter());
+    shapes.filter_map(edge_severity).chain(worst(&map.mark)).min()
+}
+
+fn edge_severity(shape: &Shape) -> Option<Severity> {
+    match shape {
+        Shape::Figure(_, paint) => match paint.stroke?.0 {
+            Ink::Bad => Some(Severity::Fault),
+            Ink::Warn => Some(Severity::Warning),
+            _ => None,
+        },
+        _ => None,
+    }
 }
 
 fn flow(moment: &Moment) -> Option<Severity> {
@@ -127,16 +126,7 @@ fn flow(moment: &Moment) -> Option<Severity> {
         .layers
         .iter()
         .filter(|layer| !layer.id.ends_with("-pile") && !layer.id.ends_with("-records"));
-    let edges = frames
-        .flat_map(|layer| layer.shapes.iter())
-        .filter_map(|shape| match shape {
-            Shape::Figure(_, paint) => match paint.stroke?.0 {
-                Ink::Bad => Some(Severity::Fault),
-                Ink::Warn => Some(Severity::Warning),
-                _ => None,
-            },
-            _ => None,
-        });
+    let edges = frames.flat_map(|layer| layer.shapes.iter()).filter_map(edge_severity);
     edges
         .chain(worst(scene.heads.iter().filter_map(|head| head.mark.as_ref())))
         .min()

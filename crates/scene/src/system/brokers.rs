@@ -1,0 +1,76 @@
+//! The brokers, in a strip below the map. A lesson has it only if its step marks a broker.
+
+use crate::brokers::Target;
+use crate::brokers::geometry::Rect;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols;
+use crate::flow::shape::words_at;
+use crate::flow::{FlowTarget, Ink};
+use crate::process::ProcessStatus;
+use partitura_run::format::counted;
+use partitura_run::view_id::ViewId;
+
+/// The height of the strip; 0 without it.
+pub(super) fn height(sheet: &Sheet) -> f64 {
+    let is_marked = sheet
+        .shown
+        .pointed
+        .targets
+        .iter()
+        .any(|target| matches!(target, Target::Broker(_)));
+    if sheet.shown.details.is_free() || is_marked {
+        38.0
+    } else {
+        0.0
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
+    if strip.h == 0.0 {
+        return;
+    }
+    let (view, troubles, world) = (sheet.shown.view.clone(), sheet.shown.marked_troubles(), sheet.world);
+    let pitch = ((strip.w - 14.0) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
+    let left = (strip.w - pitch * view.brokers.len() as f64) / 2.0;
+    let mut shapes = Vec::new();
+    for (place, broker) in view.brokers.iter().enumerate() {
+        let rect = Rect::new(
+            left + place as f64 * pitch + 3.0,
+            strip.y + 6.0,
+            pitch - 6.0,
+            strip.h - 12.0,
+        );
+        let (status, id) = (ProcessStatus::from_broker(broker, &view), view.broker_ids.of(broker.id));
+        let state = if status == ProcessStatus::Running {
+            // The topics of the setup, without Kafka's own.
+            let partitions = world
+                .authoritative_image()
+                .partitions
+                .iter()
+                .filter(|(id, _)| world.is_listed(id.topic));
+            let leads = partitions.filter(|(_, state)| state.leader == Some(broker.id)).count();
+            format!("leads {}", counted(leads as u64, "partition"))
+        } else {
+            status.broker_words(broker)
+        };
+        let trouble = troubles.of_broker(broker.id).map(|trouble| trouble.severity);
+        let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
+        shapes.extend(symbols::card(rect, has_crashed, trouble));
+        let text = |text: String| words_at(rect.centre().x, rect.centre().y, sheet.font - 1.0, text).middle();
+        let short = text(format!("Broker {id}")).or(text(id.to_string()), rect.w - 6.0);
+        shapes.push(
+            trouble
+                .map_or(Ink::Soft, Ink::from)
+                .text(text(format!("Broker {id}: {state}")).or(short, rect.w - 6.0)),
+        );
+        let name = format!("broker {}", broker.id.0);
+        sheet.target(&name, rect);
+        sheet.part(
+            &name,
+            rect,
+            format!("Broker {id}: {state}."),
+            FlowTarget::Elsewhere(ViewId::Brokers.into()),
+        );
+    }
+    sheet.layer("brokers", shapes);
+}

@@ -1,0 +1,309 @@
+//! The parts of a run, and which one feeds which. Each part is there once.
+
+use crate::drawing::sheet::Sheet;
+use partitura_engine::apps::application::{Operation, Role};
+use partitura_engine::base::{NodeId, Scope, System};
+use partitura_engine::observe::ShareGroupView;
+use partitura_engine::sim::{Command, Focus, World};
+use partitura_engine::trace::Region;
+use partitura_lesson::Detail;
+
+/// What a node is.
+#[derive(Debug, Clone)]
+pub(super) enum Part {
+    /// All producers of a topic.
+    Producers,
+    Topic,
+    /// A consumer group with its application, which may be a stream step.
+    Group,
+    /// With its place among the share groups.
+    ShareGroup(u8, ShareGroupView),
+    /// All retry topics of a group.
+    Retries,
+    DeadLetters,
+    /// The database or service that a group's application writes to.
+    Sink,
+    System(System),
+    /// The consumers of another broker.
+    ConsumersOf(System),
+}
+
+/// A part of the run.
+pub(super) struct Node<'w> {
+    /// Its name after `part` in a lesson.
+    pub(super) name: String,
+    pub(super) part: Part,
+    /// Its topic and its group, in the world of its region.
+    pub(super) focus: Focus<'w>,
+    /// A run with one region has only east.
+    pub(super) region: Region,
+}
+
+impl Node<'_> {
+    /// The rows that it would like to have.
+    pub(super) fn rows(&self) -> usize {
+        match &self.part {
+            Part::Topic => self.focus.partition_count().max(self.focus.topic().partitions).into(),
+            Part::Group => self.focus.own_apps().count(),
+            Part::ShareGroup(_, group) => group.members.len(),
+            Part::Retries => self.focus.group().application.tiers().into(),
+            Part::ConsumersOf(system) => self
+                .focus
+                .other_broker(*system)
+                .map_or(0, |other| other.consumers().len()),
+            _ => 1,
+        }
+        .max(1)
+    }
+
+    /// Whether it is an application that keeps a count for each key.
+    pub(super) fn has_counts(&self) -> bool {
+        let stream = &self.focus.group().application.stream;
+        matches!(self.part, Part::Group) && stream.operation == Operation::Count && stream.window_us == 0
+    }
+}
+
+/// The parts that the map shows.
+#[derive(Default)]
+pub(super) struct Graph<'w> {
+    pub(super) nodes: Vec<Node<'w>>,
+    /// From the place of a node to that of the one that it feeds.
+    pub(super) edges: Vec<(usize, usize)>,
+}
+
+impl<'w> Graph<'w> {
+    pub(super) fn new(sheet: &Sheet<'w>) -> Self {
+        let (mut graph, shown) = (Self::default(), sheet.world);
+        let is_chosen = |detail| sheet.shown.details.chosen().is_some_and(|details| details.has(detail));
+        if is_chosen(Detail::OneGroup) {
+            let (topic, group) = (
+                graph.add_topic(shown, Region::East),
+                graph.add_group(shown, Region::East),
+            );
+            graph.connect(topic, group);
+            return graph;
+        }
+        let east = shown.world();
+        graph.add_region(east, Region::East);
+        if let Some(west) = east.region(Region::West) {
+            graph.add_region(west, Region::West);
+            graph.add_mirrors(east);
+        }
+        graph.add_other_brokers(east);
+        graph
+    }
+
+    /// The nodes that the one at that place feeds, with their places.
+    pub(super) fn fed_by(&self, place: usize) -> impl Iterator<Item = (usize, &Node<'w>)> {
+        let own = self.edges.iter().filter(move |(from, _)| *from == place);
+        own.map(|(_, to)| (*to, &self.nodes[*to]))
+    }
+
+    /// The groups and share groups that read the topic at that place.
+    pub(super) fn readers_of(&self, place: usize) -> Vec<&Node<'w>> {
+        let is_reader = |node: &&Node| matches!(node.part, Part::Group | Part::ShareGroup(..));
+        self.fed_by(place).map(|(_, node)| node).filter(is_reader).collect()
+    }
+
+    /// The group whose application writes the topic at that place.
+    pub(super) fn writer_of(&self, place: usize) -> Option<&Node<'w>> {
+        let writers = self.edges.iter().filter(|(_, to)| *to == place);
+        writers
+            .map(|(from, _)| &self.nodes[*from])
+            .find(|node| matches!(node.part, Part::Group))
+    }
+
+    /// Whether the group at that place reads a topic that others read, too.
+    pub(super) fn shares_a_topic(&self, place: usize) -> bool {
+        self.edges
+            .iter()
+            .any(|(from, to)| *to == place && self.readers_of(*from).len() > 1)
+    }
+
+    /// The place of a node, which is added if it is new.
+    fn node(&mut self, name: &str, part: Part, focus: Focus<'w>, region: Region) -> usize {
+        let is_same = |node: &Node| node.name == name_in(region, name) && node.part.is_like(&part);
+        self.nodes.iter().position(is_same).unwrap_or_else(|| {
+            let mut name = name_in(region, name);
+            // A group can have the name of a topic.
+            if self.nodes.iter().any(|node| node.name == name) {
+                name = format!("{name} {}", self.nodes.len());
+            }
+            self.nodes.push(Node {
+                name,
+                part,
+                focus,
+                region,
+            });
+            self.nodes.len() - 1
+        })
+    }
+
+    fn connect(&mut self, from: usize, to: usize) {
+        if !self.edges.contains(&(from, to)) {
+            self.edges.push((from, to));
+        }
+    }
+
+    /// Adds a node that the one at `from` feeds.
+    fn feed(&mut self, from: usize, name: &str, part: Part, focus: Focus<'w>) -> usize {
+        let to = self.node(name, part, focus, self.nodes[from].region);
+        self.connect(from, to);
+        to
+    }
+
+    fn add_region(&mut self, world: &'w World, region: Region) {
+        let regions = &world.setup().systems.regions;
+        for topic in world.topics() {
+            let name = &topic.topic().name;
+            // Only one region is active at first. What the other one lacks would only be empty boxes.
+            let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_copy(name);
+            let is_empty = || topic.rate() == 0 && topic.longest_logs().all(|replica| replica.log().end() == 0);
+            if region == Region::West && !regions.concerns(name) || is_spare && is_empty() {
+                continue;
+            }
+            let place = self.add_topic(topic, region);
+            for group in topic.groups().filter(|group| is_used(*group)) {
+                let reader = self.add_group(group, region);
+                self.connect(place, reader);
+            }
+            for (number, group) in (0..).zip(topic.share_groups()) {
+                let name = group.id.clone();
+                self.feed(place, &name, Part::ShareGroup(number, group), topic);
+            }
+        }
+    }
+
+    /// Adds a topic with all that writes it, apart from applications and MirrorMaker.
+    fn add_topic(&mut self, topic: Focus<'w>, region: Region) -> usize {
+        let (name, setup) = (&topic.topic().name, topic.setup());
+        let place = self.node(name, Part::Topic, topic, region);
+        let is_served = *name == setup.systems.service_topic && topic.service().is_some();
+        let is_output = setup.groups.iter().any(|group| group.application.output_topic == *name);
+        let is_derived = is_served || is_output || setup.systems.regions.is_copy(name);
+        if !is_derived || topic.rate() > 0 {
+            let producers = self.node(&format!("producers of {name}"), Part::Producers, topic, region);
+            self.connect(producers, place);
+        }
+        if is_served {
+            let service = self.node(System::Service.name(), Part::System(System::Service), topic, region);
+            let mut system = |from, system: System| {
+                let is_there = setup.systems.has(system);
+                is_there.then(|| self.feed(from, system.name(), Part::System(system), topic))
+            };
+            system(service, System::Registry);
+            let connect = system(service, System::Database).and_then(|database| system(database, System::Connect));
+            self.connect(connect.unwrap_or(service), place);
+        }
+        place
+    }
+
+    /// Adds a group with all that its application writes.
+    fn add_group(&mut self, group: Focus<'w>, region: Region) -> usize {
+        let (name, application) = (group.group().name(), &group.group().application);
+        let place = self.node(name, Part::Group, group, region);
+        if let Some(output) = group.setup().find_topic(&application.output_topic) {
+            self.feed(
+                place,
+                &application.output_topic,
+                Part::Topic,
+                group.world().on_topic(output),
+            );
+        }
+        if has_sink(group) {
+            self.feed(place, &format!("sink of {name}"), Part::Sink, group);
+        }
+        let mut last = place;
+        if application.tiers() > 0 {
+            last = self.feed(place, &format!("retries of {name}"), Part::Retries, group);
+        }
+        if application.has_dead_letters() {
+            self.feed(last, &group.topic_for(Role::DeadLetter), Part::DeadLetters, group);
+        }
+        place
+    }
+
+    /// MirrorMaker runs in the region that it writes to.
+    fn add_mirrors(&mut self, east: &'w World) {
+        for region in Region::ALL {
+            let topic = |graph: &Self, region: Region, of: fn(&'w World) -> Option<Focus<'w>>| {
+                let name = name_in(region, &of(east.region(region)?)?.topic().name);
+                graph.nodes.iter().position(|node| node.name == name)
+            };
+            let (source, copy) = (
+                topic(self, region.other(), World::mirrored),
+                topic(self, region, World::mirror_copy),
+            );
+            if let Some((source, copy)) = source
+                .zip(copy)
+                .filter(|(_, copy)| self.nodes[*copy].focus.mirror().is_some())
+            {
+                let mirror = self.node(
+                    System::Mirror.name(),
+                    Part::System(System::Mirror),
+                    self.nodes[copy].focus,
+                    region,
+                );
+                self.connect(source, mirror);
+                self.connect(mirror, copy);
+            }
+        }
+    }
+
+    fn add_other_brokers(&mut self, world: &'w World) {
+        for system in System::OTHER_BROKERS
+            .into_iter()
+            .filter(|system| world.other_broker(*system).is_some())
+        {
+            let topic = world.beside_other_brokers();
+            let producers = self.node(
+                &format!("producers of {}", topic.topic().name),
+                Part::Producers,
+                topic,
+                Region::East,
+            );
+            let broker = self.feed(producers, system.name(), Part::System(system), topic);
+            self.feed(
+                broker,
+                &format!("consumers of {}", system.name()),
+                Part::ConsumersOf(system),
+                topic,
+            );
+        }
+    }
+}
+
+impl Part {
+    fn is_like(&self, other: &Self) -> bool {
+        std::mem::discriminant(self) == std::mem::discriminant(other)
+    }
+}
+
+/// The parts of west have its name in front.
+fn name_in(region: Region, name: &str) -> String {
+    if region == Region::West {
+        format!("west {name}")
+    } else {
+        name.to_owned()
+    }
+}
+
+/// Whether a group has consumers, or has had some.
+fn is_used(group: Focus) -> bool {
+    group.own_apps().next().is_some() || group.reads().processed > 0
+}
+
+/// Each application has effects. Their place is drawn if the run does something with it.
+fn has_sink(group: Focus) -> bool {
+    let is_switched = |(_, command): &(_, Command)| {
+        let (name, command) = command.split();
+        let addressee = group.setup().addressee(Scope::Group, name);
+        matches!(command, Command::Downstream { .. }) && addressee == Some(group.group)
+    };
+    group.is_sink_down() || group.group().downstream.dedup || group.setup().commands.iter().any(is_switched)
+}
+
+/// Whether any broker of that world runs.
+pub(super) fn is_up(world: &World) -> bool {
+    (1..=world.setup().brokers).any(|number| world.is_there(NodeId::Broker(number)))
+}

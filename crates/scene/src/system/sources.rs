@@ -1,0 +1,91 @@
+//! The card of a topic's producers.
+
+use super::card::{Card, Heading};
+use super::glyphs;
+use super::topics::click;
+use crate::brokers::geometry::{Point, Rect};
+use crate::drawing::symbols;
+use crate::flow::shape::{PathData, around};
+use crate::flow::{Ink, rate_words, striped};
+use crate::palette::Colour;
+use crate::trouble_marks::TroubleMark;
+use partitura_engine::observe::Unit;
+use partitura_engine::trace::Region;
+use partitura_lesson::Detail;
+use partitura_run::format::{counted, grouped, with_unit};
+
+pub(super) fn draw(card: &mut Card) {
+    let (topic, troubles) = (card.focus, card.troubles(card.focus));
+    let (setup, writes) = (topic.topic(), topic.writes());
+    let stuck: u64 = (0..topic.partition_count())
+        .map(|index| troubles.waiting_for(index))
+        .sum();
+    let mark = troubles.of_producers().map(|trouble| TroubleMark {
+        sentence: troubles.summed_up(trouble),
+        ..trouble.into()
+    });
+    let mut room = card.body;
+    if stuck > 0 {
+        let length = room.w * stuck as f64 / (stuck as f64 + 200.0);
+        let pile = Rect::new(room.right() - length, room.centre().y, length, room.h / 2.0);
+        card.shapes.extend(striped(
+            pile,
+            mark.as_ref().map_or(Ink::Warn, |mark| mark.severity.into()),
+        ));
+        room.h = room.h / 2.0 - 2.0;
+    }
+    let shows_size = card
+        .sheet
+        .shown
+        .details
+        .chosen()
+        .is_some_and(|details| details.has(Detail::Bytes));
+    if shows_size || writes.too_large > 0 {
+        record_and_gate(card, room);
+    } else {
+        card.shapes.extend(glyphs::servers(room, setup.producers.into()));
+    }
+    let size = with_unit(setup.workload.value_bytes.into(), Unit::Bytes).replace(".0 ", " ");
+    let note = match topic.rate() {
+        _ if shows_size => format!("{size} each"),
+        0 => "no traffic".to_owned(),
+        rate => rate_words(rate.into()),
+    };
+    let mut facts = vec![format!("{} acknowledged", grouped(writes.acknowledged))];
+    facts.extend((writes.too_large > 0 && card.may_tell()).then(|| format!("{} too large", grouped(writes.too_large))));
+    if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
+        card.sheet.target("producers", card.ports.rect);
+    }
+    card.frame(Heading {
+        mark,
+        facts,
+        ..Heading::new(counted(setup.producers.into(), "producer"), note, click(card))
+    });
+}
+
+/// A record as an area, in front of an opening of `max.request.size`.
+fn record_and_gate(card: &mut Card, room: Rect) {
+    let (setup, y) = (card.focus.topic(), room.centre().y);
+    let (bytes, limit) = (
+        f64::from(setup.workload.value_bytes),
+        f64::from(setup.producer.max_request_size),
+    );
+    let most = room.h.min(room.w - 12.0);
+    let opening = most * (limit / bytes.max(20.0 * limit)).sqrt();
+    let side = (opening * (bytes / limit).sqrt()).max(4.0);
+    let x = room.right() - 3.0;
+    let mut wall = PathData::lines(&[(x, room.y), (x, y - opening / 2.0 - 3.0)]);
+    wall.add_lines(&[(x, y + opening / 2.0 + 3.0), (x, room.bottom())]);
+    card.shapes.push(Ink::Text.stroke(5.0).path(wall));
+    let is_refused = card.focus.writes().too_large > 0 && card.may_tell();
+    let record = around(Point::new(x - 6.0 - side / 2.0, y), side, side);
+    card.shapes
+        .push(Ink::Key(Colour::from_rank(0)).fill().rect(record, 0.08 * side));
+    if is_refused {
+        card.shapes.extend(symbols::cross_sign(
+            Point::new(x - 4.0, y),
+            (0.12 * side).clamp(7.0, 14.0),
+            Ink::Bad,
+        ));
+    }
+}
