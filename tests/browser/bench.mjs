@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { lastStep, randomJumps } from "./jumps.mjs";
-import { millionRows, oneRun, twoRuns } from "./scenes.mjs";
+import { flowAtLimits, millionRows, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { measureSpeed } from "./speed.mjs";
 
@@ -112,6 +112,8 @@ async function measureAll(engine) {
   tell("the first text, at 1.6 Mbit/s with 150 ms latency", told(texts, 0), "1000 ms");
   tell("script time of a frame, p95", told(await rounds(oneRun, frameTime), 1), "8 ms");
   tell("the same with two runs side by side", told(await rounds(twoRuns, frameTime), 1), "12 ms");
+  tell("the same for the flow at its limits", told(await rounds(flowAtLimits, frameTime), 1), "none");
+  tell("the same for a map with twelve topics", told(await rounds(twelveTopics, frameTime), 1), "that of the flow");
   const { times, keyframes } = await randomJumps(browser, site.url);
   tell("a jump in ten minutes of a million records, p95", `${times.sort((a, b) => a - b)[94].toFixed(0)} ms`, "100 ms");
   tell("the keyframes of that run", `${keyframes.toFixed(1)} MB`, "64 MB");

@@ -3,7 +3,7 @@
 
 import { countDrawing } from "./drawing.mjs";
 import { openFlow, POISON } from "./flow.mjs";
-import { oneRun, twoRuns } from "./scenes.mjs";
+import { flowAtLimits, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { expect, frames, id, open, pass, playUntil, test, visit } from "./support.mjs";
 
 /** Counts the calls of browser functions, the records drawn, and the elements changed. */
@@ -77,6 +77,14 @@ for (const { name, scene, turns, calls, elements } of [
     expect(most(costs, "elements"), "elements changed in one frame").toBeLessThanOrEqual(elements);
   });
 }
+
+test("a map with twelve topics makes no more work than the flow at its limits", async ({ page, context }) => {
+  const flow = await playCounted(page, `./${flowAtLimits}`);
+  const map = await playCounted(await context.newPage(), `./${twelveTopics}`);
+  const sum = (costs, name) => costs.reduce((sum, cost) => sum + cost[name], 0);
+  expect(most(map, "records"), "records in flight").toBeGreaterThan(50);
+  for (const name of ["calls", "elements"]) expect(sum(map, name), name).toBeLessThanOrEqual(sum(flow, name));
+});
 
 test("a frame computes the styles of what has changed, and not those of the whole page", async ({ page, browser }) => {
   await open(page, oneRun);

@@ -1,42 +1,67 @@
-// The view System: the flow of records, the systems around Kafka, and what a person can do to them.
+// The map of the view System: its parts, a followed record, and what a person can do to the systems around Kafka.
 
-import { arrive, expect, expectAccessibleEverywhere, id, open, playFast, playUntil, test, visit } from "./support.mjs";
+import { expect, expectAccessibleEverywhere, id, open, playFast, playUntil, test, visit } from "./support.mjs";
+
+const RUN = "./#v1;scenario=empty-cluster;room=system";
+const PIPELINE = `${RUN};more.topics=payments;events/rate=20;app/output.topic=payments;more.groups=sink:2;sink/group.topics=payments`;
+
+/** The words of a part, which its tooltip and a screen reader have. */
+const words = (page, part) => page.getByTestId(`part-${part}`).getAttribute("aria-label");
+const says = (page, part, text) => (expect) => expect(id(page, `part-${part}`)).toHaveAttribute("aria-label", text);
+
+async function choose(page, part, entry) {
+  await id(page, `part-${part}`).click({ position: { x: 14, y: 14 } });
+  await page.getByRole("menuitem", { name: entry }).click();
+}
+
+test("a person follows a record, and it stops in front of a group that is down", async ({ page }) => {
+  await open(page, `${PIPELINE};at=6;@5=crash:c4;@5=crash:c5`);
+  await id(page, "follow-record").click();
+  await expect(id(page, "follow-record")).toHaveAttribute("aria-pressed", "true");
+  await playFast(page);
+  await playUntil(page, (expect) => expect(page.getByRole("img", { name: /waits in payments/ })).toBeAttached());
+  expect(await words(page, "sink")).toMatch(/crashed|down/);
+});
 
 test("a person kills the service between its writes, and a row has no event", async ({ page }) => {
-  await open(page, "./#v1;scenario=dual-write;room=system;at=11.000");
-  await expect(id(page, "part-db")).toContainText("1 without an event");
-  await page.getByRole("button", { name: "Kill between writes: service" }).click();
+  await open(page, `${RUN};service.topic=events;service.rate=5;service.writes=database-first;at=6`);
+  await choose(page, "service", /Kill between writes/);
   await expect(page).toHaveURL(/=crash-between/);
   await playFast(page);
-  await playUntil(page, (expect) => expect(id(page, "part-service")).toContainText("down"));
-  await expect(id(page, "part-db")).toContainText("2 without an event");
+  await playUntil(page, says(page, "db", /1 without an event/));
+  expect(await words(page, "service")).toContain("down");
 });
 
-test("one button upgrades all brokers", async ({ page }) => {
-  await open(page, "./#v1;scenario=empty-cluster;room=system;at=5.000");
-  await page.getByRole("button", { name: "Upgrade: brokers" }).click();
-  await playFast(page);
-  await playUntil(page, (expect) => expect(id(page, "system").getByText("new version")).toHaveCount(3));
-});
-
-test("an alert leads to its cause", async ({ page }) => {
-  await open(page, "./#v1;scenario=alerts;room=system;at=10.000");
-  await expect(id(page, "alert-OfflinePartitionsCount")).toContainText("quiet");
-  await id(page, "why-UnderReplicatedPartitions").click();
-  await arrive(page);
-  await expect(page.getByRole("complementary", { name: /^Settings/ })).toContainText(/stopped broker 1/i);
+test("the menu of the database and a button lead to the scene of the outbox, and the bar leads back", async ({
+  page,
+}) => {
+  await open(page, `${RUN};service.topic=events;service.rate=5;service.writes=outbox;at=6`);
+  await choose(page, "db", /Look inside/);
+  await expect(id(page, "outbox")).toBeVisible();
+  await id(page, "view-back").click();
+  await id(page, "open-outbox").click();
+  await expect(page).toHaveURL(/room=outbox/);
 });
 
 test("a person loses a region, and fails over to the other one", async ({ page }) => {
-  await open(page, "./#v1;scenario=region-fails;room=system;at=12.000");
-  await page.getByRole("button", { name: "Lose the region: east" }).click();
-  await page.getByRole("button", { name: "Fail over to here: west" }).click();
+  const regions = "more.topics=west.events;app/group.topics=events,west.events;mirror.topic=events";
+  await open(page, `${RUN};${regions};events/rate=20;at=8`);
+  await choose(page, "east", /Lose the region/);
+  await choose(page, "west", /Fail over/);
   await playFast(page);
-  await playUntil(page, (expect) => expect(id(page, "band-west")).toContainText("processed in both regions"));
+  await playUntil(page, says(page, "west app", /[1-9]\d* processed/));
+  expect(await words(page, "east")).toContain("down");
+});
+
+test("the arrow keys go from part to part", async ({ page }) => {
+  await open(page, `${PIPELINE};at=6`);
+  await id(page, "part-events").focus();
+  await page.keyboard.press("ArrowRight");
+  await expect(id(page, "part-app")).toBeFocused();
 });
 
 test("a term leads to the moment that shows it, also with the keyboard", async ({ page }) => {
-  await visit(page, "./#v1;scenario=fan-out;step=1");
+  await visit(page, "./#v1;scenario=fan-out;step=3");
   await page.locator(".answers button").first().click();
   await id(page, "finish-clip").click();
   await expect(page.locator(".term").first()).toHaveText("lag");
@@ -51,6 +76,6 @@ test("a term leads to the moment that shows it, also with the keyboard", async (
 });
 
 test("the view is accessible in both themes, on a laptop and on a phone", async ({ page }) => {
-  await open(page, "./#v1;scenario=sqs-and-pulsar;rabbitmq.queue=on;alerts=on;room=system;at=15.000");
+  await open(page, `${RUN};rate=20;rabbitmq.queue=on;failure.policy=retry-topics;at=8`);
   await expectAccessibleEverywhere(page);
 });
