@@ -65,7 +65,7 @@ test("the calculator is accessible, and Play opens a run of the calculated size"
 });
 
 test("from a lesson, the link of the calculator opens the empty cluster", async ({ page }) => {
-  await open(page, "./#v1;scenario=how-big;at=6.000;room=system");
+  await open(page, "./#v1;scenario=how-big;rate=1000;value.bytes=1000;at=3.000;room=system");
   await id(page, "sizing").click();
   const dialog = page.getByRole("dialog", { name: "How big a cluster?" });
   await expect(dialog.getByLabel("Records/s")).toBeFocused();

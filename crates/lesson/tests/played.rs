@@ -1,4 +1,4 @@
-//! Plays a built-in scenario with other settings and actions.
+//! Plays a built-in scenario, or one of `runs/`, with other settings and actions.
 
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{ScopedSetting, Setup, parse_action, validate};
@@ -6,6 +6,11 @@ use partitura_engine::sim::{Selection, World};
 use partitura_lesson::Scenario;
 
 pub(crate) struct Played(pub(crate) World);
+
+fn own_run(id: &str) -> Scenario {
+    let path = format!("{}/tests/runs/{id}.toml", env!("CARGO_MANIFEST_DIR"));
+    Scenario::parse(&std::fs::read_to_string(&path).expect(&path)).unwrap()
+}
 
 impl Played {
     /// The actions replace those of the script. Times are in milliseconds.
@@ -26,7 +31,11 @@ impl Played {
 
     /// The setup of such a run, which may be invalid.
     pub(crate) fn setup(id: &str, settings: &[(&str, &str)], actions: &[(u64, &str)]) -> Setup {
-        Self::changed(Scenario::built_in(id).unwrap().setup, settings, actions)
+        Self::changed(
+            Scenario::built_in(id).unwrap_or_else(|| own_run(id)).setup,
+            settings,
+            actions,
+        )
     }
 
     /// The same for any setup.

@@ -17,7 +17,7 @@ fn a_former_owner_overwrites_counts_with_older_ones_unless_it_has_transactions()
     ];
     let missing = |guarantee| {
         let run = Played::new(
-            "stream-restart",
+            "counting-stream",
             &[DYNAMIC, ("processing.guarantee", guarantee)],
             &actions,
         )
@@ -32,7 +32,12 @@ fn a_former_owner_overwrites_counts_with_older_ones_unless_it_has_transactions()
 fn a_restart_waits_for_the_session_unless_close_leaves_the_group() {
     let actions = [(10_000, "stop:c1"), (10_500, "start:c1")];
     let counted = |leaves, seconds| {
-        let run = Played::new("stream-restart", &[DYNAMIC, ("leave.group.on.close", leaves)], &actions).until(seconds);
+        let run = Played::new(
+            "counting-stream",
+            &[DYNAMIC, ("leave.group.on.close", leaves)],
+            &actions,
+        )
+        .until(seconds);
         run.read("counter", "counted")
     };
     assert_eq!(counted("false", 50), 0);
@@ -53,7 +58,7 @@ fn a_task_is_committed_before_it_moves() {
                 ("processing.guarantee", guarantee),
                 ("commit.interval.ms", "9000"),
             ];
-            let run = Played::new("stream-restart", &settings, &actions).until(45);
+            let run = Played::new("counting-stream", &settings, &actions).until(45);
             let [sent, processed, counted] = ["sent", "processed", "counted"].map(|name| run.read("counter", name));
             assert_eq!([processed, counted], [sent, sent], "{protocol}, {guarantee}");
         }
@@ -63,7 +68,7 @@ fn a_task_is_committed_before_it_moves() {
 #[test]
 fn a_full_cache_is_written_before_the_commit() {
     let written = |bytes| {
-        let run = Played::new("stream-restart", &[("statestore.cache.max.bytes", bytes)], &[]).until(25);
+        let run = Played::new("counting-stream", &[("statestore.cache.max.bytes", bytes)], &[]).until(25);
         run.0.on_topic(1).leader_of(0).unwrap().log().end()
     };
     let [none, two_keys, all_keys] = ["0", "200", "300"].map(written);
@@ -108,7 +113,7 @@ fn a_task_that_waits_finds_a_row_that_is_older_and_comes_later() {
 
 #[test]
 fn a_record_that_fails_ends_the_application_without_a_commit_unless_it_is_skipped() {
-    for (lesson, group) in [("stream-restart", "counter"), ("table-join", "enrich")] {
+    for (lesson, group) in [("counting-stream", "counter"), ("table-join", "enrich")] {
         let after = |policy| {
             let settings = [
                 ("downstream", "down"),
@@ -139,12 +144,12 @@ fn settings_of_kafka_streams_are_refused_without_it() {
             "needs Kafka Streams",
         ),
         (
-            "stream-restart",
+            "counting-stream",
             "errors.dead.letter.queue.topic.name",
             "counts-changelog",
             "other records are written",
         ),
-        ("stream-restart", "window.emit", "suppress", "needs a window.size.ms"),
+        ("counting-stream", "window.emit", "suppress", "needs a window.size.ms"),
     ] {
         let problem = validate(&Played::setup(lesson, &[(setting, value)], &[])).unwrap_err();
         assert!(problem.message.contains(reason), "{setting}: {}", problem.message);

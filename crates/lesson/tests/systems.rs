@@ -86,7 +86,7 @@ fn snapshots_rebuild_a_state_in_a_tenth_of_the_time() {
         (72_000, "start:c1"),
         (72_000, "start:c2"),
     ];
-    let run = Played::new("event-sourcing", &[], &actions).until(90);
+    let run = Played::new("two-restores", &[], &actions).until(90);
     let [replay, snapshots] = ["replays", "from-snapshot"].map(|group| figures(&run, group, ["restore_ms", "counted"]));
     assert_eq!(replay[1], snapshots[1]);
     assert!(
@@ -153,7 +153,7 @@ fn settings_that_do_not_fit_together_are_refused_with_a_reason() {
         ("dual-write", "service.topic", "bills", "there is no such topic"),
         ("dual-write", "rate", "5", "set its rate to 0"),
         (
-            "stream-restart",
+            "counting-stream",
             "counts-changelog/partitions",
             "2",
             "as many partitions as the input",
@@ -215,7 +215,7 @@ fn markers_of_transactions_are_not_missing_in_the_other_region() {
 #[test]
 fn an_application_ends_when_its_input_gets_more_partitions_than_its_changelog() {
     let run = Played::new(
-        "stream-restart",
+        "counting-stream",
         &[("metadata.max.age.ms", "1000")],
         &[(5_000, "add-partitions:3")],
     )
@@ -232,7 +232,7 @@ fn a_restart_keeps_the_counts_of_many_windows_with_late_records() {
         ("counter/late.percent", "50"),
     ];
     let actions = [(90_000, "rate:0"), (95_000, "stop:c1"), (96_000, "start:c1")];
-    let run = Played::new("stream-restart", &settings, &actions).until(130);
+    let run = Played::new("counting-stream", &settings, &actions).until(130);
     let [counted, miscounted] = figures(&run, "counter", ["counted", "miscounted"]);
     assert!(counted > 300 && miscounted == 0, "{counted}, {miscounted}");
 }

@@ -19,7 +19,7 @@ fn inputs_at(fragment: &str) -> (SizingInputs, Vec<&'static str>) {
 
 #[test]
 fn the_lesson_and_the_practice_question_agree_with_the_calculator() {
-    let (inputs, remarks) = inputs_at("v1;scenario=how-big;at=6");
+    let (inputs, remarks) = inputs_at("v1;scenario=empty-cluster;rate=1000;value.bytes=1000;processing.ms=5");
     assert_eq!(remarks, [""; 0]);
     let size = ClusterSize::new(inputs);
     assert_eq!(

@@ -251,7 +251,7 @@ fn the_retention_of_a_topic_is_not_rounded() {
 #[test]
 fn with_bytes_a_compressed_batch_is_narrower() {
     let bytes = ShownDetails::Chosen(partitura_lesson::Details::NONE.with(Detail::Bytes));
-    let scene = at(&mut run("batches", &[]), 11_000, None).with_details(bytes);
+    let scene = at(&mut run("compression", &[]), 11_000, None).with_details(bytes);
     let last = |topic: usize| *scene.topics[topic].copies[0].widths.last().unwrap();
     assert!(last(0) > 0.9 && last(1) > last(0), "a single record grows a little");
     assert!((0.1..0.17).contains(&last(2)), "a seventh, not {}", last(2));
@@ -260,7 +260,7 @@ fn with_bytes_a_compressed_batch_is_narrower() {
 
 #[test]
 fn segments_and_bytes_are_left_out_unless_the_step_draws_them() {
-    let scene = at(&mut run("batches", &[]), 11_000, None);
+    let scene = at(&mut run("compression", &[]), 11_000, None);
     let plain = scene
         .clone()
         .with_details(ShownDetails::Chosen(partitura_lesson::Details::NONE));
