@@ -1,12 +1,14 @@
 //! Reading from followers, quotas for one client id, two producers with one transactional id, and leaders that resign
 //! late in a storm. Drawn from a random stream of its own, so that the rest of the storm does not change.
 
+use super::Storm;
 use super::draw::Draw;
 use super::systems::set_for_run;
 use super::topics::set;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{EventId, Micros};
 use partitura_engine::setup::{Setup, parse_action};
-use partitura_engine::sim::Command;
+use partitura_engine::sim::{Command, World};
+use partitura_engine::trace::Fact;
 
 /// The `client.id` that gets a quota.
 const CLIENT_ID: &str = "shared";
@@ -94,6 +96,19 @@ fn one_transactional_id(setup: &Setup) -> Vec<String> {
         format!("transactional-id:p{last}:{id}-1"),
         format!("transactional-id:p{last}:{id}-own"),
     ]
+}
+
+/// The end of the longest throttle time since the event `seen`, among those that began while a quota could be in force.
+/// Lifting a quota does not shorten them. They can be minutes: if an id loses its own quota before the lower default is
+/// lifted, all that it has just used counts against the default.
+pub(super) fn throttled_until(world: &World, seen: EventId, storm: &Storm) -> Micros {
+    let lifted_us = storm.calm_us + Storm::STARTED_AGAIN_US[2];
+    let events = world.trace().since(seen).filter(|event| event.at <= lifted_us);
+    let ends = events.filter_map(|event| match event.fact {
+        Fact::Throttled { throttle_ms, .. } => Some(event.at + 1_000 * Micros::from(throttle_ms)),
+        _ => None,
+    });
+    ends.max().unwrap_or(0)
 }
 
 /// Removes the quotas of the id.

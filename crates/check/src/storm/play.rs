@@ -1,6 +1,6 @@
 //! Plays a storm and checks all invariants.
 
-use super::{Storm, Theme, applications, converge, left_over, logs};
+use super::{Storm, Theme, applications, clients, converge, left_over, logs};
 use crate::{Broken, Checker, Coverage, Violation};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
@@ -83,7 +83,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
     // The work done so far, and the time when it last changed.
     let mut work = (0, storm.calm_us);
     let mut redrives = 0;
-    let mut seen = 0;
+    let (mut seen, mut throttled_until) = (0, 0);
     // `send()` handles one record after the other, and may block for `max.block.ms` with each.
     let blocks = storm
         .calm_setup
@@ -93,7 +93,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
     let at_work_for = blocks.fold(AT_WORK_FOR_US, Micros::max);
     while world
         .next_event_at()
-        .is_some_and(|at| at <= storm.until_us.max(work.1 + at_work_for))
+        .is_some_and(|at| at <= storm.until_us.max(work.1.max(throttled_until) + at_work_for))
     {
         if world.next_event_at().is_some_and(|at| at > look_at) {
             if converge::unconverged(world, checker).is_none() {
@@ -104,6 +104,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
                     world.schedule(look_at, command);
                 }
             }
+            throttled_until = clients::throttled_until(world, seen, storm).max(throttled_until);
             seen = world.trace().count();
             let done = converge::work_done(world);
             if done != work.0 {
