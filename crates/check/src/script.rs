@@ -34,6 +34,8 @@ pub(super) struct Script {
     power_cuts: BrokerSet,
     /// The groups whose positions or offsets an action has moved.
     moved: BTreeSet<String>,
+    /// The groups of which an action has ended or frozen a consumer.
+    interrupted: BTreeSet<String>,
 }
 
 /// What the script allows for one topic. A request can be delayed or lost, so a later action takes nothing back.
@@ -97,6 +99,7 @@ impl Script {
             lost_disks: BrokerSet::default(),
             power_cuts: BrokerSet::default(),
             moved: BTreeSet::new(),
+            interrupted: BTreeSet::new(),
         }
     }
 
@@ -132,6 +135,11 @@ impl Script {
         self.moved.contains(group)
     }
 
+    /// Whether an action has ended or frozen a consumer of the group, so that it may read records again.
+    pub(super) fn has_interrupted(&self, group: &str) -> bool {
+        self.interrupted.contains(group)
+    }
+
     /// Takes the actions up to that time into account.
     pub(super) fn advance(&mut self, until: Micros, world: &World) {
         while let Some((at, command)) = self.coming.pop_if(|(at, _)| *at <= until) {
@@ -160,6 +168,9 @@ impl Script {
                 let brokers = (1..=setup.brokers).map(BrokerId);
                 let in_rack = brokers.filter(|broker| setup.rack_of(*broker) == Some(rack));
                 self.power_cuts = self.power_cuts.iter().chain(in_rack).collect();
+            }
+            (Command::Process { node, fault }, _) if !matches!(fault, ProcessFault::Start | ProcessFault::Resume) => {
+                self.interrupted.extend(world.group_of(*node).map(ToString::to_string));
             }
             (Command::Seek { consumer, .. }, _) => {
                 let group = world.group_of(NodeId::Consumer(*consumer));

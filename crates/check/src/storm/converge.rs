@@ -94,7 +94,8 @@ fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
 fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
     // A schema is lost with the records of the registry's topic.
     let waits_for_schema = focus.own_apps().any(|(_, app)| app.waits_for_schema());
-    // The application's store of keys still has a record that is lost. Later ones must follow it, and may not fit.
+    // The application's store of keys still has a record that is lost, or whose consumer ended before it learned that
+    // the copy was refused. Other records of its key must follow it, and may not fit.
     let application = &focus.group().application;
     let follows_in_vain = application.keep_order
         && application.copies != CopyConfig::default()
@@ -102,10 +103,10 @@ fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
     hanging_transaction(focus, checker)
         .or_else(|| gap_at_the_end(focus, checker))
         .or_else(|| {
-            checker
-                .history()
-                .topic_loss(&focus.topic().name)
-                .filter(|_| follows_in_vain)
+            let (history, group) = (checker.history(), focus.group().name());
+            let read_again = history.script().has_interrupted(group).then_some(Waiver::ReadAgain);
+            let why = history.topic_loss(&focus.topic().name).or(read_again);
+            why.filter(|_| follows_in_vain)
         })
         .or_else(|| checker.history().topic_loss(SCHEMAS_TOPIC).filter(|_| waits_for_schema))
 }
