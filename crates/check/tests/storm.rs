@@ -242,6 +242,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/throttled-by-the-default-for-a-moment.toml"),
         // A consumer crashed before its copy was refused. The key stayed in retry, and an earlier record had to follow.
         include_str!("storms/a-key-in-retry-without-a-copy.toml"),
+        // Retention hid a divergence, and the former leader took a retry for a duplicate, as in Kafka.
+        include_str!("storms/a-duplicate-of-what-was-never-committed.toml"),
         // A leader sent two assignments in one generation, and the next coordinator loaded the other one, as in Kafka.
         include_str!("storms/two-assignments-in-one-generation.toml"),
         // The retry of a stored batch was too old before that batch was committed.
