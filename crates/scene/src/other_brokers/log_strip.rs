@@ -99,10 +99,9 @@ impl LogStrip {
         [(start..base, old_pitch), (base..end, self.pitch)]
             .into_iter()
             .flat_map(|(zone, pitch)| {
-                let (stride, end) = (
-                    ((LEAST_PITCH / pitch.max(1e-9)).ceil() as u64).next_power_of_two(),
-                    zone.end,
-                );
+                // An empty zone has no pitch. Its stride must still fit a `usize` of 32 bits.
+                let stride = ((LEAST_PITCH / pitch.max(1e-9)).ceil() as u64).clamp(1, 1 << 30);
+                let (stride, end) = (stride.next_power_of_two(), zone.end);
                 zone.step_by(stride as usize)
                     .map(move |first| first..end.min(first + stride))
             })
