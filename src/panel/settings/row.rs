@@ -12,7 +12,7 @@ use partitura_scene::panel::setting_forms::{Forms, example_of, forms_of, place_o
 use partitura_scene::panel::settings::Values;
 use std::rc::Rc;
 use web_sys::{Event, HtmlInputElement, HtmlSelectElement};
-use yew::{Callback, Component, Context, Html, InputEvent, Properties, TargetCast, classes, html};
+use yew::{Callback, Component, Context, Html, InputEvent, NodeRef, Properties, TargetCast, classes, html};
 
 /// Properties of a row.
 #[derive(PartialEq, Properties)]
@@ -51,6 +51,8 @@ pub struct SettingRow {
     draft: Option<String>,
     /// Whether the user has confirmed the draft.
     meant: bool,
+    /// Its drop-down list, if it has one.
+    select: NodeRef,
 }
 
 impl Component for SettingRow {
@@ -61,6 +63,22 @@ impl Component for SettingRow {
         Self {
             draft: None,
             meant: false,
+            select: NodeRef::default(),
+        }
+    }
+
+    /// Once the person has chosen an option, its attribute `selected` has no effect.
+    fn rendered(&mut self, _ctx: &Context<Self>, _first_render: bool) {
+        let Some(select) = self.select.cast::<HtmlSelectElement>() else {
+            return;
+        };
+        let is_selected = |place: &u32| {
+            select
+                .item(*place)
+                .is_some_and(|option| option.has_attribute("selected"))
+        };
+        if let Some(place) = (0..select.length()).find(is_selected) {
+            select.set_selected_index(place.cast_signed());
         }
     }
 
@@ -179,6 +197,7 @@ impl SettingRow {
             <>
                 { line(html! {
                     <select
+                        ref={&self.select}
                         class="field"
                         data-testid={id.to_owned()}
                         aria-label={ctx.props().setting.name}
@@ -273,6 +292,7 @@ impl SettingRow {
             .callback(|event: Event| SettingRowMsg::Commit(event.target_unchecked_into::<HtmlSelectElement>().value()));
         html! {
             <select
+                ref={&self.select}
                 class="field"
                 data-testid={id.to_owned()}
                 aria-label={ctx.props().setting.name}
@@ -306,6 +326,7 @@ impl SettingRow {
             <>
                 { line(html! {
                     <select
+                        ref={&self.select}
                         class="field"
                         data-testid={id.to_owned()}
                         aria-label="How often each key is sent"
