@@ -42,6 +42,7 @@ pub(super) fn Page() -> Html {
             data-presenting={layout.is_presenting.then_some("")}
             data-text={folded(layout.is_text_folded)}
             data-side={if has_panel { folded(layout.is_panel_folded) } else { "none" }}
+            data-marking={shown.pointed.is_marking.then_some("")}
             data-points-timeline={shown.pointed.timeline.to_string()}
             data-points-clock={shown.pointed.clock.to_string()}
             ondragover={|event: DragEvent| event.prevent_default()}

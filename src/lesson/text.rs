@@ -50,6 +50,7 @@ fn view(shown: &Shown) -> Html {
         return Html::default();
     };
     let place = place_before_interview(&scenario.id).filter(|_| shown.before_interview);
+    let name = scenario.question.as_ref().unwrap_or(&scenario.title);
     let is_summary = playback.is_at_summary();
     let has_control = playback.control().is_some() && !is_summary;
     let is_live = has_control && playback.control_use().is_some();
@@ -76,6 +77,7 @@ fn view(shown: &Shown) -> Html {
                     }
                     if is_summary { { "Summary" } } else { { format!("Step {} of {count}", number + 1) } }
                 </p>
+                <p class="lesson-name" data-testid="lesson-name">{ name }</p>
                 <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
                 { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>

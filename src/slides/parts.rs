@@ -8,7 +8,6 @@ use crate::components::status_line::status_line;
 use crate::components::transport;
 use crate::lesson::{control, text};
 use partitura_lesson::{Ask, Text};
-use partitura_run::Side;
 use partitura_run::format::short_moment;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
@@ -23,7 +22,7 @@ pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
     ask.filter(|_| playback.is_lesson() && playback.is_asking())
 }
 
-/// What the step's control has done, what is wrong or has just happened, or else what the step or the run is about.
+/// What the step's control has done, or else the headline.
 pub(super) fn caption(playback: &Playback, troubles: &Troubles) -> Html {
     if let Some(outcome) = control::outcome(playback) {
         return html! {
@@ -32,15 +31,7 @@ pub(super) fn caption(playback: &Playback, troubles: &Troubles) -> Html {
             </p>
         };
     }
-    let line = StatusLine::from_playback(playback, Side::Left, troubles).unwrap_or_else(|| {
-        let title = playback.title_of(playback.step_number()).unwrap_or("Watch the picture");
-        StatusLine::plain(if playback.is_lesson() {
-            title
-        } else {
-            &playback.run().scenario().title
-        })
-    });
-    status_line(&line, false)
+    status_line(&StatusLine::for_slide(playback, troubles), true)
 }
 
 /// The number. A click shows another one, unless the step has chosen it.

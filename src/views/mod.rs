@@ -16,6 +16,7 @@ pub use keys::KeysView;
 use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_run::view_id::ViewId;
+use partitura_scene::lesson::marks::StepMark;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -41,7 +42,17 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         // No record travels from one of these pictures to the next.
         _ => html! { <drawing::DrawingView key={view.name()} {side} /> },
     };
-    html! { <div class="stage-frame"><TroubleDescription {side} /><>{ picture }</></div> }
+    html! { <div class="stage-frame"><TroubleDescription {side} /><StepMarks {side} /><>{ picture }</></div> }
+}
+
+/// What the open step marks, and under which name its area is in the picture now. Tests compare the two.
+#[component]
+fn StepMarks(&ViewProps { side }: &ViewProps) -> Html {
+    let shown = use_run(Pace::Picture(side)).shown(side);
+    let mark = |mark: &StepMark| {
+        html! { <i data-marked={mark.target.clone()} data-name={mark.name.clone()} data-label={mark.label.clone()} /> }
+    };
+    html! { <div hidden=true>{ for shown.pointed.marks.iter().map(mark) }</div> }
 }
 
 /// The first sentences of the description in words, in every view.

@@ -14,6 +14,7 @@ use gloo::file::{Blob, ObjectUrl};
 use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Spawnable, WorkerBridge};
 use partitura_run::job::{Job, JobReply};
+use partitura_run::measure_change::MeasureChange;
 use partitura_run::trial::{Trial, TrialOutcome};
 use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
 use yew::platform::spawn_local;
@@ -96,6 +97,14 @@ pub fn spawn_until_dropped(task: impl Future<Output = ()> + 'static) -> OwnedTas
 pub async fn check_lesson(file: String) -> Result<Vec<(usize, usize, String)>, String> {
     match JobWorker::start().await?.run(Job::CheckLesson(file)).await? {
         JobReply::Mistakes(mistakes) => Ok(mistakes),
+        _ => Err(STOPPED.to_owned()),
+    }
+}
+
+/// Plays a lesson's file, and returns what changes in its first step.
+pub async fn find_changes(file: String) -> Result<Vec<MeasureChange>, String> {
+    match JobWorker::start().await?.run(Job::FindChanges(file)).await? {
+        JobReply::Changes(changes) => Ok(changes),
         _ => Err(STOPPED.to_owned()),
     }
 }

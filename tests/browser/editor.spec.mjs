@@ -111,6 +111,106 @@ test("the author chooses the view, the details and the control, and sees what th
   await expect(id(page, "control-slider")).toHaveAttribute("max", "3");
 });
 
+/** Records a step of two seconds, in which `act` changes the run. */
+async function recordStep(page, title, act) {
+  await press(page, "Record a step");
+  await frames(page, 3);
+  await act?.();
+  await frames(page, 17);
+  await press(page, "End the step");
+  await arrive(page);
+  await field(page, "Title of the step").fill(title);
+  await field(page, "Text").fill("Look.");
+}
+
+test("a click on a part of the picture marks it, in each view that has parts", async ({ page }) => {
+  const labels = page.locator(".place-stage [data-lesson-label]");
+  // The cursor in a new label folds all other parts.
+  const show = async (view) => {
+    await unfold(page, "What it shows");
+    await editorOf(page).getByLabel("View").selectOption(view);
+  };
+  await write(page);
+  await set(page, "rate", 3);
+  await recordStep(page, "Marks");
+  await unfold(page, "What it marks");
+  for (const [view, part] of [
+    ["brokers", "replica 1@2"],
+    ["flow", "consumer 1"],
+    ["log", "offset 1:0"],
+    ["groups", "consumer 2"],
+    ["disks", "broker 2"],
+    ["clients", "producers"],
+    ["system", "part events"],
+  ]) {
+    await show(view);
+    await press(page, "Mark a part");
+    await page.locator(`[data-mark="${part}"]`).first().click({ position: { x: 5, y: 5 } });
+    await expect(field(page, `Label of ${part}`)).toBeFocused();
+    await page.keyboard.type(`in ${view}`);
+    await expect(labels.filter({ hasText: `in ${view}` }).first()).toBeAttached();
+    await expect(page.getByRole("menu")).toHaveCount(0);
+    await press(page, `Remove the mark of ${part}`);
+    await expect(labels.filter({ hasText: `in ${view}` })).toHaveCount(0);
+  }
+
+  await show("flow");
+  await press(page, "Mark a part");
+  await expectAccessible(page);
+  await editorOf(page).getByLabel("Click a part of the picture").selectOption("partition 2");
+  await page.keyboard.type("this one");
+  await press(page, "Preview");
+  await expect(id(page, "step-title")).toHaveText("Marks");
+  await arrive(page);
+  await expect(id(page, "tags")).toContainText("this one");
+});
+
+test("a part of a drawing is marked in a copy of a lesson", async ({ page }) => {
+  await visit(page, "./#v1;scenario=dual-write");
+  await id(page, "lessons").click();
+  await page.getByRole("menuitem", { name: "Edit a copy" }).click();
+  await unfold(page, /^1\. /);
+  await editorOf(page).locator('[data-part="marks.0"] > summary').click();
+  await press(page, "Mark a part");
+  await arrive(page);
+  await page.locator('[data-mark="part db"]').click({ position: { x: 5, y: 5 } });
+  await page.keyboard.type("the truth");
+  await expect(id(page, "tags")).toContainText("the truth");
+  await expect(page.getByRole("menu")).toHaveCount(0);
+});
+
+test("a figure and a question take their number from what changes in the step", async ({ page }) => {
+  const changes = editorOf(page).getByRole("group", { name: "These change in this step" }).filter({ visible: true });
+  await write(page);
+  await set(page, "rate", 60);
+  await recordStep(page, "One key is hot", async () => {
+    await id(page, "setting-keys").selectOption({ label: "one hot key" });
+    await set(page, "processing-ms", 200);
+  });
+  await expect(id(page, "setting-keys").locator(":checked")).toHaveText("one hot key");
+  await expect(id(page, "setting-processing-ms")).toHaveValue("200");
+
+  await unfold(page, /^Figure/);
+  await changes.getByRole("button", { name: /^lag \d/ }).click();
+  await expect(field(page, "Name of the figure")).toHaveValue("Lag");
+  await field(page, "Name of the figure").fill("Waiting");
+  await expectAccessible(page);
+  await unfold(page, /^Figure/);
+  await press(page, "Ask for a number");
+  await changes.getByRole("button", { name: /^lag \d/ }).click();
+  await expect(editorOf(page).getByLabel("The number that decides")).toHaveValue("lag");
+  expect(await changes.getByRole("button").count()).toBeLessThanOrEqual(8);
+  await press(page, "Remove the question");
+
+  await press(page, "Preview");
+  await expect(id(page, "step-title")).toHaveText("One key is hot");
+  await page.keyboard.press("p");
+  await frames(page, 30);
+  await expect(id(page, "slide").getByTestId("figure")).toContainText(/Waiting[1-9]/);
+  await expect(id(page, "caption").locator("strong")).toHaveText("One key is hot");
+  await expect(id(page, "caption").locator("small")).not.toBeEmpty();
+});
+
 test("a copy of a lesson keeps its run and what the forms do not show", async ({ page }) => {
   const report = (file) => partitura("check", file).split("is well")[1];
   await visit(page, "./#v1;scenario=broker-dies");

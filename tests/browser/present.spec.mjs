@@ -65,7 +65,7 @@ test("one key of a remote control leads through a lesson, and the answer waits f
   await expect(id(page, "slide-summary")).toContainText("Remember");
   await expectReadable(page, 3);
   await press(page, "PageDown");
-  await expect(page).toHaveURL(/what-acks-buys/);
+  await expect(page).toHaveURL(/order-pipeline/);
 });
 
 test("pointing opens nothing, the pointer has a halo, and the view is remembered", async ({ page }) => {

@@ -131,10 +131,10 @@ test("a step scrolls to the top of the share groups", async ({ page }) => {
   await open(page, "./#v1;scenario=queue-or-stream;step=4");
   await id(page, "head-consumers").click();
   await arrive(page);
-  await expect(id(page, "band-share").locator(".q-here")).toHaveCount(1);
+  await expect(id(page, "band-share").locator(".mark-area")).toHaveCount(1);
   await expect(id(page, "hand-s6")).toBeVisible();
   const top = async (name) => (await id(page, name).boundingBox()).y;
   await playUntil(page, async (expect) => expect((await top("band-share")) - (await top("queues"))).toBeLessThan(120));
   await id(page, "back").click();
-  await expect(page.locator(".q-here")).toHaveCount(0);
+  await expect(page.locator(".mark-area")).toHaveCount(0);
 });

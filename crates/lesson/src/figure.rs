@@ -16,15 +16,18 @@ pub struct Figure {
     pub observe: Checkpoint,
 }
 
-/// Maximum length of a name, in characters.
-const LONGEST_NAME: usize = 32;
-
 impl Figure {
+    /// Maximum length of a name, in characters.
+    pub const LONGEST_NAME: usize = 32;
+
     /// Reads `figure` of the step with that number, from 1.
     pub(crate) fn read(table: &mut Table, step: usize, known: &Known, faults: &mut Faults) -> Result<Self, Told> {
         let name = table.read("name", faults, |name| match name.line()? {
-            text if text.chars().count() <= LONGEST_NAME => Ok(text.to_owned()),
-            _ => Err(name.error(format!("the name of a figure has at most {LONGEST_NAME} characters"))),
+            text if text.chars().count() <= Self::LONGEST_NAME => Ok(text.to_owned()),
+            _ => Err(name.error(format!(
+                "the name of a figure has at most {} characters",
+                Self::LONGEST_NAME
+            ))),
         });
         table.only(
             &["name", "observe", "topic", "group", "partition", "key", "since"],

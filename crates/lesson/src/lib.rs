@@ -37,8 +37,8 @@ pub use clip::LEAST_VIEWING_US;
 pub use control::{Control, ControlChange, ControlCounts, ControlEffect, ControlKind, ControlValue, Outcome};
 pub use detail::{Detail, Details};
 pub use draft::{
-    ControlExample, Counted, Draft, DraftMistake, DraftStorage, DraftStore, FieldPath, ScriptEntry, StepRecording,
-    StoredDraft,
+    ControlExample, Counted, Draft, DraftMark, DraftMistake, DraftStorage, DraftStore, FieldPath, ScriptEntry,
+    StepRecording, StoredDraft,
 };
 pub use figure::Figure;
 pub use file::error::{FilePosition, ScenarioError, ScenarioErrors};

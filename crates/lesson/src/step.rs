@@ -59,3 +59,8 @@ pub struct Pointer {
     /// Time range in which the label is shown, because it is only true then.
     pub during: Range<Micros>,
 }
+
+impl Pointer {
+    /// Maximum length of a label, in characters.
+    pub const LONGEST_LABEL: usize = 24;
+}

@@ -3,6 +3,7 @@
 use crate::Run;
 use crate::export::{Export, ExportFormat};
 use crate::link::{Link, Origin};
+use crate::measure_change::MeasureChange;
 use crate::trial::{Reading, Trial};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
@@ -22,6 +23,8 @@ pub enum Job {
     CheckLesson(String),
     /// Finds the number that the first step of a lesson's file asks for. The reply is [`JobReply::Number`].
     AnswerQuestion(String),
+    /// Finds what changes in the first step of a lesson's file. The reply is [`JobReply::Changes`].
+    FindChanges(String),
     /// Starts to write a run as a file. The reply is the first [`JobReply::Piece`].
     StartExport(ExportJob),
     /// The reply is the next [`JobReply::Piece`], or [`JobReply::ExportEnd`].
@@ -37,6 +40,8 @@ pub enum JobReply {
     Mistakes(Vec<(usize, usize, String)>),
     /// The right answer.
     Number(u64),
+    /// The most notable changes first.
+    Changes(Vec<MeasureChange>),
     /// The next lines of the file, which may be none.
     Piece {
         /// Whole lines.
@@ -104,6 +109,7 @@ impl JobRunner {
         match job {
             Job::CheckLesson(file) => Ok(JobReply::Mistakes(check_lesson(file))),
             Job::AnswerQuestion(file) => answer_question(file).map(JobReply::Number),
+            Job::FindChanges(file) => find_changes(file).map(JobReply::Changes),
             Job::StartExport(job) => {
                 (self.export, self.exported_bytes) = (Some(job.start()?), 0);
                 self.continue_export()
@@ -143,10 +149,20 @@ fn check_lesson(file: &str) -> Vec<(usize, usize, String)> {
     }
 }
 
-fn answer_question(file: &str) -> Result<u64, String> {
-    // The author never sees this file, so its lines would not help.
+/// The author never sees this file, so the lines of its mistakes would not help.
+fn parse_clip(file: &str) -> Result<Scenario, String> {
     let messages = |errors: ScenarioErrors| errors.iter().map(|e| e.message.as_str()).collect::<Vec<_>>().join("\n");
-    let scenario = Scenario::parse(file).map_err(messages)?;
+    Scenario::parse(file).map_err(messages)
+}
+
+fn find_changes(file: &str) -> Result<Vec<MeasureChange>, String> {
+    let scenario = parse_clip(file)?;
+    let step = scenario.steps.first().ok_or("The lesson has no step.")?;
+    Ok(MeasureChange::in_step(&scenario.setup, step))
+}
+
+fn answer_question(file: &str) -> Result<u64, String> {
+    let scenario = parse_clip(file)?;
     let question = scenario.steps.first().and_then(|step| Some((step, step.ask.as_ref()?)));
     let (step, ask) = question.ok_or("The first step has no question.")?;
     let mut world = World::new(&scenario.setup);

@@ -28,6 +28,7 @@ mod keyframes;
 pub mod lag;
 pub mod landmark;
 pub mod link;
+pub mod measure_change;
 pub mod outlook;
 pub mod pair;
 pub mod plan;

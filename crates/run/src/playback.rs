@@ -12,7 +12,7 @@ mod verdict;
 
 pub use branch::BranchLane;
 pub use control::{ControlInput, ControlUse};
-pub use lesson::Later;
+pub use lesson::{DraftedStep, Later};
 pub use undo::UndoDirection;
 
 use crate::guess::Guess;
@@ -24,7 +24,7 @@ use crate::player::Player;
 use crate::view_id::{PagePlace, ViewId};
 use crate::{On, Run, RunChange, Sides, pair};
 use partitura_engine::base::Micros;
-use partitura_lesson::{Details, Speed, Step};
+use partitura_lesson::{Speed, Step};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -45,7 +45,7 @@ pub struct Playback {
     /// Whether each step plays its clip and stops.
     is_lesson: bool,
     /// The details of the step that an author is writing.
-    drafted_details: Option<Details>,
+    drafted: Option<DraftedStep>,
     /// The figure of the step at the start of the clip.
     counted: Option<u64>,
     guesses: Vec<Guess>,
@@ -147,7 +147,7 @@ impl Playback {
             pause_at: None,
             seek: None,
             is_lesson: false,
-            drafted_details: None,
+            drafted: None,
             counted: None,
             guesses: Vec::new(),
             control: control::ControlState::default(),

@@ -66,6 +66,27 @@ impl StatusLine {
         Some(Self::from_trouble(trouble, troubles, beside))
     }
 
+    /// The headline of a slide. In a lesson that is the title of the step, with what happens beside it. Only an event
+    /// that the step shows takes its place, and a title that would give an answer away is left out.
+    pub fn for_slide(playback: &Playback, troubles: &Troubles) -> Self {
+        let line = Self::from_playback(playback, Side::Left, troubles).map(|line| Self { beside: None, ..line });
+        let is_story = playback.is_lesson() && !playback.is_off_the_story() && playback.control_use().is_none();
+        let title = playback.title_of(playback.step_number());
+        let begun_us = playback.step().map_or(0, |step| step.at_us);
+        let shown = playback.run().account().headline();
+        let has_caption = shown.is_some_and(|news| news.is_of_the_step() && news.at_us >= begun_us);
+        match (line, title) {
+            (Some(line), Some(title)) if is_story && !has_caption => Self {
+                beside: Some(line.text),
+                announcement: line.announcement,
+                ..Self::plain(title)
+            },
+            (Some(line), _) => Self { at_us: None, ..line },
+            (None, title) if playback.is_lesson() => Self::plain(title.unwrap_or("Watch the picture")),
+            (None, _) => Self::plain(&playback.run().scenario().title),
+        }
+    }
+
     /// A line that is neither good nor bad news.
     pub fn plain(text: &str) -> Self {
         Self {

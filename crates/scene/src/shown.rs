@@ -63,7 +63,9 @@ impl ShownRun {
         let step = playback.step().filter(|_| may_point && !playback.is_off_the_story());
         // What a step points at is in its own topic.
         let step = step.filter(|step| world.focus(&step.selection).topic().name == world.topic().name);
-        let targets = step.map_or(&[][..], |step| &step.highlight);
+        let drafted = playback.drafted_step();
+        let highlight = step.map(|step| &step.highlight).or(drafted.map(|step| &step.highlight));
+        let targets = highlight.map_or(&[][..], Vec::as_slice);
         let targets = &*if playback.is_asking() {
             step.map(before_the_answer).unwrap_or_default().into()
         } else if playback.control_use().is_some() {
@@ -72,7 +74,10 @@ impl ShownRun {
             Cow::from(targets)
         };
         let partition_of = |subject, sequence| world.partition_of_record(subject, sequence);
-        let pointed = pointed(targets, &view, world.dictionary(), partition_of);
+        let pointed = Pointed {
+            is_marking: drafted.is_some_and(|step| step.is_marking),
+            ..pointed(targets, &view, world.dictionary(), partition_of)
+        };
         let about = pointed.labels.iter().find_map(|(tagged, _)| match tagged {
             Tagged::Record { subject, .. } | Tagged::Thing(Target::Key(subject)) => Some(*subject),
             Tagged::Thing(_) => None,

@@ -82,7 +82,7 @@ impl PageState {
             // A slide has no place for the editor.
             self.set_presenting(false);
         } else {
-            self.playback.set_drafted_details(None);
+            self.playback.set_drafted_step(None);
         }
         self.layout.is_editing = is_editing;
         self.layout.is_text_folded = !self.has_text();

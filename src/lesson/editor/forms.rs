@@ -85,6 +85,8 @@ impl Fields<'_> {
                     { self.speed_field("Speed", "as before", &step.key("speed")) }
                 </div>
                 { self.picture_form(index) }
+                { self.marks_form(index) }
+                { self.figure_form(index) }
                 { self.control_form(index) }
                 { self.part(&format!("more.{index}"), "More text", "optional", more) }
                 { self.question_form(index) }

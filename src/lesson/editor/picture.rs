@@ -7,10 +7,12 @@ use crate::components::button::button;
 use crate::components::form::{SelectField, checkbox, note};
 use crate::context::{Pace, use_run};
 use partitura_lesson::{Detail, FieldPath, VIEWS};
+use partitura_run::playback::DraftedStep;
 use partitura_run::view_id::ViewId;
 use yew::prelude::*;
 
-/// Gives the stage the view and the details of the step that the author works on. So it shows what the class will see.
+/// Gives the stage the view, the details and the marks of the step that the author works on. So it shows what the class
+/// will see.
 #[hook]
 pub(super) fn use_step_picture(state: &EditorState) {
     let context = use_run(Pace::Still);
@@ -22,10 +24,16 @@ pub(super) fn use_step_picture(state: &EditorState) {
         .filter(|_| !state.is_preview)
         .map(|open| &open.draft);
     let step = state.pictured_step();
-    let details = draft.map(|draft| draft.step_details(step));
-    use_effect_with((details, opened), {
+    let marks = draft.map(|draft| draft.marks(step));
+    let highlight = use_memo((marks, step, opened), |_| draft.map(|draft| draft.step_pointers(step)));
+    let drafted = draft.map(|draft| DraftedStep {
+        details: draft.step_details(step),
+        highlight: (*highlight).clone().unwrap_or_default(),
+        is_marking: state.is_marking,
+    });
+    use_effect_with((drafted, opened), {
         let context = context.clone();
-        move |(details, _)| context.change(|page| page.playback.set_drafted_details(*details))
+        move |(drafted, _)| context.change(|page| page.playback.set_drafted_step(drafted.clone()))
     });
     let view = draft.and_then(|draft| ViewId::named(draft.step_view(step)).ok());
     let is_recording = state.recorded.is_some();
@@ -40,7 +48,7 @@ pub(super) fn use_step_picture(state: &EditorState) {
 impl EditorHandle {
     pub(super) fn picture_step(&self, step: usize) {
         if self.state().pictured != Some(step) {
-            self.update(|state| state.pictured = Some(step));
+            self.update(|state| (state.pictured, state.is_marking) = (Some(step), false));
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The form of a question. The author says what is counted, and the run decides which answer is right.
 
 use super::fields::Fields;
+use super::figure::StepChanges;
 use super::handle::EditorHandle;
 use crate::components::button::button;
 use crate::components::form::{NumberField, SelectField, TextField, checkbox, note};
@@ -9,6 +10,8 @@ use partitura_engine::observe::Measure;
 use partitura_lesson::{Counted, Draft, FieldPath};
 use yew::platform::spawn_local;
 use yew::prelude::*;
+
+const DECIDES: &str = "The number that decides, at the end of the step";
 
 impl Fields<'_> {
     /// The question of a step, or the buttons that add one.
@@ -38,7 +41,7 @@ impl Fields<'_> {
                 if self.draft.has(&ask.key("choices")) {
                     { self.choices_form(step) }
                 } else {
-                    { self.measure_form(step, vec![ask.key("number")]) }
+                    { self.measure_form(DECIDES, step, vec![ask.key("number")]) }
                     <div class="stack-row">
                         { self.line("Unit", &ask.key("unit")) }
                         { self.number("May be off by", &ask.key("within")) }
@@ -55,7 +58,7 @@ impl Fields<'_> {
         let condition_form = |condition: FieldPath| {
             html! {
                 <>
-                    if !is_shared { { self.measure_form(step, vec![condition.clone()]) } }
+                    if !is_shared { { self.measure_form(DECIDES, step, vec![condition.clone()]) } }
                     <div class="stack-row">
                         { self.bound_field("Right if at least", &condition, "at_least") }
                         { self.bound_field("and at most", &condition, "at_most") }
@@ -86,7 +89,7 @@ impl Fields<'_> {
         let add = self.editor.on_add(move |draft| draft.add_choice(step).key("answer"));
         html! {
             <>
-                if is_shared { { self.measure_form(step, self.draft.conditions(step)) } }
+                if is_shared { { self.measure_form(DECIDES, step, self.draft.conditions(step)) } }
                 { choices }
                 if self.draft.can_add_choice(step) {
                     <div class="stack-row">{ button("quiet", "").on(add).text("Add a choice") }</div>
@@ -107,12 +110,13 @@ impl Fields<'_> {
         html! { <NumberField {value} {on_input} ..field /> }
     }
 
-    fn measure_form(&self, step: usize, checkpoints: Vec<FieldPath>) -> Html {
+    pub(super) fn measure_form(&self, label: &'static str, step: usize, checkpoints: Vec<FieldPath>) -> Html {
         let counted = checkpoints
             .first()
             .map(|first| self.draft.counted(first))
             .unwrap_or_default();
-        html! { <MeasureForm editor={self.editor.clone()} {step} {checkpoints} {counted} /> }
+        let (editor, changes) = (self.editor.clone(), self.changes_in(step));
+        html! { <MeasureForm {editor} {label} {step} {checkpoints} {counted} {changes} /> }
     }
 }
 
@@ -122,6 +126,8 @@ struct MeasureFormProps {
     step: usize,
     checkpoints: Vec<FieldPath>,
     counted: Counted,
+    label: &'static str,
+    changes: StepChanges,
 }
 
 /// Chooses what all these checkpoints count, and shows its value.
@@ -176,14 +182,16 @@ fn MeasureForm(props: &MeasureFormProps) -> Html {
         .measure()
         .map(|measure| measure.about)
         .filter(|about| !about.is_empty());
+    let on_choose = on_field(|counted, name| *counted = counted.with_measure(&name));
     html! {
         <div class="stack">
+            { props.changes.view(&counted.observe, &on_choose) }
             <SelectField
-                label="The number that decides, at the end of the step"
+                label={props.label}
                 {options}
                 value={counted.observe.clone()}
                 name={name("observe")}
-                on_choose={on_field(|counted, name| *counted = counted.with_measure(&name))}
+                {on_choose}
             />
             { about.map(note) }
             <div class="stack-row">

@@ -35,6 +35,7 @@ impl EditorHandle {
             page.open_own(playback, origin);
             page.set_editing(true);
         });
+        self.update(|state| state.is_marking = false);
         self.context.report(None);
         self.context.write_address();
         true
@@ -116,7 +117,7 @@ impl EditorHandle {
                 draft.record_step(step, &page);
                 step
             });
-            state.pictured = state.recorded;
+            (state.pictured, state.is_marking) = (state.recorded, false);
         });
         self.context.change(PageState::play);
     }

@@ -1,5 +1,6 @@
 //! What the editor remembers. It outlives the component, which is not on the page in each view.
 
+use super::figure::StepChanges;
 use super::storage::BrowserStorage;
 use partitura_lesson::{Draft, DraftMistake, DraftStore, FieldPath, StoredDraft};
 use partitura_run::Plan;
@@ -17,6 +18,10 @@ pub(super) struct EditorState {
     pub recorded: Option<usize>,
     /// The index of the step whose form was used last.
     pub pictured: Option<usize>,
+    /// Whether the next click on the picture marks a part for that step.
+    pub is_marking: bool,
+    /// What changes in that step.
+    pub changes: StepChanges,
     /// The plan on the page, as far as the draft has it. `None` if the run on the page is not that of the draft: in a
     /// preview, or if the draft cannot be played.
     pub followed: Option<Plan>,

@@ -57,6 +57,7 @@ pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
             on_next_page={move |()| rows_page.set(*rows_page + 1)}
             {highlights}
             labels={shown.pointed.labels.clone()}
+            pointed={shown.pointed.clone()}
             {selected}
             {on_inside}
             {on_menu}

@@ -3,6 +3,7 @@
 use super::failover;
 use super::flights::FlightHandle;
 use super::parts::{Part, backdrop, summary_row, text};
+use crate::components::mark_area::mark_areas;
 use crate::components::size::use_size;
 use crate::components::svg::{path, polyline, px, rect};
 use crate::components::trouble_badge::trouble_badge;
@@ -16,6 +17,7 @@ use partitura_scene::brokers::grid::Counts;
 use partitura_scene::brokers::layout::{Captions, Layout};
 use partitura_scene::brokers::tags::{Tag, Tagged};
 use partitura_scene::destination::Destination;
+use partitura_scene::lesson::points::Pointed;
 use partitura_scene::palette::Palette;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -35,6 +37,8 @@ pub struct PictureProps {
     pub highlights: Vec<Target>,
     /// What a lesson writes beside things.
     pub labels: Vec<(Tagged, String)>,
+    /// What the open step marks.
+    pub pointed: Rc<Pointed>,
     pub selected: Option<Target>,
     /// Leads inside a thing. Without it, a click opens the thing's menu.
     pub on_inside: Option<Callback<Destination>>,
@@ -172,6 +176,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
                         { drawing(layout, props, current(layout)) }
                     </svg>
                     <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
+                    { mark_areas(&layout.mark_places(&props.pointed, &props.palette)) }
                     <p class="stage-mark">{ trouble_badge(layout.mark.as_ref()) }</p>
                     if let Some(target) = *hovered {
                         { tip(layout, target) }

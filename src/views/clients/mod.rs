@@ -2,6 +2,7 @@
 
 use super::ViewProps;
 use crate::components::button::button;
+use crate::components::mark_area::mark_areas;
 use crate::components::shapes::Shapes;
 use crate::components::size::use_size;
 use crate::components::svg::px;
@@ -10,6 +11,7 @@ use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_scene::clients::{ClientsPicture, ClientsScene};
 use partitura_scene::flow::Shape;
+use partitura_scene::lesson::points::Pointed;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
@@ -42,13 +44,13 @@ pub fn ClientsView(&ViewProps { side }: &ViewProps) -> Html {
                 { trouble_badge(scene.as_ref().and_then(|scene| scene.mark.as_ref())) }
             </header>
             <div class="clients-room" ref={room} tabindex="0" role="group" aria-label="The picture of the clients">
-                if let Some(scene) = scene { { picture(scene, side) } }
+                if let Some(scene) = scene { { picture(scene, &shown.pointed, side) } }
             </div>
         </section>
     }
 }
 
-fn picture(scene: ClientsScene, side: Side) -> Html {
+fn picture(scene: ClientsScene, pointed: &Pointed, side: Side) -> Html {
     let (width, height) = scene.size;
     let layer =
         |name: &'static str, shapes: Vec<Shape>| html! { <Shapes {name} shapes={Rc::<[Shape]>::from(shapes)} /> };
@@ -72,6 +74,7 @@ fn picture(scene: ClientsScene, side: Side) -> Html {
                 { layer("shapes", scene.shapes) }
                 <g data-lesson-label="" data-testid="tags">{ layer("labels", scene.labels) }</g>
             </svg>
+            { mark_areas(&pointed.places(|| scene.targets)) }
         </>
     }
 }

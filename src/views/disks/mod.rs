@@ -4,6 +4,7 @@ mod block;
 mod machine;
 
 use super::ViewProps;
+use crate::components::mark_area::mark_areas;
 use crate::components::size::use_size;
 use crate::components::svg::{path, px, rect};
 use crate::components::trouble_badge::trouble_badge;
@@ -13,7 +14,8 @@ use machine::{colour, machine};
 use partitura_run::format::grouped;
 use partitura_scene::brokers::Target;
 use partitura_scene::brokers::geometry::Point;
-use partitura_scene::disks::{DisksScene, RackFrame, Receipts};
+use partitura_scene::disks::{DisksScene, Machine, RackFrame, Receipts};
+use partitura_scene::lesson::marks::MarkPlace;
 use yew::prelude::*;
 
 #[component]
@@ -54,10 +56,15 @@ pub fn DisksView(&ViewProps { side }: &ViewProps) -> Html {
                         { scene.legend() }
                     </text>
                 </svg>
+                { mark_areas(&shown.pointed.places(|| machine_places(scene))) }
                 <p class="stage-mark">{ trouble_badge(scene.mark.as_ref()) }</p>
             }
         </div>
     }
+}
+
+fn machine_places(scene: &DisksScene) -> Vec<MarkPlace> {
+    scene.machines.iter().filter_map(Machine::mark_place).collect()
 }
 
 fn rack(rack: &RackFrame) -> Html {

@@ -3,6 +3,7 @@
 use super::ViewProps;
 use super::flow::{Animator, Choice, DotSource, Things, Travellers, use_description};
 use crate::components::button::button;
+use crate::components::mark_area::mark_areas;
 use crate::components::size::use_size;
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
@@ -75,6 +76,7 @@ pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
                     label={picture.about}
                     {summary}
                 />
+                { mark_areas(&drawing.mark_places(&shown)) }
             </div>
         }
     });

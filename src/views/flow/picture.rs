@@ -4,6 +4,7 @@ use super::animator::{Animator, DotSource};
 use super::things::{Choice, Things};
 use super::travellers::Travellers;
 use crate::components::button::button;
+use crate::components::mark_area::mark_areas;
 use crate::components::trouble_badge::trouble_badge;
 use partitura_scene::flow::{ColumnHead, FlowModel, FlowScene, FlowTarget, FlowThing, describe};
 use std::rc::Rc;
@@ -53,6 +54,7 @@ pub fn FlowPicture(props: &FlowPictureProps) -> Html {
                     summary={props.summary}
                 />
             }
+            { mark_areas(&scene.mark_places()) }
             <Heads heads={scene.heads.clone()} on_choice={props.on_choice.clone().filter(|_| props.has_links)} />
         </div>
     }

@@ -2,7 +2,9 @@
 
 use super::Msg;
 use crate::browser::under;
+use crate::components::mark_area::mark_area;
 use crate::components::size::use_size;
+use crate::components::step_label::step_label;
 use crate::components::svg::px;
 use crate::components::trouble_badge::trouble_badge;
 use partitura_engine::trace::{MemberDoes, SpanEnd};
@@ -106,6 +108,8 @@ fn name(lane: &ChartLane, chart: &Chart, props: &ChartProps) -> Html {
     let menu = props
         .on
         .reform(move |event: MouseEvent| Msg::Menu(Target::Consumer(consumer), under(&event)));
+    let (pointed, own) = (&props.scene.pointed, Target::Consumer(consumer));
+    let mark = own.mark_name().filter(|name| pointed.needs(name));
     html! {
         <button
             type="button"
@@ -113,7 +117,7 @@ fn name(lane: &ChartLane, chart: &Chart, props: &ChartProps) -> Html {
                 "lane-name",
                 lane.does.map(|does| member_state(does).0),
                 lane.is_crashed.then_some("crashed"),
-                props.scene.pointed.contains(&consumer).then_some("pointed"),
+                pointed.targets.contains(&own).then_some("pointed"),
             )}
             {style}
             aria-haspopup="menu"
@@ -124,6 +128,8 @@ fn name(lane: &ChartLane, chart: &Chart, props: &ChartProps) -> Html {
             <b>{ &lane.title }</b>
             { for lane.notes.iter().map(|note| html! { <span>{ note }</span> }) }
             { trouble_badge(lane.mark.as_ref()) }
+            { pointed.label_of(own).map(step_label) }
+            { mark.as_deref().map(mark_area) }
         </button>
     }
 }

@@ -67,12 +67,8 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     } else {
         state.lanes
     };
-    let pointed = shown.pointed.targets.iter().filter_map(|target| match target {
-        Target::Consumer(number) => Some(*number),
-        _ => None,
-    });
     let scene = GroupsScene {
-        pointed: pointed.collect(),
+        pointed: shown.pointed.clone(),
         ..GroupsScene::from_run(
             page.run(side),
             &shown.view,

@@ -5,6 +5,7 @@ mod strip;
 use super::ViewProps;
 use crate::components::band::{Band, BandView};
 use crate::components::button::button;
+use crate::components::mark_area::mark_area;
 use crate::components::process_badge::ProcessBadge;
 use crate::components::step_label::step_label;
 use crate::components::trouble_badge::trouble_badge;
@@ -114,6 +115,7 @@ fn writer(writer: &Writer, scene: &LogScene, on: &Callback<Intent>) -> Html {
             } }
             <span class="tabular">{ &writer.sentence }</span>
             { for scene.tags.iter().filter(|(node, _)| is_own(node)).map(|(_, label)| step_label(label)) }
+            { for scene.marks.iter().filter(|(node, _)| is_own(node)).map(|(_, name)| mark_area(name)) }
             <small class="tabular">{ &writer.details }</small>
             { for commands }
         </p>

@@ -2,6 +2,7 @@
 
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
+use crate::components::mark_area::mark_area;
 use crate::components::record_chip::RecordChip;
 use crate::components::step_label::step_label;
 use crate::components::trouble_badge::trouble_badge;
@@ -26,11 +27,11 @@ fn at(row: usize, columns: &Range<usize>) -> String {
 }
 
 fn tags(copy: &LogCopy, wanted: CopyPlace) -> Html {
-    copy.tags
-        .iter()
-        .filter(|(place, _)| *place == wanted)
-        .map(|(_, label)| step_label(label))
-        .collect()
+    let here = |all: &[(CopyPlace, String)], draw: fn(&str) -> Html| -> Html {
+        let own = all.iter().filter(|(place, _)| *place == wanted);
+        own.map(|(_, text)| draw(text)).collect()
+    };
+    html! { <>{ here(&copy.tags, step_label) }{ here(&copy.marks, mark_area) }</> }
 }
 
 pub(super) fn copy(copy: &LogCopy, topic: &Topic, on_open: &Callback<Option<OpenedCopy>>) -> Html {
@@ -115,6 +116,12 @@ fn strip(copy: &LogCopy) -> Html {
         let style = format!("grid-area:1/{}/{SEGMENTS_ROW}", place + 1);
         Some(html! { <span {class} {style}>{ step_label(label) }</span> })
     });
+    let marks = copy.marks.iter().filter_map(|(place, name)| {
+        let CopyPlace::Column(place) = *place else { return None };
+        // Its label is in the first row.
+        let style = format!("grid-area:1/{}/{}", place + 1, SEGMENTS_ROW + 1);
+        Some(html! { <span class="l-marked" {style}>{ mark_area(name) }</span> })
+    });
     let readers = copy
         .readers
         .iter()
@@ -143,7 +150,7 @@ fn strip(copy: &LogCopy) -> Html {
             { lifetimes(copy) }
             { for frames }{ for brackets }{ for batches }
             { for strip.columns.iter().enumerate().map(|(place, one)| column(one, place, copy)) }
-            { for lines }{ for pointers }{ for readers }
+            { for lines }{ for pointers }{ for readers }{ for marks }
         </div>
     }
 }

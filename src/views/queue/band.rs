@@ -10,8 +10,7 @@ use partitura_run::why::node;
 use partitura_scene::palette::KeyMark;
 use partitura_scene::palette::RecordMark;
 use partitura_scene::queue::hand::{HANDS, Hand};
-use web_sys::Element;
-use yew::{Callback, Html, classes, component, html, use_effect_with, use_node_ref};
+use yew::{Callback, Html, classes, html};
 
 /// A band with a title, a one-sentence explanation and its content.
 pub(super) fn band(id: &'static str, title: &str, about: &'static str, content: Html) -> Html {
@@ -26,23 +25,6 @@ pub(super) fn band(id: &'static str, title: &str, about: &'static str, content: 
             { content }
         </Band>
     }
-}
-
-/// Marks the band at which the current step of the lesson points, and scrolls the view to that band.
-#[component]
-pub(super) fn Here() -> Html {
-    let here = use_node_ref();
-    use_effect_with(here.clone(), |here| {
-        let up_to = |class: &str| {
-            here.cast::<Element>()
-                .and_then(|here| here.closest(class).ok().flatten())
-        };
-        if let (Some(band), Some(view)) = (up_to(".band"), up_to(".band-view")) {
-            let above = band.get_bounding_client_rect().top() - view.get_bounding_client_rect().top();
-            view.set_scroll_top(view.scroll_top() + above as i32 - 12);
-        }
-    });
-    html! { <i class="q-here" ref={here} aria-hidden="true"></i> }
 }
 
 /// A record as a cell, with the letter and colour of its key. `below` shows its state.

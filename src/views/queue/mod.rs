@@ -31,7 +31,7 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
         context.execute(intent);
     });
     let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette, &shown.marked_troubles());
-    picture(&scene, shown.pointed.share_groups, &on_intent)
+    picture(&scene, shown.pointed.needs("share groups"), &on_intent)
 }
 
 /// Renders the view. `points` is `true` if the current step of the lesson points at the share groups.

@@ -1,6 +1,7 @@
 //! Renders the bands of the share groups.
 
-use super::band::{Here, band, cell, hands, more_partitions, times, without};
+use super::band::{band, cell, hands, more_partitions, times, without};
+use crate::components::mark_area::mark_area;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
 use partitura_scene::queue::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
@@ -34,7 +35,7 @@ pub(super) fn shares(bands: &[ShareBand], points: bool, on: &Callback<Intent>) -
 fn share(group: &ShareBand, points: bool, on: &Callback<Intent>) -> Html {
     let content = html! {
         <>
-            if points { <Here /> }
+            if points { { mark_area("share groups") } }
             { for group.rows.iter().map(row) }
             if group.rows.is_empty() { <p class="band-note">{ NOTHING_READ }</p> }
             { more_partitions(group.partitions - group.rows.len()) }

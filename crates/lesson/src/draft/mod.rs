@@ -6,8 +6,10 @@
 mod comments;
 mod control;
 mod field;
+mod figure;
 mod keys;
 mod list;
+mod marks;
 mod mistake;
 mod path;
 mod picture;
@@ -18,6 +20,7 @@ mod store;
 mod stored_json;
 
 pub use control::ControlExample;
+pub use marks::DraftMark;
 pub use mistake::DraftMistake;
 pub use path::FieldPath;
 pub use question::Counted;

@@ -157,6 +157,7 @@ impl Draft {
 
     /// Changes what a checkpoint counts. Its bounds stay.
     pub fn set_counted(&mut self, checkpoint: &FieldPath, counted: &Counted) {
+        self.rename_figure(checkpoint, counted);
         self.set_text(&checkpoint.key("observe"), &counted.observe);
         self.set_text(&checkpoint.key("topic"), &counted.topic);
         self.set_text(&checkpoint.key("group"), &counted.group);
@@ -185,9 +186,8 @@ impl Draft {
         }
     }
 
-    /// A file whose only step is the clip of `step`, and asks for that number. So unfinished texts do not matter.
-    #[must_use]
-    pub fn file_asking_for(&self, step: usize, counted: &Counted) -> String {
+    /// A draft whose only step is the clip of `step`. So unfinished texts do not matter.
+    pub(super) fn only_clip(&self, step: usize) -> Self {
         let mut draft = self.only_run();
         let (original, copy) = (FieldPath::step(step), FieldPath::step(draft.push_step(0, "?", "?")));
         for name in ["at", "run", "topic", "group"] {
@@ -195,8 +195,23 @@ impl Draft {
                 draft.set(&copy.key(name), value.clone());
             }
         }
+        draft
+    }
+
+    /// A file with the run and the clip of that step. It stays the same while the author writes texts.
+    #[must_use]
+    pub fn file_of_clip(&self, step: usize) -> String {
+        let mut draft = self.only_clip(step);
+        draft.set_title("");
+        draft.file()
+    }
+
+    /// A file whose only step is the clip of `step`, and asks for that number.
+    #[must_use]
+    pub fn file_asking_for(&self, step: usize, counted: &Counted) -> String {
+        let mut draft = self.only_clip(step);
         draft.ask_for_number(0);
-        let ask = copy.key("ask");
+        let ask = FieldPath::step(0).key("ask");
         draft.set_text(&ask.key("question"), "?");
         draft.set_text(&ask.key("why"), "?");
         let counted = Counted {

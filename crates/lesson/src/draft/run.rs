@@ -44,7 +44,7 @@ impl Draft {
         draft
     }
 
-    fn scenario_of_run(&self) -> Result<Scenario, String> {
+    pub(super) fn scenario_of_run(&self) -> Result<Scenario, String> {
         Scenario::parse(&self.only_run().file()).map_err(|errors| errors.to_string())
     }
 

@@ -10,7 +10,7 @@ use toml_edit::{ArrayOfTables, Item, Table};
 
 /// A recorded step starts and ends at whole milliseconds.
 const MILLISECOND_US: Micros = 1_000;
-/// The fields of a step that describe its run, and have no form.
+/// The fields of a step that describe its run.
 const MARKS_AND_CHECKS: [&str; 6] = ["highlight", "figure", "skip", "fast", "shows", "expect"];
 
 /// What the page shows while a step is recorded.

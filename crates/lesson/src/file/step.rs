@@ -36,8 +36,6 @@ const FIELDS: [&str; 20] = [
     "highlight",
     "expect",
 ];
-/// Maximum length of a label in the picture, in characters.
-const LONGEST_LABEL: usize = 24;
 
 pub(crate) fn read(root: &Table, most: usize, context: &Context, faults: &mut Faults) -> Result<Vec<Step>, Told> {
     let Some(value) = root.get("step") else {
@@ -176,9 +174,9 @@ fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut 
     let mut table = faults.take(item.table("something to point at"))?;
     table.only(&["target", "label", "from", "until"], faults);
     let target = table.read("target", faults, read);
-    let label = table.read("label", faults, |label| match label.line()? {
-        text if text.chars().count() <= LONGEST_LABEL => Ok(text.to_owned()),
-        _ => Err(label.error(format!("a label has at most {LONGEST_LABEL} characters"))),
+    let label = table.read_if_there("label", faults, |label| match label.line()? {
+        text if text.chars().count() <= Pointer::LONGEST_LABEL => Ok(text.to_owned()),
+        _ => Err(label.error(format!("a label has at most {} characters", Pointer::LONGEST_LABEL))),
     });
     let mut moment = |name, otherwise| {
         let moment = table.read_if_there(name, faults, |moment| match moment.seconds()? {
@@ -193,7 +191,7 @@ fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut 
     }
     Ok(Pointer {
         target: target?,
-        label: Some(label?),
+        label: label?,
         during: from..until,
     })
 }

@@ -9,7 +9,7 @@ use crate::view_id::ViewId;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
-use partitura_lesson::{Details, Speed, Step, Symptoms};
+use partitura_lesson::{Details, Pointer, Speed, Step, Symptoms};
 use std::ops::Range;
 
 /// Waiting that is skipped: `8 seconds later`.
@@ -42,6 +42,17 @@ impl Later {
     }
 }
 
+/// The picture of a step that an author is still writing.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DraftedStep {
+    /// What it draws.
+    pub details: Details,
+    /// What it marks.
+    pub highlight: Vec<Pointer>,
+    /// Whether the author looks for one more thing to mark.
+    pub is_marking: bool,
+}
+
 impl Playback {
     /// Whether each step plays its clip and stops.
     pub fn is_lesson(&self) -> bool {
@@ -56,12 +67,18 @@ impl Playback {
     /// The details that a step has chosen for the picture: the open step of a lesson, or the one in the editor.
     pub fn details(&self) -> Option<Details> {
         let step = self.step().filter(|_| self.is_lesson);
-        step.map(|step| step.details).or(self.drafted_details)
+        step.map(|step| step.details)
+            .or(self.drafted.as_ref().map(|step| step.details))
     }
 
     /// Gives a run without steps the picture of a step that is still being written. `None` ends that.
-    pub fn set_drafted_details(&mut self, details: Option<Details>) {
-        self.drafted_details = details;
+    pub fn set_drafted_step(&mut self, step: Option<DraftedStep>) {
+        self.drafted = step;
+    }
+
+    /// The step that is still being written, if the editor has one.
+    pub fn drafted_step(&self) -> Option<&DraftedStep> {
+        self.drafted.as_ref()
     }
 
     /// What is no fault now: what the open step intends, and after a change of the run only what the whole lesson does.

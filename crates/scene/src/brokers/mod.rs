@@ -1,8 +1,8 @@
 //! The view *Brokers*: partitions as rows, brokers as columns, replicas as cells, and records in flight above them.
 //!
-//! [`layout`] turns the engine's [`ClusterView`](partitura_engine::observe::ClusterView) into rectangles, lines and labels.
-//! `src/views/brokers` turns these into SVG. It draws what moves in each frame on a canvas above the SVG, along the
-//! paths of [`journey`].
+//! [`layout`] turns the engine's [`ClusterView`](partitura_engine::observe::ClusterView) into rectangles, lines and
+//! labels. `src/views/brokers` turns these into SVG. It draws what moves in each frame on a canvas above the SVG, along
+//! the paths of [`journey`].
 //!
 //! **Invariant:** nothing here decides anything about Kafka, and nothing here reads a clock of the run.
 
@@ -25,6 +25,7 @@ pub mod grid;
 pub mod journey;
 pub mod label;
 pub mod layout;
+mod marks;
 mod metrics;
 mod offices;
 pub mod parts;

@@ -9,6 +9,7 @@ mod transactional_ids;
 mod zones;
 
 use crate::flow::Shape;
+use crate::lesson::marks::MarkPlace;
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
 use partitura_engine::setup::Setup;
@@ -65,6 +66,8 @@ pub struct ClientsScene {
     pub shapes: Vec<Shape>,
     /// What the open step points at.
     pub labels: Vec<Shape>,
+    /// All that a step can mark.
+    pub targets: Vec<MarkPlace>,
     /// The picture in words, in whole sentences.
     pub sentences: Vec<String>,
     /// The worst trouble of the run.
@@ -89,6 +92,7 @@ impl ClientsScene {
             parcels: Vec::new(),
             shapes: Vec::new(),
             labels: Vec::new(),
+            targets: Vec::new(),
             sentences: Vec::new(),
             mark: TroubleMark::from_worst(&shown.marked_troubles()),
         };

@@ -108,6 +108,7 @@ impl<'r> Sheet<'r> {
             NodeId::Consumer(number) => Target::Consumer(number),
             _ => Target::Producers,
         };
+        self.scene.targets.extend(target.mark_place(&self.shown.palette, rect));
         let pointed = &self.shown.pointed;
         if pointed.ringed.contains(&target) {
             self.scene

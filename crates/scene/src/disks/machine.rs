@@ -3,6 +3,7 @@
 use super::blocks::{BlockGrid, BlockState, RecordBlock};
 use crate::brokers::Target;
 use crate::brokers::geometry::{Point, Rect};
+use crate::lesson::marks::MarkPlace;
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
 use partitura_engine::base::{BrokerId, Offset};
@@ -161,6 +162,11 @@ impl MachinePlaces {
 }
 
 impl Machine {
+    /// Its name and its place, for a step that marks it.
+    pub fn mark_place(&self) -> Option<MarkPlace> {
+        Some((Target::Broker(self.broker).mark_name()?, self.places.frame))
+    }
+
     /// The machine with its copies of `partitions`. A further lane of `scale` is for the other topics.
     pub(super) fn new(
         (world, shown): (Focus, &ShownRun),
@@ -178,15 +184,13 @@ impl Machine {
             lanes.extend(other_topics(world, broker.id, &places, scale));
         }
         let ways = own.filter_map(|row| way_to_disk(world, broker, replica_of(&world, broker.id, row.index)?));
-        let part = format!("broker {}", broker.id.0);
-        let mut labels = shown.pointed.parts.iter().filter(|(name, _)| *name == part);
         Self {
             broker: broker.id,
             name: format!("Broker {}", shown.view.broker_ids.of(broker.id)),
             status: ProcessStatus::from_broker(broker, &shown.view),
             way_to_disk: ways.reduce(WayToDisk::sooner).filter(|_| places.memory.is_some()),
             is_pointed: shown.pointed.ringed.contains(&Target::Broker(broker.id)),
-            label: labels.find_map(|(_, label)| label.clone()),
+            label: shown.pointed.label_of(Target::Broker(broker.id)).map(str::to_owned),
             places,
             lanes,
         }

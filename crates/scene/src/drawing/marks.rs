@@ -1,9 +1,28 @@
 //! The names of records, and the rings and labels of a step. Each text finds a place where it covers no other.
 
+use super::Drawing;
 use super::sheet::Sheet;
 use crate::brokers::geometry::Rect;
 use crate::brokers::{Tagged, Target};
 use crate::flow::{Ink, Shape, TagPlaces};
+use crate::lesson::marks::MarkPlace;
+use crate::shown::ShownRun;
+
+impl Drawing {
+    /// The places of the things that a step marks, as far as the page needs them now.
+    pub fn mark_places(&self, shown: &ShownRun) -> Vec<MarkPlace> {
+        let pointed = &shown.pointed;
+        pointed.places(|| {
+            // A drawing has no copies, so a partition stands for its leader.
+            let leaders = self.targets.iter().filter_map(|(name, rect)| {
+                let index = name.strip_prefix("partition ").filter(|_| !pointed.is_marking)?;
+                Some((format!("leader of {index}"), *rect))
+            });
+            let records = pointed.tile_places(&self.tiles, &shown.palette);
+            leaders.chain(self.targets.iter().cloned()).chain(records).collect()
+        })
+    }
+}
 
 impl Sheet<'_> {
     pub(super) fn draw_marks(&mut self) {

@@ -3,6 +3,7 @@
 use super::described::{self, Printed};
 use super::head::{self, GroupFigure, Rival, rivals};
 use crate::brokers::consumer_box::number;
+use crate::lesson::points::Pointed;
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
 use crate::trouble_marks::TroubleMark;
@@ -16,6 +17,7 @@ use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_run::why::Words;
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The content of the view *Groups*, for one group.
 #[derive(Debug, Clone, PartialEq)]
@@ -38,8 +40,8 @@ pub struct GroupsScene {
     pub lags: Vec<String>,
     /// The members, as `kafka-consumer-groups.sh` prints them.
     pub members: Printed,
-    /// The members that the open step points at.
-    pub pointed: Vec<u8>,
+    /// What the open step marks.
+    pub pointed: Rc<Pointed>,
     /// The assignors that the user can try.
     pub rivals: Vec<Rival>,
 }
@@ -99,7 +101,7 @@ impl GroupsScene {
             } else {
                 members_elsewhere(group, &past, &words)
             },
-            pointed: Vec::new(),
+            pointed: Rc::default(),
             rivals: rivals(run),
             group: group.id.clone(),
             past,

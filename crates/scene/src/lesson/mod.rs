@@ -4,5 +4,6 @@
 //! picture on the start page.
 
 pub mod live;
+pub mod marks;
 pub mod order;
 pub mod points;

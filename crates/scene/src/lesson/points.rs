@@ -1,5 +1,6 @@
 //! Finds on the page what a step points at.
 
+use super::marks::StepMark;
 use crate::brokers::{Tagged, Target};
 use partitura_engine::base::{BrokerId, Dictionary, KeyId};
 use partitura_engine::observe::ClusterView;
@@ -35,6 +36,10 @@ pub struct Pointed {
     pub records: Vec<(RecordName, Option<String>)>,
     /// By name.
     pub settings: Vec<&'static str>,
+    /// All that the step marks in the picture, at any time of its clip.
+    pub marks: Vec<StepMark>,
+    /// Whether the author of a lesson looks for a thing to mark.
+    pub is_marking: bool,
 }
 
 /// What a step points at while its question is open: nothing that gives the answer away. A question about a log needs
@@ -100,6 +105,22 @@ pub fn pointed(
             lesson::Target::Record(..) if found.record.is_none() => found.record = RecordName::from_target(target),
             _ => {}
         }
+        let name = match target {
+            lesson::Target::Page
+            | lesson::Target::Ledger
+            | lesson::Target::Timeline
+            | lesson::Target::Clock
+            | lesson::Target::Setting(_) => None,
+            lesson::Target::Offset(of, offset) => Some(format!("offset {}:{offset}", row(of))),
+            _ => in_picture
+                .and_then(Target::mark_name)
+                .or_else(|| Some(target.to_string())),
+        };
+        found.marks.extend(name.map(|name| StepMark {
+            target: target.to_string(),
+            name: during.contains(&view.now_us).then_some(name),
+            label: label.clone(),
+        }));
         found.targets.extend(in_picture);
         found
             .ringed

@@ -45,6 +45,8 @@ pub struct LogScene {
     pub intends_aborts: bool,
     /// The label of the open step for a writer, or for all producers.
     pub tags: Vec<(Option<NodeId>, String)>,
+    /// The [names](crate::lesson::marks) of the writers that the page needs now, in the same form.
+    pub marks: Vec<(Option<NodeId>, String)>,
 }
 
 /// A topic with the logs of its partitions.
@@ -109,6 +111,8 @@ pub struct LogCopy {
     pub files: Vec<[String; 4]>,
     /// The labels of the open step: for a column, for a group, or for the whole copy.
     pub tags: Vec<(CopyPlace, String)>,
+    /// The [names](crate::lesson::marks) of its parts that the page needs now.
+    pub marks: Vec<(CopyPlace, String)>,
 }
 
 /// Where the label of a lesson stands in a [`LogCopy`].
@@ -160,12 +164,17 @@ impl LogScene {
             Tagged::Thing(Target::Consumer(number)) => Some((Some(NodeId::Consumer(*number)), label.clone())),
             _ => None,
         });
+        let consumers = views.iter().flat_map(|view| &view.consumers);
+        let consumers = consumers.map(|one| (Some(one.node), Target::Consumer(one.node.number())));
+        let marks = consumers.chain([(None, Target::Producers)]);
+        let marks = marks.filter_map(|(node, target)| Some((node, target.mark_name()?)));
         Self {
             topics: topics.iter().zip(&views).map(topic).collect(),
             transactions: writers::transactions(shown, &views),
             has_segments: true,
             intends_aborts: false,
             tags: writers.collect(),
+            marks: marks.filter(|(_, name)| pointed.needs(name)).collect(),
         }
     }
 
@@ -391,9 +400,55 @@ impl TopicFacts<'_> {
                 Vec::new()
             },
             tags: self.tags((id, broker), is_read, &strip, &readers),
+            marks: self.marks((id, broker), is_read, &strip, &readers),
             strip,
             readers,
         })
+    }
+
+    fn marks(
+        &self,
+        (id, broker): OpenedCopy,
+        is_read: bool,
+        strip: &LogStrip,
+        readers: &[Reader],
+    ) -> Vec<(CopyPlace, String)> {
+        let (pointed, index) = (self.pointed, id.index);
+        let mut things = vec![(CopyPlace::Copy, Target::Replica(index, broker))];
+        let mut offsets: Vec<u64> = Vec::new();
+        if is_read {
+            things.extend([Target::Leader(index), Target::Partition(index)].map(|whole| (CopyPlace::Copy, whole)));
+            let own = readers
+                .iter()
+                .position(|reader| reader.group == self.world.group().name());
+            things.extend(
+                own.filter(|_| index == 0)
+                    .map(|place| (CopyPlace::Reader(place), Target::Group)),
+            );
+            let columns = strip
+                .columns
+                .iter()
+                .filter(|column| pointed.is_marking && !column.offsets.is_empty());
+            offsets.extend(columns.map(|column| column.offsets.start));
+            offsets.extend(
+                pointed
+                    .offsets
+                    .iter()
+                    .filter(|(of, ..)| *of == index)
+                    .map(|(_, offset, _)| offset),
+            );
+        }
+        let things = things
+            .into_iter()
+            .filter_map(|(place, target)| Some((place, target.mark_name()?)));
+        let column = |offset| {
+            Some((
+                CopyPlace::Column(strip.place_of(offset)?),
+                format!("offset {index}:{offset}"),
+            ))
+        };
+        let all = things.chain(offsets.into_iter().filter_map(column));
+        all.filter(|(_, name)| pointed.needs(name)).collect()
     }
 
     fn tags(

@@ -3,11 +3,13 @@
 use super::FlowScene;
 use crate::brokers::Target;
 use crate::brokers::geometry::Rect;
+use crate::flow::FlowTarget;
 use crate::flow::columns::Columns;
 use crate::flow::record::{RecordLook, Station};
 use crate::flow::shape::{Ink, Shape};
 use crate::flow::tag_places::{TAG_HEIGHT, TagPlaces};
 use crate::flow::tile::Tile;
+use crate::lesson::marks::MarkPlace;
 use partitura_engine::base::NodeId;
 
 impl FlowScene {
@@ -81,6 +83,25 @@ impl FlowScene {
             self.labels
                 .extend(places.label(if is_thin_lane { inside } else { rect.inset(5.0) }, text));
         }
+    }
+
+    /// The places of the things that a step marks, as far as the page needs them now.
+    pub fn mark_places(&self) -> Vec<MarkPlace> {
+        let (pointed, palette) = (&self.model.marks, &self.model.story.palette);
+        pointed.places(|| {
+            let targets = pointed.targets.iter().chain(&[Target::Group, Target::Producers]);
+            let targets = targets.filter_map(|target| target.mark_place(palette, self.target_rect(*target)?));
+            let things = self.things.iter().filter_map(|thing| match &thing.target {
+                FlowTarget::Key(key) => Some((format!("key {key}"), thing.rect)),
+                FlowTarget::Lane(index) => Target::Partition(*index).mark_place(palette, thing.rect),
+                FlowTarget::Consumer(number) => Target::Consumer(*number).mark_place(palette, thing.rect),
+                _ => None,
+            });
+            let members = self.target_rect(Target::Group).filter(|_| self.model.is_shared);
+            let members = members.map(|rect| ("share groups".to_owned(), rect));
+            let records = pointed.tile_places(&self.tiles, palette);
+            targets.chain(things).chain(members).chain(records).collect()
+        })
     }
 
     fn target_rect(&self, target: Target) -> Option<Rect> {

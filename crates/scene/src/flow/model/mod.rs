@@ -78,6 +78,7 @@ pub struct FlowModel {
     pub(super) half_lag: f64,
     /// What the open step points at, each with its label.
     pub(super) pointed: Vec<(Target, Option<String>)>,
+    pub(super) marks: Rc<Pointed>,
     pub(super) troubles: Rc<Troubles>,
     pub(super) intended: Symptoms,
     /// How the keys of the story find their partitions; empty if the keys are not drawn.
@@ -182,11 +183,12 @@ impl FlowModel {
             producers_trouble: troubles.of_producers().cloned(),
             full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
             half_lag,
-            pointed: if moment.is_lesson() {
-                pointed(&shown.pointed)
-            } else {
+            pointed: if shown.details.is_free() {
                 Vec::new()
+            } else {
+                pointed(&shown.pointed)
             },
+            marks: shown.pointed.clone(),
             troubles: troubles.clone(),
             intended: shown.intended,
             hash,

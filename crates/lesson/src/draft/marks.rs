@@ -1,0 +1,107 @@
+//! What a step of a draft marks in its picture.
+
+use super::{Draft, FieldPath};
+use crate::{Pointer, Scenario, Target};
+use partitura_engine::base::BrokerId;
+use toml_edit::{InlineTable, Item};
+
+/// An entry of a step's `highlight`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DraftMark {
+    /// The entry: a text, or a table.
+    pub path: FieldPath,
+    /// What it marks, as the file writes it.
+    pub target: String,
+    /// Empty if it has none.
+    pub label: String,
+}
+
+impl Draft {
+    /// The marks of a step, without the entry by which an older file names its view.
+    #[must_use]
+    pub fn marks(&self, step: usize) -> Vec<DraftMark> {
+        let mark = |path: FieldPath| DraftMark {
+            target: self.text(&path) + &self.text(&path.key("target")),
+            label: self.text(&path.key("label")),
+            path,
+        };
+        let is_view = |mark: &DraftMark| {
+            mark.target
+                .parse::<Target>()
+                .is_ok_and(|target| target.view().is_some())
+        };
+        let entries = self.entries(&FieldPath::step(step).key("highlight"));
+        entries.into_iter().map(mark).filter(|mark| !is_view(mark)).collect()
+    }
+
+    /// Marks a thing, unless the step marks it already. `name` is a target, with the place of a broker for its id.
+    /// Returns the field of the label.
+    pub fn add_mark(&mut self, step: usize, name: &str) -> FieldPath {
+        let id = |place| {
+            let run = self.scenario_of_run();
+            run.map_or(u32::from(place), |run| run.setup.broker_ids.of(BrokerId(place)))
+        };
+        let target = match name.parse() {
+            Ok(Target::Broker(place)) => format!("broker {}", id(place)),
+            Ok(Target::Replica(partition, place)) => format!("replica {partition}@{}", id(place)),
+            _ => name.to_owned(),
+        };
+        if let Some(known) = self.marks(step).into_iter().find(|mark| mark.target == target) {
+            return known.path.key("label");
+        }
+        let list = FieldPath::step(step).key("highlight");
+        let index = self.entries(&list).len();
+        self.insert(&list, index, InlineTable::from_iter([("target", target)]).into());
+        list.index(index).key("label")
+    }
+
+    /// Sets the label of the mark at that path.
+    pub fn set_mark_label(&mut self, mark: &FieldPath, label: &str) {
+        if self.item(mark).is_some_and(Item::is_str) {
+            self.set(mark, InlineTable::from_iter([("target", self.text(mark))]).into());
+        }
+        self.set_text(&mark.key("label"), label);
+    }
+
+    /// The marks of a step as the page draws them, but at all times. None if one of them is a mistake.
+    #[must_use]
+    pub fn step_pointers(&self, step: usize) -> Vec<Pointer> {
+        let marks = self.marks(step);
+        if marks.is_empty() {
+            return Vec::new();
+        }
+        let (mut clip, list) = (self.only_clip(step), FieldPath::step(0).key("highlight"));
+        for (index, mark) in marks.into_iter().enumerate() {
+            let entry = InlineTable::from_iter([("target", mark.target), ("label", mark.label)]);
+            clip.insert(&list, index, entry.into());
+        }
+        let steps = Scenario::parse(&clip.file())
+            .map(|lesson| lesson.steps)
+            .unwrap_or_default();
+        steps.into_iter().flat_map(|step| step.highlight).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const FILE: &str = "format = 1\nid = 'a'\ntitle = 'A'\nsummary = 'A.'\nuntil = 9\n\
+        [settings]\nbroker.ids = '11,12,16'\n\
+        [[step]]\nat = 1\ntitle = 'A'\ntext = 'A.'\nhighlight = ['view log', 'group']\n";
+
+    #[test]
+    fn the_class_sees_the_marks_that_the_author_has_seen() {
+        let mut draft = Draft::open(FILE).unwrap();
+        let label = draft.add_mark(0, "broker 3");
+        assert_eq!(draft.add_mark(0, "broker 3"), label, "it is marked once");
+        let marks = draft.marks(0);
+        assert_eq!([&*marks[0].target, &*marks[1].target], ["group", "broker 16"]);
+        draft.set_mark_label(&marks[0].path, "reads");
+        draft.set_mark_label(&marks[1].path, "");
+        let pointers = draft.step_pointers(0);
+        assert_eq!(pointers, Scenario::parse(&draft.file()).unwrap().steps[0].highlight);
+        let found: Vec<_> = pointers.iter().map(|one| (&one.target, one.label.as_deref())).collect();
+        assert_eq!(found, [(&Target::Group, Some("reads")), (&Target::Broker(3), None)]);
+    }
+}

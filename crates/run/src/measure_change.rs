@@ -1,0 +1,105 @@
+//! Finds the few measures that a step is about: those that change in its clip, and did not change like that before.
+
+use crate::format::{in_words, with_unit};
+use partitura_engine::observe::{Measure, Unit};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::World;
+use partitura_lesson::Step;
+use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
+
+/// An author chooses from this number of measures at a glance.
+const MOST: usize = 8;
+/// A value up to this is a state, such as a number of brokers. Two measures can have it by chance.
+const SMALL: u64 = 12;
+
+/// A measure of the whole run that has another value after a clip.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MeasureChange {
+    /// Its name in files.
+    pub name: String,
+    /// Its value at the start of the clip, in its unit.
+    pub before: u64,
+    /// Its value at the end.
+    pub after: u64,
+}
+
+impl MeasureChange {
+    /// Plays the step. Returns the most notable changes first, and none for a step without a clip.
+    pub fn in_step(setup: &Setup, step: &Step) -> Vec<Self> {
+        let measures: Vec<&Measure> = Measure::all().filter(|measure| measure.allows(false, false)).collect();
+        let clip_us = step.until_us() - step.at_us;
+        let earlier_us = clip_us.min(step.at_us);
+        let mut world = World::new(setup);
+        let [earlier, before, after] = [step.at_us - earlier_us, step.at_us, step.until_us()].map(|at_us| {
+            world.run_until(at_us);
+            let read = |measure: &&Measure| measure.read(world.focus(&step.selection), None, None);
+            measures.iter().map(read).collect::<Vec<u64>>()
+        });
+        let mut changes: Vec<(f64, Unit, Self)> = Vec::new();
+        for (place, measure) in measures.iter().enumerate() {
+            let (name, before, after) = (measure.name.to_owned(), before[place], after[place]);
+            // Several measures count the same records in most runs.
+            let is_known =
+                |(.., other): &(f64, Unit, Self)| (other.before, other.after) == (before, after) && after > SMALL;
+            if before != after && !changes.iter().any(is_known) {
+                let usual = (before as f64 - earlier[place] as f64) * clip_us as f64 / earlier_us.max(1) as f64;
+                let change = Self { name, before, after };
+                changes.push((change.weight(usual), measure.unit, change));
+            }
+        }
+        // The table of measures begins with those that most lessons are about. It decides among equal weights.
+        changes.sort_by_key(|(weight, ..)| Reverse((weight * 5.0).round() as u8));
+        // Times and sizes change together, so one of each unit is enough.
+        let mut units = Vec::new();
+        changes.retain(|(_, unit, _)| {
+            units.push(*unit);
+            *unit == Unit::Count || units.iter().filter(|other| *other == unit).count() == 1
+        });
+        changes.into_iter().take(MOST).map(|(.., change)| change).collect()
+    }
+
+    /// From 0 to 1: how large the change is for its value, and how far it is from the `usual` change in that time.
+    fn weight(&self, usual: f64) -> f64 {
+        let change = self.after as f64 - self.before as f64;
+        let surprise = ((change - usual).abs() / change.abs().max(usual.abs())).min(1.0);
+        // One record more or less in a nearly empty queue is no news.
+        surprise * change.abs() / (self.before.max(self.after) as f64 + 1.0)
+    }
+
+    /// `0 → 240`
+    pub fn words(&self) -> String {
+        let words = |value| match Measure::named(&self.name).map_or(Unit::Count, |measure| measure.unit) {
+            unit @ (Unit::Us | Unit::Bytes) => with_unit(value, unit),
+            unit => in_words(value, unit),
+        };
+        format!("{} → {}", words(self.before), words(self.after))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_lesson::Scenario;
+
+    fn changed(action: &str) -> Vec<String> {
+        let file = format!(
+            "format = 1\nid = 'a'\ntitle = 'A'\nsummary = 'A.'\nuntil = 20\n\
+             [settings]\nown.keys = ['a', 'b', 'c']\nrate = 20\nreplication.factor = 3\n\
+             group.initial.rebalance.delay.ms = 100\n[script]\nactions = [{{ at = 12.5, do = '{action}' }}]\n\
+             [[step]]\nat = 12\nrun = 6\ntitle = 'A'\ntext = 'A.'"
+        );
+        let lesson = Scenario::parse(&file).unwrap();
+        let changes = MeasureChange::in_step(&lesson.setup, &lesson.steps[0]);
+        changes.into_iter().map(|change| change.name).collect()
+    }
+
+    #[test]
+    fn what_the_step_changes_comes_before_what_always_grows() {
+        for (action, wanted) in [("slow:c2:900", "lag"), ("stop:b1", "under_replicated")] {
+            let names = changed(action);
+            assert!(names.iter().any(|name| name == wanted), "{action}: {names:?}");
+            assert!(!names.iter().any(|name| name == "sent"), "{action}: {names:?}");
+        }
+    }
+}

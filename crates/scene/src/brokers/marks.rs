@@ -1,0 +1,35 @@
+//! Where the things are that a step can mark.
+
+use super::Target;
+use super::geometry::Rect;
+use super::layout::Layout;
+use crate::lesson::marks::{MarkPlace, record_place};
+use crate::lesson::points::Pointed;
+use crate::palette::Palette;
+
+impl Layout {
+    /// The places that the page needs now.
+    pub fn mark_places(&self, pointed: &Pointed, palette: &Palette) -> Vec<MarkPlace> {
+        let scale = self.scale;
+        let scaled = |rect: Rect| Rect::new(rect.x * scale, rect.y * scale, rect.w * scale, rect.h * scale);
+        pointed.places(|| {
+            let columns = self.columns.iter().map(|column| Target::Broker(column.broker));
+            let rows = self.rows.iter().map(|row| Target::Partition(row.partition));
+            let cells = self
+                .cells
+                .iter()
+                .map(|cell| Target::Replica(cell.partition, cell.broker));
+            let consumers = self.consumers.iter().map(|consumer| Target::Consumer(consumer.number));
+            let things = pointed
+                .targets
+                .iter()
+                .copied()
+                .chain([Target::Group, Target::Producers]);
+            let things = things.chain(columns).chain(rows).chain(cells).chain(consumers);
+            let things = things.filter_map(|target| target.mark_place(palette, scaled(self.highlight(target)?)));
+            let tiles = self.cells.iter().flat_map(|cell| &cell.tiles);
+            let records = tiles.map(|tile| record_place((tile.key, tile.sequence), palette, scaled(tile.rect)));
+            things.chain(records).collect()
+        })
+    }
+}

@@ -1,0 +1,83 @@
+//! A clear area above a thing that a step marks. It scrolls its picture to the thing. While the author of a lesson
+//! looks for a thing to mark, each thing has one, and the editor takes the click on it.
+
+use crate::context::{Pace, use_run};
+use partitura_scene::lesson::marks::MarkPlace;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// What stays free above and below a marked thing, for its label, in CSS pixels.
+const MARGIN: i32 = 26;
+
+/// An area that covers the nearest positioned element around it.
+pub fn mark_area(name: &str) -> Html {
+    html! { <MarkArea name={name.to_owned()} /> }
+}
+
+/// Areas at these places of the nearest positioned element around them.
+pub fn mark_areas(places: &[MarkPlace]) -> Html {
+    let area = |(index, (name, rect)): (usize, &MarkPlace)| {
+        // The areas of one name are told apart by their order.
+        let earlier = places[..index].iter().filter(|(other, _)| other == name).count();
+        let (x, y, w, h) = (rect.x, rect.y, rect.w, rect.h);
+        let style = format!("left:{x:.0}px;top:{y:.0}px;width:{w:.0}px;height:{h:.0}px");
+        html! { <MarkArea key={format!("{name} {earlier}")} name={name.clone()} {style} /> }
+    };
+    html! { <div data-screen-only="">{ for places.iter().enumerate().map(area) }</div> }
+}
+
+#[derive(PartialEq, Properties)]
+struct MarkAreaProps {
+    name: AttrValue,
+    #[prop_or_default]
+    style: Option<AttrValue>,
+}
+
+#[component]
+fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
+    let step = use_run(Pace::Panel).read().playback.step_number();
+    let (area, last) = (use_node_ref(), use_mut_ref(|| None));
+    use_effect({
+        let area = area.clone();
+        move || {
+            let Some((room, place)) = area.cast().as_ref().and_then(PlaceInRoom::measure) else {
+                return;
+            };
+            // Only after a change, so that a person can scroll away.
+            if last.replace(Some((step, place))) != Some((step, place)) {
+                room.set_scroll_top(place.nearest_scroll_top(room.scroll_top()));
+            }
+        }
+    });
+    html! { <i ref={area} class="mark-area" {style} title={name} aria-hidden="true" data-mark={name} /> }
+}
+
+/// Where an area is in the picture that scrolls, in CSS pixels. `scrollIntoView` would move the whole page of a phone.
+#[derive(Clone, Copy, PartialEq)]
+struct PlaceInRoom {
+    top: i32,
+    height: i32,
+    room_height: i32,
+}
+
+impl PlaceInRoom {
+    /// The element that scrolls, and the place in it. `None` while an author looks for a thing to mark.
+    fn measure(area: &Element) -> Option<(Element, Self)> {
+        let around = |selector| area.closest(selector).ok().flatten();
+        let room = around(".clients-room, [data-picture]").filter(|_| around("[data-marking]").is_none())?;
+        let (thing, seen) = (area.get_bounding_client_rect(), room.get_bounding_client_rect());
+        let place = Self {
+            top: (thing.top() - seen.top()).round() as i32 + room.scroll_top(),
+            height: thing.height().round() as i32,
+            room_height: room.client_height(),
+        };
+        Some((room, place))
+    }
+
+    /// The least scrolling that shows the area. Of an area that is higher than the room, it shows the top.
+    fn nearest_scroll_top(self, now: i32) -> i32 {
+        let margin = ((self.room_height - self.height) / 2).clamp(0, MARGIN);
+        now.max(self.top + self.height + margin - self.room_height)
+            .min(self.top - margin)
+    }
+}

@@ -1,0 +1,113 @@
+//! The figure of a step, and the few measures that change in the step. The form of a question offers them, too.
+
+use super::fields::Fields;
+use super::handle::EditorHandle;
+use super::state::EditorState;
+use crate::components::button::button;
+use crate::components::form::{TextField, note, warning};
+use crate::worker;
+use partitura_lesson::{FieldPath, Figure};
+use partitura_run::measure_change::MeasureChange;
+use yew::prelude::*;
+
+/// What changes in the step that the author works on.
+#[derive(Default, Clone, PartialEq)]
+pub(super) enum StepChanges {
+    /// No form needs it.
+    #[default]
+    Unknown,
+    Playing,
+    Found(Vec<MeasureChange>),
+    Failed(String),
+}
+
+fn part_name(step: usize) -> String {
+    format!("figure.{step}")
+}
+
+/// Plays the step that the author works on in the worker, whenever a form needs its changes and its run is another one.
+#[hook]
+pub(super) fn use_step_changes(editor: &EditorHandle, state: &EditorState) {
+    let (step, path) = (state.pictured_step(), FieldPath::step(state.pictured_step()));
+    let is_open = !state.is_preview && state.recorded.is_none() && state.unfolded.contains(&path.to_string());
+    let draft = state.open.as_ref().filter(|_| is_open).map(|open| &open.draft);
+    let draft = draft.filter(|draft| draft.has(&path.key("ask")) || state.unfolded.contains(&part_name(step)));
+    let editor = editor.clone();
+    use_effect_with(draft.map(|draft| draft.file_of_clip(step)), move |file| {
+        let changes = file.as_ref().map_or(StepChanges::Unknown, |_| StepChanges::Playing);
+        editor.update(|state| state.changes = changes);
+        let task = file.clone().map(|file| {
+            worker::spawn_until_dropped(async move {
+                let found = worker::find_changes(file).await;
+                editor.update(|state| state.changes = found.map_or_else(StepChanges::Failed, StepChanges::Found));
+            })
+        });
+        move || drop(task)
+    });
+}
+
+impl StepChanges {
+    /// A button for each measure. `chosen` is the name of the one that counts now.
+    pub(super) fn view(&self, chosen: &str, on_choose: &Callback<String>) -> Html {
+        let choice = |change: &MeasureChange| {
+            let name = change.name.clone();
+            let text = html! { <><span>{ name.replace('_', " ") }</span>{ " " }<small>{ change.words() }</small></> };
+            let choice = button("quiet", "").pressed(name == chosen);
+            choice.on(on_choose.reform(move |_| name.clone())).html(text)
+        };
+        match self {
+            Self::Unknown => Html::default(),
+            Self::Playing => note("Looking for the numbers that change in this step …"),
+            Self::Failed(problem) => warning(format!("The numbers that change are not known. {problem}")),
+            Self::Found(changes) if changes.is_empty() => note("No number changes in this step."),
+            Self::Found(changes) => html! {
+                <fieldset class="editor-changes">
+                    <legend>{ "These change in this step" }</legend>
+                    { for changes.iter().map(choice) }
+                </fieldset>
+            },
+        }
+    }
+}
+
+impl Fields<'_> {
+    pub(super) fn changes_in(&self, step: usize) -> StepChanges {
+        match self.state.pictured_step() == step {
+            true => self.state.changes.clone(),
+            false => StepChanges::Unknown,
+        }
+    }
+
+    pub(super) fn figure_form(&self, step: usize) -> Html {
+        let figure = FieldPath::step(step).key("figure");
+        let name = self.text_props("Name of the figure", &figure.key("name"));
+        let aside = Some(name.value.clone()).filter(|name| !name.is_empty());
+        let content = if self.draft.has(&figure) {
+            html! {
+                <>
+                    <TextField max_length={Figure::LONGEST_NAME} ..name />
+                    { self.measure_form("The number above the picture", step, vec![figure.clone()]) }
+                    { self.remover("Remove the figure", "The figure", &figure) }
+                </>
+            }
+        } else {
+            let add = self.editor.callback(move |editor, measure: String| {
+                editor.on_add(move |draft| draft.add_figure(step, &measure)).emit(());
+            });
+            let other = button("quiet", "").on(add.reform(|_| "lag".to_owned()));
+            html! {
+                <>
+                    { note("One number stands above the picture, and changes while the step plays.") }
+                    { self.changes_in(step).view("", &add) }
+                    <div class="stack-row">{ other.text("Another number") }</div>
+                </>
+            }
+        };
+        self.part(
+            &part_name(step),
+            "Figure",
+            aside.as_deref().unwrap_or("optional"),
+            content,
+        )
+    }
+}

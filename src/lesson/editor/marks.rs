@@ -1,0 +1,130 @@
+//! What a step marks. The author clicks a part of the picture, and gives it a label.
+
+use super::fields::Fields;
+use super::handle::EditorHandle;
+use super::state::FocusTarget;
+use crate::components::button::button;
+use crate::components::form::{SelectField, TextField, note};
+use crate::context::{Pace, PageState, use_run};
+use gloo::events::{EventListener, EventListenerOptions};
+use gloo::utils::document;
+use partitura_lesson::{DraftMark, Pointer};
+use std::collections::BTreeSet;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+impl EditorHandle {
+    /// Stops the run in the clip of that step, and lets the next click on the picture mark a part.
+    fn begin_marking(&self, step: usize) {
+        self.context.change(PageState::pause);
+        let clip = self.with_draft(|draft| draft.step_start(step)..=draft.step_end(step));
+        let now_us = self.context.read().playback.run().now();
+        if let Some(clip) = clip.filter(|clip| !clip.contains(&now_us) && self.state().recorded.is_none()) {
+            self.go_to(*clip.end());
+        }
+        self.update(|state| (state.pictured, state.is_marking) = (Some(step), true));
+    }
+
+    fn end_marking(&self) {
+        self.update(|state| state.is_marking = false);
+    }
+
+    fn mark(&self, name: &str) {
+        self.update(|state| {
+            let step = state.pictured_step();
+            state.focus = state.edit(|draft| draft.add_mark(step, name)).map(FocusTarget::Field);
+            state.is_marking = false;
+        });
+    }
+}
+
+impl Fields<'_> {
+    pub(super) fn marks_form(&self, step: usize) -> Html {
+        let (editor, marks) = (self.editor, self.draft.marks(step));
+        let is_marking = self.state.is_marking && self.state.pictured_step() == step;
+        let toggle = editor.on(move |editor| match is_marking {
+            true => editor.end_marking(),
+            false => editor.begin_marking(step),
+        });
+        let content = html! {
+            <>
+                <div class="stack">{ for marks.iter().map(|mark| self.mark_form(mark)) }</div>
+                <div class="stack-row">{ button("quiet", "").pressed(is_marking).on(toggle).text("Mark a part") }</div>
+                if is_marking { <PartChooser editor={editor.clone()} /> }
+            </>
+        };
+        let aside = match marks.len() {
+            0 => "optional".to_owned(),
+            count => count.to_string(),
+        };
+        self.part(&format!("marks.{step}"), "What it marks", &aside, content)
+    }
+
+    fn mark_form(&self, DraftMark { path, target, .. }: &DraftMark) -> Html {
+        let (own, removed) = (path.clone(), path.clone());
+        let on_input = self
+            .editor
+            .on_edit(move |draft, label: String| draft.set_mark_label(&own, &label));
+        let remove = button("ghost square", "").label(format!("Remove the mark of {target}"));
+        let remove = remove.on(self
+            .editor
+            .on(move |editor| editor.remove("The mark", |draft| draft.remove(&removed))));
+        let field = self.text_props(&format!("Label of {target}"), &path.key("label"));
+        html! {
+            <div class="editor-mark">
+                <TextField placeholder="none" max_length={Pointer::LONGEST_LABEL} {on_input} ..field />
+                { remove.text("×") }
+            </div>
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct PartChooserProps {
+    editor: EditorHandle,
+}
+
+/// Takes the click on a part of the picture. For the keyboard, it lists the same parts.
+#[component]
+fn PartChooser(PartChooserProps { editor }: &PartChooserProps) -> Html {
+    use_run(Pace::Panel);
+    let names = use_state_eq(BTreeSet::new);
+    use_effect({
+        let names = names.setter();
+        move || names.set(names_in_the_picture())
+    });
+    use_effect_with(editor.clone(), |editor| {
+        // The part itself must not get the click.
+        let (editor, first) = (editor.clone(), EventListenerOptions::run_in_capture_phase());
+        let clicks = EventListener::new_with_options(&document(), "click", first, move |event| {
+            if let Some(name) = event.target().and_then(|area| name_of(area.dyn_ref()?)) {
+                event.stop_propagation();
+                editor.mark(&name);
+            }
+        });
+        move || drop(clicks)
+    });
+    if names.is_empty() {
+        return note("This view has nothing to mark. Choose another one in “What it shows”.");
+    }
+    let options = names.iter().map(|name| (name.clone(), name.clone()));
+    let options: Vec<_> = [(String::new(), "Choose …".to_owned())]
+        .into_iter()
+        .chain(options)
+        .collect();
+    let on_choose = editor.callback(|editor, name: String| editor.mark(&name));
+    html! { <SelectField label="Click a part of the picture, or choose it here" {options} value="" {on_choose} /> }
+}
+
+fn name_of(area: &Element) -> Option<String> {
+    area.get_attribute("data-mark")
+}
+
+fn names_in_the_picture() -> BTreeSet<String> {
+    let Ok(areas) = document().query_selector_all("[data-mark]") else {
+        return BTreeSet::new();
+    };
+    let areas = (0..areas.length()).filter_map(|index| areas.item(index));
+    areas.filter_map(|area| name_of(area.dyn_ref()?)).collect()
+}

@@ -1,0 +1,72 @@
+// Watches a step of a lesson until each thing that it marks has been in view.
+
+/**
+ * Runs in the page. Plays the open step, and returns a sentence for each mark that was never drawn inside the visible
+ * stage, with its label, while the step marked it.
+ */
+export async function unseenMarks() {
+  const [FRAME_MS, MOST_FRAMES, SLACK_PX] = [100, 1200, 2];
+  const all = (selector) => [...document.querySelectorAll(selector)];
+
+  /** Waits until the browser has laid the page out. A picture learns its size only then. */
+  const laidOut = () =>
+    new Promise((done) => {
+      const observer = new ResizeObserver(() => {
+        observer.disconnect();
+        realSetTimeout(done);
+      });
+      observer.observe(document.body);
+    });
+
+  /** Whether the window and all that clips the element show it whole. A thing that is larger must fill them. */
+  function isInView(element) {
+    const seen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
+    for (let outer = element.parentElement; outer !== document.body; outer = outer.parentElement) {
+      if (getComputedStyle(outer).overflowY === "visible" && !outer.matches(".place-stage")) continue;
+      const box = outer.getBoundingClientRect();
+      for (const side of ["left", "top"]) seen[side] = Math.max(seen[side], box[side]);
+      for (const side of ["right", "bottom"]) seen[side] = Math.min(seen[side], box[side]);
+    }
+    const box = element.getBoundingClientRect();
+    const fits = (from, to) => {
+      const shown = Math.min(box[to], seen[to]) - Math.max(box[from], seen[from]);
+      return shown > 0 && shown + SLACK_PX >= Math.min(box[to] - box[from], seen[to] - seen[from]);
+    };
+    return fits("left", "right") && fits("top", "bottom");
+  }
+
+  /** What is wrong with a mark now; `null` if nothing is. A narrow picture may shorten a label, or break it in two. */
+  function problemOf({ name, label }) {
+    const areas = all(".place-stage [data-mark]").filter((area) => area.dataset.mark === name);
+    if (areas.length === 0) return "is not drawn";
+    if (!areas.some(isInView)) return "is out of view";
+    if (label === undefined) return null;
+    const plain = (text) => text.replace(/\s/g, " ");
+    const says = (text) =>
+      plain(text).includes(plain(label)) || (text.endsWith("…") && plain(label).startsWith(plain(text.slice(0, -1))));
+    const isLabel = ({ textContent: text, nextElementSibling: next }) =>
+      says(text) || (plain(label).startsWith(`${plain(text)} `) && says(`${text} ${next?.textContent}`));
+    // The label of a record can be a part of the picture, as in the list of what was read.
+    const texts = name.startsWith("record ") ? "text" : "[data-lesson-label] text";
+    const labels = all(`.place-stage :is(${texts}, .step-label)`).filter(isLabel);
+    if (labels.length === 0) return `has no label "${label}"`;
+    return labels.some(isInView) ? null : `has its label "${label}" out of view`;
+  }
+
+  const isOnItsWay = () => all('.seeking, [data-testid="later"]').length > 0;
+  const isPlaying = () => all('[data-testid="play"][data-playing="true"]').length > 0;
+  for (let frame = 0; frame < 2 || (isOnItsWay() && frame < MOST_FRAMES); frame++) await passTime(FRAME_MS);
+
+  const marks = () => all("[data-marked]").map((mark) => mark.dataset);
+  const problems = marks().map(() => "is never marked");
+  for (let frame = 0, still = 0; problems.some(Boolean) && still < 4 && frame < MOST_FRAMES; frame++) {
+    const isDue = (mark, place) => mark.name !== undefined && problems[place];
+    if (marks().some(isDue)) await laidOut();
+    marks().forEach((mark, place) => {
+      if (isDue(mark, place)) problems[place] = problemOf(mark);
+    });
+    still = isPlaying() || isOnItsWay() ? 0 : still + 1;
+    await passTime(FRAME_MS);
+  }
+  return marks().flatMap(({ marked }, place) => (problems[place] ? [`${marked} ${problems[place]}`] : []));
+}

@@ -1,0 +1,65 @@
+// Each thing that a step of a built-in lesson marks is drawn and in view, on a small laptop and on a phone.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { unseenMarks } from "./marks.mjs";
+import { expect, frames, id, phone, test, visit } from "./support.mjs";
+
+const folder = new URL("../../scenarios/", import.meta.url);
+const scenario = (name) => readFileSync(new URL(`${name}.toml`, folder), "utf8");
+const files = readdirSync(folder).flatMap((file) => file.match(/^(.+)\.toml$/)?.[1] ?? []);
+const lessons = files.filter((name) => markingSteps(name).length > 0);
+const sizes = { laptop: { width: 1280, height: 720 }, phone };
+
+/** The numbers of the steps that mark something. */
+function markingSteps(lesson) {
+  const steps = scenario(lesson).split(/^\[\[step\]\]/m);
+  return steps.flatMap((step, number) => (/^highlight = \[\s*["{]/m.test(step) ? [number] : []));
+}
+
+/** Goes on to that step, and skips its question. A click of the page's own takes less time than one of the mouse. */
+async function goToStep(page, number) {
+  const press = (name) => id(page, name).evaluateAll((buttons) => buttons[0]?.click());
+  for (;;) {
+    await press("show-me");
+    if ((await id(page, "step-number").textContent()).includes(`Step ${number} of`)) return;
+    await press("next");
+    await frames(page);
+  }
+}
+
+for (const lesson of lessons) {
+  for (const [device, size] of Object.entries(sizes)) {
+    test(`${lesson} shows what it marks on a ${device}`, async ({ page }) => {
+      const unseen = [];
+      await page.setViewportSize(size);
+      await visit(page, `./#v1;scenario=${lesson}`);
+      await expect(id(page, "lesson-name")).toBeVisible({ visible: size === phone });
+      for (const number of markingSteps(lesson)) {
+        await goToStep(page, number);
+        unseen.push(...(await page.evaluate(unseenMarks)).map((problem) => `step ${number}: ${problem}`));
+        await expect(page.locator("[data-marked]").first()).toBeAttached();
+      }
+      expect(unseen).toEqual([]);
+    });
+  }
+}
+
+test("the lessons with marks are found", () => {
+  expect(lessons.length).toBeGreaterThan(30);
+});
+
+test("a mark is found missing if its thing or its label cannot be seen", async ({ page }) => {
+  const step = (highlight) => `[[step]]\nat = 4\ntitle = "A"\ntext = "A."\nhighlight = [${highlight}]\n`;
+  const file = [
+    'format = 1\nid = "broker-dies"\ntitle = "A"\nsummary = "A."\nuntil = 9\nview = "flow"',
+    '[settings]\nbrokers = 3\npartitions = 2\nconsumers = 1\nrate = 5\nown.keys = ["a"]',
+    step('"broker 1", { target = "partition 1", label = "here" }'),
+  ];
+  await page.route("**/broker-dies.toml", (route) => route.fulfill({ body: file.join("\n") }));
+  await visit(page, "./#v1;scenario=broker-dies");
+  expect(await page.evaluate(unseenMarks)).toEqual(["broker 1 is not drawn"]);
+  await id(page, "tags").evaluate((labels) => labels.style.setProperty("display", "none"));
+  expect(await page.evaluate(unseenMarks)).toContain('partition 1 has its label "here" out of view');
+  await page.locator(".flow-sheet").evaluate((sheet) => sheet.style.setProperty("top", "2000px"));
+  expect(await page.evaluate(unseenMarks)).toContain("partition 1 is out of view");
+});
