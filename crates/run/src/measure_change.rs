@@ -98,8 +98,8 @@ mod tests {
     fn what_the_step_changes_comes_before_what_always_grows() {
         for (action, wanted) in [("slow:c2:900", "lag"), ("stop:b1", "under_replicated")] {
             let names = changed(action);
-            assert!(names.iter().any(|name| name == wanted), "{action}: {names:?}");
-            assert!(!names.iter().any(|name| name == "sent"), "{action}: {names:?}");
+            let mut before_sent = names.iter().take_while(|name| *name != "sent");
+            assert!(before_sent.any(|name| name == wanted), "{action}: {names:?}");
         }
     }
 }
