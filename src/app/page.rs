@@ -100,7 +100,7 @@ fn Stage() -> Html {
     html! {
         <main class="place-stage" tabindex="-1">
             <BackBar />
-            { topics::bar(playback.run(), &shown, &on_intent) }
+            if context.read().has_topic_bar() { { topics::bar(playback.run(), &shown, &on_intent) } }
             if playback.is_comparing() {
                 <Pair />
             } else {

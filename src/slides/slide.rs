@@ -53,7 +53,7 @@ pub fn Slide() -> Html {
     html! {
         <main class="slide" data-testid="slide">
             <h1 class="visually-hidden">{ &playback.run().scenario().title }</h1>
-            { topics::bar(playback.run(), &shown, &context.on_intent()) }
+            if page.has_topic_bar() { { topics::bar(playback.run(), &shown, &context.on_intent()) } }
             <div class="slide-runs">{ for playback.runs().iter().map(one_run) }</div>
             if playback.step().is_none() { <Task /> }
             { parts::card(playback, state.beat(&page), &on) }
