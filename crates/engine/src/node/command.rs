@@ -79,6 +79,8 @@ pub enum NodeCommand {
     Transaction(ProducerCall),
     /// Producer with transactions: close, and open a producer with this `transactional.id`.
     SetTransactionalId(Arc<str>),
+    /// Producer: show valid credentials from now on.
+    FixCredentials,
     /// Consumer: the process dies when this call returns the next time.
     CrashAfter(CallName),
     /// Broker as leader: abort the transaction that begins at this offset.

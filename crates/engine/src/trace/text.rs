@@ -4,6 +4,7 @@ use super::readable::{Names, readable_time};
 use super::reason::Reason;
 use super::{CommandFact, FenceProducerWhy, Region, Sent, ShareFact, WorkFact};
 use crate::apps::application::{CallName, Destination, MigrationStep};
+use crate::apps::systems::RestartOrder;
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, ServiceWrites, TopicId,
 };
@@ -127,6 +128,7 @@ fields! {
     Schema: |schema| FieldValue::Text(schema.name());
     ServiceWrites: |writes| FieldValue::Text(writes.name());
     MigrationStep: |step| FieldValue::Text(step.name());
+    RestartOrder: |order| FieldValue::Text(order.name());
     CallName: |call| FieldValue::Text(call.name());
     Breach: |breach| FieldValue::Text(breach.name());
     CleanupPolicy: |policy| FieldValue::Text(policy.as_str());

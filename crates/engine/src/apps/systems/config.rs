@@ -6,7 +6,7 @@ use crate::wire::{Compatibility, IsolationLevel, Schema};
 
 named! {
     /// When the operator stops the next broker.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
     pub enum RestartOrder {
         /// When no partition is under-replicated.
         WaitForIsr = "wait-for-isr",
@@ -83,7 +83,10 @@ config! {
         pub alert_lag: u64 = 1_000,
         /// When a rolling restart or an upgrade stops the next broker: when all replicas are in sync again, as soon as
         /// the last process has started, or together with all others. Only the first keeps all partitions writable.
-        #[setting(1910, "restart.order", Systems, Choice(&["wait-for-isr", "no-wait", "all-at-once"]))]
+        #[setting(
+            1910, "restart.order", Systems, Choice(&["wait-for-isr", "no-wait", "all-at-once"]),
+            live(order => Command::RestartOrder(order))
+        )]
         pub restart_order: RestartOrder = RestartOrder::WaitForIsr,
         /// How long each broker is down in a rolling restart or an upgrade.
         #[setting(1915, "restart.down.ms", Systems, millis(0, HOUR_MS))]

@@ -6,7 +6,7 @@ use super::{ClientConfig, ClientKind};
 use crate::base::{BrokerId, EventId, Micros, ShortMap};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
-use crate::wire::{Acks, Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody};
+use crate::wire::{Acks, Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Credentials, Message, Request, RequestBody};
 use std::sync::Arc;
 
 /// Extra time, after the rebalance timeout, that a client waits for the JoinGroup response
@@ -81,6 +81,14 @@ impl NetworkClient {
             timeout_alarm: Alarm::default(),
             reconnect_alarm: Alarm::default(),
         }
+    }
+
+    pub(crate) fn credentials(&self) -> Credentials {
+        self.config.credentials
+    }
+
+    pub(crate) fn set_credentials(&mut self, credentials: Credentials) {
+        self.config.credentials = credentials;
     }
 
     /// Sets the `client.id` in its requests. An empty one is left out.

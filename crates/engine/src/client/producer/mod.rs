@@ -39,7 +39,7 @@ use crate::apps::workload::Subjects;
 use crate::base::{BrokerId, Micros, NodeId};
 use crate::client::common::NetworkClient;
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
-use crate::wire::{Message, Response, ResponseBody};
+use crate::wire::{Credentials, Message, Response, ResponseBody};
 use accumulator::Accumulator;
 use application::Application;
 use idempotence::Idempotence;
@@ -152,6 +152,7 @@ impl Producer {
             Input::Handover(Handover::Send(relayed)) => self.send_on(*relayed, ctx),
             Input::Command(NodeCommand::Transaction(call)) => self.call_for_source(call, ctx),
             Input::Command(NodeCommand::SetTransactionalId(id)) => self.change_transactional_id(id, ctx),
+            Input::Command(NodeCommand::FixCredentials) => self.requests.set_credentials(Credentials::Valid),
             Input::Handover(Handover::Call(call)) => self.call(call, ctx),
             Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, ctx),
             Input::Command(_) | Input::Handover(_) => {}
@@ -204,6 +205,12 @@ impl Producer {
     /// Sets the records that the scenario lists for this producer, in ascending order of time.
     pub fn set_listed(&mut self, listed: Vec<(Micros, ListedRecord)>) {
         self.application.set_listed(listed);
+    }
+
+    /// What it shows to a broker now.
+    #[must_use]
+    pub fn credentials(&self) -> Credentials {
+        self.requests.credentials()
     }
 
     /// `client.id`; empty if it has none, and so shares no quota.

@@ -97,7 +97,7 @@ config! {
         #[setting(406, "vm.dirty_writeback_centisecs", Cluster, number(1, 360_000))]
         pub dirty_writeback_cs: u32 = 500,
         /// The size of each broker's only disk; 0 for no limit. A broker whose disk is full ends at its next write.
-        #[setting(1930, "disk.bytes", Systems, number(0, 1_000_000_000_000_000))]
+        #[setting(1930, "disk.bytes", Systems, number(0, 1_000_000_000_000_000), live(n => Command::DiskSize(n)))]
         pub disk_bytes: u64 = 0,
         /// Whether clients must use TLS, a certificate and a password, and need ACLs. With TLS a broker needs 1.3 times
         /// the processor time to take in records, so its capacity is that much lower.

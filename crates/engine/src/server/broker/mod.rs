@@ -395,6 +395,11 @@ impl Broker {
         logs.sum::<u64>() + self.disk.deleted_logs_bytes(now)
     }
 
+    /// Gives the machine a disk of that size, with the same files. The process need not run.
+    pub(crate) fn resize_disk(&mut self, bytes: u64) {
+        Arc::make_mut(&mut self.config).disk_bytes = bytes;
+    }
+
     /// The current write capacity.
     pub fn capacity(&self) -> Capacity {
         self.disk.capacity()

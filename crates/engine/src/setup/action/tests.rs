@@ -149,12 +149,14 @@ fn commands_keep_their_digest() {
                 | Command::ClientRack(_)
         )
     };
+    let is_repair = |command: &Command| *command == Command::FixCredentials;
     let is_catch_up = |command: &Command| *command == Command::CatchUp;
     assert_eq!(
         digest_of(&|command| !came_later(command)
             && !is_for_systems(command)
             && !is_for_console(command)
             && !is_for_machines_or_client_ids(command)
+            && !is_repair(command)
             && !is_catch_up(command)),
         "ae1efeb6245df007"
     );

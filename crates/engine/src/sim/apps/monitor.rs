@@ -6,8 +6,6 @@ use crate::sim::{Focus, World};
 use crate::trace::Fact;
 
 const SCRAPE_INTERVAL_US: Micros = 1_000_000;
-/// The use of a disk at which its alert fires.
-const DISK_PERCENT: u64 = 80;
 
 named! {
     /// A metric with an alert, by its name in Kafka if Kafka has it.
@@ -27,6 +25,11 @@ named! {
         /// `Size` of a log leaves out deleted files that are still there.
         Disk = "disk-used-percent",
     }
+}
+
+impl Metric {
+    /// The use of a disk at which its alert fires.
+    pub const DISK_LIMIT_PERCENT: u64 = 80;
 }
 
 /// An alert that fires.
@@ -85,7 +88,7 @@ impl World {
             let (limit, cause) = match metric {
                 Metric::Offline => (1, causes.leader_lost),
                 Metric::Lag => (self.setup.systems.alert_lag, causes.slowdown),
-                Metric::Disk => (DISK_PERCENT, causes.rate),
+                Metric::Disk => (Metric::DISK_LIMIT_PERCENT, causes.rate),
                 _ => (1, causes.isr_changed),
             };
             let (value, name) = (self.metric(metric), metric.name());

@@ -5,6 +5,7 @@ use crate::base::{BrokerId, EventId, Micros, NodeId, System};
 use crate::sim::queue::Due;
 use crate::sim::{Command, World};
 use crate::trace::{Fact, ProcessFault};
+use std::sync::Arc;
 
 /// How often it looks at the cluster.
 const ROUND_US: Micros = 250_000;
@@ -57,6 +58,18 @@ impl World {
             cause,
         }));
         self.roll();
+    }
+
+    pub(crate) fn set_restart_order(&mut self, order: RestartOrder) {
+        Arc::make_mut(&mut self.setup).systems.restart_order = order;
+    }
+
+    /// Gives all brokers disks of that size, also those that are added later.
+    pub(crate) fn resize_disks(&mut self, bytes: u64) {
+        Arc::make_mut(&mut self.setup).broker.disk_bytes = bytes;
+        for (broker, _) in &mut self.nodes.brokers {
+            broker.resize_disk(bytes);
+        }
     }
 
     /// Takes the steps that are due.

@@ -5,6 +5,7 @@ use super::{
     Region, Resource,
 };
 use crate::apps::application::{CallName, MigrationStep, Poison};
+use crate::apps::systems::RestartOrder;
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};
 use crate::base::{BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, Scope, ServiceWrites};
 use crate::log::{CleanupPolicy, MaxMillis};
@@ -775,6 +776,21 @@ commands! {
             file "upgrade" "upgrade" "the same, and each broker starts with a new version"
             button "Upgrade" "Each broker stops, and starts with a new version."
             trace "upgrade" page "began an upgrade" mark "upgrade";
+
+    /// Sets when a rolling restart stops the next broker, also for the one that is under way.
+    77 RestartOrder(order: RestartOrder)
+        | (order) [order] trace "restart.order={order}" page "set restart.order to {order}" mark "{order}";
+
+    /// Sets the size of each broker's disk; 0 for no limit.
+    78 DiskSize(bytes: u64)
+        | (bytes) [bytes] trace "disk.bytes={bytes}" page "set disk.bytes to {bytes}" mark "other disks";
+
+    /// Gives the producers of a topic valid credentials.
+    79 FixCredentials for Topic
+        | {} []
+            file "fix-credentials" "fix-credentials"
+                "gives the producers of the topic a valid certificate, the right password and an ACL to write"
+            trace "valid credentials" page "gave the producers valid credentials" mark "valid credentials";
 
     /// Takes a step of the move from RabbitMQ to Kafka.
     46 Migration(step: MigrationStep)
