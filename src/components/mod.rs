@@ -8,6 +8,7 @@ pub mod dialog;
 pub mod figure;
 pub mod form;
 pub mod icon;
+pub mod lamps;
 pub mod mark_area;
 pub mod menu;
 pub mod process_badge;

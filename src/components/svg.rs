@@ -1,8 +1,9 @@
 //! Plain shapes in SVG.
 
 use partitura_scene::brokers::geometry::{Point, Rect};
+use partitura_scene::brokers::label::{Align, Label};
 use std::fmt::Write;
-use yew::{AttrValue, Classes, Html, html};
+use yew::{AttrValue, Classes, Html, classes, html};
 
 /// A length to a tenth of a pixel, without trailing zeros.
 pub fn px(value: f64) -> AttrValue {
@@ -43,4 +44,24 @@ pub fn polyline(points: &[Point]) -> String {
         let _ = write!(path, "{verb}{} {}", px(point.x), px(point.y));
     }
     path
+}
+
+/// A label with the colours of `brokers.css`.
+pub fn text(label: &Label) -> Html {
+    let class = classes!(
+        label.tone.class(),
+        label.strong.then_some("heavy"),
+        label.mono.then_some("mono"),
+        label.detail.map(|detail| format!("of-{}", detail.name()))
+    );
+    let anchor = match label.align {
+        Align::Start => None,
+        Align::Middle => Some("middle"),
+        Align::End => Some("end"),
+    };
+    html! {
+        <text {class} x={px(label.at.x)} y={px(label.at.y)} font-size={px(label.size)} text-anchor={anchor}>
+            { &label.text }
+        </text>
+    }
 }

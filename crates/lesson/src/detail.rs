@@ -55,6 +55,7 @@ details! {
                                 timestamps.";
     Bytes = "bytes", "In Log: the size of each log, and the bytes of a record as its width.";
     PageCache = "page-cache", "In Disks: the memory of each machine, with the records that are not on its disk yet.";
+    ZooKeeper = "zookeeper", "In Controllers: a sketch of a cluster with ZooKeeper, which is not played.";
     Hash = "hash", "How a key finds its partition.";
     Sum = "sum", "How the consumers' counts of a key add up to one total.";
     Effects = "effects", "The database that the consumers write to, and what it gets twice.";

@@ -22,6 +22,8 @@ pub const VIEWS: &[&str] = &[
     "outbox",
     "schemas",
     "other-brokers",
+    "controllers",
+    "security",
 ];
 
 /// Reads the name of a view.

@@ -42,6 +42,10 @@ table! {
         Clients = ["clients", "Clients"],
         /// The same jobs in Kafka and in RabbitMQ, SQS or Pulsar.
         OtherBrokers = ["other-brokers", "Other brokers"],
+        /// The quorum of the controllers, their metadata logs, and the brokers that fetch from it.
+        Controllers = ["controllers", "Controllers"],
+        /// The checks that each producer must pass on its way to its topic.
+        Security = ["security", "Security"],
     }
 }
 

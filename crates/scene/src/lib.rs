@@ -3,9 +3,11 @@
 //!
 //! **Invariant:** nothing here knows a browser, or decides anything about Kafka.
 
+pub mod alerts;
 pub mod brokers;
 pub mod clients;
 pub mod compare;
+mod controllers;
 pub mod destination;
 pub mod details;
 pub mod disks;
@@ -26,6 +28,7 @@ pub mod queue;
 mod regions;
 pub mod retries;
 mod schemas;
+mod security;
 pub mod shown;
 pub mod slides;
 pub mod system;

@@ -1,7 +1,6 @@
 //! What explains a failover, as SVG: heartbeats, sessions, ISRs, crowns, and records that wait or are lost.
 
-use super::parts::text;
-use crate::components::svg::{boxes, outline, path, polyline, px, rect};
+use crate::components::svg::{boxes, outline, path, polyline, px, rect, text};
 use partitura_scene::brokers::close_up::LogLength;
 use partitura_scene::brokers::failover::crown::{Crown, CrownTrail};
 use partitura_scene::brokers::failover::heartbeats::{ControllerBox, HeartbeatWire, SessionRing, SessionState};
@@ -31,7 +30,7 @@ fn sign(class: &'static str, d: &'static str, at: Point, width: f64) -> Html {
 }
 
 /// A sign that glides to its next place. Only a style is sure to do that, and only an attribute is exported.
-fn gliding(key: String, class: Classes, inner: Html, at: Point, width: f64) -> Html {
+pub(super) fn gliding(key: String, class: Classes, inner: Html, at: Point, width: f64) -> Html {
     let style = format!(
         "transform:translate({}px,{}px) scale({:.2})",
         px(at.x),

@@ -4,9 +4,11 @@ mod failover;
 mod flights;
 mod parts;
 mod picture;
+mod rolling;
 
 use super::ViewProps;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
+use crate::panel::events::show_causes_by_id;
 use flights::FlightHandle;
 use partitura_run::Side;
 use partitura_scene::brokers::{Captions, Counts};
@@ -61,6 +63,7 @@ pub fn BrokersView(&ViewProps { side }: &ViewProps) -> Html {
             {selected}
             {on_inside}
             {on_menu}
+            on_why={context.callback_of(side, show_causes_by_id)}
             flights={canvases.0[side as usize].clone()}
             {beside}
             summary={if side == Side::Left { "stage-summary" } else { "stage-summary-right" }}

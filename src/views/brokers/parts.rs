@@ -2,7 +2,7 @@
 
 use super::failover;
 use crate::components::record_chip::svg::{key_dot, tiles};
-use crate::components::svg::{boxes, outline, path, polyline, px, rect};
+use crate::components::svg::{boxes, outline, path, polyline, px, rect, text};
 use partitura_run::trouble::Severity;
 use partitura_scene::brokers::cells::{RecordTile, ReplicaCell};
 use partitura_scene::brokers::columns::{BrokerHead, ControllerSeat};
@@ -13,7 +13,7 @@ use partitura_scene::brokers::excerpt::SummaryRow;
 use partitura_scene::brokers::focus::Target;
 use partitura_scene::brokers::geometry::Rect;
 use partitura_scene::brokers::grid::Detail;
-use partitura_scene::brokers::label::{Align, Badge, Label};
+use partitura_scene::brokers::label::Badge;
 use partitura_scene::brokers::layout::Layout;
 use partitura_scene::brokers::rows::RowHead;
 use partitura_scene::brokers::strip::ProducerStrip;
@@ -421,25 +421,6 @@ fn producer_line(layout: &Layout) -> String {
         )
     } else {
         format!("M{x} {}V{}Q{x} {top} {} {top}", px(strip.y), top + 8.0, x + 8.0)
-    }
-}
-
-pub(super) fn text(label: &Label) -> Html {
-    let class = classes!(
-        label.tone.class(),
-        label.strong.then_some("heavy"),
-        label.mono.then_some("mono"),
-        label.detail.map(|detail| format!("of-{}", detail.name()))
-    );
-    let anchor = match label.align {
-        Align::Start => None,
-        Align::Middle => Some("middle"),
-        Align::End => Some("end"),
-    };
-    html! {
-        <text {class} x={px(label.at.x)} y={px(label.at.y)} font-size={px(label.size)} text-anchor={anchor}>
-            { &label.text }
-        </text>
     }
 }
 

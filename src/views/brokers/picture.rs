@@ -2,13 +2,16 @@
 
 use super::failover;
 use super::flights::FlightHandle;
-use super::parts::{Part, backdrop, summary_row, text};
+use super::parts::{Part, backdrop, summary_row};
+use super::rolling::rolling;
+use crate::components::lamps::{lamp_buttons, lamp_wires, lamps};
 use crate::components::mark_area::mark_areas;
 use crate::components::size::use_size;
-use crate::components::svg::{path, polyline, px, rect};
+use crate::components::svg::{path, polyline, px, rect, text};
 use crate::components::trouble_badge::trouble_badge;
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
+use partitura_engine::base::EventId;
 use partitura_engine::observe::ClusterView;
 use partitura_scene::brokers::describe::describe;
 use partitura_scene::brokers::focus::{FocusStep, Target};
@@ -44,6 +47,8 @@ pub struct PictureProps {
     pub on_inside: Option<Callback<Destination>>,
     /// Opens the menu of a thing, at that place of the window.
     pub on_menu: Callback<(Target, f64, f64)>,
+    /// After a click on a lamp, with the event of its alert.
+    pub on_why: Callback<EventId>,
     /// After a click on the row that sums up the other partitions.
     pub on_next_page: Callback<()>,
     /// The canvas of the frame loop.
@@ -176,6 +181,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
                         { drawing(layout, props, current(layout)) }
                     </svg>
                     <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
+                    { for layout.lamps.iter().map(|panel| lamp_buttons(panel, layout.scale, &props.on_why)) }
                     { mark_areas(&layout.mark_places(&props.pointed, &props.palette)) }
                     <p class="stage-mark">{ trouble_badge(layout.mark.as_ref()) }</p>
                     if let Some(target) = *hovered {
@@ -201,6 +207,7 @@ fn drawing(layout: &Rc<Layout>, props: &PictureProps, current: Target) -> Html {
             <g>{ parts(layout.columns.iter().map(|one| Target::Broker(one.broker)).collect()) }</g>
             { failover::below_cells(layout) }
             { backdrop(layout) }
+            { for layout.lamps.iter().map(lamp_wires) }
             <g>{ parts(layout.quorum.seats.iter().map(|one| Target::Controller(one.number)).collect()) }</g>
             <g>{ parts(layout.rows.iter().map(|one| Target::Partition(one.partition)).collect()) }</g>
             <g>{ parts(layout.cells.iter().map(|one| Target::Replica(one.partition, one.broker)).collect()) }</g>
@@ -208,6 +215,8 @@ fn drawing(layout: &Rc<Layout>, props: &PictureProps, current: Target) -> Html {
             <g>{ parts(layout.consumers.iter().map(|one| Target::Consumer(one.number)).collect()) }</g>
             { part((0, Target::Producers)) }
             { for layout.summary.iter().map(|summary| summary_row(summary, &props.on_next_page)) }
+            { for layout.rolling.iter().map(rolling) }
+            { for layout.lamps.iter().map(lamps) }
             { failover::above_cells(layout) }
             <g class="highlights" data-lesson-label="" aria-hidden="true">{ for rings.iter().map(ring) }</g>
             <g class="tags" data-testid="tags">{ for layout.tags(&props.labels).iter().map(tag) }</g>

@@ -1,6 +1,7 @@
 //! One machine: its frame, its memory as a chip, its disk as a cylinder, and the lanes of its copies.
 
 use super::block::blocks;
+use super::level::level;
 use crate::components::svg::{path, px, rect};
 use partitura_engine::base::BrokerId;
 use partitura_scene::brokers::geometry::{Point, Rect};
@@ -32,6 +33,9 @@ pub(super) fn machine(machine: &Machine, on_menu: &Callback<(BrokerId, f64, f64)
         }
     };
     let (notice, tone) = (status.notice(), status.badge_class().unwrap_or("soft"));
+    let full = if is_wide { " full" } else { "" };
+    let used = machine.level.as_ref().map(|level| format!("{} %{full}", level.percent));
+    let notice = notice.or(used);
     let name = match &notice {
         Some(_) if !is_wide => machine.name.replace("Broker ", "B"),
         _ => machine.name.clone(),
@@ -52,7 +56,7 @@ pub(super) fn machine(machine: &Machine, on_menu: &Callback<(BrokerId, f64, f64)
                 role="button"
                 tabindex="0"
                 aria-haspopup="menu"
-                aria-label={format!("{}: {}", machine.name, status.words())}
+                aria-label={format!("{}: {}", machine.name, machine.state)}
                 data-testid={format!("machine-{}", broker.0)}
                 {onkeydown}
             />
@@ -71,7 +75,8 @@ pub(super) fn machine(machine: &Machine, on_menu: &Callback<(BrokerId, f64, f64)
                 { for machine.way_to_disk.map(|way| way_to_disk(way, memory, &places.disk)) }
             }
             { cylinder(&places.disk) }
-            <g>{ for machine.lanes.iter().map(lane) }</g>
+            { for machine.level.iter().map(|one| level(one, &places.disk, machine.has_only_level())) }
+            <g>{ for machine.lanes.iter().filter(|_| !machine.has_only_level()).map(lane) }</g>
             if let Some(label) = &machine.label { { step_label(label, frame) } }
         </g>
     }

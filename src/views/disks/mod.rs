@@ -1,14 +1,17 @@
 //! The view *Disks*: machines with the records in their memory and on their disks.
 
 mod block;
+mod level;
 mod machine;
 
 use super::ViewProps;
+use crate::components::lamps::{lamp_buttons, lamp_wires, lamps};
 use crate::components::mark_area::mark_areas;
 use crate::components::size::use_size;
 use crate::components::svg::{path, px, rect};
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{MenuOf, Pace, use_run};
+use crate::panel::events::show_causes_by_id;
 use block::blocks;
 use machine::{colour, machine};
 use partitura_run::format::grouped;
@@ -35,6 +38,7 @@ pub fn DisksView(&ViewProps { side }: &ViewProps) -> Html {
     let on_menu = context.callback_of(side, |context, (broker, x, y)| {
         context.change(|page| page.layout.menu = Some((MenuOf::Thing(Target::Broker(broker)), (x, y))));
     });
+    let on_why = context.callback_of(side, show_causes_by_id);
     html! {
         <div class="stage" ref={host} data-picture="" data-testid="disks">
             if let Some(scene) = &scene {
@@ -52,10 +56,12 @@ pub fn DisksView(&ViewProps { side }: &ViewProps) -> Html {
                     <g>{ for scene.machines.iter().map(|one| machine(one, &on_menu)) }</g>
                     <g>{ for scene.copying.iter().map(copying) }</g>
                     <g>{ for scene.machines.iter().map(|one| machine::records(one, is_live)) }</g>
+                    { for scene.lamps.iter().flat_map(|panel| [lamp_wires(panel), lamps(panel)]) }
                     <text class="faint" x={px(scene.size.0 / 2.0)} y={px(scene.size.1 - 6.0)} text-anchor="middle">
                         { scene.legend() }
                     </text>
                 </svg>
+                { for scene.lamps.iter().map(|panel| lamp_buttons(panel, 1.0, &on_why)) }
                 { mark_areas(&shown.pointed.places(|| machine_places(scene))) }
                 <p class="stage-mark">{ trouble_badge(scene.mark.as_ref()) }</p>
             }

@@ -133,6 +133,7 @@ fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
         FlowTarget::Part(part, inside) => menu(MenuOf::Part(part, inside)),
         FlowTarget::Consumer(number) => menu(MenuOf::Thing(Target::Consumer(number))),
         FlowTarget::Broker(id) => menu(MenuOf::Thing(Target::Broker(id))),
+        FlowTarget::Controller(number) => menu(MenuOf::Thing(Target::Controller(number))),
         FlowTarget::Elsewhere(destination) => context.open_view(destination),
         FlowTarget::Lane(index) => menu(MenuOf::Thing(Target::Partition(index))),
         FlowTarget::Key(_) | FlowTarget::Nothing => {}

@@ -147,6 +147,6 @@ fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
             context.dispatch::<FlowChoices>().reduce_mut(toggle);
         }
         FlowTarget::Elsewhere(destination) => context.open_view(destination),
-        FlowTarget::Broker(_) | FlowTarget::Part(..) | FlowTarget::Nothing => {}
+        FlowTarget::Broker(_) | FlowTarget::Controller(_) | FlowTarget::Part(..) | FlowTarget::Nothing => {}
     }
 }

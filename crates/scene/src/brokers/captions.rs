@@ -4,6 +4,8 @@
 use super::computation::lines;
 use super::failover::facts::FailoverFacts;
 use super::parts::GridParts;
+use super::rolling::RollingFacts;
+use crate::alerts::Lamp;
 use crate::brokers::{Captions, Target};
 use crate::lesson::points::pointed;
 use crate::shown::ShownRun;
@@ -83,8 +85,15 @@ impl Captions {
             parts.countdown = false;
             failover.partitions.iter_mut().for_each(|partition| partition.lost = 0);
         }
+        let (rolling, lamps) = (
+            RollingFacts::from_world(run.focus()),
+            Lamp::all(run.focus(), &shown.view),
+        );
+        (parts.rolling, parts.lamps) = (rolling.is_some(), !lamps.is_empty());
         Self {
             parts,
+            rolling,
+            lamps,
             troubles: shown.marked_troubles(),
             failover,
             pinned,

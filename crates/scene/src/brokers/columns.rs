@@ -280,7 +280,10 @@ fn title(broker: &BrokerView, view: &ClusterView, status: ProcessStatus, silence
     if let Some(rack) = &broker.rack {
         text += &format!(" in {}{rack}", if rack.starts_with("rack") { "" } else { "rack " });
     }
-    text += &format!(": leads {}", counted(u64::from(broker.leads), "partition"));
+    text += &format!(
+        ": leads {} of this topic",
+        counted(u64::from(broker.leads), "partition")
+    );
     if broker.coordinates {
         text += ", coordinates the group";
     }
@@ -442,7 +445,7 @@ mod tests {
                 ProcessStatus::Running,
                 silence(&view, 11_000_000)
             ),
-            "Broker 3 in rack c: leads 1 partition, no heartbeat for 5.0\u{a0}s."
+            "Broker 3 in rack c: leads 1 partition of this topic, no heartbeat for 5.0\u{a0}s."
         );
     }
 

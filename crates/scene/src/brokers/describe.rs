@@ -7,6 +7,7 @@ use super::rows::{is_hot, percent};
 use super::strip::producers;
 use super::warmth::{Warmth, load};
 use super::{consumer_box as consumers, drains};
+use crate::alerts::Lamp;
 use crate::process::ProcessStatus;
 use partitura_engine::observe::{BrokerView, ClusterView, Drains, PartitionView};
 use partitura_engine::sim::ProcessState;
@@ -26,6 +27,8 @@ pub fn describe(view: &ClusterView, captions: &Captions) -> String {
         counted(view.brokers.len() as u64, "broker"),
     )];
     said.extend(captions.troubles.description());
+    said.extend(captions.rolling.iter().map(|rolling| rolling.sentence(view)));
+    said.extend(captions.lamps.iter().filter_map(Lamp::sentence));
     for broker in &view.brokers {
         let status = ProcessStatus::from_broker(broker, view);
         if let Some(word) = status.notice().filter(|_| status != ProcessStatus::Fenced) {

@@ -7,6 +7,7 @@ pub use counts::Counts;
 
 use super::geometry::{Point, Rect};
 use super::parts::GridParts;
+use crate::alerts::LampPanel;
 
 /// How much a row shows, by its height.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -62,6 +63,10 @@ pub struct Grid {
     pub buffer: Option<Rect>,
     /// The row that sums up what has no place.
     pub summary: Option<Rect>,
+    /// The track of a rolling restart, as wide as the columns.
+    pub rolling: Option<Rect>,
+    /// The column of the lamps.
+    pub lamps: Option<Rect>,
 }
 
 /// The smallest space that is drawn; less is clipped.
@@ -89,10 +94,34 @@ impl Grid {
 
     /// Shares out `space`, which is a width and a height.
     pub fn new(counts: Counts, space: (f64, f64)) -> Self {
-        let (width, space_height) = (space.0.max(LEAST.0), space.1.max(LEAST.1));
-        if counts.parts.close_up {
-            return Self::close_up(counts, (width, space_height));
-        }
+        let (width, height, parts) = (space.0.max(LEAST.0), space.1.max(LEAST.1), counts.parts);
+        let side = if parts.lamps { LampPanel::width(width) } else { 0.0 };
+        let track = match (parts.rolling, parts.close_up) {
+            (false, _) => 0.0,
+            (true, true) => (height * 0.11).clamp(30.0, 56.0).floor(),
+            (true, false) => (height * 0.07).clamp(24.0, 36.0).floor(),
+        };
+        let mut grid = if parts.close_up {
+            Self::close_up(counts, (width - side, height), track)
+        } else {
+            Self::overview(counts, (width - side, height), track)
+        };
+        let top = grid.columns.first().map_or(grid.top, |column| column.y);
+        grid.lamps = (parts.lamps).then(|| Rect::new(width - side, top, side, height - top));
+        grid.size.0 = width;
+        grid
+    }
+
+    /// Places the track of a rolling restart, if it has a height.
+    fn place_track(&mut self, top: f64, height: f64) {
+        let columns = self.columns.iter().copied().reduce(|all, column| all.union(&column));
+        self.rolling = columns
+            .filter(|_| height > 0.0)
+            .map(|all| Rect::new(all.x, top, all.w, height));
+    }
+
+    /// The grid with keys, load and consumers. `track` is the height to keep free above it.
+    fn overview(counts: Counts, (width, space_height): (f64, f64), track: f64) -> Self {
         let wide = width >= 640.0;
         let low = space_height < LOW;
         let has_buffer = counts.parts.buffer && width >= 780.0 && !low;
@@ -104,13 +133,14 @@ impl Grid {
             heartbeats: counts.parts.heartbeats && captioned && across.column >= 140.0 && counts.partitions <= 6,
             ..counts.parts
         };
-        let columns_top = match (captioned, counts.controllers) {
+        let above = match (captioned, counts.controllers) {
             _ if parts.heartbeats => 52.0,
             (true, _) => 40.0,
             _ if low => 17.0,
             (false, 0) => 10.0,
             (false, _) => 30.0,
         };
+        let columns_top = above + track;
         let header = match (spacious, counts.limited) {
             (true, false) => 68.0,
             (true, true) => 86.0,
@@ -177,6 +207,8 @@ impl Grid {
         let mut grid = Self {
             parts,
             controller: None,
+            rolling: None,
+            lamps: None,
             buffer: across.buffer.map(buffer),
             summary,
             size: (width, (rows_bottom + 8.0 + foot).max(space_height)),
@@ -202,6 +234,7 @@ impl Grid {
             ),
         };
         grid.place_controller(columns_top - 50.0, 26.0);
+        grid.place_track(down, track);
         grid
     }
 
@@ -353,7 +386,8 @@ impl Grid {
     }
 
     fn margin(&self) -> f64 {
-        if self.size.0 >= 640.0 { 20.0 } else { 8.0 }
+        let width = self.lamps.map_or(self.size.0, |lamps| lamps.x);
+        if width >= 640.0 { 20.0 } else { 8.0 }
     }
 }
 

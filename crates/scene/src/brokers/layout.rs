@@ -12,8 +12,10 @@ use super::geometry::{Point, Rect};
 use super::grid::{Counts, Detail, Grid};
 use super::label::{Label, LabelTone};
 use super::parts::GridParts;
+use super::rolling::{RollingFacts, RollingLayout};
 use super::rows::{RowFacts, RowHead};
 use super::strip::ProducerStrip;
+use crate::alerts::{Lamp, LampPanel};
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::trouble_marks::TroubleMark;
@@ -43,6 +45,10 @@ pub struct Captions {
     pub troubles: Rc<Troubles>,
     /// Sessions, waiting records and elections.
     pub failover: FailoverFacts,
+    /// How far a rolling restart is, in a run that has one.
+    pub rolling: Option<RollingFacts>,
+    /// The alerts, in a run that has them.
+    pub lamps: Vec<Lamp>,
     /// Things that get a place even if not all fit. A close-up with pinned partitions has only those.
     pub pinned: Vec<Target>,
     /// If not all partitions fit: how many times the person has asked for the next ones.
@@ -78,6 +84,10 @@ pub struct Layout {
     pub lanes: Vec<FlightLane>,
     /// Heartbeats, ISRs, crowns and lost records.
     pub failover: FailoverLayout,
+    /// The operator of a rolling restart, the versions, and what the copies lack.
+    pub rolling: Option<RollingLayout>,
+    /// The alerts.
+    pub lamps: Option<LampPanel>,
     /// The partitions and consumers that do not fit.
     pub summary: Option<SummaryRow>,
     /// The worst trouble that the grid has no shape for. A close-up has only what its step is about.
@@ -171,7 +181,10 @@ impl Layout {
             Target::Controller(number) => quorum.seats.iter().any(|seat| seat.number == number),
             _ => true,
         };
-        Self {
+        let rolling = captions.rolling.as_ref();
+        let mut layout = Self {
+            rolling: rolling.and_then(|rolling| RollingLayout::new(rolling, (view, facts.rate), &grid, &cells)),
+            lamps: None,
             focus: FocusGrid::new(view, is_drawn),
             failover: FailoverLayout::new(view, facts, &grid, &cells),
             mark: TroubleMark::from_surroundings(&captions.troubles).filter(|_| !grid.parts.close_up),
@@ -188,7 +201,9 @@ impl Layout {
             lanes: lanes(&grid),
             grid,
             scale,
-        }
+        };
+        layout.lamps = layout.lamp_panel(&captions.lamps, view);
+        layout
     }
 
     /// In CSS pixels.
@@ -271,7 +286,7 @@ impl Layout {
 fn zoomed(counts: Counts, space: (f64, f64)) -> (Grid, f64) {
     let plain = Grid::new(counts, space);
     // Few brokers or rows need less space before their type can grow.
-    let width = (430.0 + 150.0 * counts.brokers as f64).min(880.0);
+    let width = (430.0 + 150.0 * counts.brokers as f64).min(880.0) + plain.lamps.map_or(0.0, |lamps| lamps.w);
     let height = if counts.partitions == 1 && !counts.parts.close_up {
         400.0
     } else {

@@ -24,11 +24,13 @@ pub mod geometry;
 pub mod grid;
 pub mod journey;
 pub mod label;
+mod lamps;
 pub mod layout;
 mod marks;
 mod metrics;
 mod offices;
 pub mod parts;
+pub mod rolling;
 pub mod rows;
 #[cfg(test)]
 pub(crate) mod sample;

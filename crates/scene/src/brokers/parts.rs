@@ -17,6 +17,10 @@ pub struct GridParts {
     pub buffer: bool,
     /// In a close-up: the length of each log, and the lost records right of the rows.
     pub lost: bool,
+    /// The track of a rolling restart, above the columns.
+    pub rolling: bool,
+    /// The lamps of the alerts, right of all else.
+    pub lamps: bool,
 }
 
 impl GridParts {
@@ -28,6 +32,8 @@ impl GridParts {
         isr: true,
         buffer: true,
         lost: false,
+        rolling: false,
+        lamps: false,
     };
 
     /// The parts for a step that draws these details.
@@ -39,6 +45,7 @@ impl GridParts {
             isr: details.has(Detail::Sync),
             buffer: details.has(Detail::Buffer),
             lost: details.has(Detail::CloseUp) && details.has(Detail::Lost),
+            ..Self::default()
         }
     }
 }

@@ -162,6 +162,13 @@ impl Layout {
                 .chain(self.grid.controller),
         );
         shapes.extend(failover.crowns.iter().map(Crown::rect));
+        shapes.extend(
+            self.rolling
+                .iter()
+                .flat_map(|rolling| &rolling.taken)
+                .chain(&self.grid.lamps),
+        );
+        labels.extend(self.rolling.iter().flat_map(|rolling| &rolling.labels));
         let trails = failover.crowns.iter().flat_map(|crown| &crown.trail);
         shapes.extend(trails.flat_map(CrownTrail::places));
         shapes.extend(failover.isr.iter().filter_map(|isr| Some(isr.name.as_ref()?.0)));

@@ -6,6 +6,9 @@ use partitura_run::format::{counted, grouped};
 impl DisksScene {
     /// What a block stands for, and what is left out.
     pub fn legend(&self) -> String {
+        if self.machines.iter().any(Machine::has_only_level) {
+            return "Each colour is a partition.".to_owned();
+        }
         let mut legend = format!("A square is {}.", counted(self.records_per_block, "record"));
         if self
             .machines
@@ -27,7 +30,12 @@ impl DisksScene {
             let acknowledged = counted(receipts.acknowledged, "acknowledged record");
             format!("The producers have {acknowledged}; lost: {}.", grouped(receipts.lost))
         });
-        let sentences: Vec<String> = self.machines.iter().map(Machine::description).chain(receipts).collect();
+        let lit = self.lamps.iter().flat_map(|panel| &panel.buttons);
+        let machines = self.machines.iter().map(Machine::description);
+        let sentences: Vec<String> = machines
+            .chain(receipts)
+            .chain(lit.map(|lamp| lamp.words.clone()))
+            .collect();
         sentences.join(" ")
     }
 }
@@ -43,10 +51,7 @@ impl Machine {
             };
             Some(format!("P{}{role}", lane.partition?))
         });
-        let (name, copies) = (
-            format!("{} ({})", self.name, self.status.words()),
-            Vec::from_iter(copies),
-        );
+        let (name, copies) = (format!("{} ({})", self.name, self.state), Vec::from_iter(copies));
         if copies.is_empty() {
             return format!("{name} has no copy of the topic.");
         }
@@ -57,6 +62,10 @@ impl Machine {
         }
         if lost > 0 {
             text += &format!(". The power cut has taken {}", grouped(lost));
+        }
+        if let Some(level) = &self.level {
+            let (used, deleted) = (level.percent, level.deleted_percent);
+            text += &format!(". Its disk is {used} % full, and deleted files take {deleted} %");
         }
         text + "."
     }

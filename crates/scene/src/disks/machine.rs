@@ -1,6 +1,7 @@
 //! One broker's machine: its memory above its disk, and a lane for each copy that it has.
 
 use super::blocks::{BlockGrid, BlockState, RecordBlock};
+use super::level::DiskLevel;
 use crate::brokers::Target;
 use crate::brokers::geometry::{Point, Rect};
 use crate::lesson::marks::MarkPlace;
@@ -20,6 +21,10 @@ pub struct Machine {
     pub name: String,
     /// The state of its process.
     pub status: ProcessStatus,
+    /// The same in words, as in the view *Brokers*: `cut off, fenced`.
+    pub state: String,
+    /// How full its disk is; `None` if the disk has no limit.
+    pub level: Option<DiskLevel>,
     /// Its places.
     pub places: MachinePlaces,
     /// Its copies of the topic, and then those of all other topics.
@@ -184,16 +189,30 @@ impl Machine {
             lanes.extend(other_topics(world, broker.id, &places, scale));
         }
         let ways = own.filter_map(|row| way_to_disk(world, broker, replica_of(&world, broker.id, row.index)?));
+        let (status, level) = (
+            ProcessStatus::from_broker(broker, &shown.view),
+            DiskLevel::new(world, broker.id, partitions, places.disk),
+        );
+        if level.is_some() && places.memory.is_none() {
+            lanes.iter_mut().for_each(|lane| lane.blocks.clear());
+        }
         Self {
             broker: broker.id,
             name: format!("Broker {}", shown.view.broker_ids.of(broker.id)),
-            status: ProcessStatus::from_broker(broker, &shown.view),
+            status,
+            state: status.broker_words(broker),
+            level,
             way_to_disk: ways.reduce(WayToDisk::sooner).filter(|_| places.memory.is_some()),
             is_pointed: shown.pointed.ringed.contains(&Target::Broker(broker.id)),
             label: shown.pointed.label_of(Target::Broker(broker.id)).map(str::to_owned),
             places,
             lanes,
         }
+    }
+
+    /// Whether the level of its disk stands for its records, in place of their blocks.
+    pub fn has_only_level(&self) -> bool {
+        self.level.is_some() && self.places.memory.is_none()
     }
 
     /// Its copy of a partition.

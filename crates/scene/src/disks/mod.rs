@@ -2,11 +2,14 @@
 
 mod blocks;
 mod describe;
+mod lamps;
+mod level;
 mod machine;
 mod scene;
 #[cfg(test)]
 mod tests;
 
 pub use blocks::{BlockState, RecordBlock};
+pub use level::{DiskLevel, Stratum};
 pub use machine::{CopyLane, CopyRole, Machine, MachinePlaces, WayToDisk};
 pub use scene::{DisksScene, RackFrame, Receipts};

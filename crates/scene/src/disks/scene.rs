@@ -2,6 +2,7 @@
 
 use super::blocks::{BlockGrid, BlockState, RecordBlock, records_per_block};
 use super::machine::{CopyRole, Machine, MachinePlaces, MachineScale, replica_of, stretches};
+use crate::alerts::{Lamp, LampPanel};
 use crate::brokers::geometry::{Point, Rect};
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
@@ -33,6 +34,8 @@ pub struct DisksScene {
     pub records_per_block: u64,
     /// The number of partitions that are not drawn.
     pub left_out: usize,
+    /// The alerts, in a run that has them.
+    pub lamps: Option<LampPanel>,
     /// The worst trouble.
     pub mark: Option<TroubleMark>,
 }
@@ -67,7 +70,14 @@ impl DisksScene {
         let has_memory = shown.details.has(Detail::PageCache);
         let margin = (width * 0.02).clamp(6.0, 18.0);
         let has_receipts = shown.details.has(Detail::Acks) && height > 260.0;
-        let receipts = Rect::new(margin, LINE, width - 2.0 * margin, (height * 0.15).clamp(44.0, 84.0));
+        let lamps = Lamp::all(world, view);
+        let side = if lamps.is_empty() { 0.0 } else { LampPanel::width(width) };
+        let receipts = Rect::new(
+            margin,
+            LINE,
+            width - side - 2.0 * margin,
+            (height * 0.15).clamp(44.0, 84.0),
+        );
         let above = if has_receipts { receipts.bottom() + 4.0 } else { LINE };
         let top = above + (height * if has_memory { 0.04 } else { 0.12 }).min(64.0);
         let mut brokers: Vec<&BrokerView> = view.brokers.iter().collect();
@@ -75,7 +85,7 @@ impl DisksScene {
         let frames = frames(&brokers, Rect::new(margin, top, receipts.w, height - top - LINE));
         let places: Vec<_> = frames
             .iter()
-            .map(|frame| MachinePlaces::new(*frame, has_memory))
+            .map(|frame| MachinePlaces::new(*frame, has_memory).with_disk_of(world))
             .collect();
         let lanes = (partitions.len() + usize::from(shown.details.is_free() || !has_memory)).max(1);
         let scale = scale(world, &brokers, partitions, &places[0], lanes);
@@ -91,6 +101,7 @@ impl DisksScene {
             racks: racks(&brokers, &frames),
             receipts: has_receipts.then(|| Receipts::new(world, receipts, scale.records_per_block)),
             copying: Vec::new(),
+            lamps: None,
             records_per_block: scale.records_per_block,
             left_out: view.partitions.len() - partitions.len(),
             mark: TroubleMark::from_worst(&shown.marked_troubles()),
@@ -98,6 +109,8 @@ impl DisksScene {
         for row in partitions {
             scene.connect(row.index, above);
         }
+        let room = Rect::new(width - side, top, side, height - top - LINE);
+        scene.lamps = (side > 0.0).then(|| super::lamps::panel(&lamps, &scene.machines, room));
         scene
     }
 

@@ -1,7 +1,7 @@
 //! The table of the pictures.
 
 use super::sheet::Sheet;
-use crate::{join, other_brokers, outbox, regions, schemas, system, windows};
+use crate::{controllers, join, other_brokers, outbox, regions, schemas, security, system, windows};
 use partitura_engine::sim::World;
 use partitura_run::view_id::ViewId;
 
@@ -59,6 +59,18 @@ pub const PICTURES: &[Picture] = &[
         about: "Which consumer has the row or the count of a key, and which one gets its records",
         applies: join::applies,
         draw: join::draw,
+    },
+    Picture {
+        view: ViewId::Controllers,
+        about: "The controllers with their metadata logs, and the brokers that fetch from the active one",
+        applies: |world| world.controllers().count() > 1,
+        draw: controllers::draw,
+    },
+    Picture {
+        view: ViewId::Security,
+        about: "The gates that each producer must pass: TLS, the password and the ACL",
+        applies: |world| world.setup().broker.is_secured,
+        draw: security::draw,
     },
 ];
 

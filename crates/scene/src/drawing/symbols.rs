@@ -56,6 +56,8 @@ fn disc(centre: Point, radius: f64, ink: Ink) -> Shape {
 /// A ring of which that share is left, for a timeout.
 pub(crate) fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
     let width = (0.3 * radius).max(2.0);
+    // The round end of an empty arc would be a dot.
+    let ink = if left > 0.0 { ink } else { Ink::Line };
     let rest = ink.stroke(width).path(PathData::arc(centre, radius, left));
     [Ink::Line.stroke(width).circle(centre, radius), rest]
 }

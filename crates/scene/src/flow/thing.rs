@@ -23,6 +23,8 @@ pub enum FlowTarget {
     Elsewhere(Destination),
     /// Opens the menu of the broker.
     Broker(BrokerId),
+    /// Opens the menu of the controller with that number.
+    Controller(u8),
     /// Opens the menu of a part around Kafka. Its first entry leads to the view, if there is one.
     Part(SystemPart, Option<ViewId>),
     /// The thing only has a tooltip.

@@ -1,10 +1,10 @@
-//! The entries of a broker's menu for its power, and for the size of the cluster.
+//! The entries of a broker's menu for its power, for the size of the cluster, and for a restart of all brokers.
 
 use super::{Entry, MenuAction, act, entry};
 use crate::process::ProcessStatus;
 use partitura_engine::base::{BrokerId, Limits};
 use partitura_engine::observe::{BrokerView, ClusterView};
-use partitura_engine::sim::{Command, Focus, ProcessState};
+use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::{ProcessFault, RackFault};
 use partitura_engine::wire::PartitionState;
 
@@ -26,6 +26,12 @@ pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entr
     });
     let cut = cut.unless(is_off(broker), "It is switched off already.");
     [cut].into_iter().chain(of_rack).collect()
+}
+
+/// A rolling restart and an upgrade. Both are for all brokers.
+pub(super) fn rolling_entries(world: &World) -> [Entry; 2] {
+    let is_under_way = world.rolling().is_some_and(|rolling| !rolling.is_done);
+    [false, true].map(|is_upgrade| act(Command::Roll { is_upgrade }).unless(is_under_way, "One is under way already."))
 }
 
 /// Adds a broker, and gives this one its share of the topic. Or empties it, and then removes it.

@@ -248,6 +248,7 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     entries.push(destroy.unless(broker.process == ProcessState::DiskLost, "It is gone already."));
     entries.extend(brokers::power_entries(broker, view));
     entries.extend(brokers::membership_entries(broker, view, world));
+    entries.extend(brokers::rolling_entries(&world));
     entries.push(entry(
         "Show the disks",
         "What each broker has in memory and on its disk. Opens the view Disks.",
@@ -449,6 +450,8 @@ mod tests {
             "Cut the power",
             "Add a broker",
             "Move its copies away",
+            "Rolling restart",
+            "Upgrade",
             "Show the disks",
             "Show events",
         ];

@@ -30,10 +30,7 @@ pub fn menu(part: SystemPart, inside: Option<ViewId>, world: &World) -> Menu {
     let (title, entries) = match part {
         SystemPart::System(system) => (capitalised(system.title()), system_entries(system, world)),
         SystemPart::Region(region) => (format!("Region {}", region.name()), region_entries(region, world)),
-        SystemPart::Brokers => {
-            let rolls = [false, true].map(|is_upgrade| act(Command::Roll { is_upgrade }));
-            ("All brokers".to_owned(), rolls.into())
-        }
+        SystemPart::Brokers => ("All brokers".to_owned(), super::brokers::rolling_entries(world).into()),
         SystemPart::Migration => ("The move to Kafka".to_owned(), migration_entries(world)),
     };
     let about = |view: ViewId| match Picture::of(view) {

@@ -10,7 +10,7 @@ use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::sim::CutView;
 
 /// Whether a network cut stops the messages between two nodes, in either direction.
-pub(super) fn is_cut(view: &ClusterView, one: NodeId, other: NodeId) -> bool {
+pub(crate) fn is_cut(view: &ClusterView, one: NodeId, other: NodeId) -> bool {
     let stops = |cut: &CutView, from, to| cut.from.contains(from) && cut.to.contains(to);
     view.cuts
         .iter()

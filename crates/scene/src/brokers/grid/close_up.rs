@@ -11,7 +11,7 @@ const WIDEST_COLUMN: f64 = 310.0;
 const COLUMN_WITH_RING: f64 = 64.0;
 
 impl Grid {
-    pub(super) fn close_up(counts: Counts, (width, height): (f64, f64)) -> Self {
+    pub(super) fn close_up(counts: Counts, (width, height): (f64, f64), track: f64) -> Self {
         let (wide, brokers, rows) = (
             width >= 640.0,
             counts.brokers.max(1) as f64,
@@ -48,6 +48,7 @@ impl Grid {
             20.0
         };
         let header = match (parts.heartbeats, counts.partitions) {
+            (false, _) if parts.rolling => height * 0.125,
             (false, _) => height * 0.1,
             (true, 1) => height * 0.22,
             (true, _) => height * 0.16,
@@ -60,10 +61,10 @@ impl Grid {
             0.0
         };
         let strip = if parts.buffer { 0.0 } else { Self::STRIP_LINE + 6.0 };
-        let fixed = band + header + above_rows + summary + strip + if wide { 10.0 } else { 4.0 };
+        let fixed = track + band + header + above_rows + summary + strip + if wide { 10.0 } else { 4.0 };
         let pitch = ((height - fixed) / rows).floor().clamp(PITCH.0, PITCH.1);
         let down = ((height - fixed - pitch * rows).max(0.0) * 0.4).floor();
-        let (columns_top, top) = (down + band, down + band + header + above_rows);
+        let (columns_top, top) = (down + track + band, down + track + band + header + above_rows);
         let bottom = top + pitch * rows;
 
         let column_at = |x: f64, width: f64| Rect::new(x, columns_top, width, bottom - columns_top);
@@ -90,12 +91,15 @@ impl Grid {
             bench: Rect::default(),
             parts,
             controller: None,
+            rolling: None,
+            lamps: None,
             buffer,
             summary: counts
                 .has_summary
                 .then(|| Rect::new(first, bottom + 4.0, end - first, Self::STRIP_LINE)),
         };
-        grid.place_controller(down + 2.0, (band * 0.48).max(17.0).floor());
+        grid.place_controller(down + track + 2.0, (band * 0.48).max(17.0).floor());
+        grid.place_track(down, track);
         grid
     }
 

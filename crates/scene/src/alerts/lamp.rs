@@ -1,0 +1,98 @@
+//! One alert: whether it fires, and what it is about.
+
+use partitura_engine::base::BrokerId;
+use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_engine::sim::{Alert, Focus, Metric};
+use partitura_run::format::grouped;
+use partitura_run::trouble::Severity;
+
+/// An alert, whether it fires or not.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Lamp {
+    /// The metric that it watches.
+    pub metric: Metric,
+    /// `None` while it is quiet.
+    pub alert: Option<Alert>,
+    /// While it fires: the partitions of the shown topic that the metric counts now.
+    pub partitions: Vec<u16>,
+    /// While it fires: the brokers whose disk is too full, or whose copy of such a partition is missing.
+    pub brokers: Vec<BrokerId>,
+}
+
+impl Lamp {
+    /// The alerts of a run; none if it has no monitoring.
+    pub fn all(world: Focus, view: &ClusterView) -> Vec<Self> {
+        let setup = world.setup();
+        let is_watched =
+            |metric: &Metric| setup.systems.has_alerts && (*metric != Metric::Disk || setup.broker.disk_bytes > 0);
+        let watched = Metric::ALL.into_iter().filter(is_watched);
+        watched.map(|metric| Self::new(metric, world, view)).collect()
+    }
+
+    fn new(metric: Metric, world: Focus, view: &ClusterView) -> Self {
+        let alert = world.alerts().iter().find(|alert| alert.metric == metric).copied();
+        let is_counted = |row: &&PartitionView| match metric {
+            Metric::UnderReplicated => row.under_replicated && !row.offline,
+            Metric::AtMinIsr => row.at_min_isr && !row.offline,
+            Metric::UnderMinIsr => row.under_min_isr && !row.offline,
+            Metric::Offline => row.offline,
+            Metric::Lag => row.lag >= world.setup().systems.alert_lag,
+            Metric::Disk => false,
+        };
+        let rows = view.partitions.iter().filter(is_counted).filter(|_| alert.is_some());
+        let is_meant = |id: &BrokerId| match metric {
+            Metric::Disk => alert.is_some() && world.disk_percent(*id) >= Some(Metric::DISK_LIMIT_PERCENT),
+            Metric::Lag => false,
+            _ => rows
+                .clone()
+                .any(|row| row.replicas.contains(id) && (row.offline || !row.isr.contains(id))),
+        };
+        Self {
+            metric,
+            alert,
+            brokers: view.brokers.iter().map(|broker| broker.id).filter(is_meant).collect(),
+            partitions: rows.map(|row| row.index).collect(),
+        }
+    }
+
+    /// A fault if clients fail while it fires, and else a warning.
+    pub fn severity(&self) -> Severity {
+        match self.metric {
+            Metric::UnderMinIsr | Metric::Offline => Severity::Fault,
+            _ => Severity::Warning,
+        }
+    }
+
+    /// The name of its metric, from long to short.
+    pub(super) fn names(&self) -> [&'static str; 3] {
+        let [medium, short] = match self.metric {
+            Metric::UnderReplicated => ["UnderReplicated", "URP"],
+            Metric::AtMinIsr => ["AtMinIsr", "=min"],
+            Metric::UnderMinIsr => ["UnderMinIsr", "<min"],
+            Metric::Offline => ["Offline", "Off"],
+            Metric::Lag => ["Lag", "Lag"],
+            Metric::Disk => ["Disk", "Disk"],
+        };
+        [self.metric.name(), medium, short]
+    }
+
+    /// `3 without a leader`, or `quiet`.
+    pub(super) fn state(&self) -> String {
+        let meaning = match self.metric {
+            Metric::UnderReplicated => "lack a copy",
+            Metric::AtMinIsr => "at the minimum",
+            Metric::UnderMinIsr => "without writes",
+            Metric::Offline => "without a leader",
+            Metric::Lag => "records behind",
+            Metric::Disk => "% is used",
+        };
+        let said = |alert: Alert| format!("{} {meaning}", grouped(alert.value));
+        self.alert.map_or_else(|| "quiet".to_owned(), said)
+    }
+
+    /// A sentence for the description of a picture; `None` while it is quiet.
+    pub fn sentence(&self) -> Option<String> {
+        self.alert
+            .map(|_| format!("The alert {} fires: {}.", self.metric.name(), self.state()))
+    }
+}

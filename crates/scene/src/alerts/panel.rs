@@ -1,0 +1,161 @@
+//! The column of the lamps, and their wires.
+
+use super::Lamp;
+use crate::brokers::geometry::{Point, Rect};
+use crate::brokers::label::{Label, LabelTone};
+use crate::flow::shape::{PathData, words_at};
+use crate::flow::{Ink, Shape};
+use partitura_engine::base::EventId;
+use std::f64::consts::PI;
+use std::rc::Rc;
+
+/// The lamps of one picture, in its units.
+#[derive(Debug, Clone, PartialEq)]
+pub struct LampPanel {
+    /// From the things to the lamps that are lit. They pass behind other things.
+    pub wires: Rc<[Shape]>,
+    /// The lamps with their frames.
+    pub shapes: Rc<[Shape]>,
+    /// Their names and values.
+    pub labels: Vec<Label>,
+    /// One for each lamp that is lit.
+    pub buttons: Vec<LampButton>,
+}
+
+/// A lamp that is lit. A click leads to the cause of its alert.
+#[derive(Debug, Clone, PartialEq)]
+pub struct LampButton {
+    /// The name of its metric.
+    pub metric: &'static str,
+    /// Its frame.
+    pub rect: Rect,
+    /// A sentence on its alert.
+    pub words: String,
+    /// The event with which the alert fired.
+    pub fired: EventId,
+}
+
+/// The greatest distance between two lamps.
+const MOST_PITCH: f64 = 96.0;
+/// A narrower frame has the name below the lamp.
+const WIDE_FRAME: f64 = 190.0;
+
+impl LampPanel {
+    /// The width that the lamps and their wires take of a picture of that width.
+    pub(crate) fn width(picture: f64) -> f64 {
+        match picture {
+            860.0.. => 244.0,
+            640.0.. => 120.0,
+            _ => 56.0,
+        }
+    }
+
+    /// Places the lamps from the top of `room`. `wires_of` gives the wires of a lamp, each as the points from its
+    /// thing to the left edge of `room`.
+    pub(crate) fn new(lamps: &[Lamp], room: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) -> Self {
+        let pitch = (room.h / lamps.len().max(1) as f64).min(MOST_PITCH);
+        let (gutter, gap) = ((room.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
+        let (mut wires, mut shapes, mut labels, mut buttons) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
+        for (place, lamp) in lamps.iter().enumerate() {
+            let y = room.y + pitch * place as f64;
+            let frame = Rect::new(room.x + gutter, y, room.w - gutter - 4.0, pitch - gap);
+            let lit = lamp.alert.map(|_| Ink::from(lamp.severity()));
+            shapes.extend(frame_with_lamp(frame, lit));
+            labels.extend(captions(lamp, frame));
+            if let (Some(alert), Some(ink), Some(words)) = (lamp.alert, lit, lamp.sentence()) {
+                let end = Point::new(frame.x, frame.centre().y);
+                wires.extend(wires_of(lamp).iter().flat_map(|points| wire(points, end, ink)));
+                buttons.push(LampButton {
+                    metric: lamp.metric.name(),
+                    rect: frame,
+                    words,
+                    fired: alert.event,
+                });
+            }
+        }
+        Self {
+            wires: wires.into(),
+            shapes: shapes.into(),
+            labels,
+            buttons,
+        }
+    }
+}
+
+fn wire(points: &[Point], end: Point, ink: Ink) -> Vec<Shape> {
+    let (Some(first), Some(last)) = (points.first(), points.last()) else {
+        return Vec::new();
+    };
+    let mut path = PathData::rounded(points, 6.0);
+    path.add_curve(*last, end);
+    vec![ink.stroke(2.5).path(path), ink.fill().circle(*first, 5.0)]
+}
+
+fn frame_with_lamp(frame: Rect, lit: Option<Ink>) -> Vec<Shape> {
+    let mut shapes = match lit {
+        Some(ink) => vec![
+            ink.fill().faded(0.14).rect(frame, 9.0),
+            ink.stroke(2.0).rect(frame, 9.0),
+        ],
+        None => vec![Ink::Line.stroke(1.0).rect(frame, 9.0)],
+    };
+    let (centre, size) = if frame.w >= WIDE_FRAME {
+        (Point::new(frame.x + 26.0, frame.centre().y), frame.h.min(50.0))
+    } else {
+        let height = frame.h - 12.0;
+        (
+            Point::new(frame.centre().x, frame.y + height / 2.0),
+            height.min(frame.w),
+        )
+    };
+    shapes.extend(beacon(centre, size, lit));
+    shapes
+}
+
+/// A dome on a foot, in a square of that size. One that is lit has rays.
+fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
+    let (radius, foot) = (size * 0.21, centre.y + size * 0.28);
+    let heart = Point::new(centre.x, centre.y + size * 0.04);
+    let mut dome = PathData::lines(&[(heart.x - radius, foot), (heart.x - radius, heart.y)]);
+    dome.add('A', &[radius, radius, 0.0, 0.0, 1.0, heart.x + radius, heart.y])
+        .add('V', &[foot])
+        .add('z', &[]);
+    let paint = lit.map_or(Ink::Cell.fill().edged(Ink::Edge, 1.2), Ink::fill);
+    let foot = Rect::new(heart.x - radius * 1.35, foot, radius * 2.7, size * 0.09);
+    let mut shapes = vec![paint.path(dome), Ink::Edge.fill().rect(foot, 1.5)];
+    if let Some(ink) = lit {
+        let mut rays = PathData::default();
+        for angle in [0.0, 0.25, 0.5, 0.75, 1.0].map(|part| part * PI) {
+            let at = |reach: f64| (heart.x + reach * angle.cos(), heart.y - reach * angle.sin());
+            rays.add_lines(&[at(size * 0.3), at(size * 0.43)]);
+        }
+        shapes.push(ink.stroke((size * 0.05).max(1.5)).path(rays));
+    }
+    shapes
+}
+
+fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
+    let (name_tone, state_tone) = match lamp.alert {
+        Some(_) => (LabelTone::Ink, lamp.severity().into()),
+        None => (LabelTone::Soft, LabelTone::Faint),
+    };
+    let name = |label: Label, width: f64| {
+        let [long, medium, short] = lamp.names().map(|name| label.clone().text(name).tone(name_tone));
+        long.or(medium.or(short, width), width)
+    };
+    if frame.w < WIDE_FRAME {
+        let below = words_at(frame.centre().x, frame.bottom() - 8.0, 10.0, "").middle();
+        return vec![name(below, frame.w - 2.0)];
+    }
+    let (left, middle) = (frame.x + 52.0, frame.centre().y);
+    let width = frame.right() - left;
+    let has_three_lines = lamp.alert.is_some() && frame.h >= 52.0;
+    let top = middle - if has_three_lines { 16.0 } else { 8.0 };
+    let state = words_at(left, top + 16.0, 12.0, lamp.state()).tone(state_tone);
+    let why = has_three_lines.then(|| words_at(left, top + 32.0, 11.0, "Why?").tone(LabelTone::Focus));
+    let lines = [
+        name(words_at(left, top, 10.5, ""), width),
+        state.strong_if(lamp.alert.is_some()).fit(width),
+    ];
+    lines.into_iter().chain(why).collect()
+}

@@ -1,0 +1,82 @@
+//! How far a rolling restart is.
+
+use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::observe::ClusterView;
+use partitura_engine::sim::{Command, Focus, Rolled};
+
+/// The rolling restart that is under way, or the last one, or else the one that the script will begin.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RollingFacts {
+    /// Whether the brokers get a new version.
+    pub is_upgrade: bool,
+    /// Whether all brokers run again, and are in sync.
+    pub is_done: bool,
+    /// By broker. Empty before it has begun.
+    pub brokers: Vec<Rolled>,
+    /// `restart.down.ms`.
+    pub down_us: Micros,
+}
+
+impl RollingFacts {
+    /// `None` for a run without a rolling restart.
+    pub fn from_world(world: Focus) -> Option<Self> {
+        let planned = || {
+            world
+                .setup()
+                .commands
+                .iter()
+                .find_map(|(at_us, command)| match command {
+                    Command::Roll { is_upgrade } if *at_us >= world.now() => Some(*is_upgrade),
+                    _ => None,
+                })
+        };
+        let rolling = world.world().rolling();
+        Some(Self {
+            is_upgrade: rolling.map(|rolling| rolling.is_upgrade).or_else(planned)?,
+            is_done: rolling.is_some_and(|rolling| rolling.is_done),
+            brokers: rolling.map(|rolling| rolling.brokers.clone()).unwrap_or_default(),
+            down_us: world.setup().systems.restart_down_us,
+        })
+    }
+
+    /// A broker that was added later takes no part, and always waits.
+    pub fn of(&self, broker: BrokerId) -> Rolled {
+        let place = usize::from(broker.0).wrapping_sub(1);
+        self.brokers.get(place).copied().unwrap_or(Rolled::Waiting)
+    }
+
+    /// Whether that broker has got its signal, and has not started again.
+    pub fn has_turn(&self, broker: BrokerId) -> bool {
+        matches!(self.of(broker), Rolled::Stopping | Rolled::Down(_))
+    }
+
+    /// The broker that was started last, while the operator waits for the cluster to be in sync.
+    pub fn waits_after(&self, view: &ClusterView) -> Option<BrokerId> {
+        let mut brokers = view.brokers.iter().map(|broker| broker.id);
+        let is_waiting = !self.is_done && !brokers.clone().any(|id| self.has_turn(id));
+        brokers.rfind(|id| is_waiting && self.of(*id) == Rolled::Started)
+    }
+
+    /// For the description of the picture.
+    pub fn sentence(&self, view: &ClusterView) -> String {
+        let names = |is_meant: &dyn Fn(BrokerId) -> bool| {
+            let meant = view.brokers.iter().filter(|broker| is_meant(broker.id));
+            Vec::from_iter(meant.map(|broker| view.broker_ids.of(broker.id).to_string())).join(", ")
+        };
+        let (what, done) = if self.is_upgrade {
+            ("The upgrade", "New version")
+        } else {
+            ("The rolling restart", "Restarted")
+        };
+        let state = match self.waits_after(view) {
+            _ if self.brokers.is_empty() => "has not begun".to_owned(),
+            _ if self.is_done => "is done".to_owned(),
+            Some(_) => "waits until all copies are in sync".to_owned(),
+            None => format!("is at broker {}", names(&|id| self.has_turn(id))),
+        };
+        match names(&|id| self.of(id) == Rolled::Started) {
+            started if started.is_empty() => format!("{what} {state}."),
+            started => format!("{what} {state}. {done}: broker {started}."),
+        }
+    }
+}

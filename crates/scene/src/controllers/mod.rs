@@ -1,0 +1,46 @@
+//! The scene *Controllers*: the quorum with its metadata logs, the brokers that fetch from it, and below them the
+//! records of one partition, which never pass through a controller.
+
+mod brokers;
+mod crown;
+mod log;
+mod places;
+mod quorum;
+mod records;
+#[cfg(test)]
+mod tests;
+mod zookeeper;
+
+use crate::drawing::sheet::Sheet;
+use log::MetadataLog;
+use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_lesson::Detail;
+use places::Places;
+
+pub(crate) fn draw(sheet: &mut Sheet) {
+    let view = sheet.shown.own_view(sheet.run);
+    let Some(partition) = partition(sheet, &view) else {
+        return sheet.nothing_to_show("The topic does not exist.");
+    };
+    let details = sheet.shown.details.chosen();
+    let has_past = details.is_some_and(|details| details.has(Detail::ZooKeeper));
+    let places = Places::new(sheet, &view, partition, has_past);
+    let mut log = MetadataLog::new(sheet, places.slots);
+    quorum::draw(sheet, &view, &places, &mut log);
+    records::draw(sheet, &view, partition, &places);
+    brokers::draw(sheet, &view, partition, &places, &mut log);
+    log.draw_flights(sheet);
+    if let Some(room) = places.past {
+        zookeeper::draw(sheet, room);
+    }
+}
+
+/// The partition whose records are drawn: the first one with a trouble, or else the first one.
+fn partition<'v>(sheet: &Sheet, view: &'v ClusterView) -> Option<&'v PartitionView> {
+    let troubles = sheet.shown.marked_troubles();
+    let in_trouble = view
+        .partitions
+        .iter()
+        .find(|row| troubles.of_partition(row.index).is_some());
+    in_trouble.or(view.partitions.first())
+}
