@@ -49,12 +49,20 @@ pub fn ShortcutButton(props: &ShortcutProps) -> Html {
     }
 }
 
-/// Enter belongs to a focused link, button or text field. There, Ctrl+Enter is the shortcut.
+/// Enter belongs to a focused link, button or text field. There, Ctrl+Enter is the shortcut. All keys belong to an
+/// open dialog, such as the search.
 fn is_pressed(shortcut: &str, event: &KeyboardEvent) -> bool {
     let has_control = event.ctrl_key() || event.meta_key();
-    let is_taken = if shortcut == "Enter" {
-        let target = event.target_dyn_into::<Element>();
-        !has_control && target.is_some_and(|target| matches!(target.closest("a, button, textarea"), Ok(Some(_))))
+    let target = event.target_dyn_into::<Element>();
+    let is_within = |selector| {
+        target
+            .as_ref()
+            .is_some_and(|target| matches!(target.closest(selector), Ok(Some(_))))
+    };
+    let is_taken = if is_within("dialog") {
+        true
+    } else if shortcut == "Enter" {
+        !has_control && is_within("a, button, textarea")
     } else {
         has_control
     };

@@ -58,6 +58,17 @@ test("in a lesson it is a dialog, from the menu or by its key", async ({ page })
   await expect(page.getByRole("dialog")).toHaveCount(0);
 });
 
+test("in the practice, what is typed into it answers no question", async ({ page }) => {
+  await visit(page, "./#practice;question=tf-push");
+  await expect(page.getByRole("button", { name: "False" })).toBeVisible();
+  await id(page, "open-search").click();
+  await expect(id(page, "search")).toBeFocused();
+  await page.keyboard.type("offset");
+  await expect(id(page, "search")).toHaveValue("offset");
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(/scenario=before-or-after/);
+});
+
 test("what was typed before the app is searched, also if some texts do not arrive", async ({ page, complaints }) => {
   complaints.allow(/Failed to load/);
   let resolve;
