@@ -2,7 +2,7 @@
 
 use crate::files::{chapters, read};
 use partitura_lesson::practice::QuestionBank;
-use partitura_lesson::{ListedLesson, MOVED, Scenario};
+use partitura_lesson::{ListedLesson, Scenario};
 use partitura_library::lesson_address;
 use partitura_library::search::{Hit, HitKind, SearchIndex, SearchResults, SearchTexts};
 use std::sync::LazyLock;
@@ -18,7 +18,7 @@ static INDEX: LazyLock<SearchIndex> = LazyLock::new(|| {
     })
 });
 
-/// The best lesson, and what people type to find it. A merged lesson stands for the one that took its place.
+/// The best lesson, and what people type to find it.
 const BEST: &[(&str, &str)] = &[
     ("world-cup", "partition, ordering, basics"),
     ("where-does-my-key-go", "hash, hashing, murmur, partition key"),
@@ -46,16 +46,16 @@ const BEST: &[(&str, &str)] = &[
         "topic-to-topic",
         "transaction, read_committed, exactly once, exactly-once, EOS, exaclty once",
     ),
-    ("outbox", "outbox, CDC, change data capture, Debezium"),
+    ("dual-write", "outbox, CDC, change data capture, Debezium"),
     ("dual-write", "dual write"),
-    ("event-sourcing", "event sourcing, eventsourcing"),
+    ("rebuild-state", "event sourcing, eventsourcing"),
     ("clicks-per-minute", "window, windowing, tumbling"),
     ("table-join", "join"),
-    ("schema-change", "schema evolution, avro"),
-    ("rabbitmq", "rabbit"),
-    ("sqs", "visibility timeout"),
-    ("zookeeper", "KRaft, zookeeper, zookeper"),
-    ("region-failover", "MirrorMaker, mirror maker, disaster recovery"),
+    ("schema-registry", "schema evolution, avro"),
+    ("kafka-or-rabbitmq", "rabbit"),
+    ("sqs-and-pulsar", "visibility timeout"),
+    ("controllers", "KRaft, zookeeper, zookeper"),
+    ("region-fails", "MirrorMaker, mirror maker, disaster recovery"),
     ("noisy-client", "quota, noisy neighbor"),
 ];
 
@@ -66,10 +66,6 @@ fn first(results: &SearchResults, kind: HitKind) -> Option<&Hit> {
 fn wrong_answers(index: &SearchIndex, cases: &[(&str, &str)]) -> Vec<String> {
     let mut wrong = Vec::new();
     for (id, queries) in cases {
-        let id = MOVED
-            .iter()
-            .find(|moved| moved.id == *id)
-            .map_or(*id, |moved| moved.steps[0].0);
         for query in queries.split(", ") {
             let found = first(&index.find(query), HitKind::Lesson).map(|hit| hit.address.clone());
             if found != Some(lesson_address(id, None)) {
