@@ -9,7 +9,6 @@ pub mod figure;
 pub mod form;
 pub mod icon;
 pub mod lamps;
-pub mod mark_area;
 pub mod menu;
 pub mod process_badge;
 pub mod record_chip;

@@ -8,6 +8,7 @@ pub mod flow;
 mod groups;
 mod keys;
 pub mod log;
+mod mark_area;
 mod queue;
 mod retries;
 

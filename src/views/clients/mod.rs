@@ -2,12 +2,12 @@
 
 use super::ViewProps;
 use crate::components::button::button;
-use crate::components::mark_area::mark_areas;
 use crate::components::shapes::Shapes;
 use crate::components::size::use_size;
 use crate::components::svg::px;
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{Pace, use_run};
+use crate::views::mark_area::mark_areas;
 use partitura_run::Side;
 use partitura_scene::clients::{ClientsPicture, ClientsScene};
 use partitura_scene::flow::Shape;

@@ -6,12 +6,12 @@ mod machine;
 
 use super::ViewProps;
 use crate::components::lamps::{lamp_buttons, lamp_wires, lamps};
-use crate::components::mark_area::mark_areas;
 use crate::components::size::use_size;
 use crate::components::svg::{path, px, rect};
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{MenuOf, Pace, use_run};
 use crate::panel::events::show_causes_by_id;
+use crate::views::mark_area::mark_areas;
 use block::blocks;
 use machine::{colour, machine};
 use partitura_run::format::grouped;

@@ -3,11 +3,11 @@
 use super::ViewProps;
 use super::flow::{Animator, Choice, DotSource, Things, Travellers, use_description};
 use crate::components::button::button;
-use crate::components::mark_area::mark_areas;
 use crate::components::size::use_size;
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
 use crate::dialogs::sizing;
+use crate::views::mark_area::mark_areas;
 use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};

@@ -2,11 +2,11 @@
 
 use super::Msg;
 use crate::browser::under;
-use crate::components::mark_area::mark_area;
 use crate::components::size::use_size;
 use crate::components::step_label::step_label;
 use crate::components::svg::px;
 use crate::components::trouble_badge::trouble_badge;
+use crate::views::mark_area::mark_area;
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_scene::brokers::Target;
 use partitura_scene::groups::chart::{Chart, ROW, RebalanceBand};

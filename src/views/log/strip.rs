@@ -2,10 +2,10 @@
 
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
-use crate::components::mark_area::mark_area;
 use crate::components::record_chip::RecordChip;
 use crate::components::step_label::step_label;
 use crate::components::trouble_badge::trouble_badge;
+use crate::views::mark_area::mark_area;
 use partitura_run::format::grouped;
 use partitura_scene::log::files::HEADS;
 use partitura_scene::log::lifetimes::{Beyond, Lifetime};

@@ -1,7 +1,7 @@
 //! Renders the bands of the share groups.
 
 use super::band::{band, cell, hands, more_partitions, times, without};
-use crate::components::mark_area::mark_area;
+use crate::views::mark_area::mark_area;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
 use partitura_scene::queue::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};

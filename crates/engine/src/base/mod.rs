@@ -44,4 +44,4 @@ pub(crate) use partition_map::PartitionMap;
 pub use random::Random;
 pub(crate) use record_set::RecordSet;
 pub use short_map::ShortMap;
-pub use system::{ServiceWrites, System};
+pub use system::{RestartOrder, ServiceWrites, System};

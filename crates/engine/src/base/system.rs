@@ -86,3 +86,16 @@ impl ServiceWrites {
         }
     }
 }
+
+named! {
+    /// When the operator stops the next broker.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+    pub enum RestartOrder {
+        /// When no partition is under-replicated.
+        WaitForIsr = "wait-for-isr",
+        /// As soon as the process of the last broker has started.
+        NoWait = "no-wait",
+        /// Together with all others.
+        AllAtOnce = "all-at-once",
+    }
+}

@@ -4,9 +4,9 @@ use super::readable::{Names, readable_time};
 use super::reason::Reason;
 use super::{CommandFact, FenceProducerWhy, Region, Sent, ShareFact, WorkFact};
 use crate::apps::application::{CallName, Destination, MigrationStep};
-use crate::apps::systems::RestartOrder;
 use crate::base::{
-    BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, ServiceWrites, TopicId,
+    BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, RestartOrder, ServiceWrites,
+    TopicId,
 };
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, TransactionState};
 use crate::wire::{Acks, Api, QuorumRole, QuotaType, Schema};

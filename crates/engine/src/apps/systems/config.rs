@@ -1,21 +1,8 @@
 //! Settings of the systems around Kafka.
 
 use super::OtherBrokersConfig;
-use crate::base::{Micros, ServiceWrites, System, config, named};
+use crate::base::{Micros, RestartOrder, ServiceWrites, System, config, named};
 use crate::wire::{Compatibility, IsolationLevel, Schema};
-
-named! {
-    /// When the operator stops the next broker.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-    pub enum RestartOrder {
-        /// When no partition is under-replicated.
-        WaitForIsr = "wait-for-isr",
-        /// As soon as the process of the last broker has started.
-        NoWait = "no-wait",
-        /// Together with all others.
-        AllAtOnce = "all-at-once",
-    }
-}
 
 named! {
     /// Which region copies from the other.

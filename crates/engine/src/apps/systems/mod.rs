@@ -14,8 +14,8 @@ mod registry;
 mod service;
 mod writer;
 
-pub use crate::base::ServiceWrites;
-pub use config::{MirrorDirection, RegionsConfig, RestartOrder, SystemsConfig};
+pub use crate::base::{RestartOrder, ServiceWrites};
+pub use config::{MirrorDirection, RegionsConfig, SystemsConfig};
 pub(crate) use config::{regions_settings, systems_settings};
 pub use connect::Connect;
 pub use console_producer::ConsoleProducer;

@@ -5,9 +5,10 @@ use super::{
     Region, Resource,
 };
 use crate::apps::application::{CallName, MigrationStep, Poison};
-use crate::apps::systems::RestartOrder;
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};
-use crate::base::{BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, Scope, ServiceWrites};
+use crate::base::{
+    BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, RestartOrder, Scope, ServiceWrites,
+};
 use crate::log::{CleanupPolicy, MaxMillis};
 use crate::trace::text::{Field, FieldValue};
 use crate::wire::{OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
