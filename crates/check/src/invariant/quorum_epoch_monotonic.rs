@@ -6,8 +6,9 @@ use partitura_engine::server::controller::Controller;
 use partitura_engine::wire::QuorumRole;
 use std::collections::BTreeMap;
 
-/// **A controller's epoch never goes back, and each epoch has at most one leader** (KIP-595). Holds under all settings,
-/// because a controller keeps its epoch and its vote on its disk.
+/// **A controller's epoch never goes back, and each epoch has at most one leader** (KIP-595). That leader follows no
+/// other controller in its epoch. Holds under all settings, because a controller keeps its epoch and its vote on its
+/// disk.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     /// The last epoch of each controller.
@@ -20,21 +21,25 @@ impl Invariant for Rule {
         let touched = |own: &&Controller| moment.touched.contains(NodeId::Controller(own.number()));
         for controller in moment.world.controllers().filter(touched) {
             moment.count();
-            let leads = controller.role() == QuorumRole::Leader;
-            self.note(controller.number(), controller.epoch(), leads)?;
+            self.note(controller.number(), controller.epoch(), controller.role())?;
         }
         Ok(())
     }
 }
 
 impl Rule {
-    fn note(&mut self, number: u8, epoch: QuorumEpoch, leads: bool) -> Result<(), Broken> {
+    fn note(&mut self, number: u8, epoch: QuorumEpoch, role: QuorumRole) -> Result<(), Broken> {
         if let Some(before) = self.epochs.insert(number, epoch).filter(|before| *before > epoch) {
             return Err(Broken::new(format!(
                 "ctrl{number} goes back from epoch {before} to {epoch}"
             )));
         }
-        match leads.then(|| *self.leaders.entry(epoch).or_insert(number)) {
+        if role == QuorumRole::Follower && self.leaders.get(&epoch) == Some(&number) {
+            return Err(Broken::new(format!(
+                "ctrl{number} follows in epoch {epoch}, which it has led"
+            )));
+        }
+        match (role == QuorumRole::Leader).then(|| *self.leaders.entry(epoch).or_insert(number)) {
             Some(other) if other != number => Err(Broken::new(format!(
                 "ctrl{other} and ctrl{number} lead the quorum in epoch {epoch}"
             ))),
@@ -50,8 +55,20 @@ mod tests {
     #[test]
     fn an_earlier_epoch_and_a_second_leader_are_noticed() {
         let mut rule = Rule::default();
-        assert!(rule.note(1, 2, true).is_ok() && rule.note(2, 2, false).is_ok() && rule.note(1, 2, true).is_ok());
-        assert!(rule.note(2, 2, true).is_err());
-        assert!(rule.note(1, 1, false).is_err());
+        assert!(
+            rule.note(1, 2, QuorumRole::Leader).is_ok()
+                && rule.note(2, 2, QuorumRole::Follower).is_ok()
+                && rule.note(1, 2, QuorumRole::Leader).is_ok()
+        );
+        assert!(rule.note(2, 2, QuorumRole::Leader).is_err());
+        assert!(rule.note(1, 1, QuorumRole::Follower).is_err());
+    }
+
+    #[test]
+    fn it_notices_a_leader_that_follows_in_its_own_epoch() {
+        let mut rule = Rule::default();
+        assert!(rule.note(1, 2, QuorumRole::Leader).is_ok());
+        assert!(rule.note(1, 2, QuorumRole::Resigned).is_ok());
+        assert!(rule.note(1, 2, QuorumRole::Follower).is_err());
     }
 }
