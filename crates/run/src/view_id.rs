@@ -11,16 +11,6 @@ table! {
     pub enum ViewId: [&'static str; 2] {
         /// All topics and groups, and the systems around Kafka.
         System = ["system", "System"],
-        /// The rows of the service's database, each beside its event.
-        Outbox = ["outbox", "Outbox"],
-        /// The fields of records, and whether they fit the registry and the reader.
-        Schemas = ["schemas", "Schemas"],
-        /// Two clusters with MirrorMaker between them, or one cluster in several sites.
-        Regions = ["regions", "Regions"],
-        /// A bucket for each window of a count, on a time axis.
-        Windows = ["windows", "Windows"],
-        /// Which consumer has the rows or the counts of a key, and which one gets its records.
-        Join = ["join", "Join"],
         /// The way of records from their keys through the partitions to the consumers.
         Flow = ["flow", "Flow"],
         /// The cluster: partitions, brokers and clients.
@@ -40,6 +30,16 @@ table! {
         Disks = ["disks", "Disks"],
         /// What follows from who a client is: its quota, its transactional id, and its zone.
         Clients = ["clients", "Clients"],
+        /// The rows of the service's database, each beside its event.
+        Outbox = ["outbox", "Outbox"],
+        /// The fields of records, and whether they fit the registry and the reader.
+        Schemas = ["schemas", "Schemas"],
+        /// Two clusters with MirrorMaker between them, or one cluster in several sites.
+        Regions = ["regions", "Regions"],
+        /// A bucket for each window of a count, on a time axis.
+        Windows = ["windows", "Windows"],
+        /// Which consumer has the rows or the counts of a key, and which one gets its records.
+        Join = ["join", "Join"],
         /// The same jobs in Kafka and in RabbitMQ, SQS or Pulsar.
         OtherBrokers = ["other-brokers", "Other brokers"],
         /// The quorum of the controllers, their metadata logs, and the brokers that fetch from it.
