@@ -62,7 +62,7 @@ impl OtherBrokerHistories {
             }
             Fact::MessageDead { subject, sequence, .. } => keep(&mut history.dead, (subject, sequence)),
             Fact::MessageDropped { subject, sequence, .. } => {
-                keep(&mut history.dropped, ((subject, sequence), event.at))
+                keep(&mut history.dropped, ((subject, sequence), event.at));
             }
             Fact::ProcessCrashed => history.crashed_us = Some(event.at),
             Fact::TopicTakenOver => {

@@ -2,6 +2,7 @@
 
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::flow::Tile;
 use crate::flow::tests::{SIZES, WIDE, go_to, open, open_step};
 use crate::flow::{Animated, Ink, Shape};
 use partitura_engine::trace::Region;
@@ -73,7 +74,7 @@ fn the_tail_has_a_tile_for_each_record_and_is_red_once_its_region_is_lost() {
 fn a_batch_is_between_the_regions_while_it_is_on_the_link() {
     let drawing = wide(&open_step("region-fails", 1, 12_270_000));
     let [east, west] = ["part east", "part west"].map(|part| drawing.place_of(part).unwrap());
-    let tiles = drawing.tiles().iter().map(|tile| tile.rect());
+    let tiles = drawing.tiles().iter().map(Tile::rect);
     assert!(
         tiles
             .filter(|tile| tile.y > east.bottom() && tile.bottom() < west.y)

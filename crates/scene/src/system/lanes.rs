@@ -55,7 +55,9 @@ const STRIPES: u64 = 16;
 
 /// The records of a log from one offset to before another.
 pub(super) fn records_between(log: &Log, from: Offset, to: Offset) -> impl Iterator<Item = RecordId> {
-    let records = log.entries_from(from).flat_map(|entry| entry.records());
+    let records = log
+        .entries_from(from)
+        .flat_map(partitura_engine::log::LogEntry::records);
     let records = records
         .skip_while(move |(offset, _)| *offset < from)
         .take_while(move |(offset, _)| *offset < to);

@@ -90,7 +90,7 @@ fn mark(card: &Card, system: System) -> Option<TroubleMark> {
     let label = match system {
         System::Service => world
             .service()
-            .map(|service| service.failed())
+            .map(partitura_engine::apps::systems::Service::failed)
             .filter(|failed| *failed > 0)
             .map(|failed| format!("{} not sent", grouped(failed))),
         System::Database if world.connect().is_none() => {

@@ -77,7 +77,7 @@ impl Reader<'_, '_> {
         let reached = card
             .traffic
             .passage(Party::Group(focus.group), id)
-            .map_or(0, |passage| passage.reached());
+            .map_or(0, partitura_run::account::system::Passage::reached);
         let position = self
             .positions
             .iter()

@@ -101,7 +101,7 @@ impl Trails {
         };
         let replica = world.replica_at(BrokerId(broker), partition);
         let entry = replica.and_then(|replica| replica.log().entries_from(base_offset).next());
-        for (offset, record) in entry.into_iter().flat_map(|entry| entry.records()) {
+        for (offset, record) in entry.into_iter().flat_map(partitura_engine::log::LogEntry::records) {
             self.add(
                 (record.subject, record.sequence),
                 region,

@@ -115,7 +115,7 @@ fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &C
                 rows[side as usize].put(sheet, tile);
             }
             MigrationOutcome::Waiting if column.owner == side => {
-                shapes.push(Ink::Soft.stroke(1.4).dashed().path(arrow))
+                shapes.push(Ink::Soft.stroke(1.4).dashed().path(arrow));
             }
             _ => {}
         }

@@ -21,7 +21,7 @@ fn has_clients(topic: Focus) -> bool {
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
     let world = sheet.run.world();
-    let topics = REGIONS.map(|region| world.region(region).and_then(|own| own.mirrored()));
+    let topics = REGIONS.map(|region| world.region(region).and_then(partitura_engine::sim::World::mirrored));
     let [Some(east), Some(west)] = topics else { return };
     let (home, away) = if has_clients(west) && !has_clients(east) {
         ((Region::West, west), (Region::East, east))

@@ -26,7 +26,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
         draw_lane(sheet, column, log, rect);
         let name = &log.topic.topic().name;
         let text = match log.topic.partition_count() {
-            1 => name.to_string(),
+            1 => name.clone(),
             count => format!("{name}, P{} of {count}", column.pair.partition),
         };
         let label = words_at(rect.x + 4.0, layout.name_y(log.region), layout.font, text);

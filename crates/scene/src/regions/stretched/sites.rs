@@ -83,7 +83,7 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
 fn records_in(log: &Log, offsets: Range<Offset>) -> impl Iterator<Item = (Offset, RecordId)> {
     let records = log
         .entries_between(offsets.start, offsets.end)
-        .flat_map(|entry| entry.records());
+        .flat_map(partitura_engine::log::LogEntry::records);
     let within = records.filter(move |(offset, _)| offsets.contains(offset));
     within.map(|(offset, record)| (offset, (record.subject, record.sequence)))
 }
