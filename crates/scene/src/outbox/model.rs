@@ -3,6 +3,7 @@
 use super::line::{Gap, Line};
 use crate::brokers::geometry::Point;
 use crate::drawing::sheet::Sheet;
+use partitura_engine::apps::systems::Connect;
 use partitura_engine::apps::systems::{Database, Service};
 use partitura_engine::base::{Micros, NodeId, ServiceWrites, System};
 use partitura_engine::observe::DatabaseAgreement;
@@ -40,9 +41,7 @@ impl<'r> Model<'r> {
     pub(super) fn new(sheet: &Sheet<'r>, most_lines: usize) -> Option<Self> {
         let (world, requests) = (sheet.run.world(), &sheet.run.account().requests);
         let (topic, service, database) = (Requests::topic(world)?, world.service()?, world.database()?);
-        let positions = world
-            .connect()
-            .and_then(partitura_engine::apps::systems::Connect::positions);
+        let positions = world.connect().and_then(Connect::positions);
         let confirmed = (database.outbox().len() as u64 - database.kept_for_connect()) as u32;
         let has_read = |group: &Focus| {
             group.own_apps().next().is_some() || requests.last().any(|request| request.processed_by(group.group) > 0)

@@ -8,6 +8,7 @@ use crate::flow::{Ink, PileScale, striped};
 use crate::palette::Colour;
 use partitura_engine::base::Offset;
 use partitura_engine::log::Log;
+use partitura_engine::log::LogEntry;
 use partitura_run::account::traffic::RecordId;
 use partitura_run::format::grouped;
 use partitura_run::trouble::Severity;
@@ -55,9 +56,7 @@ const STRIPES: u64 = 16;
 
 /// The records of a log from one offset to before another.
 pub(super) fn records_between(log: &Log, from: Offset, to: Offset) -> impl Iterator<Item = RecordId> {
-    let records = log
-        .entries_from(from)
-        .flat_map(partitura_engine::log::LogEntry::records);
+    let records = log.entries_from(from).flat_map(LogEntry::records);
     let records = records
         .skip_while(move |(offset, _)| *offset < from)
         .take_while(move |(offset, _)| *offset < to);

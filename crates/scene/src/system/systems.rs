@@ -13,6 +13,7 @@ use crate::flow::{FlowTarget, Ink};
 use crate::menu::parts::SystemPart;
 use crate::process::ProcessStatus;
 use crate::trouble_marks::TroubleMark;
+use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::trace::Region;
 use partitura_run::account::system::Party;
@@ -90,7 +91,7 @@ fn mark(card: &Card, system: System) -> Option<TroubleMark> {
     let label = match system {
         System::Service => world
             .service()
-            .map(partitura_engine::apps::systems::Service::failed)
+            .map(Service::failed)
             .filter(|failed| *failed > 0)
             .map(|failed| format!("{} not sent", grouped(failed))),
         System::Database if world.connect().is_none() => {

@@ -4,6 +4,7 @@ use super::Party;
 use crate::RecordName;
 use crate::account::traffic::RecordId;
 use partitura_engine::base::{BrokerId, Dictionary, NodeId, Offset, PartitionId, System};
+use partitura_engine::log::LogEntry;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact, Region};
 
@@ -101,7 +102,7 @@ impl Trails {
         };
         let replica = world.replica_at(BrokerId(broker), partition);
         let entry = replica.and_then(|replica| replica.log().entries_from(base_offset).next());
-        for (offset, record) in entry.into_iter().flat_map(partitura_engine::log::LogEntry::records) {
+        for (offset, record) in entry.into_iter().flat_map(LogEntry::records) {
             self.add(
                 (record.subject, record.sequence),
                 region,

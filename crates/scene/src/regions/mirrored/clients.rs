@@ -11,6 +11,7 @@ use crate::flow::{FlowTarget, Ink, Shape};
 use crate::menu::parts::SystemPart;
 use crate::regions::signs::{Client, arrow, client};
 use partitura_engine::sim::Focus;
+use partitura_engine::sim::World;
 use partitura_engine::trace::Region;
 
 const KINDS: [Client; 2] = [Client::Producer, Client::Consumer];
@@ -21,7 +22,7 @@ fn has_clients(topic: Focus) -> bool {
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
     let world = sheet.run.world();
-    let topics = REGIONS.map(|region| world.region(region).and_then(partitura_engine::sim::World::mirrored));
+    let topics = REGIONS.map(|region| world.region(region).and_then(World::mirrored));
     let [Some(east), Some(west)] = topics else { return };
     let (home, away) = if has_clients(west) && !has_clients(east) {
         ((Region::West, west), (Region::East, east))

@@ -1,6 +1,7 @@
 //! Finds records and stretches in a log, without reading all of it.
 
 use partitura_engine::base::Offset;
+use partitura_engine::log::LogEntry;
 use partitura_engine::log::{Log, Record};
 use std::ops::Range;
 
@@ -11,9 +12,7 @@ const MOST_BATCHES: usize = 2_048;
 
 /// The records from that offset on.
 pub(super) fn records_from(log: &Log, from: Offset) -> impl Iterator<Item = (Offset, &Record)> {
-    let all = log
-        .entries_from(from)
-        .flat_map(partitura_engine::log::LogEntry::records);
+    let all = log.entries_from(from).flat_map(LogEntry::records);
     all.skip_while(move |(offset, _)| *offset < from)
 }
 
@@ -24,9 +23,7 @@ fn offset_in_source(source: &Log, copy: &Log, offset: Offset) -> Option<Offset> 
     let timestamp = entry.batch.create_time_at(place);
     let entries = source.entries_from(source.start());
     let late_enough = entries.filter(|entry| entry.batch.max_timestamp() >= timestamp);
-    let mut records = late_enough
-        .take(MOST_BATCHES)
-        .flat_map(partitura_engine::log::LogEntry::records);
+    let mut records = late_enough.take(MOST_BATCHES).flat_map(LogEntry::records);
     let found = records.find(|(_, record)| (record.subject, record.sequence) == (wanted.subject, wanted.sequence));
     found.map(|(offset, _)| offset)
 }

@@ -10,6 +10,7 @@ use crate::flow::{FlowTarget, Ink, Shape};
 use crate::regions::signs::{crown, machines};
 use partitura_engine::base::Offset;
 use partitura_engine::log::Log;
+use partitura_engine::log::LogEntry;
 use partitura_run::account::traffic::RecordId;
 use std::ops::Range;
 
@@ -83,7 +84,7 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
 fn records_in(log: &Log, offsets: Range<Offset>) -> impl Iterator<Item = (Offset, RecordId)> {
     let records = log
         .entries_between(offsets.start, offsets.end)
-        .flat_map(partitura_engine::log::LogEntry::records);
+        .flat_map(LogEntry::records);
     let within = records.filter(move |(offset, _)| offsets.contains(offset));
     within.map(|(offset, record)| (offset, (record.subject, record.sequence)))
 }
