@@ -6,7 +6,10 @@ use crate::flow::Tile;
 use crate::flow::tests::{SIZES, WIDE, go_to, open, open_step};
 use crate::flow::{Animated, Ink, Shape};
 use partitura_engine::trace::Region;
+use partitura_run::Side;
 use partitura_run::playback::Playback;
+use partitura_run::status_line::StatusLine;
+use partitura_run::trouble::Troubles;
 use partitura_run::view_id::ViewId;
 
 fn wide(playback: &Playback) -> Drawing {
@@ -122,6 +125,24 @@ fn the_clients_move_over_and_back() {
 }
 
 #[test]
+fn the_group_is_left_of_the_producer_in_both_regions() {
+    let mut playback = open("region-fails", 0);
+    for (at_s, prefix) in [(13, ""), (18, "west "), (53, "")] {
+        go_to(&mut playback, at_s * 1_000_000);
+        let drawing = wide(&playback);
+        let x = |part| drawing.place_of(&format!("part {prefix}{part}")).unwrap().x;
+        assert!(x("billing") < x("producers of orders"), "at {at_s} s");
+    }
+}
+
+#[test]
+fn a_low_room_makes_the_picture_grow() {
+    let low = drawing(&open("region-fails", 18_000_000), ViewId::Regions, (390.0, 200.0));
+    assert!(low.size.1 > 200.0);
+    assert_eq!(low.faults(), [""; 0]);
+}
+
+#[test]
 fn far_sites_are_far_apart_and_a_write_waits_for_the_round_trip() {
     let mut playback = open("stretched-cluster", 7_900_000);
     let measure = |drawing: &Drawing| {
@@ -147,4 +168,17 @@ fn writes_pile_up_in_the_producer_until_another_site_leads() {
     let after = wide(&playback);
     assert!(after.thing("producer").value <= Some(1));
     assert!(after.thing("site-1").words.contains("leads") && after.thing("site-3").words.contains("is down"));
+}
+
+#[test]
+fn the_headline_of_the_way_back_names_no_part_that_the_picture_lacks() {
+    let mut playback = open_step("region-fails", 5, 50_800_001);
+    let mut wrong = Vec::new();
+    for at_ms in (50_850..56_200).step_by(100) {
+        go_to(&mut playback, at_ms * 1_000);
+        let line = StatusLine::from_playback(&playback, Side::Left, &Troubles::from_run(playback.run()));
+        let line = line.filter(|line| line.text.contains("P0") || line.text.contains("onsumer 2"));
+        wrong.extend(line.map(|line| (at_ms, line.text)));
+    }
+    assert_eq!(wrong, []);
 }

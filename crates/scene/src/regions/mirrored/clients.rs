@@ -7,6 +7,7 @@ use super::{Column, REGIONS, part_name};
 use crate::brokers::geometry::{Point, Rect};
 use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
+use crate::flow::shape::words_at;
 use crate::flow::{FlowTarget, Ink, Shape};
 use crate::menu::parts::SystemPart;
 use crate::regions::signs::{Client, arrow, client};
@@ -33,18 +34,13 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
         for kind in KINDS {
             draw_client(sheet, columns, away, kind, layout.client(away.0, kind));
         }
+    } else if away.1.writes().sent > 0 {
+        sheet.layer("way", way(layout, away.0));
+        let (from, to) = (away.0.name(), home.0.name());
+        sheet.say(format!("The clients have moved from {from} to {to}."));
     } else {
         let place = |kind| Ink::Edge.stroke(1.2).dashed().rect(layout.client(away.0, kind), 11.0);
-        let mut shapes = KINDS.map(place).to_vec();
-        if away.1.writes().sent > 0 {
-            shapes.push(way(layout, away.0));
-            sheet.say(format!(
-                "The clients have moved from {} to {}.",
-                away.0.name(),
-                home.0.name()
-            ));
-        }
-        sheet.layer("no-clients", shapes);
+        sheet.layer("no-clients", KINDS.map(place).to_vec());
     }
     for (part, kind) in (10..).zip(KINDS) {
         let place = layout.client(home.0, kind);
@@ -53,10 +49,17 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
     }
 }
 
-/// The arrow that the clients have followed, from that region to the other.
-fn way(layout: &Layout, from: Region) -> Shape {
+/// The arrow that the clients have followed, from that region to the other. Its label is in the row that they have
+/// left.
+fn way(layout: &Layout, from: Region) -> Vec<Shape> {
     let end = |region| Point::new(layout.aisle.0, layout.title(region).y);
-    arrow(end(from), end(from.other()), 0.15 * layout.aisle.1, Ink::Focus)
+    let (left, right) = layout.column(Region::West);
+    let label = |text: String| words_at(left, end(from).y, layout.font, text).strong();
+    let whole = label(format!("clients moved to {}", from.other().name()));
+    vec![
+        arrow(end(from), end(from.other()), 0.15 * layout.aisle.1, Ink::Focus),
+        Ink::Focus.text(whole.or(label("clients moved".to_owned()), right - left)),
+    ]
 }
 
 fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, Focus), kind: Client, rect: Rect) {

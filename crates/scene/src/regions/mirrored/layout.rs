@@ -5,6 +5,8 @@ use crate::drawing::sheet::Sheet;
 use crate::regions::signs::{Client, client_size};
 use partitura_engine::trace::Region;
 
+/// In a lower picture, the names of the topics do not fit between their lanes and the edge of the region.
+const LEAST_HEIGHT: f64 = 270.0;
 /// A picture that is higher would only have more empty room.
 const MOST_HEIGHT: f64 = 580.0;
 /// The share of the width for the column of the topic that is shown, if there are two.
@@ -25,8 +27,10 @@ pub(super) struct Layout {
 impl Layout {
     /// `main` is the region whose records get the wider column; `None` while only east has records.
     pub(super) fn new(sheet: &mut Sheet, main: Option<Region>) -> Self {
-        let (width, height) = (sheet.size.0, (sheet.size.1 - 12.0).min(MOST_HEIGHT));
-        let room = Rect::new(6.0, (sheet.size.1 - height) / 2.0, width - 12.0, height);
+        sheet.grow_to(LEAST_HEIGHT);
+        let full_height = sheet.size.1.max(LEAST_HEIGHT);
+        let (width, height) = (sheet.size.0, (full_height - 12.0).min(MOST_HEIGHT));
+        let room = Rect::new(6.0, (full_height - height) / 2.0, width - 12.0, height);
         let (pad, aisle_width) = if sheet.is_narrow() { (7.0, 18.0) } else { (18.0, 44.0) };
         let aisle_x = match main {
             None => room.right() - pad,
@@ -93,19 +97,16 @@ impl Layout {
         Point::new(self.room.x + self.pad, self.y(region, 0.19))
     }
 
-    /// The card of a client. A producer stands at the end of its topic's column, and a group at the aisle in the other
-    /// one. While there is only one column, both are in that.
+    /// The card of a client. The group is always left of the producer. The aisle is between them, unless there is only
+    /// one column. A producer is as near to the end of its topic as that allows.
     pub(super) fn client(&self, region: Region, kind: Client) -> Rect {
         let (width, height) = client_size(self.font, 0.25 * self.band_height);
         let (left, (right, end)) = (self.column(Region::East).1 - width, self.column(Region::West));
-        let x = match (
-            (region == Region::East) == (kind == Client::Producer),
-            right + width <= end,
-        ) {
-            (true, _) => left,
-            (false, true) if kind == Client::Producer => end - width,
-            (false, true) => right,
-            (false, false) => left - width - self.aisle.1,
+        let x = match (kind, right + width <= end) {
+            (Client::Consumer, false) => left - width - self.aisle.1,
+            (Client::Consumer, true) | (Client::Producer, false) => left,
+            (Client::Producer, true) if region == Region::East => right,
+            (Client::Producer, true) => end - width,
         };
         Rect::new(x, self.title(region).y - height / 2.0, width, height)
     }

@@ -1,8 +1,8 @@
 //! MirrorMaker, and the channel from a log to its copy.
 
-use super::Column;
-use super::layout::{Layout, inner_edge};
+use super::layout::{Layout, inner_edge, outer_edge};
 use super::model::{LogPair, RegionLog};
+use super::{Column, REGIONS};
 use crate::brokers::geometry::{Point, Rect};
 use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
@@ -10,6 +10,7 @@ use crate::drawing::symbols::card;
 use crate::flow::shape::{PathData, around, between, words_at};
 use crate::flow::{FlowTarget, Ink, Shape};
 use crate::menu::parts::SystemPart;
+use crate::regions::captions::Captions;
 use partitura_engine::base::{Micros, System};
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
@@ -38,24 +39,43 @@ fn is_open(pair: &LogPair) -> bool {
 }
 
 /// Returns the place of MirrorMaker on the channel; `None` if nothing copies this log.
-pub(super) fn draw_channel(sheet: &mut Sheet, layout: &Layout, column: &Column) -> Option<Rect> {
+pub(super) fn draw_channel(
+    sheet: &mut Sheet,
+    layout: &Layout,
+    column: &Column,
+    captions: &mut Captions,
+) -> Option<Rect> {
     let (pair, origin, (left, right)) = (&column.pair, column.origin(), column.edges());
     pair.mirror_runs?;
     let tiles = column.scale.stretch(column.source_lane, &column.scale.tiles());
     let width = tiles.w.max(LEAST_WIDTH);
     let x = (tiles.right() - width / 2.0).max(left + width / 2.0);
-    let from = inner_edge(column.source_lane, origin, x);
-    let to = inner_edge(column.copy_lane, origin.other(), x);
-    if is_open(pair) && column.scale.tiles().is_empty() {
-        sheet.stream(&[Course::Upright(from, to)], width, last_batches(pair.copy.log));
-    }
-    sheet.layer(
-        format!("channel-{}", origin.name()),
-        channel(from, to, width, is_open(pair)),
-    );
-    let card_width = words_at(0.0, 0.0, layout.font, NAME).width() + 12.0;
-    let x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
-    Some(around(Point::new(x, layout.middle_y()), card_width, 1.9 * layout.font))
+    let card_width = words_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
+    let card_x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
+    let mirror = around(Point::new(card_x, layout.middle_y()), card_width, 1.9 * layout.font);
+    captions.avoid(mirror);
+    let shapes = if is_open(pair) {
+        let from = inner_edge(column.source_lane, origin, x);
+        let to = inner_edge(column.copy_lane, origin.other(), x);
+        let band = around(between(from, to, 0.5), width, from.distance(to));
+        if column.scale.tiles().is_empty() {
+            // Dots are in front of all layers, so their way leaves out the card.
+            let courses = [
+                Course::Upright(from, outer_edge(mirror, origin, x)),
+                Course::Upright(inner_edge(mirror, origin, x), to),
+            ];
+            sheet.stream(&courses, width, last_batches(pair.copy.log));
+            captions.avoid(band);
+        }
+        let mut shapes = vec![Ink::Edge.fill().faded(0.22).rect(band, 0.0)];
+        // They would lie under the arrow of the translation and the repeats.
+        shapes.extend((!column.shows_offsets).then(|| chevrons(from, to, width)));
+        shapes
+    } else {
+        vec![closed_channel(layout, x, width)]
+    };
+    sheet.layer(format!("channel-{}", origin.name()), shapes);
+    Some(mirror)
 }
 
 pub(super) fn draw_mirror(sheet: &mut Sheet, column: &Column, rect: Rect) {
@@ -68,23 +88,22 @@ pub(super) fn draw_mirror(sheet: &mut Sheet, column: &Column, rect: Rect) {
     describe(sheet, column, rect, is_open(pair));
 }
 
-/// A band with arrows while records can pass, and else only its dashed sides.
-fn channel(from: Point, to: Point, width: f64, is_open: bool) -> Vec<Shape> {
-    let rect = around(between(from, to, 0.5), width, from.distance(to));
-    let mut lines = PathData::default();
-    if !is_open {
-        for x in [rect.x, rect.right()] {
-            lines.add_lines(&[(x, rect.y), (x, rect.bottom())]);
-        }
-        return vec![Ink::Edge.stroke(1.2).dashed().path(lines)];
-    }
+/// The direction of an open channel.
+fn chevrons(from: Point, to: Point, width: f64) -> Shape {
+    let (mut lines, size) = (PathData::default(), (0.1 * from.distance(to)).min(0.4 * width));
     for share in [0.28, 0.8] {
-        lines.add_arrow(from, between(from, to, share), (0.1 * rect.h).min(0.4 * width));
+        lines.add_arrow(from, between(from, to, share), size);
     }
-    vec![
-        Ink::Edge.fill().faded(0.22).rect(rect, 0.0),
-        Ink::Soft.stroke(2.5).path(lines),
-    ]
+    Ink::Soft.stroke(2.5).path(lines)
+}
+
+/// Only the dashed sides. They end at the regions, which have captions there.
+fn closed_channel(layout: &Layout, x: f64, width: f64) -> Shape {
+    let mut lines = PathData::default();
+    for side in [x - width / 2.0, x + width / 2.0] {
+        lines.add_lines(&REGIONS.map(|region| (side, layout.y(region, 1.0))));
+    }
+    Ink::Edge.stroke(1.2).dashed().path(lines)
 }
 
 fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {

@@ -4,9 +4,9 @@ use super::layout::{Layout, inner_edge, outer_edge};
 use super::model::RegionLog;
 use super::offsets::records_from;
 use super::{Column, part_name};
-use crate::brokers::geometry::Rect;
+use crate::brokers::geometry::{Point, Rect};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::lane;
+use crate::drawing::symbols::{cross_sign, lane};
 use crate::flow::shape::{around, between, words_at};
 use crate::flow::{FlowTarget, Ink, RecordLook, Shape, Tile, striped};
 use crate::regions::captions::Captions;
@@ -68,7 +68,13 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
     let own = around(own.centre(), own.w.max(4.0) + 3.0, own.h);
     let name = origin.name();
     if is_lost {
-        shapes.push(Ink::Bad.fill().faded(0.85).rect(own, 6.0));
+        let radius = (0.19 * own.h).min(12.0);
+        let sign = Point::new(own.right() + radius, own.centre().y);
+        shapes.extend([
+            Ink::Bad.fill().faded(0.25).rect(own, 6.0),
+            Ink::Bad.stroke(2.5).rect(own, 6.0),
+        ]);
+        shapes.extend(cross_sign(sign, radius, Ink::Bad));
         let text = format!("{} only in {name}", column.count(pair.figures.not_copied));
         let label = words_at(own.centre().x, 0.0, 1.1 * layout.font, &text)
             .strong()
@@ -83,7 +89,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
 
 fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {
     let (pair, origin) = (&column.pair, column.origin());
-    let (tail, repeats) = (pair.tail(), pair.repeats());
+    let repeats = pair.repeats();
     let producer = layout.client(origin, Client::Producer);
     let last_sent = pair.source.log.entries_backwards().next();
     let recent_from = sheet.now.saturating_sub((RECENT_US * sheet.speed) as Micros);
@@ -98,11 +104,7 @@ fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {
             outer_edge(column.source_lane, origin, rect.centre().x),
         ];
         let is_new = is_written && last_sent.is_some_and(|entry| offset + 2 >= entry.base_offset);
-        let mut tile = new_tile(sheet, origin, id, false, rect);
-        if pair.source.is_down && tail.contains(&offset) {
-            tile = tile.looking(RecordLook::Skipped);
-        }
-        let tile = tile.along(route.into_iter().filter(|_| is_new));
+        let tile = new_tile(sheet, origin, id, false, rect).along(route.into_iter().filter(|_| is_new));
         let mut copy = copy_tile(sheet, column, offset, &tile);
         if column.shows_offsets && repeats.iter().any(|stretch| stretch.contains(&offset)) {
             copy = copy.map(|copy| copy.looking(RecordLook::Again));

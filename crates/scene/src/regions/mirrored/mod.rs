@@ -104,8 +104,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     }
     for column in &columns {
         group::keep_arrow_free(column, &mut captions);
-        let mirror = link::draw_channel(sheet, &layout, column);
-        mirror.into_iter().for_each(|rect| captions.avoid(rect));
+        let mirror = link::draw_channel(sheet, &layout, column, &mut captions);
         logs::draw(sheet, &layout, column, &mut captions);
         group::draw(sheet, &layout, column, &mut captions);
         mirror
