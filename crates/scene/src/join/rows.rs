@@ -82,7 +82,10 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
     let paint = colour.fill().faded(if sheet.is_quiet(placed.key) { 0.7 } else { 1.0 });
     let label = |text: String| {
-        let (size, left) = ((0.46 * row.h).min(row.w / 8.0).clamp(10.0, 15.0), knob.x + radius + 2.0);
+        let (size, left) = (
+            (0.46 * row.h).min(row.w / 10.0).clamp(10.0, 15.0),
+            knob.x + radius + 2.0,
+        );
         let label = words_at((left + row.right()) / 2.0, knob.y, size, text);
         label.strong().middle().fit(row.right() - left)
     };
