@@ -46,6 +46,8 @@ pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Inten
     let line = StatusLine::from_playback(playback, Side::Left, troubles).unwrap_or_else(|| {
         StatusLine::plain(if playback.is_asking() {
             "What happens next?"
+        } else if playback.is_lesson() {
+            &playback.run().scenario().title
         } else {
             "Producers write, consumers read"
         })

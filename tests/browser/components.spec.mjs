@@ -16,7 +16,6 @@ for (const [name, place, link] of [
   ["Log", "[data-testid=logs]", "scenario=broker-dies;room=log;at=5.000"],
   ["Queue", "[data-testid=queues]", "scenario=queue-or-stream;room=queue;at=5.000"],
   ["Retries", "[data-testid=retries]", "scenario=retry-topics;room=retries;at=12.000"],
-  ["System", "[data-testid=system]", "scenario=dual-write;room=system;at=14.000"],
   ["Keys", "[data-testid=keys-view]", "scenario=world-cup;room=keys"],
   ["Read", "[data-testid=reading]", "scenario=world-cup;at=9.000"],
 ]) {

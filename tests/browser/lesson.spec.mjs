@@ -183,7 +183,7 @@ test("a summary of three sentences follows the last step, and leads to the next 
   await atEachSize(page, async () => {
     await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);
     await expect(id(page, "remember")).toBeInViewport({ ratio: 1 });
-    await expect(page.locator(".lesson-next")).toContainText("What does acks=all really buy?");
+    await expect(page.locator(".lesson-next")).toContainText("Do all my orders arrive when servers crash?");
     await expectNothingSticksOut(page);
   });
 });

@@ -58,6 +58,6 @@ for (const run of JSON.parse(
     await expect(log.locator(".l-figures")).toContainText(`end ${run.log_end} · ${run.log_bytes} B`);
     const reader = log.getByTestId(`reader-${run.group}`);
     await expect(reader.locator("span")).toHaveText(new RegExp(`lag ${run.lag}$`));
-    await expect(reader.locator("em")).toHaveText(run.never_read ? `${run.never_read} never read` : "");
+    await expect(reader.locator("em")).toHaveText(run.never_read ? [`${run.never_read} never read`] : []);
   });
 }

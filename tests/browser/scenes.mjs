@@ -37,6 +37,6 @@ export const twelveTopics = (() => {
   const topics = [..."abcdefghijk"];
   const groups = topics.map((topic) => `${topic}-readers:5`).join(",");
   const reads = topics.map((topic) => `${topic}-readers/group.topics=${topic}`).join(";");
-  const cluster = "brokers=12;partitions=10;rate=417;consumers=5";
-  return `#v1;scenario=empty-cluster;${cluster};more.topics=${topics};more.groups=${groups};${reads};at=3.000;room=system`;
+  const cluster = "#v1;scenario=empty-cluster;brokers=12;partitions=10;rate=417;consumers=5";
+  return `${cluster};more.topics=${topics};more.groups=${groups};${reads};at=3.000;room=system`;
 })();

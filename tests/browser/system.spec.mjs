@@ -3,7 +3,8 @@
 import { expect, expectAccessibleEverywhere, id, open, playFast, playUntil, test, visit } from "./support.mjs";
 
 const RUN = "./#v1;scenario=empty-cluster;room=system";
-const PIPELINE = `${RUN};more.topics=payments;events/rate=20;app/output.topic=payments;more.groups=sink:2;sink/group.topics=payments`;
+const SINK = "more.groups=sink:2;sink/group.topics=payments";
+const PIPELINE = `${RUN};more.topics=payments;events/rate=20;app/output.topic=payments;${SINK}`;
 
 /** The words of a part, which its tooltip and a screen reader have. */
 const words = (page, part) => page.getByTestId(`part-${part}`).getAttribute("aria-label");

@@ -234,11 +234,11 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/only-deleted-records-were-replaced.toml"),
         // An unclean leader had other records at committed offsets, and its cleaner had removed them: a false alarm.
         include_str!("storms/other-records-that-were-compacted-away.toml"),
-        // A follower was cut inside its leader's first batch, and fetched that batch without a pause. In Kafka it stops.
+        // A follower was cut inside its leader's first batch, and fetched it without a pause. In Kafka it stops.
         include_str!("storms/a-follower-that-ends-inside-a-batch.toml"),
         // The same without a loss: the follower was a deposed leader with records that were never committed.
         include_str!("storms/a-deposed-leader-that-ends-inside-a-batch.toml"),
-        // An id lost its own quota just before the lower default was lifted, and was throttled for 104 s: a false alarm.
+        // An id lost its quota just before the lower default was lifted, and was throttled for 104 s: a false alarm.
         include_str!("storms/throttled-by-the-default-for-a-moment.toml"),
         // A consumer crashed before its copy was refused. The key stayed in retry, and an earlier record had to follow.
         include_str!("storms/a-key-in-retry-without-a-copy.toml"),

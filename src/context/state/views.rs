@@ -39,12 +39,12 @@ impl PageState {
         (layout.view, self.is_touched) = (view, true);
     }
 
-    /// Whether the topics have their bar. A lesson's drawing shows all topics that its step is about, and needs the room.
+    /// Whether the topics have their bar. A lesson's drawing shows the topics of its step, and needs the room.
     pub fn has_topic_bar(&self) -> bool {
         !self.playback.is_lesson() || self.layout.view.main_view() != ViewId::System
     }
 
-    /// Where the bar above the open view leads: back to the lesson's view, or outside a lesson from a detail to its view.
+    /// Where the bar above the open view leads: back to the lesson's view, or else from a detail to its view.
     pub fn way_back(&self) -> Option<ViewId> {
         let layout = &self.layout;
         let main_view = Some(layout.view.main_view()).filter(|main_view| *main_view != layout.view);

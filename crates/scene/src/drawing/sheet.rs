@@ -91,6 +91,7 @@ impl<'r> Sheet<'r> {
     }
 
     pub(super) fn finish(mut self) -> Drawing {
+        self.thin_out_dots();
         self.draw_marks();
         self.motion.end();
         self.drawing

@@ -141,7 +141,10 @@ impl Walk<'_, '_> {
     /// Whether the last thing that the node's application did with the record was to hand it to its retries.
     fn is_sent_on(&self, node: &Node) -> bool {
         let (group, hops) = (node.focus.group, self.trail.hops.iter().rev());
-        let is_own = |hop: &Hop| matches!(*hop, Hop::Read(Party::Group(of), ..) | Hop::Sent(Party::Output(of), _) if of == group);
+        let is_own = |hop: &Hop| match *hop {
+            Hop::Read(Party::Group(of), ..) | Hop::Sent(Party::Output(of), _) => of == group,
+            _ => false,
+        };
         let last = hops.map(|(_, hop)| *hop).find(is_own);
         matches!(last, Some(Hop::Sent(_, id)) if !node.focus.is_listed(id.topic))
     }
