@@ -127,14 +127,13 @@ test("side by side, each run has its own queue, and a missing one can be added",
   await expect(right.getByTestId("hand-w3")).toBeVisible();
 });
 
-test("a step scrolls to the top of the share groups", async ({ page }) => {
+test("a step scrolls to the share groups", async ({ page }) => {
   await open(page, "./#v1;scenario=queue-or-stream;step=4");
   await id(page, "head-consumers").click();
   await arrive(page);
   await expect(id(page, "band-share").locator(".mark-area")).toHaveCount(1);
   await expect(id(page, "hand-s6")).toBeVisible();
-  const top = async (name) => (await id(page, name).boundingBox()).y;
-  await playUntil(page, async (expect) => expect((await top("band-share")) - (await top("queues"))).toBeLessThan(120));
+  await playUntil(page, (expect) => expect(id(page, "band-share")).toBeInViewport({ ratio: 0.95 }));
   await id(page, "back").click();
   await expect(page.locator(".mark-area")).toHaveCount(0);
 });

@@ -26,7 +26,7 @@ test("a person follows a record, and it stops in front of a group that is down",
 
 test("a person kills the service between its writes, and a row has no event", async ({ page }) => {
   await open(page, `${RUN};service.topic=events;service.rate=5;service.writes=database-first;at=6`);
-  await choose(page, "service", /Kill between writes/);
+  await choose(page, "service", /Kill between its writes/);
   await expect(page).toHaveURL(/=crash-between/);
   await playFast(page);
   await playUntil(page, says(page, "db", /1 without an event/));

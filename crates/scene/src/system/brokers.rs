@@ -32,6 +32,11 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     let (view, troubles, world) = (sheet.shown.view.clone(), sheet.shown.marked_troubles(), sheet.world);
     let pitch = ((strip.w - 14.0) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
     let left = (strip.w - pitch * view.brokers.len() as f64) / 2.0;
+    // The topics of the setup, without Kafka's own.
+    let image = world.authoritative_image();
+    let topics = image.topics.keys().filter(|topic| world.is_listed(**topic));
+    let partitions = topics.flat_map(|topic| image.partitions_of(*topic));
+    let leaders: Vec<_> = partitions.filter_map(|(_, state)| state.leader).collect();
     let mut shapes = Vec::new();
     for (place, broker) in view.brokers.iter().enumerate() {
         let rect = Rect::new(
@@ -42,13 +47,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         );
         let (status, id) = (ProcessStatus::from_broker(broker, &view), view.broker_ids.of(broker.id));
         let state = if status == ProcessStatus::Running {
-            // The topics of the setup, without Kafka's own.
-            let partitions = world
-                .authoritative_image()
-                .partitions
-                .iter()
-                .filter(|(id, _)| world.is_listed(id.topic));
-            let leads = partitions.filter(|(_, state)| state.leader == Some(broker.id)).count();
+            let leads = leaders.iter().filter(|leader| **leader == broker.id).count();
             format!("leads {}", counted(leads as u64, "partition"))
         } else {
             status.broker_words(broker)

@@ -94,7 +94,12 @@ fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: &Ports) {
         courses.push(Course::Arc(Point::new(row.free.0, y), Point::new(row.free.1, y), 0.0));
     }
     let from_us = sheet.now.saturating_sub(sheet.crossing_us(&courses));
-    let passages = strand.passages.iter();
+    // Of many partitions in one strand, a few have enough records for its dots.
+    let passages = strand
+        .passages
+        .iter()
+        .filter(|passage| passage.per_s(sheet.now) > 0.0 || strand.passages.len() == 1);
+    let passages = passages.take(3);
     let mut passed: Vec<_> = passages
         .flat_map(|passage| passage.since(from_us).take_while(|(at_us, _)| *at_us >= from_us))
         .collect();
@@ -188,9 +193,10 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                 .collect()
         }
         (_, Part::Group) => {
+            let topic = from.focus.topic_id();
             let own = positions(to.focus)
                 .into_iter()
-                .filter(|(id, ..)| Some(id.topic) == from.focus.topic_id());
+                .filter(|(id, ..)| Some(id.topic) == topic);
             let rows = |index, owner| {
                 [
                     Some(RowOf::Partition(index)),

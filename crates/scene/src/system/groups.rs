@@ -3,7 +3,8 @@
 use super::card::{Card, Heading, Row, RowOf};
 use super::layout::STORE;
 use super::topics::{click, half_pile, longest_log, positions};
-use crate::brokers::geometry::Rect;
+use crate::brokers::geometry::{Point, Rect};
+use crate::drawing::symbols::cross_sign;
 use crate::flow::{ConsumerLook, FlowTarget, Ink, striped};
 use crate::process::ProcessStatus;
 use crate::trouble_marks::TroubleMark;
@@ -46,7 +47,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
                     .saturating_sub(*position),
             )
         };
-        let waiting: u64 = own().filter_map(behind).sum();
+        let waiting: u64 = own().filter(|_| shares_a_topic).filter_map(behind).sum();
         let known = view
             .consumers
             .iter()
@@ -66,7 +67,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         Member {
             look,
             passages,
-            waiting: if shares_a_topic { waiting } else { 0 },
+            waiting,
         }
     };
     let members: Vec<Member> = group.own_apps().map(member).collect();
@@ -187,6 +188,9 @@ impl Member<'_> {
 
 /// If there is no room for all, the worst come first, and the last row stands for all others.
 fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
+    if card.most_rows == 1 && members.len() > 1 {
+        return draw_as_discs(card, &members, room);
+    }
     if members.len() > card.most_rows {
         members.sort_by_key(|member| {
             (
@@ -234,4 +238,30 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
             free: (0.0, 0.0),
         });
     }
+}
+
+/// In a single row, each consumer is a small disc. One in trouble has a cross.
+fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
+    let pitch = (room.w / members.len() as f64).min(room.h).min(26.0);
+    for (place, Member { look, .. }) in members.iter().enumerate() {
+        let (centre, radius) = (
+            Point::new(room.x + (place as f64 + 0.5) * pitch, room.centre().y),
+            0.38 * pitch,
+        );
+        match look.severity {
+            Some(severity) => card.shapes.extend(cross_sign(centre, radius, severity.into())),
+            None if look.status.runs() && look.has_partitions => {
+                card.shapes.push(Ink::Ok.stroke(0.3 * radius).circle(centre, radius))
+            }
+            None => card.shapes.push(Ink::Faint.stroke(1.0).dashed().circle(centre, radius)),
+        }
+    }
+    let side = room.h.min(20.0);
+    card.ports.rows.push(Row {
+        of: RowOf::Rest,
+        rect: room,
+        seat: Rect::new(room.right() - side, room.centre().y - side / 2.0, 0.8 * side, side),
+        pile: None,
+        free: (0.0, 0.0),
+    });
 }

@@ -17,9 +17,13 @@ use partitura_run::format::{counted, grouped, with_unit};
 pub(super) fn draw(card: &mut Card) {
     let (topic, troubles) = (card.focus, card.troubles(card.focus));
     let (setup, writes) = (topic.topic(), topic.writes());
-    let stuck: u64 = (0..topic.partition_count())
-        .map(|index| troubles.waiting_for(index))
-        .sum();
+    let stuck: u64 = if troubles.is_empty() {
+        0
+    } else {
+        (0..topic.partition_count())
+            .map(|index| troubles.waiting_for(index))
+            .sum()
+    };
     let mark = troubles.of_producers().map(|trouble| TroubleMark {
         sentence: troubles.summed_up(trouble),
         ..trouble.into()
@@ -57,6 +61,7 @@ pub(super) fn draw(card: &mut Card) {
         card.sheet.target("producers", card.ports.rect);
     }
     card.frame(Heading {
+        short_title: Some("Producers"),
         mark,
         facts,
         ..Heading::new(counted(setup.producers.into(), "producer"), note, click(card))

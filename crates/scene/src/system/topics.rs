@@ -14,10 +14,11 @@ use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
-use partitura_run::account::system::Party;
+use partitura_run::account::system::{Party, Passage};
 use partitura_run::format::{counted, grouped, lasted};
-use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind};
+use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubles};
 use partitura_run::view_id::ViewId;
+use std::rc::Rc;
 
 /// The log of a partition: that of its leader, or else the longest on any disk.
 pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
@@ -57,6 +58,7 @@ struct Reader<'n, 'w> {
     node: &'n Node<'w>,
     positions: Vec<(PartitionId, Offset, u8)>,
     restored: Option<f64>,
+    troubles: Rc<Troubles>,
 }
 
 impl Reader<'_, '_> {
@@ -77,7 +79,7 @@ impl Reader<'_, '_> {
         let reached = card
             .traffic
             .passage(Party::Group(focus.group), id)
-            .map_or(0, partitura_run::account::system::Passage::reached);
+            .map_or(0, Passage::reached);
         let position = self
             .positions
             .iter()
@@ -103,17 +105,38 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
             node,
             positions: positions(node.focus),
             restored: restored_share(node.focus, Restore::Replay),
+            troubles: match node.part {
+                Part::Group => card.troubles(topic.world().on(topic.topic, node.focus.group)),
+                _ => Rc::default(),
+            },
         })
         .collect();
     let restored = writer.and_then(|writer| restored_share(writer.focus, Restore::Changelog));
-    let ids = (0..topic.partition_count()).filter_map(|index| Some(topic.topic_id()?.partition_at(index)));
-    let mut lanes: Vec<Lane> = ids
-        .filter_map(|id| Some(lane(card, id, longest_log(topic.world(), id)?, &readers, restored)))
-        .collect();
-    let kept: u64 = topic.longest_logs().map(|replica| replica.log().records()).sum();
+    let (id, count, troubles) = (topic.topic_id(), topic.partition_count(), card.troubles(topic));
+    let (mut lanes, mut kept) = (Vec::new(), 0);
+    for id in (0..count).filter_map(|index| Some(id?.partition_at(index))) {
+        let Some(replica) = longest_log(topic.world(), id) else {
+            continue;
+        };
+        let mut lane = lane(card, id, replica, &readers, restored);
+        let own = troubles
+            .all_of_partition(id.index)
+            .filter(|trouble| trouble.kind.area() != TroubleArea::Reading);
+        lane.trouble = own
+            .map(|trouble| trouble.severity)
+            .find(|severity| *severity == Severity::Fault)
+            .or(lane.trouble);
+        kept += replica.log().records();
+        lanes.push(lane);
+    }
     let waiting: u64 = lanes.iter().map(|lane| lane.waiting).sum();
     if lanes.len() > card.most_rows {
         keep_the_worst(&mut lanes, card.most_rows);
+    }
+    for lane in &mut lanes {
+        if let RowOf::Partition(index) = lane.of {
+            lane.label = format!("P{index}");
+        }
     }
     card.lanes(&lanes, half_pile(topic));
     if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
@@ -134,13 +157,10 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
     } else {
         "topic"
     };
-    let mut facts = vec![
-        counted(topic.partition_count().into(), "partition"),
-        counted(kept, "record"),
-    ];
+    let mut facts = vec![counted(count.into(), "partition"), counted(kept, "record")];
     facts.extend((!readers.is_empty()).then(|| format!("{} not read yet", grouped(waiting))));
     card.frame(Heading {
-        mark: card.troubles(topic).iter().find(is_own).map(TroubleMark::from),
+        mark: troubles.iter().find(is_own).map(TroubleMark::from),
         facts,
         ..Heading::new(&topic.topic().name, note, click(card))
     });
@@ -169,20 +189,11 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
     let front = front.max(log.start()).min(end);
     let waiting = match slowest {
         // The offset of a transaction's marker is no record.
-        Some(_) if records_between(log, front, end).next().is_none() => 0,
+        Some(_) if front == end || records_between(log, front, end).next().is_none() => 0,
         Some(_) => end - front,
         None => (log.records() as f64 * (1.0 - restored.unwrap_or(0.0))) as u64,
     };
-    let own = card.troubles(card.focus);
-    let own = own
-        .all_of_partition(id.index)
-        .filter(|trouble| trouble.kind.area() != TroubleArea::Reading && trouble.is_fault());
-    let of_reader = slowest
-        .filter(|(_, reader)| matches!(reader.node.part, Part::Group))
-        .and_then(|(_, reader)| {
-            let troubles = card.troubles(card.focus.world().on(card.focus.topic, reader.node.focus.group));
-            Some(troubles.of_partition_in(id.index, TroubleArea::Reading)?.severity)
-        });
+    let trouble = slowest.and_then(|(_, reader)| reader.troubles.of_partition_in(id.index, TroubleArea::Reading));
     let shows_log = card
         .sheet
         .shown
@@ -191,12 +202,12 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
         .is_some_and(|details| details.has(Detail::Offsets));
     Lane {
         of: RowOf::Partition(id.index),
-        label: format!("P{}", id.index),
+        label: String::new(),
         waiting,
         again: reached.saturating_sub(front).min(waiting),
         kept: if shows_log { log.records() } else { 0 },
         records: Records::Log(log, front, end),
-        trouble: own.map(|trouble| trouble.severity).chain(of_reader).min(),
+        trouble: trouble.map(|trouble| trouble.severity),
     }
 }
 
