@@ -244,6 +244,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-key-in-retry-without-a-copy.toml"),
         // Retention hid a divergence, and the former leader took a retry for a duplicate, as in Kafka.
         include_str!("storms/a-duplicate-of-what-was-never-committed.toml"),
+        // A leader with too few replicas in sync refused a batch for its timestamp, which Kafka checks only later.
+        include_str!("storms/too-few-in-sync-and-too-old.toml"),
         // A leader sent two assignments in one generation, and the next coordinator loaded the other one, as in Kafka.
         include_str!("storms/two-assignments-in-one-generation.toml"),
         // The retry of a stored batch was too old before that batch was committed.

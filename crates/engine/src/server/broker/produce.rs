@@ -25,7 +25,7 @@ impl Broker {
                 }
                 _ => Ok(()),
             };
-            let admitted = verified.and_then(|()| self.admit(partition, &batch, &mut record_errors, ctx));
+            let admitted = verified.and_then(|()| self.admit(partition, &batch, request.acks, &mut record_errors, ctx));
             let (error, base_offset) = match admitted.and_then(|batch| self.append(partition, batch, request.acks, ctx))
             {
                 Ok(base_offset) => (ErrorCode::None, base_offset),
@@ -65,14 +65,27 @@ impl Broker {
         self.complete_delayed(ctx);
     }
 
+    /// A leader counts its in-sync replicas before it looks at a batch (`Partition.appendRecordsToLeader`).
+    fn check_min_isr(&mut self, partition: PartitionId, acks: Acks) -> Result<(), ErrorCode> {
+        let min_insync = self.min_insync_replicas(partition);
+        let replica = self.leader_of(partition)?;
+        let in_sync = replica.isr().map_or(0, <[_]>::len);
+        if acks == Acks::All && in_sync < replica.effective_min_isr(min_insync) {
+            return Err(ErrorCode::NotEnoughReplicas);
+        }
+        Ok(())
+    }
+
     /// Checks a producer's batch against the settings of its topic, and returns it as it will be stored.
     fn admit(
         &mut self,
         partition: PartitionId,
         batch: &Rc<Batch>,
+        acks: Acks,
         record_errors: &mut Vec<(PartitionId, u32)>,
         ctx: &Ctx,
     ) -> Result<Rc<Batch>, ErrorCode> {
+        self.check_min_isr(partition, acks)?;
         let (max_bytes, now) = (self.config.message_max_bytes, ctx.now());
         let config = self.leader_of(partition)?.log.config();
         if config.has_oversized_record(batch, ctx.dictionary()) {
@@ -114,14 +127,9 @@ impl Broker {
         acks: Acks,
         ctx: &mut Ctx,
     ) -> Result<Offset, ErrorCode> {
-        let min_insync = self.min_insync_replicas(partition);
         let expiration_us = self.config.producer_id_expiration_us;
-        self.leader_of(partition)?;
+        self.check_min_isr(partition, acks)?;
         let replica = self.replicas.or_default(partition);
-        let in_sync = replica.isr().map_or(0, <[_]>::len);
-        if acks == Acks::All && in_sync < replica.effective_min_isr(min_insync) {
-            return Err(ErrorCode::NotEnoughReplicas);
-        }
         if let Some(base_offset) = replica.find_duplicate(partition, &batch, expiration_us, ctx)? {
             // A repeat stores nothing, but the high watermark is computed again as after any append. It may have waited
             // for a follower outside the ISR that no longer counts as caught up.
