@@ -82,7 +82,7 @@ test("a map with twelve topics makes no more work than the flow at its limits", 
   const flow = await playCounted(page, `./${flowAtLimits}`);
   const map = await playCounted(await context.newPage(), `./${twelveTopics}`);
   const sum = (costs, name) => costs.reduce((sum, cost) => sum + cost[name], 0);
-  expect(most(map, "records"), "records in flight").toBeGreaterThan(50);
+  expect(most(map, "records"), "records in flight").toBeGreaterThan(24);
   for (const name of ["calls", "elements"]) expect(sum(map, name), name).toBeLessThanOrEqual(sum(flow, name));
 });
 

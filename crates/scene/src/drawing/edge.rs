@@ -14,9 +14,6 @@ const PIXELS_PER_S: f64 = 110.0;
 /// The least distance between two dots on a thin edge, in pixels.
 const LEAST_GAP: f64 = 9.0;
 
-/// About the most dots in a picture. Each is drawn in every frame.
-const MOST_DOTS: f64 = 96.0;
-
 /// The dots on one edge.
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct Stream {
@@ -68,7 +65,7 @@ impl Sheet<'_> {
     /// Leaves out the same share of each edge's dots if there are too many. A dot that stays, stays in the next moment.
     pub(super) fn thin_out_dots(&mut self) {
         let all: usize = self.drawing.streams.iter().map(|stream| stream.dots.len()).sum();
-        let share = MOST_DOTS / self.settle(u32::MAX, all as f64, 8.0).max(MOST_DOTS);
+        let share = self.most_dots / self.settle(u32::MAX, all as f64, 8.0).max(self.most_dots);
         let lot = |at_us: Micros| (at_us.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 48) as f64 / 65_536.0;
         for stream in &mut self.drawing.streams {
             stream.dots.retain(|(at_us, _)| lot(*at_us) < share);

@@ -27,6 +27,8 @@ pub(crate) struct Sheet<'r> {
     pub(crate) size: (f64, f64),
     /// The font size of details. Names are a little larger.
     pub(crate) font: f64,
+    /// About the most dots in the picture. Each is drawn in every frame.
+    pub(crate) most_dots: f64,
     /// The records of the story, each with its name if that is shown now.
     pub(crate) named: Vec<(RecordId, Option<String>)>,
     /// The keys that stand out. If there are none, all keys are equal.
@@ -79,6 +81,7 @@ impl<'r> Sheet<'r> {
             speed,
             size,
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
+            most_dots: 96.0,
             story_keys: of_step.chain(named.iter().map(|(id, _)| id.0)).collect(),
             named,
             drawing: Drawing {

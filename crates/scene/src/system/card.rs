@@ -163,6 +163,7 @@ impl<'c, 'w> Card<'c, 'w> {
         let (rect, body, font) = (self.ports.rect, self.body, self.sheet.font);
         self.ports.is_down = heading.is_down;
         let has_note = body.y - top > 2.6 * font;
+        let font = font.min(body.w / 6.6 + 1.0).max(11.0);
         let y = (top + body.y) / 2.0 + 1.0 - if has_note { 0.65 * font } else { 0.0 };
         let title = words_at(body.x, y, font + if has_note { 1.0 } else { 0.0 }, &heading.title).strong();
         let smaller = title
@@ -226,6 +227,17 @@ impl<'c, 'w> Card<'c, 'w> {
                 record,
                 Rect::new(strip.x + f64::from(place) * (width + 2.0), strip.y, width, strip.h),
             );
+        }
+    }
+
+    /// A running total for the description. While the run plays it has two figures that count, so that the words of a
+    /// part do not change ten times a second.
+    pub(super) fn total(&self, number: u64) -> u64 {
+        let unit = 10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
+        if self.sheet.playback.is_playing() {
+            number / unit * unit
+        } else {
+            number
         }
     }
 

@@ -52,7 +52,7 @@ pub(super) fn draw<'w>(
         let (from, to) = graph.edges[edge];
         let id = format!("edge-{}-{}", graph.nodes[from].name, graph.nodes[to].name);
         let width_of = |(place, strand): (usize, &Strand)| {
-            let per_s = sheet.settle(super::number_of((&id, place)), strand.per_s, 0.7 / per_rate);
+            let per_s = sheet.settle(super::number_of((&id, place)), strand.per_s, 1.5 / per_rate);
             let row = strand
                 .rows
                 .into_iter()
@@ -76,18 +76,18 @@ pub(super) fn draw<'w>(
                 Some(from) => shapes.extend(restoring(&strand.courses, from, 0.25 * lowest_card)),
                 None => shapes.extend(sheet.edge(&strand.courses, width)),
             }
-            stream(sheet, strand, width, &ports[to]);
+            stream(sheet, strand, width, Some(&ports[to]).filter(|_| !layout.is_overview()));
         }
         sheet.layer(id, shapes);
     }
     strands
 }
 
-/// The dots of a strand. They run on in a lane, up to its pile.
-fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: &Ports) {
+/// The dots of a strand. They run on in a lane of `to`, up to its pile.
+fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
     let mut courses = strand.courses.clone();
     if let Some(row) = strand.rows[1]
-        .and_then(|row| to.row(row))
+        .and_then(|row| to?.row(row))
         .filter(|row| row.free.0 < row.free.1)
     {
         let y = row.rect.centre().y;

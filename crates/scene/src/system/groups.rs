@@ -74,7 +74,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let (count, mut room) = (members.len(), card.body);
     let mut facts = vec![
         counted(count as u64, "consumer"),
-        format!("{} processed", grouped(group.sink().applied)),
+        format!("{} processed", grouped(card.total(group.sink().applied))),
     ];
     if card.node.has_counts() && card.most_rows > 1 {
         let rows = 40.0 * count.clamp(1, card.most_rows) as f64;

@@ -113,6 +113,11 @@ pub(super) struct MapLayout {
 }
 
 impl MapLayout {
+    /// Whether each node has only a single row. Then the map leaves out what only flickers.
+    pub(super) fn is_overview(&self) -> bool {
+        self.most_rows == 1
+    }
+
     /// The graph changes seldom, and the map is drawn ten times a second. So the last layouts are kept.
     pub(super) fn of(graph: &Graph, room: (f64, f64)) -> Rc<Self> {
         const KEPT: usize = 8;

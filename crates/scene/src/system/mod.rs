@@ -30,6 +30,9 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let graph = Graph::new(sheet);
     let strip = brokers::height(sheet);
     let layout = MapLayout::of(&graph, (sheet.size.0, sheet.size.1 - strip));
+    if layout.is_overview() {
+        sheet.most_dots = 40.0;
+    }
     sheet.widen_to(layout.size.0);
     sheet.grow_to(layout.size.1 + strip);
     systems::draw_regions(sheet, &graph, &layout);

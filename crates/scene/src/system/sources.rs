@@ -55,7 +55,7 @@ pub(super) fn draw(card: &mut Card) {
         0 => "no traffic".to_owned(),
         rate => rate_words(rate.into()),
     };
-    let mut facts = vec![format!("{} acknowledged", grouped(writes.acknowledged))];
+    let mut facts = vec![format!("{} acknowledged", grouped(card.total(writes.acknowledged)))];
     facts.extend((writes.too_large > 0 && card.may_tell()).then(|| format!("{} too large", grouped(writes.too_large))));
     if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
         card.sheet.target("producers", card.ports.rect);

@@ -20,6 +20,9 @@ use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubl
 use partitura_run::view_id::ViewId;
 use std::rc::Rc;
 
+/// A pile of this many records comes and goes with each batch.
+const PASSING: u64 = 9;
+
 /// The log of a partition: that of its leader, or else the longest on any disk.
 pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
     let leader = world
@@ -137,6 +140,9 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         if let RowOf::Partition(index) = lane.of {
             lane.label = format!("P{index}");
         }
+        if card.most_rows == 1 && !readers.is_empty() && lane.waiting <= PASSING && lane.trouble.is_none() {
+            lane.waiting = 0;
+        }
     }
     card.lanes(&lanes, half_pile(topic));
     if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
@@ -157,8 +163,9 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
     } else {
         "topic"
     };
-    let mut facts = vec![counted(count.into(), "partition"), counted(kept, "record")];
-    facts.extend((!readers.is_empty()).then(|| format!("{} not read yet", grouped(waiting))));
+    let mut facts = vec![counted(count.into(), "partition"), counted(card.total(kept), "record")];
+    let is_behind = !readers.is_empty() && (waiting > PASSING || !card.sheet.playback.is_playing());
+    facts.extend(is_behind.then(|| format!("{} not read yet", grouped(card.total(waiting)))));
     card.frame(Heading {
         mark: troubles.iter().find(is_own).map(TroubleMark::from),
         facts,
