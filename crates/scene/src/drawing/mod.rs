@@ -64,6 +64,8 @@ pub struct Drawing {
     /// The targets of the open step that the picture does not have, by those names.
     pub missing: Vec<String>,
     tiles: Vec<Tile>,
+    /// Whether the drawing before it was of a distant moment, as on the way to the step of a link.
+    has_jumped: bool,
     streams: Vec<Stream>,
 }
 
@@ -92,6 +94,9 @@ impl Animated for Drawing {
     }
 
     fn lead(&self, sprites: &mut Sprites, is_playing: bool) {
+        if self.has_jumped {
+            sprites.clear();
+        }
         // A drawing does not know how old its records are. Those of its first moment have come before it.
         let is_playing = is_playing && sprites.has_followed(self.size);
         sprites.follow_tiles(self.size, &self.tiles, is_playing, |from, tile| tile.route_from(from));

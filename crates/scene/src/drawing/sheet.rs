@@ -86,6 +86,7 @@ impl<'r> Sheet<'r> {
             named,
             drawing: Drawing {
                 size,
+                has_jumped: motion.has_jumped(),
                 mark: TroubleMark::from_worst(&shown.marked_troubles()),
                 ..Drawing::default()
             },

@@ -36,6 +36,7 @@ pub struct Motion {
     ends_ms: f64,
     virtual_ms: f64,
     size: (f64, f64),
+    has_jumped: bool,
     is_instant: bool,
     is_still: bool,
     is_exact: bool,
@@ -63,14 +64,19 @@ impl Motion {
     /// each unit of wall time.
     pub(crate) fn begin(&mut self, size: (f64, f64), now: Micros, speed: f64) {
         let virtual_ms = now as f64 / 1_000.0;
-        let has_jumped =
+        self.has_jumped =
             (std::mem::replace(&mut self.virtual_ms, virtual_ms) - virtual_ms).abs() > 1_500.0 * speed.max(1.0);
         let had_lanes = self
             .eased
             .keys()
             .any(|(mover, _)| matches!(mover, Mover::Lane(_) | Mover::Part(_)));
-        self.is_instant = self.is_still || self.size != size || !had_lanes || has_jumped;
+        self.is_instant = self.is_still || self.size != size || !had_lanes || self.has_jumped;
         self.size = size;
+    }
+
+    /// Whether this layout is of a moment far from that of the last one.
+    pub(crate) fn has_jumped(&self) -> bool {
+        self.has_jumped
     }
 
     /// Forgets the parts that are gone.

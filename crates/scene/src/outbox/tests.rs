@@ -1,9 +1,11 @@
-use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::flow::Animated;
+use crate::drawing::{Drawing, DrawingRequest};
 use crate::flow::tests::{SIZES, WIDE, go_to, open};
+use crate::flow::{Animated, Motion, Sprites};
+use crate::shown::ShownRun;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
+use partitura_run::{RecordName, Side};
 
 fn outbox(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Outbox, WIDE)
@@ -54,6 +56,25 @@ fn each_request_has_the_tiles_of_what_became_of_it() {
         "a hole stays in view"
     );
     assert_eq!(tiles(&playback, ("emil", 1), parts), [0; 4]);
+}
+
+#[test]
+fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
+    let mut playback = open("dual-write", 0);
+    let (mut motion, mut sprites, shown) = (Motion::default(), Sprites::default(), ShownRun::default());
+    for (at_us, travels) in [(4_500_000, false), (5_700_000, true), (21_600_000, false)] {
+        go_to(&mut playback, at_us);
+        let request = DrawingRequest {
+            view: ViewId::Outbox,
+            playback: &playback,
+            side: Side::Left,
+            shown: &ShownRun::from_playback(&playback, Side::Left, false, &shown),
+            size: WIDE,
+            record: None,
+        };
+        Drawing::new(request, &mut motion).lead(&mut sprites, true);
+        assert_eq!(sprites.is_moving(), travels, "at {at_us}");
+    }
 }
 
 #[test]
