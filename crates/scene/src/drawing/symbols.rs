@@ -1,7 +1,7 @@
 //! The shapes that say what a part is, and how it is doing. They are the same in all pictures.
 
 use crate::brokers::geometry::{Point, Rect};
-use crate::flow::shape::PathData;
+use crate::flow::shape::{PathData, around};
 use crate::flow::{Ink, Shape};
 use partitura_run::trouble::Severity;
 
@@ -60,6 +60,21 @@ pub(crate) fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2
     let ink = if left > 0.0 { ink } else { Ink::Line };
     let rest = ink.stroke(width).path(PathData::arc(centre, radius, left));
     [Ink::Line.stroke(width).circle(centre, radius), rest]
+}
+
+/// A plug, the sign of Kafka Connect. It reaches about `size` to each side.
+pub(crate) fn plug(centre: Point, size: f64) -> PathData {
+    let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
+    let mut path = PathData::default();
+    path.add_box(around(centre, 0.9 * size, 1.2 * size), 0.25 * size);
+    for line in [
+        [at(-1.1, 0.0), at(-0.45, 0.0)],
+        [at(0.45, -0.3), at(1.0, -0.3)],
+        [at(0.45, 0.3), at(1.0, 0.3)],
+    ] {
+        path.add_lines(&line);
+    }
+    path
 }
 
 /// The side of a cylinder from `top` down, and the whole cylinder with its lid. It bulges by `bow` above and below.

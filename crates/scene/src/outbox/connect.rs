@@ -5,7 +5,7 @@ use super::model::Model;
 use crate::brokers::geometry::{Point, Rect};
 use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::card;
+use crate::drawing::symbols::{card, plug};
 use crate::flow::shape::{PathData, words_at};
 use crate::flow::{FlowTarget, Ink, Shape};
 use crate::menu::parts::SystemPart;
@@ -34,6 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         .middle();
     shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
     shapes.extend(passages(sheet, model, layout));
+    shapes.push(sign(rect, font, is_down));
 
     let stored = sheet.ease(PART, "stored", position(model, layout, model.stored));
     let size = (0.6 * layout.pitch).min(1.2 * font);
@@ -57,6 +58,17 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     sheet.layer("connect", shapes);
     let menu = FlowTarget::Part(SystemPart::System(System::Connect), None);
     sheet.part("connect", rect, sentence(model, connect), menu);
+}
+
+/// A plug below the name. The left half of the card is for the label of the flag.
+fn sign(card: Rect, font: f64, is_down: bool) -> Shape {
+    let size = (0.17 * card.w).min(1.4 * font);
+    let y = (card.y + 3.1 * font).min(card.bottom() - 0.6 * size - 2.0);
+    let ink = if is_down { Ink::Bad } else { Ink::Text };
+    Ink::Panel
+        .fill()
+        .edged(ink, 1.8)
+        .path(plug(Point::new(card.x + 0.72 * card.w, y), size))
 }
 
 /// The height between the entry with that log sequence number and the one before it.

@@ -18,18 +18,24 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (mut shapes, side) = cylinder(rect, is_down);
     let name = words_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
     shapes.push(Ink::Text.text(name.strong().middle().fit(rect.w)));
+    let heading = |x: f64, name: &str| words(x, layout.top - 0.35 * font, (font - 1.0).max(10.0), name).middle();
     let tables = [(false, &*model.topic.topic().name), (true, "outbox")];
     for (is_outbox, name) in tables.into_iter().take(1 + usize::from(model.has_outbox())) {
         let cell = layout.table_cell(0, is_outbox);
         let top = layout.top - 1.4 * font;
+        // It has no ground of its own, whose corners would spoil the cylinder.
         let table = Rect::new(cell.x - 2.0, top, cell.w + 4.0, side.bottom() - top);
-        shapes.push(Ink::Cell.fill().rect(table, 4.0));
         let rule = PathData::lines(&[(table.x, layout.top), (table.right(), layout.top)]);
         shapes.push(Ink::Edge.stroke(1.0).path(rule));
-        let name = words(cell.centre().x, layout.top - 0.35 * font, (font - 1.0).max(10.0), name).middle();
-        shapes.push(Ink::Soft.text(name.fit(table.w + 2.0)));
+        shapes.push(Ink::Soft.text(heading(cell.centre().x, name).fit(table.w + 2.0)));
         if is_outbox {
             sheet.target("part outbox", table);
+            let x = layout.log_x();
+            let rail = PathData::lines(&[(x, layout.top + 2.0), (x, table.bottom())]);
+            shapes.extend([
+                Ink::Edge.stroke(1.5).path(rail),
+                Ink::Soft.text(heading(x - 1.0, "log")),
+            ]);
         }
     }
     sheet.layer("database", shapes);
@@ -119,13 +125,10 @@ fn transaction(both: Rect, layout: &Layout) -> [Shape; 3] {
 /// A dot for each entry. The database must keep those after Connect's stored position, and they are filled.
 fn log(model: &Model, layout: &Layout) -> Vec<Shape> {
     let entry = |(place, line): (usize, &Line)| Some((Point::new(layout.log_x(), layout.y(place)), line.lsn?));
-    let entries: Vec<(Point, u32)> = model.lines.iter().enumerate().filter_map(entry).collect();
-    let rail: Vec<(f64, f64)> = entries.iter().map(|(at, _)| (at.x, at.y)).collect();
     let radius = (0.2 * layout.strip).max(2.5);
-    let dots = entries.iter().map(|(at, lsn)| {
-        let fill = if *lsn < model.stored { Ink::Panel } else { Ink::Text };
-        fill.fill().edged(Ink::Text, 1.2).circle(*at, radius)
+    let dots = model.lines.iter().enumerate().filter_map(entry).map(|(at, lsn)| {
+        let fill = if lsn < model.stored { Ink::Panel } else { Ink::Text };
+        fill.fill().edged(Ink::Text, 1.2).circle(at, radius)
     });
-    let rail = (rail.len() > 1).then(|| Ink::Soft.stroke(1.5).path(PathData::lines(&rail)));
-    rail.into_iter().chain(dots).collect()
+    dots.collect()
 }

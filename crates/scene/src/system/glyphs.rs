@@ -1,6 +1,7 @@
 //! The signs of the parts that hold no records.
 
 use crate::brokers::geometry::{Point, Rect};
+use crate::drawing::symbols::plug;
 use crate::flow::shape::{PathData, around};
 use crate::flow::{Ink, Shape};
 use partitura_engine::base::System;
@@ -44,17 +45,7 @@ pub(super) fn system(system: System, room: Rect) -> Vec<Shape> {
     let point = |x: f64, y: f64| Point::new(at(x, y).0, at(x, y).1);
     let mut path = PathData::default();
     match system {
-        // A plug.
-        System::Connect => {
-            path.add_box(around(centre, 0.9 * size, 1.2 * size), 0.25 * size);
-            for line in [
-                [at(-1.1, 0.0), at(-0.45, 0.0)],
-                [at(0.45, -0.3), at(1.0, -0.3)],
-                [at(0.45, 0.3), at(1.0, 0.3)],
-            ] {
-                path.add_lines(&line);
-            }
-        }
+        System::Connect => path = plug(centre, size),
         // A sheet with fields.
         System::Registry => {
             path.add_box(around(centre, 1.4 * size, 1.8 * size), 0.15 * size);
