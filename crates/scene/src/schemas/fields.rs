@@ -1,11 +1,13 @@
 //! The fields of schemas as pegs and as sockets. A name has one slot, and a name with a type has one form.
 
 use crate::brokers::geometry::{Point, Rect};
+use crate::drawing::sheet::Sheet;
 use crate::drawing::symbols::cross_sign;
 use crate::flow::peg::{Peg, PegForm, pegged};
 use crate::flow::shape::{PathData, words_at};
-use crate::flow::{Ink, Shape};
+use crate::flow::{Ink, Shape, Tile};
 use partitura_engine::wire::{Schema, SchemaField};
+use partitura_run::account::traffic::RecordId;
 
 /// With fewer fields, the slots get no higher.
 const FEWEST_SLOTS: usize = 3;
@@ -65,8 +67,16 @@ impl Slots {
         }
     }
 
-    pub(super) fn pegs(&self, schema: Schema) -> Vec<Peg> {
+    fn pegs(&self, schema: Schema) -> Vec<Peg> {
         schema.fields().iter().map(|field| self.peg_of(*field)).collect()
+    }
+
+    /// A record whose pegs begin at `edge`. It has no letter: the picture is about its fields, not its key.
+    pub(super) fn tile(&self, sheet: &Sheet, (id, copy): (RecordId, u16), schema: Schema, edge: f64) -> Tile {
+        sheet
+            .tile(id, copy, self.body_at(edge))
+            .reading("")
+            .with_pegs(self.pegs(schema))
     }
 
     /// A schema in the form of its records, whose pegs begin at `edge`.

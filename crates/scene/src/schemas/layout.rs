@@ -7,6 +7,8 @@ use crate::drawing::sheet::Sheet;
 use partitura_engine::wire::Schema;
 
 const MARGIN: f64 = 7.0;
+/// In a lower picture the fields would have no room for their names.
+const LEAST_HEIGHT: f64 = 206.0;
 
 pub(super) struct Layout {
     pub(super) registry: Rect,
@@ -26,8 +28,11 @@ pub(super) struct Layout {
 }
 
 impl Layout {
-    pub(super) fn new(sheet: &Sheet, model: &Model) -> Self {
-        let ((width, height), is_narrow) = (sheet.size, sheet.is_narrow());
+    pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
+        let (width, height, is_narrow) = (sheet.size.0, sheet.size.1.max(LEAST_HEIGHT), sheet.is_narrow());
+        if height > sheet.size.1 {
+            sheet.grow_to(height);
+        }
         let (title, padding) = (1.9 * sheet.font, (0.011 * width).clamp(4.0, 12.0));
         let side = if is_narrow { 0.12 } else { 0.2 } * width;
         let registry = Rect::new(side, MARGIN, width - 2.0 * side, 0.39 * height);

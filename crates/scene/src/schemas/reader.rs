@@ -105,7 +105,7 @@ fn records(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         // A record that is stored twice has a tile for each.
         let copy = drawn.iter().filter(|other| **other == id).count() as u16;
         drawn.push(id);
-        let tile = sheet.tile(id, copy, slots.body_at(edge)).with_pegs(slots.pegs(schema));
+        let tile = slots.tile(sheet, (id, copy), schema, edge);
         sheet.record(tile.along(origin(sheet, layout)));
     }
 }

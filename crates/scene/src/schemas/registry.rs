@@ -73,10 +73,10 @@ fn trial(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     let x = edge + slots.depth() + (0.4 * slots.peg).max(6.0) + 3.0;
     shapes.extend(slots.names(reader, (x, zone.right() + 6.0 - x), font, Some(writer)));
     let [record, sockets] = if reader == new { ["old", "new"] } else { ["new", "old"] };
-    let caption = |x: f64, text: String| words_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), text);
-    let left = caption(edge - 4.0, format!("{record} record")).end();
-    shapes.push(Ink::Soft.text(left.or(caption(edge - 4.0, record.to_owned()).end(), 0.33 * zone.w)));
-    shapes.push(Ink::Soft.text(caption(edge + 4.0, format!("{sockets} reader"))));
+    let text = format!("{record} record → {sockets} reader");
+    let caption = |x: f64| words_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), &text);
+    let x = (edge - caption(0.0).width() / 2.0).max(zone.x - 4.0);
+    shapes.push(Ink::Soft.text(caption(x)));
     shapes
 }
 
@@ -93,7 +93,7 @@ fn verdict(sheet: &mut Sheet, model: &Model, place: Rect) -> Vec<Shape> {
     shapes
 }
 
-/// The stored schemas on a shelf, each with its id.
+/// The stored schemas on a shelf, each with its id. The label avoids that word, which is also the name of a field.
 fn versions(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
     let pitch = zone.w / model.versions.len().max(3) as f64;
     let room = Rect::new(0.0, zone.y + 0.25 * zone.h, 0.75 * pitch, 0.75 * zone.h - 2.0);
@@ -104,7 +104,7 @@ fn versions(model: &Model, zone: Rect, font: f64) -> Vec<Shape> {
         let x = zone.x + (f64::from(id) - 0.5) * pitch;
         shapes.push(slots.piece(*schema, x - slots.width() / 2.0 + slots.body, Ink::Edge));
         let label = |text: String| words_at(x, zone.bottom() + 0.8 * font, (font - 2.0).max(10.0), text).middle();
-        shapes.push(Ink::Soft.text(label(format!("id {id}")).or(label(id.to_string()), pitch)));
+        shapes.push(Ink::Soft.text(label(format!("schema {id}")).or(label(format!("#{id}")), pitch)));
     }
     shapes
 }

@@ -69,6 +69,13 @@ fn only_a_client_with_an_empty_cache_waits_for_the_registry() {
 }
 
 #[test]
+fn in_a_low_room_the_picture_grows_and_keeps_the_names_of_the_fields() {
+    let picture = drawing(&open("schema-registry", 15_500_000), ViewId::Schemas, (390.0, 150.0));
+    assert!(picture.size.1 > 200.0 && picture.says("amount"));
+    assert_eq!(picture.faults(), [""; 0]);
+}
+
+#[test]
 fn other_runs_are_legible() {
     for link in [
         "empty-cluster;rate=5",

@@ -24,18 +24,22 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let known: Vec<_> = writer.id.map(|id| (id, writer.schema)).into_iter().collect();
     shapes.extend(cache(layout.cache(rect), &known, writer.halt.is_some(), font));
     shapes.extend(gate(sheet, 1, layout.gate, writer.halt));
+    // The bin takes the place of the gate's name.
+    if writer.unsent.is_empty() {
+        let (gate, size) = (layout.gate, (font - 2.0).max(10.0));
+        shapes.push(Ink::Soft.text(words_at(gate.centre().x, gate.bottom() + font, size, "serializer").middle()));
+    }
     shapes.extend(bin(sheet, model, layout));
     sheet.layer("service", shapes);
     if let Some(id) = writer.held {
-        let body = slots.body_at(layout.gate.x - slots.peg - 3.0);
-        let tile = sheet.tile(id, 0, body).with_pegs(slots.pegs(writer.schema));
+        let tile = slots.tile(sheet, (id, 0), writer.schema, layout.gate.x - slots.peg - 3.0);
         sheet.record(tile.along(origin(sheet, layout)));
     }
     let state = match (writer.halt, writer.id) {
         _ if is_down => "It is down.".to_owned(),
         (Some(Halt::Misfit), _) => "It cannot send, because the registry refuses that schema.".to_owned(),
         (Some(Halt::Waits), _) => "It waits for the registry.".to_owned(),
-        (None, Some(id)) => format!("It has the id {id} in its cache."),
+        (None, Some(id)) => format!("It has schema {id} in its cache."),
         (None, None) => "Its cache is empty.".to_owned(),
     };
     let words = format!("The service writes records with {}. {state}", listed(writer.schema));
@@ -66,8 +70,8 @@ fn bin(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
     let slots = Slots::new(&[model.writer.schema], room);
     let route = origin(sheet, layout).map(|from| [from, Point::new(layout.gate.x - layout.slots.peg, from.y)]);
     for (place, id) in (0..).zip(unsent) {
-        let body = slots.body_at(rect.x + taper + 2.0 + f64::from(place) * pitch + slots.body);
-        let tile = sheet.tile(*id, 0, body).with_pegs(slots.pegs(model.writer.schema));
+        let edge = rect.x + taper + 2.0 + f64::from(place) * pitch + slots.body;
+        let tile = slots.tile(sheet, (*id, 0), model.writer.schema, edge);
         sheet.record(tile.looking(RecordLook::Failed).along(route.into_iter().flatten()));
     }
     let (left, right) = (rect.x + taper, rect.right() - taper);
