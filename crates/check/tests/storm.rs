@@ -81,6 +81,9 @@ fn storms_that_once_failed_pass() {
         // While no controller was active, the page and the invariants used metadata that a former controller had
         // written but not committed.
         include_str!("storms/what-a-former-controller-had-written.toml"),
+        // A controller had deleted a topic but not committed that, and the check overlooked the disks that were lost
+        // meanwhile: a false alarm.
+        include_str!("storms/disks-lost-during-a-deletion-that-fails.toml"),
         // Two groups committed the same offset, and one commit was attributed to the other group: a false alarm.
         include_str!("storms/a-commit-of-another-group.toml"),
         // Retries with one record per batch took longer than a minute, which is correct behaviour.

@@ -21,6 +21,7 @@ use partitura_engine::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, p
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Election, Event, Fact};
+use partitura_engine::wire::MetadataImage;
 use promise::Promise;
 use snapshot::{Change, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
@@ -303,14 +304,15 @@ impl History {
             if has_lost_disk {
                 self.emptied.insert((broker, *id));
             }
-            match image
-                .partitions
-                .get(id)
-                .filter(|state| state.replicas.contains(&broker))
-            {
-                Some(_) if has_lost_disk => partition.promise.note_lost_records(broker, Waiver::LostDisk),
-                Some(_) => partition.promise.note_killed(broker),
-                None => {}
+            // The active controller applies a record before it is committed. So a replica that it has just deleted or
+            // moved away may be back under the next one.
+            let holds = |image: &MetadataImage| Some(image.partitions.get(id)?.replicas.contains(&broker));
+            let has_replica = holds(image).unwrap_or(true)
+                || (world.controllers()).any(|controller| holds(controller.image()) == Some(true));
+            if has_replica && has_lost_disk {
+                partition.promise.note_lost_records(broker, Waiver::LostDisk);
+            } else if has_replica {
+                partition.promise.note_killed(broker);
             }
         }
     }
