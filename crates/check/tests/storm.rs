@@ -84,6 +84,9 @@ fn storms_that_once_failed_pass() {
         // A controller had deleted a topic but not committed that, and the check overlooked the disks that were lost
         // meanwhile: a false alarm.
         include_str!("storms/disks-lost-during-a-deletion-that-fails.toml"),
+        // After an unclean election a replica was cut back into its compacted part, where the record of a member was
+        // gone. It then loaded that member without a subscription: a false alarm.
+        include_str!("storms/a-member-without-its-record.toml"),
         // Two groups committed the same offset, and one commit was attributed to the other group: a false alarm.
         include_str!("storms/a-commit-of-another-group.toml"),
         // Retries with one record per batch took longer than a minute, which is correct behaviour.

@@ -126,7 +126,7 @@ impl History {
     }
 
     /// The same for the partition of `__consumer_offsets` that has the group.
-    pub(super) fn group_loss(&self, group: &str, world: &World) -> Option<Waiver> {
+    pub(crate) fn group_loss(&self, group: &str, world: &World) -> Option<Waiver> {
         self.loss(partition_of(group, OFFSETS_TOPIC, world.authoritative_image())?)
     }
 

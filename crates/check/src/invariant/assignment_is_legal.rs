@@ -1,14 +1,16 @@
 //! Assignments of group coordinators.
 
 use crate::{Broken, Moment, Waiver};
-use partitura_engine::base::PartitionId;
+use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::Fact;
 
 /// **An assignment is legal**: members only get existing partitions of their topic, and each partition has at most
 /// one owner in a group (`ConsumerPartitionAssignor`). Checked at the coordinator when a group or a member changes its
 /// state.
-/// Holds under all settings.
+/// Holds under all settings, with one exception after `__consumer_offsets` has lost records. The cleaner removes a
+/// member's record for a newer one, which a truncation then takes. A coordinator that loads this log has a member with
+/// partitions and without a subscription.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     if !moment
         .events()
@@ -26,6 +28,13 @@ fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
     let image = moment.world.authoritative_image();
     let mut seen: Vec<PartitionId> = Vec::new();
     for (node, _, assigned) in group.members() {
+        let is_unknown = node == NodeId::User;
+        let lost_member = || {
+            moment
+                .history
+                .group_loss(group.id(), moment.world)
+                .filter(|_| is_unknown)
+        };
         for partition in assigned.iter() {
             // A member keeps a partition of a deleted topic until the next assignment.
             let is_deleted = moment.history.is_deleted(*partition);
@@ -41,7 +50,8 @@ fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
                     .any(|broker| broker.replica(*partition).is_some())
             };
             let exists = image.partitions.contains_key(partition) || is_known();
-            if !exists || !moment.world.subscribes(node, partition.topic) {
+            let is_subscribed = || moment.world.subscribes(node, partition.topic) || !moment.applies(lost_member());
+            if !exists || !is_subscribed() {
                 let message = format!("{node} has {} in {}, which is not to be had", name(), group.id());
                 return Err(Broken::new(message));
             }
@@ -58,7 +68,6 @@ fn look(group: &Group, moment: &Moment) -> Result<(), Broken> {
 mod tests {
     use super::*;
     use crate::tests::Patient;
-    use partitura_engine::base::NodeId;
     use partitura_engine::trace::GroupStateName;
 
     #[test]
