@@ -250,7 +250,10 @@ impl<'a> Known<'a> {
         if (1..=last).contains(&n) || self.doubts.cover(setting) {
             return Ok(());
         }
-        Err(format!("there is no {what} {n}: they are 1 to {last}"))
+        Err(match last {
+            0 => format!("there is no {what} {n}: the run has none"),
+            _ => format!("there is no {what} {n}: they are 1 to {last}"),
+        })
     }
 }
 

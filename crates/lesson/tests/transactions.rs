@@ -144,16 +144,19 @@ fn a_kill_after_a_call_that_is_never_made_has_no_effect() {
 }
 
 #[test]
-fn an_output_topic_has_one_source() {
-    let problem = |settings: &[(&str, &str)], actions: &[(u64, &str)]| {
-        validate(&Played::setup("topic-to-topic", settings, actions))
-            .unwrap_err()
-            .to_string()
+fn results_name_their_source_if_their_topic_has_several() {
+    let source = |settings: &[(&str, &str)], actions: &[(u64, &str)]| {
+        let setup = Played::setup("topic-to-topic", settings, actions);
+        assert_eq!(validate(&setup), Ok(()));
+        let [orders, invoices] = ["orders", "invoices"].map(|name| setup.find_topic(name).unwrap());
+        setup.source_name(setup.find_group("billing").unwrap(), orders, invoices)
     };
-    assert!(problem(&[("invoices/rate", "5")], &[]).contains("set its rate to 0"));
-    assert!(problem(&[], &[(1_000, "invoices/rate:5")]).contains("set its rate to 0"));
+    let named = Some("billing".to_owned());
+    assert_eq!(source(&[], &[]), None);
+    assert_eq!(source(&[("invoices/rate", "5")], &[]), named);
+    assert_eq!(source(&[], &[(1_000, "invoices/rate:5")]), named);
     let second = [("mail/group.topics", "orders"), ("mail/output.topic", "invoices")];
-    assert!(problem(&second, &[]).contains("another group writes there"));
+    assert_eq!(source(&second, &[]), named);
 }
 
 #[test]

@@ -93,6 +93,12 @@ impl Palette {
                 *entry = Some((label.into(), Colour::for_key(rank)));
             }
         }
+        // A subject keeps its look in a topic with several sources.
+        for key in (0..ranks.len()).filter_map(|index| texts.key_at(index)) {
+            if texts.source_of(key).is_some() {
+                ranks[key.index()] = ranks[texts.original(key).index()].clone();
+            }
+        }
         let texts = texts.clone();
         Self { texts, ranks, story }
     }

@@ -1,9 +1,13 @@
 //! The texts of keys and values. Each is stored once, so that a record carries two small numbers instead of strings.
 
+use crate::base::grown;
 use crate::base::murmur2::murmur2;
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::sync::Arc;
+
+/// What stands between a subject and its source.
+const VIA: &str = " via ";
 
 /// Id of a key, or of a record's subject, in the [`Dictionary`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -49,6 +53,10 @@ pub struct Dictionary {
     by_key: BTreeMap<Arc<str>, KeyId>,
     /// The headers of typed records, by their value, ascending. A record itself has no room for them.
     headers: Vec<(ValueId, Arc<str>)>,
+    /// By key: the subject that a salted or compound key is made of.
+    spread: Vec<Option<KeyId>>,
+    /// By subject with a source in its name: the subject without that source.
+    before_source: Vec<Option<KeyId>>,
 }
 
 impl Dictionary {
@@ -69,6 +77,48 @@ impl Dictionary {
         self.key_texts.push(text.clone());
         self.by_key.insert(text, id);
         Some(id)
+    }
+
+    /// Finds or adds a salted or compound key of a subject. Returns `None` at the limit.
+    pub fn key_of_subject(&mut self, text: &str, subject: KeyId) -> Option<KeyId> {
+        let id = self.key(text)?;
+        *grown(&mut self.spread, id.index()) = Some(subject);
+        Some(id)
+    }
+
+    /// Finds or adds the subject for records that come from one of several sources of a topic: `ad-1 via billing`. Each
+    /// source numbers its records for itself, so they need subjects of their own. Returns `None` at the limit.
+    pub fn via(this: &mut Arc<Self>, subject: KeyId, source: &str) -> Option<KeyId> {
+        let text = format!("{}{VIA}{source}", this.key_text(subject));
+        // Keyframes share the dictionary, so a change may copy it.
+        if let Some(id) = this.find_key(&text).filter(|id| this.source_of(*id).is_some()) {
+            return Some(id);
+        }
+        let own = Arc::make_mut(this);
+        let id = own.key(&text)?;
+        *grown(&mut own.before_source, id.index()) = Some(subject);
+        Some(id)
+    }
+
+    /// The two parts of a subject from [`Dictionary::via`]; `None` for any other.
+    pub fn source_of(&self, id: KeyId) -> Option<(KeyId, &str)> {
+        let subject = (*self.before_source.get(id.index())?)?;
+        Some((subject, &self.key_text(id)[self.key_text(subject).len() + VIA.len()..]))
+    }
+
+    /// The subject without all its sources: `ad-1` for `ad-1 via billing via mail`. A record keeps its sequence number
+    /// on that way.
+    pub fn original(&self, mut id: KeyId) -> KeyId {
+        while let Some((subject, _)) = self.source_of(id) {
+            id = subject;
+        }
+        id
+    }
+
+    /// The same, and also without a salt or the second part of a compound key: `ad-1` for `ad-1#3`.
+    pub fn plain(&self, id: KeyId) -> KeyId {
+        let id = self.original(id);
+        self.spread.get(id.index()).copied().flatten().unwrap_or(id)
     }
 
     /// Adds a value. Returns `None` at the limit.
@@ -148,5 +198,20 @@ mod tests {
         assert_eq!(dictionary.key("match-7"), first);
         assert_eq!(dictionary.key_count(), 1);
         assert_eq!(dictionary.key_hash(first.unwrap()), murmur2(b"match-7"));
+    }
+
+    #[test]
+    fn a_subject_is_found_behind_its_sources_and_its_salt() {
+        let mut dictionary = Dictionary::default();
+        let ad = dictionary.key("ad-1").unwrap();
+        let salted = dictionary.key_of_subject("ad-1#3", ad).unwrap();
+        let mut dictionary = Arc::new(dictionary);
+        let once = Dictionary::via(&mut dictionary, salted, "billing").unwrap();
+        let twice = Dictionary::via(&mut dictionary, once, "mail").unwrap();
+        assert_eq!(Dictionary::via(&mut dictionary, salted, "billing"), Some(once));
+        assert_eq!(&**dictionary.key_text(twice), "ad-1#3 via billing via mail");
+        assert_eq!(dictionary.source_of(twice), Some((once, "mail")));
+        assert_eq!((dictionary.original(twice), dictionary.plain(twice)), (salted, ad));
+        assert_eq!((dictionary.source_of(ad), dictionary.plain(ad)), (None, ad));
     }
 }

@@ -20,6 +20,8 @@ impl<'a, 'w> AppCtx<'a, 'w> {
 
     /// Calls the downstream service for a record, given its original partition and offset.
     pub(crate) fn attempt(&mut self, record: &Record, first_at: (PartitionId, Offset)) -> AttemptOutcome {
+        let subject = self.dictionary().original(record.subject);
+        let record = &Record { subject, ..*record };
         self.downstream.attempt(record, first_at, self.node.random)
     }
 }

@@ -4,7 +4,8 @@ use crate::apps::application::{Role, SinkFigures};
 use crate::apps::consumer_app::{ConsumerApp, FailedCopy};
 use crate::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::client::consumer::ConsumerState;
-use crate::log::{Record, RetryHeaders};
+use crate::log::{LogEntry, Record, RetryHeaders};
+use crate::server::broker::Replica;
 use crate::server::coordinator::Group;
 use crate::sim::Focus;
 use crate::trace::RetryCounters;
@@ -98,7 +99,10 @@ impl Focus<'_> {
                 Role::Main => {}
                 Role::Retry(tier) => view.tiers.push(self.tier_view(tier)),
                 Role::DeadLetter => {
-                    view.dead = self.waiting_for(role).map(|(_, from, end)| end - from.min(end)).sum();
+                    view.dead = self
+                        .waiting_for(role)
+                        .map(|(id, from, end)| self.copies(id, from, end))
+                        .sum();
                     let name = self.group().name_for(role);
                     for app in self.open_apps().filter(|app| **app.consumer().group() == *name) {
                         view.dead += app.dead_letters().len() as u64;
@@ -205,6 +209,18 @@ impl Focus<'_> {
         })
     }
 
+    /// The number of records between two offsets of a retry topic or of the dead letters. Markers and aborted records
+    /// have offsets, too.
+    fn copies(&self, id: PartitionId, from: Offset, end: Offset) -> u64 {
+        let has_transactions = self.group().application.has_transactions();
+        let Some(log) = self.leader_replica(id).filter(|_| has_transactions).map(Replica::log) else {
+            return end.saturating_sub(from);
+        };
+        let entries = log.entries_from(from).filter(|entry| !log.is_aborted(entry));
+        let records = entries.flat_map(LogEntry::records);
+        records.filter(|(offset, _)| *offset >= from).count() as u64
+    }
+
     fn tier_view(&self, tier: u8) -> TierView {
         let role = Role::Retry(tier);
         let mut view = TierView {
@@ -219,12 +235,13 @@ impl Focus<'_> {
         let partitions = self.partitions_for(role).count().max(1);
         let share = (RetriesView::LISTED / partitions).max(1);
         for (id, from, end) in self.waiting_for(role) {
-            view.waiting += end.saturating_sub(from);
+            view.waiting += self.copies(id, from, end);
             let most = RetriesView::LISTED.min(view.first.len() + share);
             let Some(replica) = self.leader_replica(id) else {
                 continue;
             };
-            for entry in replica.log().entries_from(from) {
+            let log = replica.log();
+            for entry in log.entries_from(from).filter(|entry| !log.is_aborted(entry)) {
                 let batch = &entry.batch;
                 for ((offset, record), headers) in entry.records().zip(batch.headers()) {
                     if offset >= from && view.first.len() < most {

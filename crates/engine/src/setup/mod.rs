@@ -12,6 +12,7 @@ mod group;
 mod list;
 mod network;
 mod nodes;
+mod outputs;
 mod setting;
 mod suggest;
 mod topic;

@@ -26,8 +26,9 @@ config! {
         /// with other partitions or copies, the controller places them.
         #[setting(55, "replica.assignment", Topic, form::<ReplicaAssignment>(), inherited(false))]
         pub assignment: ReplicaAssignment = ReplicaAssignment::default(),
-        /// Number of producers. Each key belongs to one of them, which sends all its records.
-        #[setting(600, "producers", Producers, number(1, Limits::MAX_PRODUCERS as u64))]
+        /// Number of producers. Each key belongs to one of them, which sends all its records. With 0, only applications
+        /// write the topic.
+        #[setting(600, "producers", Producers, number(0, Limits::MAX_PRODUCERS as u64))]
         pub producers: u8 = 2,
         /// The settings of its logs.
         pub log: LogConfig = LogConfig::default(),

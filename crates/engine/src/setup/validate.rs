@@ -3,8 +3,10 @@
 mod command;
 mod keying;
 mod lists;
+mod merge;
 mod notes;
 mod other_brokers;
+mod outputs;
 mod retries;
 mod streams;
 mod systems;
@@ -22,7 +24,7 @@ use crate::apps::workload::KeySampler;
 use crate::base::Micros;
 use crate::client::consumer::Protocol;
 use crate::client::producer::ProducerConfig;
-use crate::setup::{Limits, LinkConfig, Scope, Setup};
+use crate::setup::{Limits, LinkConfig, Scope, Setup, TopicSetup};
 use std::fmt;
 
 /// A reason why a setup cannot be played.
@@ -85,8 +87,9 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         (Scope::Topic, delivery),
         (Scope::Topic, idempotence),
         (Scope::Topic, transactions::producers),
-        (Scope::Group, transactions::output),
+        (Scope::Group, outputs::outputs),
         (Scope::Group, streams::operation),
+        (Scope::Group, merge::inputs),
         (Scope::Group, streams::library),
         (Scope::Group, streams::dead_letters),
         (Scope::Run, |setup, _| systems::service(setup)),
@@ -331,15 +334,36 @@ fn heartbeats(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     Ok(())
 }
 
+/// Refuses records for a topic that has no producers. A rate that it only inherits is for the other topics.
+fn without_producers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let TopicSetup {
+        workload, overrides, ..
+    } = &setup.topics[topic];
+    let wanted = if workload.rate.per_second > 0 && overrides.contains(&"rate") {
+        format!("rate is {}", workload.rate.per_second)
+    } else if workload.rate.bursts.iter().any(|burst| burst.per_second > 0) {
+        "the scenario has a burst".to_owned()
+    } else if !workload.listed.is_empty() {
+        "the scenario lists events".to_owned()
+    } else {
+        return Ok(());
+    };
+    let message = format!("{wanted}, but producers is 0: the topic needs a producer to send records");
+    problem(["producers", "rate"], message)
+}
+
 fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
-    let workload = &setup.topics[topic].workload;
+    let (workload, has_producers) = (&setup.topics[topic].workload, setup.topics[topic].producers > 0);
+    if !has_producers {
+        without_producers(setup, topic)?;
+    }
     let most = decimal::grouped(KeySampler::MAX_KEYS as u64);
     if workload.keys.len() > KeySampler::MAX_KEYS {
         return problem(["own.keys"], format!("own.keys must be at most {most} keys"));
     }
     let rates = workload.rate.bursts.iter().map(|burst| burst.per_second);
     let highest = rates.chain([workload.rate.per_second]).max().unwrap_or(0);
-    if highest > 0 && workload.keys.is_empty() {
+    if has_producers && highest > 0 && workload.keys.is_empty() {
         let message = format!("rate is {highest}, but own.keys is empty: there is nothing to send records about");
         return problem(["own.keys", "rate"], message);
     }

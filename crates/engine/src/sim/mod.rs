@@ -32,7 +32,7 @@ pub use processes::ProcessState;
 
 pub use crate::trace::Command;
 
-use crate::apps::application::Downstream;
+use crate::apps::application::{Downstream, Handover};
 use crate::apps::workload::Subjects;
 use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, System, TopicId, grown};
 use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
@@ -403,7 +403,14 @@ impl World {
 
     #[inline(never)]
     fn hand_over_all(&mut self) {
-        for (to, handover, cause) in self.outbox.handovers.drain(..) {
+        for (to, mut handover, cause) in self.outbox.handovers.drain(..) {
+            // A node cannot add a subject to the dictionary.
+            if let Handover::Send(relayed) = &mut handover
+                && let Some(source) = &relayed.source
+                && let Some(subject) = Dictionary::via(&mut self.dictionary, relayed.record.subject, source)
+            {
+                relayed.record.subject = subject;
+            }
             let life = self.processes.life(to);
             let handover = Box::new(handover);
             self.queue.push(

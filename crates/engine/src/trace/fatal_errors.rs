@@ -11,7 +11,8 @@ pub enum FatalError {
     TaskFailed,
     /// The record at this place has crashed the application, or has made Kafka Streams shut down.
     Record(PartitionId, Offset),
-    /// The output topic refuses a result for good. The text is the name of the exception.
+    /// A topic refuses a result for good, or a retry or a dead letter in a transaction.
+    /// The text is the name of the exception.
     ResultRefused(&'static str),
     /// The group has no valid offset for the partition, and `auto.offset.reset` is `none`.
     NoOffset(PartitionId),

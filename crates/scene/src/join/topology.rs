@@ -35,7 +35,7 @@ impl<'w> Topology<'w> {
     /// That of the shown group, or of the group that it writes for, or else the first one of the run.
     pub(super) fn find(shown: Focus<'w>) -> Option<Self> {
         let all = || shown.world().topics().flat_map(Focus::groups);
-        let readers = all().filter(|reader| reader.topic().name == shown.group().application.output_topic);
+        let readers = all().filter(|reader| shown.group().application.has_output_to(&reader.topic().name));
         let mut candidates = [shown].into_iter().chain(readers).chain(all());
         let group = candidates.find(|app| has_state_by_key(app.group()))?.group;
         let is_table = |app: &Focus| {
@@ -48,7 +48,7 @@ impl<'w> Topology<'w> {
             .min_by_key(|app| app.topic != shown.topic)?;
         let writes_again = |other: &Focus| {
             let application = &other.group().application;
-            application.stream.operation == Operation::Repartition && application.output_topic == app.topic().name
+            application.stream.operation == Operation::Repartition && application.has_output_to(&app.topic().name)
         };
         Some(Self {
             app,

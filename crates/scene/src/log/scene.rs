@@ -13,7 +13,6 @@ use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::trouble_marks::TopicMarks;
 use crate::worst_first::rank;
-use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::{BrokerId, NodeId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
 use partitura_engine::observe::PartitionView;
@@ -487,7 +486,7 @@ impl TopicFacts<'_> {
 fn is_written_in_transactions(topic: Focus) -> bool {
     let mut applications = topic.setup().groups.iter().map(|group| &group.application);
     !topic.topic().producer.transactional_id.is_empty()
-        || applications.any(|one| one.output_topic == topic.topic().name && one.guarantee == Guarantee::ExactlyOnce)
+        || applications.any(|one| one.has_output_to(&topic.topic().name) && one.has_transactions())
 }
 
 /// `None` for a log with few records, such as that of a lesson about something else.

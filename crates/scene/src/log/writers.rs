@@ -138,7 +138,7 @@ pub fn applications(topic: Focus, view: &ClusterView) -> Vec<Writer> {
     for focus in topic.groups() {
         let (group, application) = (focus.group().name(), &focus.group().application);
         let members = view.consumers.iter().filter(|consumer| *consumer.group == *group);
-        for consumer in members.filter(|_| !application.output_topic.is_empty()).take(LISTED) {
+        for consumer in members.filter(|_| application.has_output()).take(LISTED) {
             let status = ProcessStatus::from_application(consumer);
             let kill = |call: CallName| {
                 let command = Command::CrashAfter {
@@ -162,7 +162,7 @@ pub fn applications(topic: Focus, view: &ClusterView) -> Vec<Writer> {
                 sentence: format!(
                     "It reads {} and writes {}, {how}.",
                     topic.topic().name,
-                    application.output_topic
+                    application.output_topics().collect::<Vec<_>>().join(" and ")
                 ),
                 details: String::new(),
                 commands: if !status.is_gone() {

@@ -106,7 +106,10 @@ fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
     if strand.passages.len() > 1 {
         passed.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
     }
-    sheet.stream(&courses, width, passed.into_iter());
+    // The count of a salted key has the colour of its subject.
+    let texts = sheet.world.world().dictionary();
+    let plain = |(at_us, (subject, sequence))| (at_us, (texts.plain(subject), sequence));
+    sheet.stream(&courses, width, passed.into_iter().map(plain));
 }
 
 /// The strands of an edge. Things that share a row share a strand.
@@ -257,7 +260,7 @@ fn courses(rows: [Option<RowOf>; 2], [from, to]: [&Ports; 2], shift: f64, pass: 
 fn restore_of(from: &Node, to: &Node) -> Option<Restore> {
     let (group, kind) = match (&from.part, &to.part) {
         (Part::Topic, Part::Group) => (to, Restore::Replay),
-        (Part::Group, Part::Topic) => (from, Restore::Changelog),
+        (Part::Group, Part::Topic) if from.writes_first(to) => (from, Restore::Changelog),
         _ => return None,
     };
     restored_share(group.focus, kind).map(|_| kind)

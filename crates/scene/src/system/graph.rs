@@ -1,7 +1,7 @@
 //! The parts of a run, and which one feeds which. Each part is there once.
 
 use crate::drawing::sheet::Sheet;
-use partitura_engine::apps::application::{Operation, Role};
+use partitura_engine::apps::application::Role;
 use partitura_engine::base::{NodeId, Scope, System};
 use partitura_engine::observe::ShareGroupView;
 use partitura_engine::sim::{Command, Focus, World};
@@ -56,10 +56,15 @@ impl Node<'_> {
         .max(1)
     }
 
+    /// Whether the topic is the first output of its application. Only that one can be a changelog.
+    pub(super) fn writes_first(&self, topic: &Self) -> bool {
+        self.focus.setup().outputs_of(self.focus.group).next() == Some(topic.focus.topic)
+    }
+
     /// Whether it is an application that keeps a count for each key.
     pub(super) fn has_counts(&self) -> bool {
-        let stream = &self.focus.group().application.stream;
-        matches!(self.part, Part::Group) && stream.operation == Operation::Count && stream.window_us == 0
+        let stream = self.focus.setup().stream_of(self.focus.group);
+        matches!(self.part, Part::Group) && stream.has_counts() && stream.window_us == 0
     }
 }
 
@@ -105,12 +110,12 @@ impl<'w> Graph<'w> {
         self.fed_by(place).map(|(_, node)| node).filter(is_reader).collect()
     }
 
-    /// The group whose application writes the topic at that place.
+    /// The group whose changelog the topic at that place can be.
     pub(super) fn writer_of(&self, place: usize) -> Option<&Node<'w>> {
         let writers = self.edges.iter().filter(|(_, to)| *to == place);
         writers
             .map(|(from, _)| &self.nodes[*from])
-            .find(|node| matches!(node.part, Part::Group))
+            .find(|node| matches!(node.part, Part::Group) && node.writes_first(&self.nodes[place]))
     }
 
     /// Whether the group at that place reads a topic that others read, too.
@@ -179,9 +184,9 @@ impl<'w> Graph<'w> {
         let (name, setup) = (&topic.topic().name, topic.setup());
         let place = self.node(name, Part::Topic, topic, region);
         let is_served = *name == setup.systems.service_topic && topic.service().is_some();
-        let is_output = setup.groups.iter().any(|group| group.application.output_topic == *name);
+        let is_output = (setup.groups.iter()).any(|group| group.application.written_topics().any(|own| own == name));
         let is_derived = is_served || is_output || setup.systems.regions.is_copy(name);
-        if !is_derived || topic.rate() > 0 {
+        if topic.topic().producers > 0 && (!is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic)) {
             let producers = self.node(&format!("producers of {name}"), Part::Producers, topic, region);
             self.connect(producers, place);
         }
@@ -202,13 +207,10 @@ impl<'w> Graph<'w> {
     fn add_group(&mut self, group: Focus<'w>, region: Region) -> usize {
         let (name, application) = (group.group().name(), &group.group().application);
         let place = self.node(name, Part::Group, group, region);
-        if let Some(output) = group.setup().find_topic(&application.output_topic) {
-            self.feed(
-                place,
-                &application.output_topic,
-                Part::Topic,
-                group.world().on_topic(output),
-            );
+        let written = application.written_topics();
+        for output in written.filter_map(|name| group.setup().find_topic(name)) {
+            let output = group.world().on_topic(output);
+            self.feed(place, &output.topic().name, Part::Topic, output);
         }
         if has_sink(group) {
             self.feed(place, &format!("sink of {name}"), Part::Sink, group);

@@ -95,6 +95,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         Operation::Repartition => "repartitions",
         Operation::Count if application.stream.window_us > 0 => "counts in windows",
         Operation::Count => "counts by key",
+        Operation::Merge => "merges counts",
         Operation::Join => "joins",
         Operation::Map => "stream step",
     };

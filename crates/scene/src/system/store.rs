@@ -5,11 +5,27 @@ use crate::brokers::geometry::{Point, Rect};
 use crate::drawing::symbols;
 use crate::flow::Ink;
 use crate::flow::shape::PathData;
+use partitura_engine::apps::application::Operation;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_run::format::grouped;
+use std::collections::BTreeMap;
 
 /// The most keys that have a column.
 const COLUMNS: usize = 6;
+
+/// The right count of each subject. That of a merge is the sum over the counts that it reads.
+fn right_counts(card: &Card) -> BTreeMap<KeyId, u32> {
+    let (group, setup) = (card.focus, card.focus.setup());
+    let counters = match group.group().application.stream.operation {
+        Operation::Merge => setup.writers_of(group.topic).collect(),
+        _ => vec![group.group],
+    };
+    let mut right = BTreeMap::new();
+    for (subject, count) in counters.into_iter().flat_map(|of| card.traffic.right_counts(of)) {
+        *right.entry(subject).or_default() += count;
+    }
+    right
+}
 
 /// Draws the columns into the room. A dashed outline is the right count, so what is missing is empty, and what is
 /// counted twice stands above it. Returns the same in words.
@@ -20,13 +36,15 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
             .own_apps()
             .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)))
     };
+    // A column has all salted keys of its subject.
     let count_of = |subject| {
-        running()
+        let counts = running()
             .flat_map(|(_, app)| app.stores())
-            .map(|store| store.total(Some(subject)))
-            .sum()
+            .flat_map(|store| &store.counts);
+        let own = counts.filter(|((_, key), _)| *key == subject || group.dictionary().plain(*key) == subject);
+        own.map(|(_, count)| u64::from(*count)).sum()
     };
-    let right = card.traffic.right_counts(group.group).take(COLUMNS);
+    let right = right_counts(card).into_iter().take(COLUMNS);
     let columns: Vec<(KeyId, u64, u64)> = right
         .map(|(subject, right)| (subject, count_of(subject), right.into()))
         .collect();

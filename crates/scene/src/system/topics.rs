@@ -53,7 +53,7 @@ pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
     let (read, all) = running
         .filter_map(|(_, app)| app.restore_progress())
         .reduce(|a, b| (a.0 + b.0, a.1 + b.1))?;
-    (group.group().application.stream.restore == from).then(|| read as f64 / all.max(1) as f64)
+    (group.setup().stream_of(group.group).restore == from).then(|| read as f64 / all.max(1) as f64)
 }
 
 /// A reader of a topic, and where it is.

@@ -63,6 +63,7 @@ pub(super) fn transaction(cluster: &mut Cluster, id: &str, end: Option<ProducerC
             record,
             headers: None,
             timestamp: None,
+            source: None,
         })));
     }
     for call in calls.into_iter().chain(end.map(Handover::Call)) {

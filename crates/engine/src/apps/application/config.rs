@@ -91,8 +91,11 @@ config! {
         /// after a transaction, whose marker takes an offset: then the first leaves a lag of 1.
         #[setting(885, "committed.offset", Consumers, Choice(&["last-record", "position"]))]
         pub commits_position: bool = false,
-        /// The topic to which the application writes a result for each record. Empty for none.
-        #[setting(1700, "output.topic", Transactions, OPTIONAL_NAME, inherited(false))]
+        /// The topics to which the application writes a result for each record, with commas between. Empty for none.
+        /// With exactly_once_v2, one transaction has the results in all of them, and the retries and dead letters.
+        /// Other applications and the topic's producers may write there, too.
+        // Read it with `output_topics`.
+        #[setting(1700, "output.topic", Transactions, TOPIC_NAMES, inherited(false))]
         pub output_topic: String = String::new(),
         /// How results and offsets stay together. at_least_once: it commits after the results are stored, so a crash
         /// repeats some. exactly_once_v2: both are in one transaction. outbox: results go to a table of its database
@@ -187,17 +190,38 @@ impl ApplicationConfig {
         self.tiers() > 0 || self.has_dead_letters()
     }
 
-    /// `output.topic`, and then the dead-letter topic of Kafka Streams, as far as the application has them.
+    /// The topics of `output.topic`, in their order. The first one is the changelog, if the application has one.
+    pub fn output_topics(&self) -> impl Iterator<Item = &str> {
+        self.output_topic.split(',').filter(|name| !name.is_empty())
+    }
+
+    /// Whether `output.topic` names a topic.
+    #[inline]
+    pub fn has_output(&self) -> bool {
+        !self.output_topic.is_empty()
+    }
+
+    /// Whether `output.topic` names this topic.
+    pub fn has_output_to(&self, topic: &str) -> bool {
+        self.output_topics().any(|name| name == topic)
+    }
+
+    /// Whether the application writes its results, its retries and its dead letters in transactions.
+    pub fn has_transactions(&self) -> bool {
+        self.has_output() && self.guarantee == Guarantee::ExactlyOnce
+    }
+
+    /// The topics of `output.topic`, and then the dead-letter topic of Kafka Streams, if the application has one.
     pub fn written_topics(&self) -> impl Iterator<Item = &str> {
         let letters = self.stream.is_kafka_streams().then_some(&self.stream.dead_letter_topic);
-        let names = [&self.output_topic].into_iter().chain(letters);
-        names.map(String::as_str).filter(|name| !name.is_empty())
+        let letters = letters.map(String::as_str).filter(|name| !name.is_empty());
+        self.output_topics().chain(letters)
     }
 
     /// The calls that the application makes for each poll, in their order.
     pub fn calls(&self) -> &'static [CallName] {
         match self.guarantee {
-            _ if self.output_topic.is_empty() => &[CallName::Poll],
+            _ if !self.has_output() => &[CallName::Poll],
             Guarantee::ExactlyOnce => &CallName::ALL,
             Guarantee::AtLeastOnce | Guarantee::Outbox => &[CallName::Poll, CallName::Send],
         }

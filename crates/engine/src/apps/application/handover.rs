@@ -1,8 +1,9 @@
 //! Calls between a consumer and the producer in its own process, without a network.
 
 use super::{Exception, ProducerCall, Thrown};
-use crate::base::{Offset, PartitionId};
+use crate::base::{KeyId, Offset, PartitionId};
 use crate::log::{Record, RetryHeaders, Timestamp};
+use std::sync::Arc;
 
 /// The topic that a relay sends a record to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -13,7 +14,7 @@ pub enum Destination {
     Tier(u8),
     /// The dead-letter topic.
     DeadLetters,
-    /// A topic for results, by its place among the relay's further topics.
+    /// A topic for results, by its place among those of the relay.
     Output(u8),
 }
 
@@ -25,11 +26,13 @@ pub enum Partitioning {
     Index(u16),
     /// By the hash of the key, as Kafka's producer does.
     ByKey,
+    /// By the hash of another key than the record has, as a `StreamPartitioner` can.
+    ByHashOf(KeyId),
     /// One of the partitions of the first topic that have a leader, chosen by this random number.
     Available(u32),
 }
 
-/// A record that the application sends on unchanged. Subject and sequence, its identity, stay the same.
+/// A record that the application sends on. Subject and sequence are its identity.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RelayedRecord {
     /// Identifies this `send()` for the application.
@@ -44,6 +47,9 @@ pub struct RelayedRecord {
     pub headers: Option<RetryHeaders>,
     /// The timestamp, if the application sets one.
     pub timestamp: Option<Timestamp>,
+    /// The name of its source, if the topic has several. On the way to the relay it becomes a part of the subject
+    /// ([`Dictionary::via`](crate::base::Dictionary::via)).
+    pub source: Option<Arc<str>>,
 }
 
 /// A call between a consumer and its relay: `send()` and its callback.

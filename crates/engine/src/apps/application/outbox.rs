@@ -7,23 +7,32 @@ use std::collections::BTreeMap;
 /// The records that wait to be published. The table outlives the application's processes.
 #[derive(Debug, Clone, Default)]
 pub struct OutboxTable {
-    /// The records that were ever inserted, like a unique index: their sequence numbers, by subject.
-    inserted: BTreeMap<KeyId, Intervals>,
+    /// The records that were ever inserted, like a unique index: their sequence numbers, by input and subject.
+    inserted: BTreeMap<(usize, KeyId), Intervals>,
     /// The rows, each with the partition that its record came from. Bounded by one poll per consumer.
     rows: Vec<(PartitionId, Record)>,
 }
 
 impl OutboxTable {
-    /// Inserts a row, unless the record was processed before.
-    pub fn insert(&mut self, from: PartitionId, record: Record) {
+    /// Inserts a row, unless the record was processed before. `input` is the index of its topic in `group.topics`.
+    pub fn insert(&mut self, input: usize, from: PartitionId, record: Record) {
         if self
             .inserted
-            .entry(record.subject)
+            .entry((input, record.subject))
             .or_default()
             .add(record.sequence..record.sequence + 1)
             > 0
         {
             self.rows.push((from, record));
+        }
+    }
+
+    /// Gives the row of a record that was processed again to the owner of that partition, who publishes it. With
+    /// retries, the row can have come from another topic, whose consumer has no reason to publish again.
+    pub fn take_over(&mut self, from: PartitionId, record: &Record) {
+        let is_it = |row: &Record| (row.subject, row.sequence) == (record.subject, record.sequence);
+        if let Some((own, _)) = self.rows.iter_mut().find(|(_, row)| is_it(row)) {
+            *own = from;
         }
     }
 

@@ -18,6 +18,8 @@ named! {
         Join = "join",
         /// It writes each record to `output.topic`, with the same key.
         Map = "map",
+        /// It adds up the counts of the keys of each subject.
+        Merge = "merge",
     }
 }
 
@@ -53,8 +55,10 @@ config! {
     pub struct StreamConfig as stream_settings {
         /// What the application does. repartition: it writes each record to output.topic with its subject as key.
         /// count: it counts the records of each key, and writes new counts to output.topic if it has one. join: it
-        /// looks up each record in the table of join.table. map: it writes each record to output.topic, with its key.
-        #[setting(1750, "stream.operation", Streams, Choice(&["none", "repartition", "count", "join", "map"]), inherited(false))]
+        /// looks up each record in the table of join.table, and writes those that have a row. map: it writes each
+        /// record to output.topic, with its key. merge: the second step of a count with salted or compound keys. It
+        /// adds up the latest counts of ad-1#0, ad-1#1 and so on to the total of ad-1, in the windows of that count.
+        #[setting(1750, "stream.operation", Streams, Choice(&["none", "repartition", "count", "join", "map", "merge"]), inherited(false))]
         pub operation: Operation = Operation::None,
         /// With stream.operation: whether the application is built with Kafka Streams. That has a cache, commits at
         /// intervals, drops records without a key, and joins by partition and timestamp. An application by hand commits
@@ -62,7 +66,8 @@ config! {
         #[setting(1751, "kafka.streams", Streams, Switch)]
         pub uses_library: bool = true,
         /// How a consumer gets the state of a partition that it takes over. replay: it reads its input again from the
-        /// start. changelog: it reads output.topic, which is short if it is compacted. none: the state is lost.
+        /// start. changelog: it reads the first output.topic, which is short if it is compacted. none: the state is
+        /// lost. The changelog of a merge is its input.
         #[setting(1755, "state.restore", Streams, Choice(&["replay", "changelog", "none"]))]
         pub restore: Restore = Restore::Replay,
         /// How long a consumer needs to restore one record. It processes no new ones meanwhile.
@@ -114,7 +119,13 @@ impl StreamConfig {
     /// Whether the application has a state.
     #[inline]
     pub fn is_stateful(&self) -> bool {
-        matches!(self.operation, Operation::Count | Operation::Join)
+        self.has_counts() || self.operation == Operation::Join
+    }
+
+    /// Whether its state and its results are counts. The sequence number of such a result is its count.
+    #[inline]
+    pub fn has_counts(&self) -> bool {
+        matches!(self.operation, Operation::Count | Operation::Merge)
     }
 
     /// Whether the application follows the rules of Kafka Streams.

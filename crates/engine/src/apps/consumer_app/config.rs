@@ -1,6 +1,6 @@
 //! The settings of one consumer's process.
 
-use super::Printing;
+use super::{Output, Printing};
 use crate::apps::application::{ApplicationConfig, Role};
 use std::sync::Arc;
 
@@ -12,6 +12,8 @@ pub struct ConsumerAppConfig {
     pub application: ApplicationConfig,
     /// Part of the application that this process belongs to.
     pub role: Role,
+    /// The topics that it writes its results to, in the order of `output.topic`.
+    pub outputs: Vec<Output>,
     /// Whether its deserializer knows a schema registry.
     pub has_registry: bool,
     /// Set for `kafka-console-consumer`.

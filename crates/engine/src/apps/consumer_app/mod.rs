@@ -15,11 +15,13 @@ mod failed_copy;
 mod failing;
 mod interval_commit;
 mod pace;
+mod partial_counts;
 mod pausing;
 mod poll;
 mod printer;
 mod processing;
 mod restore;
+mod results;
 mod seek_back;
 mod sending_on;
 mod stopped;
@@ -33,9 +35,10 @@ pub use config::ConsumerAppConfig;
 pub use dead_letters::HeldDeadLetter;
 pub use failed_copy::FailedCopy;
 pub use printer::{PrintedRecords, Printer, Printing};
+pub use results::Output;
 pub use store::{Store, Windows};
 
-use crate::apps::application::{Exception, Handover, ProducerCall, Role};
+use crate::apps::application::{Handover, ProducerCall, Role};
 use crate::base::{BrokerId, NodeId};
 use crate::client::common::Reader;
 use crate::client::consumer::{Consumer, ConsumerEvent};
@@ -141,8 +144,13 @@ impl ConsumerApp {
             Input::Command(NodeCommand::CrashAfter(call)) => self.state.transform.dies_after = Some(call),
             Input::Handover(handover) if self.by_hand.is_some() => self.keep_result(handover),
             Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, ctx),
-            Input::Handover(Handover::Sent { ticket, stored }) if self.guarantee().is_none() => {
-                self.on_sent_on(ticket, stored.map_err(Exception::code), ctx);
+            Input::Handover(Handover::Sent { ticket, stored })
+                if self.guarantee().is_none() || self.state.sending.awaits(ticket) =>
+            {
+                self.on_sent_on(ticket, stored, ctx);
+            }
+            Input::Handover(Handover::Refused { ticket, thrown }) if self.state.sending.awaits(ticket) => {
+                self.on_sent_on(ticket, Err(thrown.class), ctx);
             }
             Input::Handover(Handover::Sent {
                 stored: Err(exception), ..

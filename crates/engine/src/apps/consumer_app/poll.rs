@@ -48,6 +48,8 @@ pub(super) struct AppState {
     pub(super) failed: Option<(u32, Micros)>,
     /// Set between a failed attempt and the seek back to its record.
     pub(super) back_off: Option<BackOff>,
+    /// The number of the last `send()`.
+    pub(super) last_ticket: u32,
     pub(super) sending: SendingOn,
     /// At most one for each partition. The consumer may be past the record by now.
     pub(super) failed_copies: Vec<FailedCopy>,

@@ -36,7 +36,7 @@ impl ConsumerApp {
             .metadata()
             .image()
             .and_then(|image| image.topic(&stream.table));
-        let is_kept = |topic| stream.operation == Operation::Count || table.is_some_and(|(table, _)| table == topic);
+        let is_kept = |topic| stream.has_counts() || table.is_some_and(|(table, _)| table == topic);
         let owned = || self.consumer.owned().filter(|owned| is_kept(owned.partition.topic));
         let (stores, restoring) = (&mut self.state.stores, &mut self.state.restoring);
         stores.retain(|store| owned().any(|owned| (owned.partition, owned.since) == (store.partition, store.since)));
@@ -58,7 +58,7 @@ impl ConsumerApp {
                 let topic = match stream.operation {
                     Operation::Join => stream.table.as_str().into(),
                     _ if is_replay => self.consumer.config().topics[0].clone(),
-                    _ => config.application.output_topic.as_str().into(),
+                    _ => config.application.output_topics().next().unwrap_or_default().into(),
                 };
                 let restoring = restoring.get_or_insert_with(|| {
                     ctx.record_as_cause(Fact::RestoreBegun {
@@ -124,7 +124,7 @@ impl ConsumerApp {
         *busy = ctx.now().max(*busy) + read.len() as u64 * stream.restore_us;
         let windows = Windows::new(stream);
         for read in read {
-            let (row, counted) = (self.key_of(&read.record), self.key_in_stream(&read.record));
+            let (row, counted) = (self.key_of(&read.record, ctx), self.key_in_stream(&read.record, ctx));
             let mut stores = self.state.stores.iter_mut();
             let Some(store) = stores.find(|store| store.partition.index == read.partition.index) else {
                 continue;
@@ -132,6 +132,10 @@ impl ConsumerApp {
             match (stream.operation, stream.restore, row) {
                 (_, _, None) => {}
                 (Operation::Join, _, Some(key)) => store.set_row(key, &read.record),
+                (Operation::Merge, ..) => {
+                    let subject = ctx.dictionary().plain(read.record.subject);
+                    store.merge(subject, (&read.record, read.timestamp), windows);
+                }
                 (_, Restore::Replay, _) => {
                     let update = counted.and_then(|key| store.count(key, read.timestamp, windows));
                     if let Some(update) = update.filter(|_| stream.emit != Emit::Updates) {
@@ -159,7 +163,10 @@ impl ConsumerApp {
                 stream.is_kafka_streams() && (stream.has_repartition || consumer.protocol != Protocol::Classic);
             (checks && inputs().min() != inputs().max()).then_some(StreamRefusal::Join)
         } else {
-            let differs = count(&application.output_topic)
+            let differs = application
+                .output_topics()
+                .next()
+                .and_then(count)
                 .zip(inputs().max())
                 .is_some_and(|(own, tasks)| own != tasks);
             (stream.restore == Restore::Changelog && differs).then_some(StreamRefusal::Changelog)

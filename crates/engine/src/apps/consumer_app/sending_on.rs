@@ -3,12 +3,12 @@
 //!
 //! The offset of such a record is committed only after the record is stored at its destination. After a crash between
 //! the two steps the record is sent again. This is at-least-once delivery, as always in Kafka when two topics are
-//! written without a transaction.
+//! written without a transaction. With `exactly_once_v2`, the copy and the offset are in the transaction of the poll.
 
 use super::poll::Phase;
 use super::processing::InHand;
 use super::{ConsumerApp, FailedCopy};
-use crate::apps::application::{Destination, Handover, Partitioning, RelayedRecord};
+use crate::apps::application::{Destination, Exception, Handover, Partitioning, RelayedRecord};
 use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
 use crate::log::size::estimate_upper_bound;
 use crate::log::{FailureWhy, RetryHeaders};
@@ -19,7 +19,6 @@ use crate::trace::Fact;
 /// hand.
 #[derive(Debug, Clone, Default)]
 pub(super) struct SendingOn {
-    last_ticket: u32,
     under_way: Vec<UnderWay>,
     /// Whether commits do not wait for the relay, which is a deliberate bug ([`Bug::CommittedBeforeStored`]).
     is_not_awaited: bool,
@@ -37,6 +36,16 @@ struct UnderWay {
 impl SendingOn {
     pub(super) fn is_empty(&self) -> bool {
         self.under_way.is_empty() || self.is_not_awaited
+    }
+
+    /// Whether that `send()` was one of a copy that is on its way.
+    pub(super) fn awaits(&self, ticket: u32) -> bool {
+        self.under_way.iter().any(|sent| sent.relayed.ticket == ticket)
+    }
+
+    /// Forgets the copies, because their records are read again.
+    pub(super) fn clear(&mut self) {
+        self.under_way.clear();
     }
 
     /// Whether the copy of that record is on its way.
@@ -81,7 +90,9 @@ impl ConsumerApp {
         }
         self.hand_to_relay(hand, to, headers, ctx);
         self.pass(hand);
-        if self.phase() == Phase::Processing && self.may_be_too_large(hand, headers, ctx) {
+        // In a transaction, a copy that is refused takes the later records with it.
+        let may_be_overtaken = self.phase() == Phase::Processing && !self.config.application.has_transactions();
+        if may_be_overtaken && self.may_be_too_large(hand, headers, ctx) {
             self.settle();
         }
     }
@@ -97,16 +108,17 @@ impl ConsumerApp {
 
     /// Calls `send()` of the producer in this process.
     pub(super) fn hand_to_relay(&mut self, hand: &InHand, to: Destination, headers: RetryHeaders, ctx: &mut AppCtx) {
+        let ticket = self.next_ticket();
         let sending = &mut self.state.sending;
         sending.is_not_awaited = ctx.has_bug(Bug::CommittedBeforeStored);
-        sending.last_ticket = sending.last_ticket.wrapping_add(1);
         let relayed = RelayedRecord {
-            ticket: sending.last_ticket,
+            ticket,
             to,
             partition: Partitioning::Index(headers.original_partition.index),
             record: hand.record,
             headers: Some(headers.sized(&self.config.original_topic)),
             timestamp: None,
+            source: None,
         };
         sending.under_way.push(UnderWay {
             from: hand.partition,
@@ -138,7 +150,7 @@ impl ConsumerApp {
     pub(super) fn on_sent_on(
         &mut self,
         ticket: u32,
-        stored: Result<(PartitionId, Offset), ErrorCode>,
+        stored: Result<(PartitionId, Offset), Exception>,
         ctx: &mut AppCtx,
     ) {
         let under_way = &self.state.sending.under_way;
@@ -147,7 +159,7 @@ impl ConsumerApp {
         };
         match stored {
             Ok(place) => self.on_copy_stored(index, place, ctx),
-            Err(error) => self.on_copy_failed(index, error, ctx),
+            Err(exception) => self.on_copy_failed(index, exception, ctx),
         }
         if self.phase() == Phase::Flushing && self.state.sending.is_empty() {
             self.settle();
@@ -173,12 +185,15 @@ impl ConsumerApp {
             .pass_on(done.from, done.offset, &done.relayed.record);
     }
 
-    /// Sends the copy again if that may help. Otherwise the partition stops at the record.
-    fn on_copy_failed(&mut self, index: usize, error: ErrorCode, ctx: &mut AppCtx) {
+    /// Sends the copy again if that may help. Otherwise the partition stops at the record. A transaction fails
+    /// as it does with a result.
+    fn on_copy_failed(&mut self, index: usize, exception: Exception, ctx: &mut AppCtx) {
+        let (error, has_transactions) = (exception.code(), self.config.application.has_transactions());
         let sent = self.state.sending.under_way[index].clone();
         let (to, record) = (sent.relayed.to, sent.relayed.record);
         // A send that fails at once would fail at once again. Spring's handler never sends a copy again.
         let is_resent = sent.sent_us < ctx.now()
+            && !has_transactions
             && !matches!(
                 error,
                 ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge | ErrorCode::InvalidRecord
@@ -193,6 +208,10 @@ impl ConsumerApp {
             error,
             is_resent,
         });
+        if has_transactions {
+            self.state.sending.under_way.remove(index);
+            return self.on_result_failed(exception, ctx);
+        }
         let copy = FailedCopy {
             partition: sent.from,
             offset: sent.offset,

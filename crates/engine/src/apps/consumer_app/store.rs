@@ -1,6 +1,7 @@
 //! The state that an application keeps for one partition (`StateStore`).
 
 use super::emit::{Unwritten, Update};
+use super::partial_counts::PartialCounts;
 use crate::apps::application::StreamConfig;
 use crate::base::{KeyId, PartitionId};
 use crate::log::{Timestamp, timestamp_from_millis};
@@ -71,6 +72,8 @@ pub struct Store {
     /// Whether it is complete, so that new records may be added.
     pub is_restored: bool,
     pub(super) unwritten: Unwritten,
+    /// With a merge: what the counts are made of.
+    pub(super) partials: PartialCounts,
 }
 
 impl Store {
@@ -83,6 +86,7 @@ impl Store {
             stream_time: Timestamp::MIN,
             is_restored: false,
             unwritten: Unwritten::default(),
+            partials: PartialCounts::default(),
         }
     }
 
@@ -125,7 +129,7 @@ impl Store {
         self.stream_time = Timestamp::MIN;
     }
 
-    fn delete_windows(&mut self, is_old: impl Fn(Timestamp) -> bool) {
+    pub(super) fn delete_windows(&mut self, is_old: impl Fn(Timestamp) -> bool) {
         while let Some(first) = self.counts.first_entry().filter(|first| is_old(first.key().0)) {
             self.expired += u64::from(first.remove());
         }

@@ -1,4 +1,4 @@
-//! What a stream application does with each record: it maps, repartitions, counts or joins.
+//! What a stream application does with each record: it maps, repartitions, counts, merges or joins.
 
 use super::ConsumerApp;
 use super::emit::Update;
@@ -26,37 +26,42 @@ impl ConsumerApp {
             }
             match self.config.application.stream.operation {
                 Operation::None => {}
-                Operation::Map => self.send_result(Partitioning::ByKey, record, Some(timestamp), ctx),
+                Operation::Map => self.pass_on(partition, record, timestamp, ctx),
                 Operation::Repartition => {
-                    let key = Some(subject);
-                    self.send_result(Partitioning::ByKey, Record { key, ..record }, Some(timestamp), ctx);
+                    let key = Some(ctx.dictionary().original(subject));
+                    self.pass_on(partition, Record { key, ..record }, timestamp, ctx);
                 }
-                Operation::Count => self.count(partition.index, &record, timestamp, ctx),
-                Operation::Join => self.join(partition, &record, ctx),
+                Operation::Count | Operation::Merge => self.count(partition.index, &record, timestamp, ctx),
+                Operation::Join => self.join(partition, &record, timestamp, ctx),
             }
         }
     }
 
+    fn pass_on(&mut self, from: PartitionId, record: Record, timestamp: Timestamp, ctx: &mut AppCtx) {
+        self.send_result((from, Partitioning::ByKey), record, Some(timestamp), ctx);
+    }
+
     /// What a record is counted or looked up by. Kafka Streams takes its key, and an application by hand its subject.
-    pub(super) fn key_of(&self, record: &Record) -> Option<KeyId> {
+    pub(super) fn key_of(&self, record: &Record, ctx: &AppCtx) -> Option<KeyId> {
         if self.is_kafka_streams() {
             record.key
         } else {
-            Some(record.subject)
+            Some(ctx.dictionary().original(record.subject))
         }
     }
 
     /// The key of a record of the stream. `None` if Kafka Streams drops it: without a key, or without a value unless it
     /// is counted in windows.
-    pub(super) fn key_in_stream(&self, record: &Record) -> Option<KeyId> {
+    pub(super) fn key_in_stream(&self, record: &Record, ctx: &AppCtx) -> Option<KeyId> {
         let stream = &self.config.application.stream;
         let has_windows = stream.operation == Operation::Count && stream.window_us > 0;
         let needs_value = stream.is_kafka_streams() && !has_windows;
-        self.key_of(record).filter(|_| !(needs_value && record.is_tombstone()))
+        self.key_of(record, ctx)
+            .filter(|_| !(needs_value && record.is_tombstone()))
     }
 
     fn count(&mut self, task: u16, record: &Record, timestamp: Timestamp, ctx: &mut AppCtx) {
-        let Some(key) = self.key_in_stream(record) else {
+        let Some(key) = self.key_in_stream(record, ctx) else {
             return drop_incomplete(record, ctx);
         };
         let (has_output, stream) = (self.guarantee().is_some(), &self.config.application.stream);
@@ -64,7 +69,12 @@ impl ConsumerApp {
             return;
         };
         let windows = Windows::new(stream);
-        let Some(update) = store.count(key, timestamp, windows) else {
+        let update = if stream.operation == Operation::Merge {
+            store.merge(ctx.dictionary().plain(record.subject), (record, timestamp), windows)
+        } else {
+            store.count(key, timestamp, windows)
+        };
+        let Some(update) = update else {
             ctx.downstream.stream.late += 1;
             let (subject, sequence) = (record.subject, record.sequence);
             ctx.record(Fact::LateRecordDropped { subject, sequence });
@@ -73,13 +83,14 @@ impl ConsumerApp {
         if !has_output {
             return;
         }
+        let from = store.partition;
         if !stream.is_kafka_streams() {
-            self.write_counts(task, &[update], ctx);
+            self.write_counts(from, &[update], ctx);
         } else if stream.emit == Emit::OnWindowClose {
             let closed = store.unwritten.on_window_close(update, windows, ctx.now());
-            self.write_counts(task, &closed, ctx);
+            self.write_counts(from, &closed, ctx);
         } else {
-            store.unwritten.put(update, ctx.dictionary().key_bytes(key));
+            store.unwritten.put(update, ctx.dictionary().key_bytes(update.key));
             let (most, all) = (stream.cache_bytes, self.state.stores.iter());
             if all.map(|store| store.unwritten.cache_bytes).sum::<u64>() > most {
                 self.flush_cache(task, ctx);
@@ -100,12 +111,12 @@ impl ConsumerApp {
 
     fn flush_cache(&mut self, task: u16, ctx: &mut AppCtx) {
         if let Some(store) = self.state.stores.iter_mut().find(|store| store.partition.index == task) {
-            let updates = store.unwritten.flush(&self.config.application.stream);
-            self.write_counts(task, &updates, ctx);
+            let (from, updates) = (store.partition, store.unwritten.flush(&self.config.application.stream));
+            self.write_counts(from, &updates, ctx);
         }
     }
 
-    fn write_counts(&mut self, task: u16, updates: &[Update], ctx: &mut AppCtx) {
+    fn write_counts(&mut self, from: PartitionId, updates: &[Update], ctx: &mut AppCtx) {
         // The timestamp tells the window. Kafka Streams has that in the key, too.
         let has_timestamps = self.is_kafka_streams() || self.config.application.stream.window_us > 0;
         for update in updates {
@@ -118,7 +129,7 @@ impl ConsumerApp {
                 timestamp_delta_us: 0,
             };
             self.send_result(
-                Partitioning::Index(task),
+                (from, Partitioning::Index(from.index)),
                 record,
                 has_timestamps.then_some(update.timestamp),
                 ctx,
@@ -126,13 +137,14 @@ impl ConsumerApp {
         }
     }
 
-    /// A task of Kafka Streams knows only the rows of its own partition, even if its process has the others.
-    fn join(&mut self, partition: PartitionId, record: &Record, ctx: &mut AppCtx) {
+    /// A task of Kafka Streams knows only the rows of its own partition, even if its process has the others. A record
+    /// that has a row is a result, as in an inner join.
+    fn join(&mut self, partition: PartitionId, record: &Record, timestamp: Timestamp, ctx: &mut AppCtx) {
         let table = self.state.stores.iter().position(|store| store.partition == partition);
         let key = if table.is_some() {
-            self.key_of(record)
+            self.key_of(record, ctx)
         } else {
-            self.key_in_stream(record)
+            self.key_in_stream(record, ctx)
         };
         let Some(key) = key else {
             return drop_incomplete(record, ctx);
@@ -150,6 +162,9 @@ impl ConsumerApp {
             sequence: record.sequence,
             is_found,
         });
+        if is_found {
+            self.pass_on(partition, *record, timestamp, ctx);
+        }
     }
 
     /// The stores of the application, one for each partition.

@@ -3,7 +3,7 @@
 
 use super::ConsumerApp;
 use super::processing::InHand;
-use crate::apps::application::{Destination, Partitioning};
+use crate::apps::application::Partitioning;
 use crate::node::AppCtx;
 use crate::trace::FatalError;
 
@@ -25,7 +25,8 @@ impl ConsumerApp {
     /// The producer of the results writes the dead letter. So it is aborted together with them.
     pub(super) fn send_stream_dead_letter(&mut self, hand: &InHand, ctx: &mut AppCtx) {
         if self.is_kafka_streams() && !self.config.application.stream.dead_letter_topic.is_empty() {
-            self.send_to((Destination::Output(1), Partitioning::ByKey), hand.record, None, ctx);
+            let after_outputs = self.config.outputs.len();
+            self.send_to(after_outputs, (Partitioning::ByKey, None), hand.record, None, ctx);
         }
     }
 }

@@ -2,15 +2,14 @@
 //!
 //! Its thread makes one call of its producer after the other. With exactly-once these are `beginTransaction`, `send`,
 //! `sendOffsetsToTransaction` and `commitTransaction` for each poll. Otherwise it flushes, and then commits its
-//! offsets.
+//! offsets. The same producer writes its retries and dead letters, and the consumers of its retry topics do all this,
+//! too.
 
 use super::ConsumerApp;
 use super::poll::Phase;
-use crate::apps::application::{
-    CallName, Destination, Exception, Guarantee, Handover, Partitioning, ProducerCall, RelayedRecord, Thrown,
-};
+use crate::apps::application::{CallName, Exception, Guarantee, Handover, Partitioning, ProducerCall, Thrown};
 use crate::base::{ErrorCode, NodeId, OffsetAndMetadata, PartitionId};
-use crate::log::{Record, Timestamp};
+use crate::log::Record;
 use crate::node::{AppCtx, AppTimer};
 use crate::trace::{Fact, FatalError};
 use crate::wire::OffsetCommitRequest;
@@ -18,7 +17,6 @@ use crate::wire::OffsetCommitRequest;
 /// The state of the application between the calls of one poll.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Transform {
-    last_ticket: u32,
     /// The next call, which the thread makes as soon as it runs.
     next: Option<ProducerCall>,
     /// Whether a result of this poll could not be stored.
@@ -40,7 +38,7 @@ impl ConsumerApp {
     #[inline]
     pub(super) fn guarantee(&self) -> Option<Guarantee> {
         let application = &self.config.application;
-        (!application.output_topic.is_empty()).then_some(application.guarantee)
+        application.has_output().then_some(application.guarantee)
     }
 
     /// The application starts: with transactions, it polls only after `initTransactions()` has returned.
@@ -68,41 +66,15 @@ impl ConsumerApp {
     pub(super) fn write_results(&mut self, from: PartitionId, records: &[Record], ctx: &mut AppCtx) {
         for record in records {
             if self.guarantee() == Some(Guarantee::Outbox) {
-                ctx.downstream.outbox.insert(from, *record);
+                let input = self.consumer.topic_index(from.topic);
+                ctx.downstream.outbox.insert(input, from, *record);
+                if self.config.application.sends_on() {
+                    ctx.downstream.outbox.take_over(from, record);
+                }
             } else {
-                self.send_result(Partitioning::Index(from.index), *record, None, ctx);
+                self.send_result((from, Partitioning::Index(from.index)), *record, None, ctx);
             }
         }
-    }
-
-    pub(super) fn send_result(
-        &mut self,
-        partition: Partitioning,
-        record: Record,
-        timestamp: Option<Timestamp>,
-        ctx: &mut AppCtx,
-    ) {
-        self.send_to((Destination::Output(0), partition), record, timestamp, ctx);
-    }
-
-    pub(super) fn send_to(
-        &mut self,
-        (to, partition): (Destination, Partitioning),
-        record: Record,
-        timestamp: Option<Timestamp>,
-        ctx: &mut AppCtx,
-    ) {
-        self.state.transform.last_ticket += 1;
-        let result = RelayedRecord {
-            ticket: self.state.transform.last_ticket,
-            to,
-            partition,
-            record,
-            headers: None,
-            timestamp,
-        };
-        let relay = NodeId::Relay(ctx.me().number());
-        ctx.hand_over(relay, Handover::Send(Box::new(result)));
     }
 
     /// A result that its topic never takes ends the application, as in Kafka Streams. After other errors it tries
@@ -136,8 +108,9 @@ impl ConsumerApp {
         if call == ProducerCall::Flush && self.guarantee() == Some(Guarantee::Outbox) {
             let mut rows = ctx.downstream.outbox.rows().to_vec();
             rows.retain(|(from, _)| self.consumer.slot(*from).is_some());
-            rows.iter()
-                .for_each(|(from, record)| self.send_result(Partitioning::Index(from.index), *record, None, ctx));
+            for (from, record) in &rows {
+                self.send_result((*from, Partitioning::Index(from.index)), *record, None, ctx);
+            }
             self.state.transform.publishing = rows;
         }
         let relay = NodeId::Relay(ctx.me().number());
@@ -187,6 +160,11 @@ impl ConsumerApp {
                 })));
             }
             _ if has_failed => self.return_to_committed(),
+            // A copy has failed during the flush, and is sent again.
+            _ if !self.state.sending.is_empty() => {
+                ctx.downstream.outbox.delete(&published);
+                self.call_next(ProducerCall::Flush);
+            }
             _ => {
                 ctx.downstream.outbox.delete(&published);
                 self.commit_processed();
@@ -200,6 +178,7 @@ impl ConsumerApp {
         (self.state.transform.has_failed, self.state.transform.is_in_transaction) = (false, false);
         self.state.interval.due_us = None;
         self.state.stores.clear();
+        self.state.sending.clear();
         self.consumer.seek_to_committed();
         self.consumer.enter_poll();
         if self.state.transform.gives_up {

@@ -34,7 +34,7 @@ impl<T> Writer<T> {
     /// `also` is a second topic, for [`Destination::Output`].
     pub(super) fn new(client: &SystemClient, also: Option<&str>) -> Self {
         let mut producer = Producer::new(1, client.config.clone(), client.bootstrap.clone());
-        producer.make_relay(also.into_iter().map(Into::into).collect(), None);
+        producer.make_relay(also.into_iter().map(Into::into).collect(), Vec::new(), None);
         Self {
             producer,
             pending: Vec::new(),
@@ -64,6 +64,7 @@ impl<T> Writer<T> {
             record,
             headers: None,
             timestamp,
+            source: None,
         };
         self.producer
             .on(Input::Handover(Handover::Send(Box::new(relayed))), ctx);

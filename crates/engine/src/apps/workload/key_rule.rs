@@ -140,7 +140,7 @@ impl Keying {
             for number in 0..each {
                 text.clear();
                 rule.write_key(&name, number, &mut text);
-                keys.push(dictionary.key(&text).ok_or(needed)?);
+                keys.push(dictionary.key_of_subject(&text, *subject).ok_or(needed)?);
             }
         }
         if let KeyRule::Compound { distribution, .. } = rule

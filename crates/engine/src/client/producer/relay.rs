@@ -21,6 +21,8 @@ pub(super) struct Relay {
     waiting: Vec<RelayedRecord>,
     /// Records in a batch: index of the partition, ordinal there, and ticket.
     batched: Vec<(u32, u32, u32)>,
+    /// Number of topics for results. They are the first of the further topics.
+    outputs: usize,
     /// Index of the dead-letter topic, which is the last of the further topics.
     dead_letters: usize,
     /// The records that the last response has named as invalid.
@@ -28,12 +30,12 @@ pub(super) struct Relay {
 }
 
 impl Producer {
-    /// Turns the producer into a relay that writes to these retry topics and to the dead-letter topic.
-    pub fn make_relay(&mut self, tiers: Vec<Arc<str>>, dead_letters: Option<Arc<str>>) {
-        self.relay.dead_letters = tiers.len() + 1;
-        let mut topics = tiers;
-        topics.extend(dead_letters);
-        self.metadata.write_also(topics);
+    /// Turns the producer into a relay that writes to these topics for results, retries and dead letters.
+    pub fn make_relay(&mut self, outputs: Vec<Arc<str>>, tiers: Vec<Arc<str>>, dead_letters: Option<Arc<str>>) {
+        self.relay.outputs = outputs.len();
+        self.relay.dead_letters = outputs.len() + tiers.len() + 1;
+        let topics = outputs.into_iter().chain(tiers).chain(dead_letters);
+        self.metadata.write_also(topics.collect());
     }
 
     /// Calls `send()` for a relayed record.
@@ -87,7 +89,7 @@ impl Producer {
         } = waiting[index].clone();
         let topic = match to {
             Destination::Main => 0,
-            Destination::Tier(tier) => usize::from(tier),
+            Destination::Tier(tier) => self.relay.outputs + usize::from(tier),
             Destination::Output(place) => usize::from(place) + 1,
             Destination::DeadLetters => self.relay.dead_letters,
         };
@@ -99,6 +101,7 @@ impl Producer {
                 place.map_or(choice, |place| available[place])
             }
             Partitioning::ByKey => to_positive(ctx.dictionary().key_hash(record.key.unwrap_or(record.subject))),
+            Partitioning::ByHashOf(key) => to_positive(ctx.dictionary().key_hash(key)),
         };
         let Some(place) = self.metadata.place(topic, partition) else {
             self.metadata.request_update();

@@ -1,7 +1,7 @@
 //! The catalogue of settings: all fields that [`config`](crate::base::config) declares as settings.
 
 use super::Setting;
-use super::forms::{OPTIONAL_NAME, form};
+use super::forms::{OPTIONAL_NAME, TOPIC_NAMES, form};
 use super::kind::SettingKind::{Choice, Distribution, Keys, Millis, Name, Switch};
 use super::kind::{Area, millis, number};
 use super::lists::{MoreGroup, MoreTopics};

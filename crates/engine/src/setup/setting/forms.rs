@@ -8,6 +8,7 @@ use crate::base::Micros;
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::setup::{Limits, decimal};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// Maximum number of keys in a list.
 pub const MAX_KEYS: usize = 10_000;
@@ -69,6 +70,12 @@ pub(super) const OPTIONAL_NAME: SettingKind = SettingKind::Form(SettingForm {
     },
 });
 const OPTIONAL_NAMES: &str = "up to 200 letters, digits, dots, underscores or hyphens, or empty for none";
+
+/// Names of topics in one text, with commas between them. An empty text means none.
+pub(super) const TOPIC_NAMES: SettingKind = SettingKind::Form(SettingForm {
+    allowed: <Vec<Arc<str>>>::ALLOWED,
+    canonical: |text| <Vec<Arc<str>>>::read(text).map(|names| names.write()),
+});
 
 /// Reads the parts of a comma-separated list. Returns `None` if one of them is invalid.
 pub(super) fn each<T>(text: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {

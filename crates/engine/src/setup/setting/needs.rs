@@ -51,7 +51,11 @@ const NEEDS: &[Need] = &[
         &["none", "repartition", "join", "map"],
     ),
     need(&["window.grace.ms"], "window.size.ms", &["0"]),
-    need(&["join."], "stream.operation", &["none", "repartition", "count", "map"]),
+    need(
+        &["join."],
+        "stream.operation",
+        &["none", "repartition", "count", "map", "merge"],
+    ),
     need(&["kafka.streams"], "stream.operation", &["none"]),
     need(&["late.ms"], "late.percent", &["0"]),
     need(

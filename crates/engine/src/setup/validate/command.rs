@@ -208,7 +208,13 @@ fn no_higher_than(
     } else {
         format!("{first} to {last}")
     };
-    let message = if is_none_of.is_empty() {
+    let message = if is_none_of.is_empty() && have(node) == 0 {
+        let action = write_action_for(command, ids).unwrap_or_default();
+        format!(
+            "{action}: there is no {}, and no other node of its kind",
+            ids.node(node)
+        )
+    } else if is_none_of.is_empty() {
         let action = write_action_for(command, ids).unwrap_or_default();
         format!("{action}: there is no {}, only {range}", ids.node(node))
     } else {

@@ -91,17 +91,12 @@ fn offsets_without_brokers(setup: &Setup) -> Option<String> {
 fn no_transaction_begins(setup: &Setup) -> Option<String> {
     let mut timeouts = Vec::new();
     for (index, group) in setup.groups.iter().enumerate() {
-        match (&group.application.output_topic[..], group.application.guarantee) {
+        match (group.application.has_output(), group.application.guarantee) {
             (_, Guarantee::AtLeastOnce) => {}
-            ("", _)
-                if setup
-                    .groups
-                    .iter()
-                    .all(|other| other.application.output_topic.is_empty()) =>
-            {
+            (false, _) if setup.groups.iter().all(|other| !other.application.has_output()) => {
                 return Some("processing.guarantee has no effect without an output.topic".to_owned());
             }
-            ("", _) | (_, Guarantee::Outbox) => {}
+            (false, _) | (_, Guarantee::Outbox) => {}
             (_, Guarantee::ExactlyOnce) => {
                 timeouts.push(setup.topics[setup.topics_of(index)[0]].producer.transaction_timeout_us);
             }

@@ -1,6 +1,6 @@
 //! Checks of the settings of stream applications.
 
-use super::transactions::{feeds, has_own_records};
+use super::outputs::feeds;
 use super::{SetupProblem, problem};
 use crate::apps::application::{Emit, Guarantee, Operation, Restore, StreamConfig};
 use crate::client::consumer::Protocol;
@@ -21,16 +21,23 @@ const OF_LIBRARY: [&str; 7] = [
 pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let application = &setup.groups[group].application;
     let (stream, inputs) = (&application.stream, setup.topics_of(group));
-    let output = setup
-        .find_topic(&application.output_topic)
-        .map(|topic| &setup.topics[topic]);
+    let first_output = setup.outputs_of(group).next();
+    let output = first_output.map(|topic| &setup.topics[topic]);
+    let has_other_writers = first_output.is_some_and(|topic| setup.source_name(group, inputs[0], topic).is_some());
     let has_changelog = stream.operation == Operation::Count && stream.restore == Restore::Changelog;
     let is_table = |topic: &usize| setup.topics[*topic].name == stream.table;
     let tasks = inputs.iter().map(|topic| setup.topics[*topic].partitions).max();
     let holds_back = stream.emit != Emit::Updates && stream.is_kafka_streams();
     let message = match (stream.operation, output) {
         (Operation::None, _) => return Ok(()),
-        _ if application.sends_on() => "a stream application cannot have retry topics or dead letters",
+        _ if application.sends_on() && stream.is_stateful() => {
+            "a step with a state cannot have retry topics or dead letters: their consumers do not have that state. Let \
+             an application before it handle the records that fail"
+        }
+        _ if application.sends_on() && stream.uses_library => {
+            "Kafka Streams has no retry topics, and its dead letters go to errors.dead.letter.queue.topic.name: use \
+             that, or set kafka.streams=false"
+        }
         (_, Some(_)) if application.guarantee == Guarantee::Outbox => "a stream application has no outbox",
         (Operation::Repartition, None) => "stream.operation=repartition needs an output.topic",
         (Operation::Map, None) => "stream.operation=map needs an output.topic",
@@ -38,6 +45,7 @@ pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem>
             "a count of several topics needs Kafka Streams, and another state.restore than replay"
         }
         (_, None) if has_changelog => "state.restore=changelog needs an output.topic, which is the changelog",
+        _ if has_changelog && has_other_writers => "only the application itself may write its changelog",
         (_, Some(output)) if has_changelog && Some(output.partitions) != tasks => {
             "the changelog needs as many partitions as the input"
         }
@@ -74,10 +82,10 @@ pub(super) fn dead_letters(setup: &Setup, group: usize) -> Result<(), SetupProbl
     let has_other_writer = written.filter(|topic| topic == name).count() > 1;
     let wrong = match setup.find_topic(name) {
         None => "there is no such topic: add it to more.topics",
-        Some(_) if application.output_topic.is_empty() => "the application has no output.topic, and so no producer",
+        Some(_) if !application.has_output() => "the application has no output.topic, and so no producer",
         // A record is known by its key and its number, so only one source may count them.
-        Some(topic) if has_other_writer || has_own_records(setup, topic) => "other records are written there, too",
-        Some(topic) if feeds(setup, topic, group, setup.topics.len()) => "its records come back to this group",
+        Some(topic) if has_other_writer || setup.has_own_records(topic) => "other records are written there, too",
+        Some(topic) if feeds(setup, topic, group) => "its records come back to this group",
         Some(_) => return Ok(()),
     };
     problem(

@@ -36,7 +36,7 @@ pub(super) fn service(setup: &Setup) -> Result<(), SetupProblem> {
         _ if name.is_empty() => return Ok(()),
         None => format!("service.topic is {name}, but there is no such topic"),
         // A record is known by its key and its number, so only one source may count them.
-        Some(topic) if super::transactions::has_own_records(setup, topic) || is_output(setup, name) => {
+        Some(topic) if setup.has_own_records(topic) || is_output(setup, name) => {
             format!("service.topic is {name}, where others write, too: set its rate to 0")
         }
         Some(topic) if setup.topics[topic].workload.keys.is_empty() => {
@@ -57,6 +57,12 @@ fn is_output(setup: &Setup, topic: &str) -> bool {
         .any(|group| group.application.written_topics().any(|name| name == topic))
 }
 
+/// Whether the group's results can have the name of their source in their subject.
+fn makes_subjects(setup: &Setup, group: usize) -> bool {
+    let (input, mut outputs) = (setup.topics_of(group)[0], setup.outputs_of(group));
+    outputs.any(|output| setup.is_merged(output) || setup.source_name(group, input, output).is_some())
+}
+
 pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
     let (name, copy) = (&setup.systems.regions.topic, setup.systems.regions.copy());
     let message = match (setup.find_topic(name), setup.find_topic(&copy)) {
@@ -71,10 +77,15 @@ pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
         (Some(topic), Some(other)) if setup.topics[topic].partitions != setup.topics[other].partitions => {
             format!("{copy} needs as many partitions as {name}")
         }
-        (_, Some(other)) if super::transactions::has_own_records(setup, other) || is_output(setup, &copy) => {
+        (_, Some(other)) if setup.has_own_records(other) || is_output(setup, &copy) => {
             format!("only MirrorMaker may write to {copy}: set its rate to 0")
         }
         (Some(topic), Some(other)) => match setup.groups_of(topic).next() {
+            // Only east adds subjects to the dictionary.
+            Some(group) if makes_subjects(setup, group) => format!(
+                "the first group of {name} runs in both regions, and can write only counts here, to a topic that has \
+                 no other writer and no merge"
+            ),
             Some(group) if setup.topics_of(group).contains(&other) => return Ok(()),
             _ => format!("the first group of {name} must read {copy}, too: add it to group.topics"),
         },

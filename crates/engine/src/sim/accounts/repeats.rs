@@ -3,7 +3,7 @@
 //! The ledger knows a producer's record by its ordinal. An application that repeats its work sends a new record with
 //! the same content, so these count by their identity.
 
-use crate::apps::application::{Operation, Sink};
+use crate::apps::application::Sink;
 use crate::base::{NodeId, Offset, grown};
 use crate::log::Log;
 use crate::sim::Focus;
@@ -20,10 +20,8 @@ pub(super) struct Repeats {
 impl Repeats {
     /// Whether the topic has such records. In a changelog, the same count can come again in another window.
     pub(super) fn are_possible(topic: Focus) -> bool {
-        let mut applications = topic.setup.groups.iter().map(|group| &group.application);
-        topic.writes().relayed > 0
-            && !applications
-                .any(|own| own.stream.operation == Operation::Count && own.output_topic == topic.topic().name)
+        let mut writers = topic.setup.writers_of(topic.topic);
+        topic.writes().relayed > 0 && !writers.any(|group| topic.setup.groups[group].application.stream.has_counts())
     }
 
     /// Reads the new records of a partition, up to the first open transaction.

@@ -2,7 +2,7 @@
 //! faults of the downstream service.
 
 use crate::apps::application::{ApplicationConfig, CommitStrategy, Guarantee, Poison, PoisonWhat, Role};
-use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig};
+use crate::apps::consumer_app::{ConsumerApp, ConsumerAppConfig, Output};
 use crate::assignor::Strategy;
 use crate::base::{EventId, KeyId, NodeId, Offset, Random, ServerAssignor};
 use crate::client::consumer::{Consumer, ConsumerConfig};
@@ -55,25 +55,26 @@ impl World {
     pub(crate) fn relay_of(&self, number: u8) -> Option<(Producer, Random)> {
         let group = self.application_of(NodeId::Relay(number))?;
         let config = &self.setup.groups[group];
-        let output = &config.application.output_topic;
-        if !config.application.sends_on() && output.is_empty() {
+        // The application of this process: one that holds dead letters writes no results.
+        let application = &self.consumer_app(number)?.config().application;
+        if !application.sends_on() && !application.has_output() {
             return None;
         }
-        let mut producer = if output.is_empty() {
-            self.setup.copy_producer(group)
-        } else {
+        let mut producer = if application.has_output() {
             ProducerConfig {
                 acks: Acks::All,
                 ..self.setup.topics[self.setup.topics_of(group)[0]].producer.clone()
             }
+        } else {
+            self.setup.copy_producer(group)
         };
         producer.topic = self.setup.topic_for(group, Role::Main).into();
         producer.credentials = Credentials::Valid;
         producer.transactional_id = "".into();
         producer.client_id = config.consumer.client_id.clone();
-        if !output.is_empty() && config.application.guarantee == Guarantee::ExactlyOnce {
+        if application.has_transactions() {
             // A process that has ended is replaced at once, so the time of that tells the starts apart.
-            let start = if config.application.has_new_id_at_restart {
+            let start = if application.has_new_id_at_restart {
                 format!("-{}", self.now / 1000)
             } else {
                 String::new()
@@ -84,14 +85,10 @@ impl World {
         }
         let mut relay = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
         let topic = |role| self.setup.topic_for(group, role).into();
-        let tiers = (1..=config.application.tiers()).map(|tier| topic(Role::Retry(tier)));
         relay.make_relay(
-            if output.is_empty() {
-                tiers.collect()
-            } else {
-                config.application.written_topics().map(Into::into).collect()
-            },
-            Some(topic(Role::DeadLetter)).filter(|_| config.application.has_dead_letters()),
+            application.written_topics().map(Into::into).collect(),
+            (1..=application.tiers()).map(|tier| topic(Role::Retry(tier))).collect(),
+            Some(topic(Role::DeadLetter)).filter(|_| application.has_dead_letters()),
         );
         let random = Random::named(self.setup.seed, &NodeId::Relay(number).to_string());
         Some((relay, random))
@@ -142,7 +139,15 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
     let (mut consumer, mut application) = (own.consumer.clone(), own.application.clone());
     let topics = setup.topics_of(group).into_iter();
     consumer.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
-    if !application.output_topic.is_empty() {
+    application.stream = setup.stream_of(group);
+    if role != Role::Main && application.has_transactions() {
+        // After an abort, the record of a copy is read again from where it was.
+        consumer.isolation = IsolationLevel::ReadCommitted;
+    }
+    if role == Role::DeadLetter {
+        application.output_topic.clear();
+    }
+    if application.has_output() {
         // Its results must be stored before any of its offsets.
         (application.commit, consumer.auto_commit) = (CommitStrategy::EachPoll, false);
     }
@@ -160,7 +165,9 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
         }
         consumer.auto_commit &= role != Role::DeadLetter;
     }
+    let outputs = application.output_topics().filter_map(|name| setup.find_topic(name));
     let config = ConsumerAppConfig {
+        outputs: outputs.map(|topic| output(setup, group, topic)).collect(),
         application,
         role,
         has_registry: setup.systems.has_registry,
@@ -172,6 +179,17 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
         Arc::new(config),
         Consumer::new(number, Arc::new(consumer), bootstrap(setup)),
     )
+}
+
+/// How a group writes one of its output topics.
+fn output(setup: &Setup, group: usize, topic: usize) -> Output {
+    let inputs = setup.topics_of(group);
+    let source = |input: &usize| setup.source_name(group, *input, topic).map(Arc::from);
+    let tasks = inputs.iter().map(|input| setup.topics[*input].partitions).max();
+    Output {
+        sources: inputs.iter().map(source).collect(),
+        merged_tasks: tasks.filter(|_| setup.is_merged(topic)),
+    }
 }
 
 /// Kafka Streams sets these itself, whatever its user has set (`StreamsConfig`).

@@ -1,6 +1,6 @@
 //! The source of a topic's records: its rate, subjects and keys, and the commands that change them.
 
-use crate::apps::workload::{Burst, KeyDistribution, KeyRule, KeySampler, Keying, SendLimit, Subjects};
+use crate::apps::workload::{Burst, KeyDistribution, KeyRule, KeySampler, Keying, Rate, SendLimit, Subjects};
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
 use crate::client::producer::ListedRecord;
 use crate::log::timestamp_from_millis;
@@ -37,10 +37,13 @@ impl Source {
     pub(crate) fn new(topic: &TopicSetup, dictionary: &mut Dictionary) -> Self {
         let workload = &topic.workload;
         let keys: Vec<KeyId> = workload.keys.iter().filter_map(|key| dictionary.key(key)).collect();
+        // A topic without producers may have inherited a rate.
+        let rate = Some(workload.rate.clone()).filter(|_| topic.producers > 0);
+        let Rate { per_second, bursts } = rate.unwrap_or_default();
         let mut source = Self {
             subjects: Subjects::default(),
-            per_second: workload.rate.per_second,
-            bursts: workload.rate.bursts.clone(),
+            per_second,
+            bursts,
             told: None,
             known: keys.clone(),
             keys,
@@ -143,6 +146,9 @@ impl World {
 
     /// Schedules the start of a topic's producers, and its bursts.
     pub(crate) fn start_producers(&mut self, topic: usize, cause: EventId) {
+        if self.setup.topics[topic].producers == 0 {
+            return;
+        }
         let at = self.setup.topics[topic].producers_start_us.max(self.now);
         for node in self.setup.producers_of(topic).map(NodeId::Producer) {
             self.queue.push(at, Due::Start { node, cause });

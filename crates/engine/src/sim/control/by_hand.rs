@@ -29,7 +29,7 @@ impl World {
         let (node, relay) = (NodeId::Consumer(number), NodeId::Relay(number));
         let random = |node: NodeId| Random::named(self.setup.seed, &node.to_string());
         let mut producer = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
-        producer.make_relay(topics, None);
+        producer.make_relay(topics, Vec::new(), None);
         let consumer = Consumer::new(number, Arc::new(consumer), bootstrap(&self.setup));
         let app = ConsumerApp::new(Arc::default(), consumer).by_hand();
         self.nodes.consumers.push((app, random(node)));

@@ -33,6 +33,9 @@ impl World {
         let topic_name: Arc<str> = self.setup.topics[topic].name.as_str().into();
         let request = match action {
             Command::For { .. } => return self.had_no_effect(command, "an action has at most one name in front"),
+            Command::Rate(1..) | Command::Send { .. } if self.setup.topics[topic].producers == 0 => {
+                return self.had_no_effect(command, "the topic has no producers");
+            }
             Command::Rate(per_second) => return self.set_rate(topic, *per_second, cause),
             Command::Distribution(distribution) => {
                 self.sources[topic].distribution = *distribution;

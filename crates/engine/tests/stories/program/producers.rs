@@ -57,6 +57,7 @@ impl Program {
             record,
             headers: None,
             timestamp: outgoing.timestamp,
+            source: None,
         };
         self.world.call_producer(client, Handover::Send(relayed.into()));
         Ok(self.last_ticket)

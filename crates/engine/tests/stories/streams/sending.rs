@@ -168,6 +168,7 @@ impl Player<'_> {
             record,
             headers: None,
             timestamp,
+            source: None,
         };
         self.world.call_producer(self.client, Handover::Send(relayed.into()));
     }

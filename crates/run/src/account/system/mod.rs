@@ -148,7 +148,7 @@ impl RegionTraffic {
                 if passage.reach(offset)
                     && world.setup().groups[application].application.stream.operation == Operation::Count
                 {
-                    self.count(application, subject);
+                    self.count(application, world.dictionary().original(subject));
                 }
                 Some((
                     (subject, sequence),

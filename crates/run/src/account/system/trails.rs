@@ -82,7 +82,10 @@ impl Trails {
     }
 
     pub(super) fn absorb(&mut self, event: &Event, hop: Option<(RecordId, Hop)>, region: Region, world: &World) {
+        // A record stays the same one in a topic with several sources, where its subject names its source.
+        let original = |(subject, sequence): RecordId| (world.dictionary().original(subject), sequence);
         if let Some((id, hop)) = hop {
+            let id = original(id);
             if self.awaited.take_if(|topic| begins(hop, topic, world)).is_some() {
                 self.followed = Some(Trail { id, hops: Vec::new() });
             }
@@ -104,7 +107,7 @@ impl Trails {
         let entry = replica.and_then(|replica| replica.log().entries_from(base_offset).next());
         for (offset, record) in entry.into_iter().flat_map(LogEntry::records) {
             self.add(
-                (record.subject, record.sequence),
+                original((record.subject, record.sequence)),
                 region,
                 Hop::Stored(partition, offset),
             );
@@ -128,8 +131,8 @@ impl Trails {
 /// Whether the hop is the first one of a record that is meant for the topic.
 fn begins(hop: Hop, topic: &str, world: &World) -> bool {
     let setup = world.setup();
-    let is_derived = setup.groups.iter().any(|group| group.application.output_topic == topic)
-        || setup.systems.regions.is_copy(topic);
+    let is_derived =
+        setup.groups.iter().any(|group| group.application.has_output_to(topic)) || setup.systems.regions.is_copy(topic);
     match hop {
         Hop::Reached(System::Service) => is_derived || setup.systems.service_topic == topic,
         Hop::Sent(Party::Producers, partition) => {

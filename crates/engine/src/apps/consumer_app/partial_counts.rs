@@ -1,0 +1,107 @@
+//! The state of a merge: the latest count of each key, and their totals by subject.
+//!
+//! A new count takes the place of the last one of its key, as with `KTable.groupBy().reduce(adder, subtractor)`. So a
+//! count that comes again changes nothing. No window closes here, because the tasks of the count commit at different
+//! times, and their counts of one window come far apart.
+
+use super::emit::Update;
+use super::store::{Store, Windows};
+use crate::base::KeyId;
+use crate::log::{Record, Timestamp};
+use std::collections::BTreeMap;
+
+/// Above this number of counts, a store deletes its oldest windows.
+const MOST_COUNTS: usize = 250_000;
+
+/// The counts that the totals of a store are made of.
+#[derive(Debug, Clone, Default)]
+pub(super) struct PartialCounts {
+    /// By the start of the window and the subject of the count's record.
+    latest: BTreeMap<(Timestamp, KeyId), u32>,
+    /// The start of the last window that was deleted.
+    deleted_to: Option<Timestamp>,
+}
+
+impl PartialCounts {
+    /// Deletes the oldest windows while there are more counts than `most`. The newest one stays.
+    fn limit_to(&mut self, most: usize) {
+        while self.latest.len() > most
+            && let (Some((&(oldest, _), _)), Some((&(newest, _), _))) =
+                (self.latest.first_key_value(), self.latest.last_key_value())
+            && oldest < newest
+        {
+            self.latest = self.latest.split_off(&(oldest + 1, KeyId::FIRST));
+            self.deleted_to = Some(oldest);
+        }
+    }
+}
+
+impl Store {
+    /// Takes over a count, which is a part of the total of `subject`. Returns the new total, or `None` if the window of
+    /// its timestamp was deleted.
+    pub(super) fn merge(
+        &mut self,
+        subject: KeyId,
+        (count, timestamp): (&Record, Timestamp),
+        windows: Windows,
+    ) -> Option<Update> {
+        let window = windows.start_of(timestamp);
+        if Some(window) <= self.partials.deleted_to {
+            return None;
+        }
+        let before = self.partials.latest.insert((window, count.subject), count.sequence);
+        let total = self.counts.entry((window, subject)).or_default();
+        *total = total.saturating_sub(before.unwrap_or(0)).saturating_add(count.sequence);
+        let update = Update {
+            window,
+            key: subject,
+            count: *total,
+            timestamp,
+        };
+        self.partials.limit_to(MOST_COUNTS);
+        let deleted_to = self.partials.deleted_to;
+        self.delete_windows(|start| Some(start) <= deleted_to);
+        Some(update)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::apps::application::StreamConfig;
+    use crate::base::{Dictionary, TopicId};
+
+    #[test]
+    fn a_count_replaces_the_last_one_of_its_key_and_window() {
+        let mut dictionary = Dictionary::default();
+        let [ad, first, second] = ["ad", "ad#0", "ad#1"].map(|text| dictionary.key(text).unwrap());
+        let windows = Windows::new(&StreamConfig {
+            window_us: 10,
+            ..StreamConfig::default()
+        });
+        let merge = |store: &mut Store, (subject, sequence, time)| {
+            let count = Record {
+                key: Some(subject),
+                subject,
+                sequence,
+                value: None,
+                value_bytes: 8,
+                timestamp_delta_us: 0,
+            };
+            store.merge(ad, (&count, time), windows).map(|total| total.count)
+        };
+        let mut store = Store::new(TopicId(0).partition_at(0), 0);
+        let counts = [
+            (first, 3, 1),
+            (second, 4, 2),
+            (first, 1, 9_000),
+            (first, 5, 3),
+            (first, 5, 3),
+        ];
+        assert_eq!(counts.map(|count| merge(&mut store, count)), [3, 7, 1, 9, 9].map(Some));
+        store.partials.limit_to(2);
+        assert_eq!(merge(&mut store, (second, 6, 4)), None, "its window is deleted");
+        assert_eq!(merge(&mut store, (second, 1, 9_001)), Some(2));
+        assert_eq!((store.total(Some(ad)), store.total(None)), (2, 11));
+    }
+}

@@ -1,0 +1,93 @@
+//! The way of a result to each topic of `output.topic`: its partition there, and the name of its source.
+
+use super::ConsumerApp;
+use crate::apps::application::{Destination, Handover, Partitioning, RelayedRecord};
+use crate::base::murmur2::to_positive;
+use crate::base::{Dictionary, NodeId, PartitionId};
+use crate::log::{Record, Timestamp};
+use crate::node::AppCtx;
+use std::sync::Arc;
+
+/// A topic that an application writes its results to.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Output {
+    /// For each topic of `group.topics`: the name that tells its results apart from the other records of the output.
+    /// `None` if there are no others.
+    pub sources: Vec<Option<Arc<str>>>,
+    /// If a merge reads the output: the number of the application's tasks at the start.
+    pub merged_tasks: Option<u16>,
+}
+
+impl Output {
+    /// The partition and the source of a result. `usual` is its partition if nothing else needs to be considered.
+    fn route(
+        &self,
+        (input, usual): (usize, Partitioning),
+        record: &Record,
+        dictionary: &Dictionary,
+    ) -> (Partitioning, Option<Arc<str>>) {
+        let source = self.sources.get(input).cloned().flatten();
+        match (self.merged_tasks, usual) {
+            // The topic stands for the repartition topic of `KTable.groupBy`, so all counts of a subject meet.
+            (Some(tasks), Partitioning::Index(task)) => {
+                // Another partitioner, or more partitions, bring a key to a second task. Its count there is one more
+                // part of the total.
+                let first_task = to_positive(dictionary.key_hash(record.subject)) % u32::from(tasks);
+                let source = match source {
+                    _ if first_task == u32::from(task) => source,
+                    Some(source) => Some(format!("{source}/P{task}").into()),
+                    None => Some(format!("P{task}").into()),
+                };
+                (Partitioning::ByHashOf(dictionary.plain(record.subject)), source)
+            }
+            // Only the hash brings the records of a key from several sources into one partition.
+            _ if source.is_some() => (Partitioning::ByKey, source),
+            _ => (usual, None),
+        }
+    }
+}
+
+impl ConsumerApp {
+    /// Sends a result to each output topic. It comes from that partition of the input.
+    pub(super) fn send_result(
+        &mut self,
+        (from, usual): (PartitionId, Partitioning),
+        record: Record,
+        timestamp: Option<Timestamp>,
+        ctx: &mut AppCtx,
+    ) {
+        let input = self.consumer.topic_index(from.topic);
+        for place in 0..self.config.outputs.len() {
+            let route = self.config.outputs[place].route((input, usual), &record, ctx.dictionary());
+            self.send_to(place, route, record, timestamp, ctx);
+        }
+    }
+
+    /// Sends a record to the topic at that place among those that the application writes.
+    pub(super) fn send_to(
+        &mut self,
+        place: usize,
+        (partition, source): (Partitioning, Option<Arc<str>>),
+        record: Record,
+        timestamp: Option<Timestamp>,
+        ctx: &mut AppCtx,
+    ) {
+        let result = RelayedRecord {
+            ticket: self.next_ticket(),
+            to: Destination::Output(place as u8),
+            partition,
+            record,
+            headers: None,
+            timestamp,
+            source,
+        };
+        let relay = NodeId::Relay(ctx.me().number());
+        ctx.hand_over(relay, Handover::Send(Box::new(result)));
+    }
+
+    /// A number for the next `send()`, of a result or of a copy.
+    pub(super) fn next_ticket(&mut self) -> u32 {
+        self.state.last_ticket = self.state.last_ticket.wrapping_add(1);
+        self.state.last_ticket
+    }
+}

@@ -1,0 +1,69 @@
+//! Who writes a topic, and what an application needs to know about the topics that it writes.
+
+use super::Setup;
+use crate::apps::application::{Emit, Operation, Restore, StreamConfig};
+use crate::apps::workload::Rate;
+use crate::trace::Command;
+
+impl Setup {
+    /// The indexes of the groups that have the topic in their `output.topic`, ascending.
+    pub fn writers_of(&self, topic: usize) -> impl Iterator<Item = usize> {
+        let name = &self.topics[topic].name;
+        (0..self.groups.len()).filter(move |group| self.groups[*group].application.has_output_to(name))
+    }
+
+    /// The indexes of the topics in a group's `output.topic`, in their order.
+    pub fn outputs_of(&self, group: usize) -> impl Iterator<Item = usize> {
+        let names = self.groups[group].application.output_topics();
+        names.filter_map(|name| self.find_topic(name))
+    }
+
+    /// Whether the topic's producers send records, from the start or by the script.
+    #[must_use]
+    pub fn has_own_records(&self, topic: usize) -> bool {
+        let own = &self.topics[topic];
+        let sends = |(_, command): (_, &Command)| matches!(command, Command::Rate(1..) | Command::Send { .. });
+        let has_workload = own.workload.rate != Rate::default() || !own.workload.listed.is_empty();
+        own.producers > 0 && (has_workload || self.commands_for(topic).any(sends))
+    }
+
+    /// Whether a merge reads the topic.
+    #[must_use]
+    pub fn is_merged(&self, topic: usize) -> bool {
+        let mut readers = self.groups_of(topic);
+        readers.any(|group| self.groups[group].application.stream.operation == Operation::Merge)
+    }
+
+    /// The name that tells the results of a group apart from the other records of the topic `output`: `billing`, or
+    /// `orders/billing` if it passes on the records of several topics. `None` if they are all of its records.
+    ///
+    /// A record is known by its subject and its sequence number, and each topic numbers its records for itself. So the
+    /// name becomes a part of the subject ([`Dictionary::via`](crate::base::Dictionary::via)).
+    #[must_use]
+    pub fn source_name(&self, group: usize, input: usize, output: usize) -> Option<String> {
+        let (name, stream) = (self.groups[group].name(), &self.groups[group].application.stream);
+        let tables = usize::from(stream.operation == Operation::Join);
+        if !stream.has_counts() && self.topics_of(group).len() > 1 + tables {
+            return Some(format!("{}/{name}", self.topics[input].name));
+        }
+        let has_others = self.has_own_records(output) || self.writers_of(output).any(|other| other != group);
+        has_others.then(|| name.to_owned())
+    }
+
+    /// The stream settings that a group works with. A merge has the windows of the count that it reads, and writes each
+    /// new total. Its input has each change of its state, and so is its changelog, as with
+    /// `topology.optimization=reuse.ktable.source.topics`.
+    #[must_use]
+    pub fn stream_of(&self, group: usize) -> StreamConfig {
+        let mut stream = self.groups[group].application.stream.clone();
+        if stream.operation == Operation::Merge {
+            let count = self.writers_of(self.topics_of(group)[0]).next();
+            stream.window_us = count.map_or(0, |count| self.groups[count].application.stream.window_us);
+            stream.emit = Emit::Updates;
+            if stream.restore == Restore::Changelog {
+                stream.restore = Restore::Replay;
+            }
+        }
+        stream
+    }
+}

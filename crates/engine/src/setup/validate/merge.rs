@@ -1,0 +1,71 @@
+//! Checks that a merge reads counts, and nothing else.
+
+use super::{SetupProblem, millis, problem};
+use crate::apps::application::{Emit, Operation, Restore};
+use crate::setup::Setup;
+
+pub(super) fn inputs(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let own = &setup.groups[group];
+    if own.application.stream.operation != Operation::Merge {
+        return Ok(());
+    }
+    let [topic] = setup.topics_of(group)[..] else {
+        let message = "a merge reads one topic: let all counts write that one";
+        return problem(["group.topics", "stream.operation"], message.to_owned());
+    };
+    if let Some(wrong) = other_records(setup, topic) {
+        let message = format!("a merge adds up counts, but {wrong}");
+        return problem(["stream.operation", "group.topics", "output.topic"], message);
+    }
+    if own.application.stream.emit != Emit::Updates && own.overrides.contains(&"window.emit") {
+        let message = "a merge cannot know when all counts of a window have come: set window.emit for the count";
+        return problem(["window.emit", "stream.operation"], message.to_owned());
+    }
+    let mut counts = setup.writers_of(topic);
+    counts.try_for_each(|count| fits(setup, count, topic, group))
+}
+
+/// Why the topic has other records than counts, or none.
+fn other_records(setup: &Setup, topic: usize) -> Option<String> {
+    let name = &setup.topics[topic].name;
+    let mut writers = setup.writers_of(topic).map(|group| &setup.groups[group]).peekable();
+    if writers.peek().is_none() {
+        return Some(format!("no application with stream.operation=count writes {name}"));
+    }
+    if let Some(other) = writers.find(|writer| writer.application.stream.operation != Operation::Count) {
+        return Some(format!("{} writes other records to {name}", other.name()));
+    }
+    let has_own = setup.has_own_records(topic);
+    has_own.then(|| format!("the producers of {name} send other records: set its producers to 0"))
+}
+
+/// Checks a count that writes the topic of a merge.
+fn fits(setup: &Setup, count: usize, topic: usize, merge: usize) -> Result<(), SetupProblem> {
+    let (name, stream) = (setup.groups[count].name(), &setup.groups[count].application.stream);
+    let between = &setup.topics[topic];
+    let sizes = [
+        Some(setup.groups[merge].application.stream.window_us).filter(|own| *own > 0),
+        Some(setup.stream_of(merge).window_us),
+    ];
+    if let Some(other) = sizes.into_iter().flatten().find(|size| *size != stream.window_us) {
+        let (size, other) = (millis(stream.window_us), millis(other));
+        let message = format!("a merge and its counts need one window.size.ms, but {name} has {size}, not {other}");
+        return problem(["window.size.ms", "stream.operation"], message);
+    }
+    if stream.restore == Restore::Changelog && setup.outputs_of(count).next() == Some(topic) {
+        let message = format!(
+            "a merge needs all counts of a subject in one partition, but {} is the changelog of {name}, and has the \
+             partitions of its input: put another topic first in its output.topic, or use state.restore=replay",
+            between.name
+        );
+        return problem(["state.restore", "output.topic", "stream.operation"], message);
+    }
+    if stream.window_us > 0 && between.log.cleanup.compact {
+        let message = format!(
+            "{} has counts of windows, and cannot be compacted here, because its keys do not have the window",
+            between.name
+        );
+        return problem(["cleanup.policy", "window.size.ms"], message);
+    }
+    Ok(())
+}

@@ -1,0 +1,132 @@
+//! A count of salted keys, and the second step that merges it.
+
+use crate::played::{committed, group, play, refusal};
+use partitura_engine::apps::consumer_app::Windows;
+use partitura_engine::log::Timestamp;
+use partitura_engine::sim::World;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// `orders` → `counter` (c1, c2) → `counts` → `merger` (c3, c4) → `totals`.
+const STEPS: [(&str, &str); 21] = [
+    ("partitions", "3"),
+    ("own.keys", "ad-1,ad-2,ad-3"),
+    ("key", "salt:8:ad-1"),
+    ("rate", "30"),
+    ("more.topics", "counts,totals"),
+    ("group.id", "counter"),
+    ("consumers", "2"),
+    ("more.groups", "merger:2"),
+    ("session.timeout.ms", "6000"),
+    ("transaction.timeout.ms", "5000"),
+    ("processing.guarantee", "exactly_once_v2"),
+    ("isolation.level", "read_committed"),
+    ("counts/producers", "0"),
+    ("counts/partitions", "5"),
+    ("totals/producers", "0"),
+    ("totals/partitions", "2"),
+    ("counter/stream.operation", "count"),
+    ("counter/output.topic", "counts"),
+    ("merger/group.topics", "counts"),
+    ("merger/stream.operation", "merge"),
+    ("merger/output.topic", "totals"),
+];
+
+fn played(settings: &[(&str, &str)], actions: &[(u64, &str)]) -> World {
+    let actions = [actions, &[(15_000, "rate:0")]].concat();
+    play(3, &[&STEPS, settings].concat(), &actions, 35_000)
+}
+
+/// Checks the last total of each window and subject, with that many counts of each order. Returns their number.
+#[track_caller]
+fn assert_exact(world: &World, counts: u32) -> usize {
+    let windows = Windows::new(&group(world, "counter").group().application.stream);
+    let mut right: BTreeMap<(Timestamp, String), u32> = BTreeMap::new();
+    for order in committed(world, "orders") {
+        *right
+            .entry((windows.start_of(order.timestamp), order.subject))
+            .or_default() += counts;
+    }
+    let mut totals = BTreeMap::new();
+    for total in committed(world, "totals") {
+        assert_eq!(total.key, total.subject);
+        totals.insert((windows.start_of(total.timestamp), total.subject), total.sequence);
+    }
+    assert_eq!(totals, right);
+    totals.len()
+}
+
+#[test]
+fn the_counts_of_a_subject_meet_in_one_partition_and_add_up() {
+    let world = played(&[], &[]);
+    assert_eq!(assert_exact(&world, 1), 3);
+    let mut counts = committed(&world, "counts");
+    counts.retain(|count| count.subject.starts_with("ad-1"));
+    let keys: BTreeSet<&str> = counts.iter().map(|count| count.subject.as_str()).collect();
+    assert_eq!((keys.len(), keys.first()), (8, Some(&"ad-1#0")));
+    assert!(counts.iter().all(|count| count.partition == counts[0].partition));
+}
+
+#[test]
+fn totals_stay_exact_when_both_steps_crash() {
+    let crashes = [
+        (7_000, "crash-after:c1:send"),
+        (8_000, "crash-after:c3:send"),
+        (8_000, "crash-after:c4:send-offsets"),
+        (10_000, "start:c1"),
+        (11_000, "start:c3"),
+    ];
+    let at_least_once = [("processing.guarantee", "at_least_once"), ("commit.interval.ms", "500")];
+    for settings in [&[][..], &[("merger/state.restore", "changelog")], &at_least_once] {
+        let world = played(settings, &crashes);
+        assert_exact(&world, 1);
+        assert!(group(&world, "merger").stream().restored > 0, "{settings:?}");
+    }
+}
+
+#[test]
+fn a_merge_has_the_windows_of_its_count() {
+    let windows = [("counter/window.size.ms", "2000"), ("counter/window.grace.ms", "60000")];
+    let world = played(&windows, &[(7_000, "crash:c1"), (9_000, "crash:c3")]);
+    assert!(assert_exact(&world, 1) > 15);
+}
+
+#[test]
+fn a_key_that_several_tasks_count_adds_up_too() {
+    assert_exact(&played(&[("counter/kafka.streams", "false")], &[]), 1);
+    let compound = [("key", "compound:region:3"), ("metadata.max.age.ms", "1000")];
+    assert_exact(&played(&compound, &[(6_000, "add-partitions:4")]), 1);
+}
+
+#[test]
+fn a_merge_adds_up_several_counts() {
+    let second = [
+        ("more.groups", "merger:2,second:1"),
+        ("second/stream.operation", "count"),
+        ("second/output.topic", "counts"),
+    ];
+    assert_exact(&played(&second, &[]), 2);
+}
+
+#[test]
+fn a_merge_that_cannot_be_exact_is_refused() {
+    for (setting, why) in [
+        (
+            ("merger/group.topics", "orders"),
+            "no application with stream.operation=count writes orders",
+        ),
+        (("merger/group.topics", "counts,orders"), "a merge reads one topic"),
+        (
+            ("counter/stream.operation", "map"),
+            "counter writes other records to counts",
+        ),
+        (("counts/producers", "1"), "the producers of counts send other records"),
+        (("merger/window.size.ms", "1000"), "but counter has 0, not 1000"),
+        (("merger/window.emit", "suppress"), "set window.emit for the count"),
+    ] {
+        let told = refusal(&[&STEPS[..], &[setting]].concat(), &[]);
+        assert!(told.contains(why), "{setting:?}: {told}");
+    }
+    let changelog = [("counts/partitions", "3"), ("counter/state.restore", "changelog")];
+    let told = refusal(&[&STEPS[..], &changelog].concat(), &[]);
+    assert!(told.contains("counts is the changelog of counter"), "{told}");
+}
