@@ -6,7 +6,7 @@ use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use crate::components::theme::ThemeButton;
 use crate::components::transport::{self, ClockNodes};
-use crate::context::{MenuOf, Pace, PageState, RunContext, use_run};
+use crate::context::{MenuOf, Pace, PageState, PanelTab, RunContext, use_run};
 use crate::dialogs::{legend, share};
 use crate::lesson::editor;
 use partitura_run::view_id::ViewId;
@@ -136,6 +136,7 @@ fn compare(context: &RunContext, is_comparing: bool) -> Html {
 fn try_it(context: &RunContext) -> Html {
     let open_lab = context.on_change(|page, _| {
         page.open_lab();
+        page.layout.tab = PanelTab::Settings;
         page.say("Click a thing in the picture, or change a setting. Then press Play.");
         gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
     });

@@ -7,10 +7,11 @@ use partitura_engine::sim::Selection;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed};
 use partitura_library::handbook::HandbookAddress;
+use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, LinkProblem, MovedLink};
 use partitura_run::playback::Playback;
-use partitura_run::view_id::PagePlace;
+use partitura_run::view_id::{PagePlace, ViewId};
 use partitura_run::{Plan, Run};
 use partitura_scene::lesson::live;
 use std::rc::Rc;
@@ -123,7 +124,9 @@ pub(super) fn open(is_first: bool) -> Opened {
                 false => Some(told(&problems, "The rest is open.")),
             },
             place: PagePlace {
-                view_id: link.view_id,
+                view_id: link
+                    .view_id
+                    .or((link.is_free_mode() && link.at_us.is_none()).then_some(ViewId::System)),
                 key: link.view_key,
                 encoding: link.view_as,
                 before_interview: link.before_interview,
@@ -149,10 +152,13 @@ fn playback_of(link: &Link, scenario: Rc<Scenario>) -> Result<Playback, String> 
     if link.selection != Selection::default() {
         playback.show(&link.selection);
     }
-    match link.right_plan(scenario) {
-        Some(right) => playback.with_right(right),
-        None => Ok(playback),
+    if let Some(right) = link.right_plan(scenario) {
+        playback = playback.with_right(right)?;
     }
+    if link.is_free_mode() {
+        playback.open_free_mode(link, !prefers_stillness());
+    }
+    Ok(playback)
 }
 
 /// What a link to a lesson that is gone has lost.
@@ -210,7 +216,10 @@ fn push(address: Result<String, JsValue>) {
 /// Opens a lesson by its address, so that the browser can go back. Returns `false` if the address has it already.
 pub(super) fn go_to(scenario: &str, before_interview: bool) -> bool {
     let path = if before_interview { ";path=interview" } else { "" };
-    let wanted = format!("#v1;scenario={scenario}{path}");
+    let wanted = match scenario {
+        EMPTY => format!("#{FREE_MODE}"),
+        _ => format!("#v1;scenario={scenario}{path}"),
+    };
     let there = fragment() == wanted;
     !there && gloo::utils::window().location().set_hash(&wanted).is_ok()
 }

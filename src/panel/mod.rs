@@ -6,6 +6,8 @@ mod result;
 mod settings;
 mod tabs;
 
+pub use settings::search_settings;
+
 use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, PageLayout, PageState, PanelTab, RunContext, use_run};

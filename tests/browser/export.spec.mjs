@@ -156,7 +156,7 @@ test("a playing run prints on one page, with the real clock and while Yew has pu
   const sheets = async () =>
     (await page.pdf({ format: "A4", landscape: true })).toString("latin1").match(/\/Type \/Page\b/g);
   expect(await sheets()).toHaveLength(1);
-  expect(await page.evaluate("window.printed")).toMatch(/^Empty cluster.*acknowledged/is);
+  expect(await page.evaluate("window.printed")).toMatch(/^Free mode.*acknowledged/is);
 
   // The style alone, without the parts that the app adds, gives the picture on one sheet, too.
   await page.emulateMedia({ media: "print" });

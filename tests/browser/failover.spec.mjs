@@ -1,5 +1,6 @@
 // The picture of a failover in the view Brokers, and that view at the limits.
 
+import { UNEVEN } from "./flow.mjs";
 import {
   arrive,
   expect,
@@ -56,7 +57,7 @@ test("lost records lie in a pile, and another acks saves them", async ({ page })
 });
 
 test("records that wait for a broker that is cut off are in the picture", async ({ page }) => {
-  await open(page, "./#v1;scenario=empty-cluster;rate=20;at=42;room=brokers;@18=cut:b1:all");
+  await open(page, `./#v1;scenario=empty-cluster;rate=20;${UNEVEN};at=42;room=brokers;@18=cut:b1:all`);
   await expect(id(page, "producers")).toContainText("393 records wait for broker 1");
   await expect(page.locator(".consumer text.ok")).toHaveCount(0);
   await expectAccessibleEverywhere(page);

@@ -2,11 +2,14 @@
 
 import { frames, open } from "./support.mjs";
 
+/** Keys of which five go to P1 of three partitions, and none to P0. */
+export const UNEVEN = "own.keys=anna,ben,carla,dora,emil,fred";
+
 /** Three partitions and three consumers that keep up. Most records go to P1. */
-export const CALM = "rate=20";
+export const CALM = `rate=20;${UNEVEN}`;
 
 /** The key anna has 140 of 200 records in a second, and a consumer can process 83. */
-export const HOT = "rate=200;keys=hot:70;partitions=4;consumers=4;processing.ms=12";
+export const HOT = `rate=200;${UNEVEN};keys=hot:70;partitions=4;consumers=4;processing.ms=12`;
 
 /** One record of P1 always fails. It waits in two retry topics, and is a dead letter after about ten seconds. */
 export const POISON = `${CALM};failure.policy=retry-topics;retry.delays.ms=2000,3000;poison=offset:1:20`;

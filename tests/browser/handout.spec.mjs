@@ -101,8 +101,8 @@ test("an opened file is in the link and stays in the list", async ({ page }) => 
   await arrive(page);
   const link = page.url();
   expect(partitura("run", link)).toContain("choice 2: After about 9 seconds");
-  await choose("Empty cluster");
-  await expect(header).toContainText("Empty cluster");
+  await choose("Free mode");
+  await expect(header).toContainText("Free mode");
   await page.goBack();
   await expect(header).toContainText("Mine?");
   await expect(id(page, "step-number")).toContainText("Step 2");

@@ -130,12 +130,12 @@ test("the calculator opens from the start page, more than once", async ({ page }
   await expect(page.locator(".page")).toBeVisible();
 });
 
-test("an empty cluster has no records yet, and all its settings can be changed", async ({ page }) => {
+test("the free mode opens on the map with traffic, and all its settings can be changed", async ({ page }) => {
   await visit(page);
-  await question(page, "Start with an empty cluster").click();
-  await expect(id(page, "setting-rate")).toHaveValue("0");
+  await question(page, "Start with a small system").click();
+  await expect(id(page, "setting-rate")).toHaveValue("20");
   await arrive(page);
-  await expect(id(page, "row-P2")).toBeVisible();
+  await expect(id(page, "part-producers of events")).toBeVisible();
 });
 
 test("a file can be opened from the start page, and an invalid one is explained", async ({ page }) => {

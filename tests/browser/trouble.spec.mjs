@@ -1,8 +1,9 @@
 // One account of what is wrong: the headline and all views tell the same story.
 
+import { UNEVEN } from "./flow.mjs";
 import { arrive, expect, expectAccessibleInBothThemes, id, open, test } from "./support.mjs";
 
-const RUN = "./#v1;scenario=empty-cluster;rate=20";
+const RUN = `./#v1;scenario=empty-cluster;rate=20;${UNEVEN}`;
 const CUT = `${RUN};at=42;@18=cut:b1:all`;
 const DOWN = `${RUN};at=40;@10=crash:b1;@10=crash:b2;@10=crash:b3`;
 const VIEWS = ["system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients"];
@@ -61,7 +62,7 @@ test("each of two runs has its own headline, also on a slide", async ({ page }) 
   await open(page, `${RUN};at=15;vs.processing.ms=200`);
   for (const _ of ["page", "slide"]) {
     await expect(id(page, "caption").first()).toHaveClass(/\bgood\b/);
-    await expect(id(page, "caption").last()).toContainText("P1 falls behind");
+    await expect(id(page, "caption").last()).toContainText("This design falls behind");
     await page.keyboard.press("p");
     await arrive(page);
   }

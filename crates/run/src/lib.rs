@@ -15,8 +15,10 @@ mod table;
 
 pub mod account;
 pub mod console;
+mod design;
 pub mod export;
 pub mod format;
+pub mod free_mode;
 pub mod guess;
 pub mod handout;
 pub mod headline;
@@ -300,7 +302,7 @@ impl Run {
 
     /// Undoes all changes and actions, and restarts the run.
     pub fn forget(&mut self) -> Result<RunChange, String> {
-        self.replace(Plan::new(self.plan.scenario.clone()))
+        self.replace(self.plan.unchanged())
     }
 
     /// Lets the scenario continue beside the changes of the person.

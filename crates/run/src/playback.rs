@@ -448,7 +448,7 @@ impl Playback {
     pub fn link(&self) -> Link {
         let mut link = Link::from_plan(self.run().plan(), self.step().map(|_| self.step), Some(self.moment()));
         link.control = self.control_use();
-        link.selection.clone_from(self.run().selection());
+        link.selection = self.run().known_selection();
         match &self.runs.right {
             Some(right) => link.beside(right.plan()),
             None => link,

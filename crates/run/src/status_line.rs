@@ -4,8 +4,9 @@
 use crate::Side;
 use crate::headline::{Headline, HeadlineTone};
 use crate::playback::Playback;
-use crate::trouble::{Trouble, TroubleArea, Troubles};
+use crate::trouble::{BottleneckCause, Trouble, TroubleArea, TroubleKind, Troubles};
 use partitura_engine::base::Micros;
+use partitura_lesson::Symptom;
 
 /// A lasting event of an earlier step is shown for this long.
 const LASTING_US: Micros = 15_000_000;
@@ -35,6 +36,9 @@ impl StatusLine {
     pub fn from_playback(playback: &Playback, side: Side, troubles: &Troubles) -> Option<Self> {
         if playback.is_asking() {
             return None;
+        }
+        if let Some(line) = Self::from_design(playback, side, troubles) {
+            return Some(line);
         }
         let run = playback.runs().or_left(side);
         let begun_us = playback.step().map_or(0, |step| step.at_us);
@@ -96,6 +100,31 @@ impl StatusLine {
             beside: None,
             announcement: text.to_owned(),
         }
+    }
+
+    /// Says that the design falls behind, and why. A lesson has its own words for that, and a worse fault comes first.
+    fn from_design(playback: &Playback, side: Side, troubles: &Troubles) -> Option<Self> {
+        if playback.is_lesson() {
+            return None;
+        }
+        let run = playback.runs().or_left(side);
+        let bottleneck = run.bottleneck()?;
+        let of_brokers = bottleneck.cause == BottleneckCause::Brokers;
+        let symptom = if of_brokers {
+            Symptom::Backpressure
+        } else {
+            Symptom::Lag
+        };
+        let is_explained = |trouble: &Trouble| of_brokers && trouble.kind.symptom() == Some(symptom);
+        let is_worse = |trouble: &Trouble| trouble.is_fault() && trouble.kind < TroubleKind::LagGrows;
+        let has_worse = troubles
+            .iter()
+            .any(|trouble| is_worse(trouble) && !is_explained(trouble));
+        (!has_worse && !playback.intended().has(symptom)).then(|| Self {
+            tone: HeadlineTone::Bad,
+            announcement: "Trouble: this design falls behind.".to_owned(),
+            ..Self::plain(&bottleneck.headline(run))
+        })
     }
 
     fn from_news(news: &Headline) -> Self {

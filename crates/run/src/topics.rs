@@ -21,6 +21,24 @@ impl Run {
         &self.selection
     }
 
+    /// The same for a link: nothing if the plan no longer has that topic, or that group of the first topic.
+    pub(crate) fn known_selection(&self) -> Selection {
+        let (Selection { topic, group }, actions) = (&self.selection, &self.plan.actions);
+        let creates = |name: &str| {
+            actions
+                .iter()
+                .any(|action| action.command.created_topic() == Some(name))
+        };
+        let has_topic = |name: &String| self.setup.find_topic(name).is_some() || creates(name);
+        // An action can create a group, also one that is still to come.
+        let may_have_group = |name: &String| self.world.setup().has_group_called(name) || !actions.is_empty();
+        match (topic, group) {
+            (Some(topic), _) if !has_topic(topic) => Selection::default(),
+            (None, Some(group)) if !may_have_group(group) => Selection::default(),
+            _ => self.selection.clone(),
+        }
+    }
+
     /// Shows another topic or group. The run restarts for that, because its account is that of one of each.
     pub fn select(&mut self, selection: &Selection) -> RunChange {
         let setup = self.world.setup();

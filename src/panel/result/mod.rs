@@ -1,16 +1,19 @@
 //! The panel *Result*: counts, the records behind them, and trials with one changed setting.
 
 use super::events::show_causes_by_id;
+use super::search_settings;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::base::{EventId, Micros};
+use partitura_engine::sim::Selection;
 use partitura_engine::trace::LedgerColumn;
-use partitura_lesson::Symptoms;
+use partitura_lesson::{Symptom, Symptoms};
 use partitura_run::format::{counted, grouped, moment};
 use partitura_run::intent::Intent;
+use partitura_run::trouble::{Bottleneck, BottleneckCause};
 use partitura_scene::panel::result as scene;
 use partitura_scene::panel::result::{
     KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultFigures, ResultLine, Trial,
@@ -42,12 +45,35 @@ pub(super) fn ResultPanel() -> Html {
     let page = context.read();
     let (run, palette) = (page.panel_run(), context.shown(page.layout.side).palette.clone());
     let kept = state.tried(&page);
+    let is_own_design = !page.playback.is_lesson() && !page.playback.intended().has(Symptom::Lag);
+    let bottleneck = is_own_design.then(|| run.bottleneck()).flatten();
+    let is_shown = |found: &Bottleneck| (found.topic, found.group) == (run.focus().topic, run.focus().group);
+    let selection = bottleneck.as_ref().map(|found| {
+        let focus = run.world().on(found.topic, found.group);
+        Selection {
+            topic: Some(focus.topic().name.clone()),
+            group: Some(focus.group().name().to_owned()),
+        }
+    });
     view(&Shown {
+        on_settings: context
+            .callback(move |context, ()| search_settings(context, selection.clone().unwrap_or_default())),
+        behind: bottleneck
+            .as_ref()
+            .map(|found| (found.headline(run), found.cause.advice())),
+        has_growing_lag: bottleneck
+            .as_ref()
+            .is_some_and(|found| is_shown(found) && found.cause != BottleneckCause::Brokers),
         now_us: run.now(),
         figures: scene::figures(run.focus()),
         intended: page.playback.intended(),
         has_regions: run.focus().mirrored().is_some(),
-        trials: scene::trials(kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan), run).into(),
+        trials: scene::trials(
+            kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan),
+            run,
+            bottleneck.as_ref(),
+        )
+        .into(),
         kept,
         open: state.column,
         rows: state
@@ -64,7 +90,7 @@ pub(super) fn ResultPanel() -> Html {
 }
 
 /// Plays the run again with other settings, and keeps the first result beside the new one.
-fn try_with(context: &RunContext, trial: Trial) {
+pub(super) fn try_with(context: &RunContext, trial: Trial) {
     if context.read().playback.is_comparing() {
         return context.compare(&trial);
     }
@@ -86,6 +112,10 @@ fn try_with(context: &RunContext, trial: Trial) {
 
 /// What the panel shows, and its callbacks.
 struct Shown {
+    /// Why the design falls behind, and what helps.
+    behind: Option<(String, &'static str)>,
+    /// Whether that is the lag of the shown group.
+    has_growing_lag: bool,
     /// The current virtual time.
     now_us: Micros,
     /// The figures of this run.
@@ -103,6 +133,8 @@ struct Shown {
     rows: Rc<[LedgerRow]>,
     /// The totals of the most frequent subjects.
     merged: Rc<[MergedRow]>,
+    /// Called when the user wants the settings of what falls behind.
+    on_settings: Callback<()>,
     /// Called when the user opens or closes the list of a column.
     on_open: Callback<Option<LedgerColumn>>,
     /// Called when the user asks why a record is in its column.
@@ -128,14 +160,20 @@ fn view(props: &Shown) -> Html {
         .map(|(place, (line, now))| row(props, place, line, now))
         .collect();
     let class = classes!(props.kept.is_some().then_some("two"));
+    let trials = html! {
+        <Trials trials={props.trials.clone()} on_try={props.on_try.clone()} on_beside={props.on_beside.clone()} />
+    };
     html! {
         <div class="panel-body ledger" data-testid="ledger">
+            if let Some((headline, advice)) = &props.behind {
+                <div class="setting-note behind" data-testid="behind">
+                    <p><b>{ headline }{ ". " }</b>{ *advice }</p>
+                    { button("quiet", "behind-settings").on(props.on_settings.reform(drop)).text("Open its settings") }
+                </div>
+                { trials.clone() }
+            }
             <DataTable ruled=true {class} head={head(props)} {rows} />
-            <Trials
-                trials={props.trials.clone()}
-                on_try={props.on_try.clone()}
-                on_beside={props.on_beside.clone()}
-            />
+            if props.behind.is_none() { { trials } }
             { merged(&props.merged) }
             if let Some((line, all)) = opened { { list(props, line.name, all) } }
         </div>
@@ -179,19 +217,20 @@ fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> Tabl
                 </button>
             })
         }
-        None => TableCell::count(now).class("plain").test_id(id),
+        None => figure(line, now).class("plain").test_id(id),
     };
-    let count = count.class(line.is_fault(now, props.intended).then_some("bad"));
+    let is_fault = line.is_fault(now, props.intended) || line.id == "unprocessed" && props.has_growing_lag;
+    let count = count.class(is_fault.then_some("bad"));
     let name = TableCell::heading(html! { <>{ line.name }<small>{ line.about }</small></> });
     let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.figures[place]) else {
         return TableRow::new([name, count]);
     };
-    let first = TableCell::count(before).test_id(format!("ledger-first-{}", line.id));
+    let first = figure(line, before).test_id(format!("ledger-first-{}", line.id));
     TableRow::new([
         name,
         first,
         count,
-        TableCell::new(difference(before, now)).class("mono"),
+        TableCell::new(difference(line, before, now)).class("mono"),
     ])
 }
 
@@ -221,11 +260,15 @@ fn total(row: &MergedRow) -> TableRow {
     TableRow::new([subject, sent, counted, late])
 }
 
-fn difference(before: u64, now: u64) -> String {
+fn figure(line: &ResultLine, value: u64) -> TableCell {
+    TableCell::new(line.written(value)).class("mono").exact(Some(value))
+}
+
+fn difference(line: &ResultLine, before: u64, now: u64) -> String {
     match now.cmp(&before) {
         std::cmp::Ordering::Equal => "0".to_owned(),
-        std::cmp::Ordering::Greater => format!("+{}", grouped(now - before)),
-        std::cmp::Ordering::Less => format!("−{}", grouped(before - now)),
+        std::cmp::Ordering::Greater => format!("+{}", line.written(now - before)),
+        std::cmp::Ordering::Less => format!("−{}", line.written(before - now)),
     }
 }
 

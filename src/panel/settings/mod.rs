@@ -1,7 +1,9 @@
-//! The panel *Settings*: the most important settings first, all others below.
+//! The panel *Settings*: a search, the settings of the lesson, the most important ones, and all others below.
 
+mod lesson;
 mod own_keys;
 mod row;
+mod search;
 mod send;
 
 use crate::components::icon::{Icon, sign};
@@ -9,11 +11,15 @@ use crate::components::topics;
 use crate::context::{Pace, PanelTab, RunContext, use_run};
 use own_keys::OwnKeys;
 use partitura_engine::setup::Setting;
+use partitura_engine::sim::Selection;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::plan::SEED;
 use partitura_run::view_id::ViewId;
 use partitura_scene::compare::differs::Difference;
+use partitura_scene::panel::lesson_settings::LessonSettings;
+use partitura_scene::panel::result::Trial;
+use partitura_scene::panel::setting_search;
 use partitura_scene::panel::setting_sections::{self as sections, Below, OWN_KEYS, Section, WEIGHTS};
 use partitura_scene::panel::settings::Values;
 use row::{SettingRow, sides};
@@ -24,13 +30,28 @@ use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlInputElement};
 use yew::{
     Callback, Html, Properties, TargetCast, component, html, use_callback, use_effect_with, use_memo, use_state,
+    use_state_eq,
 };
-use yewdux::{Store, use_store_value};
+use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
 struct SettingsState {
     /// The setting that was asked for last, and a count of these requests.
     sought: Option<(&'static str, u32)>,
+    /// Whether the field of the search is to get the focus.
+    wants_search: bool,
+}
+
+/// Opens the panel for that topic and group, with the focus in its search.
+pub fn search_settings(context: &RunContext, selection: Selection) {
+    context.change(|page| {
+        page.open_tab(PanelTab::Settings);
+        page.execute(Intent::Show(selection));
+    });
+    context.dispatch().set(SettingsState {
+        sought: None,
+        wants_search: true,
+    });
 }
 
 /// Opens the panel at that setting.
@@ -44,15 +65,28 @@ pub(super) fn show_setting(context: &RunContext, name: &'static str) {
 #[component]
 pub(super) fn SettingsPanel() -> Html {
     let context = use_run(Pace::Panel);
-    let state = use_store_value::<SettingsState>();
+    let (state, dispatch) = use_store::<SettingsState>();
+    use_effect_with(state.wants_search, move |wants_search| {
+        if *wants_search {
+            crate::browser::focus(search::FIELD);
+            dispatch.reduce_mut(|state| state.wants_search = false);
+        }
+    });
     let page = context.read();
     // With the same values and the same callback, the long list is not drawn again.
     let values = use_memo(Values::from_run(page.run(page.playback.on().shown())), Values::clone);
+    let run = page.run(page.playback.on().shown());
+    let lesson = use_memo((page.counts.intents, values.clone()), |_| LessonSettings::from_run(run));
+    let on_variant = use_callback(context.clone(), |trial, context| {
+        super::result::try_with(context, trial)
+    });
     let on_intent = use_callback(context.clone(), |intent, context| context.execute(intent));
     html! {
         <SettingsList
             view_id={page.layout.view}
             {values}
+            {lesson}
+            {on_variant}
             problems={Rc::new(page.playback.problems().clone())}
             pointed={context.shown(Side::Left).pointed.settings.clone()}
             sought={state.sought}
@@ -68,6 +102,10 @@ struct SettingsListProps {
     pub view_id: ViewId,
     /// The values of all settings.
     pub values: Rc<Values>,
+    /// What the lesson changes. It comes first, and not again below.
+    pub lesson: Rc<LessonSettings>,
+    /// Plays a variant of the lesson.
+    pub on_variant: Callback<Trial>,
     /// The reasons why changes were rejected, by setting name.
     pub problems: Rc<BTreeMap<&'static str, String>>,
     /// The settings at which the current step points.
@@ -86,6 +124,13 @@ struct SettingsListProps {
 #[component]
 fn SettingsList(props: &SettingsListProps) -> Html {
     let everything = use_state(|| false);
+    let query = use_state_eq(String::new);
+    let on_query = {
+        let query = query.setter();
+        Callback::from(move |text| query.set(text))
+    };
+    let found = use_memo((*query).clone(), |query| setting_search::search(query));
+    let is_searching = !query.trim().is_empty();
     let on_toggle = {
         let everything = everything.clone();
         Callback::from(move |event: Event| {
@@ -129,31 +174,54 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             />
         }
     };
+    // The keys are lines of a text, which a row cannot show.
+    let any_row = |setting: &'static Setting| {
+        if setting.name == OWN_KEYS {
+            own_keys(props)
+        } else {
+            row(setting)
+        }
+    };
+    let others = sections::others(props.view_id).filter_map(|(title, mut rest)| {
+        rest.retain(|setting| !props.lesson.shown.contains(setting));
+        (!rest.is_empty()).then_some((title, rest))
+    });
     html! {
         <div class="panel-body settings" data-testid="settings">
             if props.values.changes > 0 { { yours(props) } }
+            { search::field(&query, is_searching.then_some(found.len()), &on_query) }
             { topics::owners(&props.values) }
             { for props.values.notes.iter().map(|note| html! {
                 <p class="setting-note" role="note" data-testid="setting-note">{ note }{ "." }</p>
             }) }
-            { for sections::of(props.view_id).map(|section| group(props, section, &row)) }
-            <div class="setting-group" key="others">
-                <details open={*everything} ontoggle={on_toggle}>
-                    <summary data-testid="all-settings">{ sign(Icon::Chevron) }{ "All other settings" }</summary>
-                    if *everything {
-                        { for sections::others(props.view_id).map(|(title, rest)| html! {
-                            <><h4>{ title }</h4>{ for rest.into_iter().map(&row) }</>
-                        }) }
-                    }
-                </details>
-            </div>
+            if is_searching {
+                { search::results(&query, &found, &any_row) }
+            } else {
+                <div class="setting-groups">
+                    { lesson::section(&props.lesson, &any_row, &props.on_variant, &props.on_intent) }
+                    { for sections::of(props.view_id).map(|section| group(props, section, &row)) }
+                    <div class="setting-group" key="others">
+                        <details open={*everything} ontoggle={on_toggle}>
+                            <summary data-testid="all-settings">
+                                { sign(Icon::Chevron) }{ "All other settings" }
+                            </summary>
+                            if *everything {
+                                { for others.map(|(title, rest)| html! {
+                                    <><h4>{ title }</h4>{ for rest.into_iter().map(&row) }</>
+                                }) }
+                            }
+                        </details>
+                    </div>
+                </div>
+            }
         </div>
     }
 }
 
 /// Renders a section. Empty if earlier sections list all of its settings.
 fn group(props: &SettingsListProps, section: &'static Section, row: &dyn Fn(&'static Setting) -> Html) -> Html {
-    let mut rows = sections::rows(section, props.view_id).peekable();
+    let rows = sections::rows(section, props.view_id);
+    let mut rows = rows.filter(|setting| !props.lesson.shown.contains(setting)).peekable();
     if rows.peek().is_none() && section.below == Below::Nothing {
         return Html::default();
     }
@@ -171,15 +239,12 @@ fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting)
     match below {
         Below::Nothing => Html::default(),
         Below::OwnKeys => {
-            let weights = (now("keys") == "weights").then(|| Setting::find(WEIGHTS)).flatten();
+            let is_above = |name| props.lesson.shown.iter().any(|setting| setting.name == name);
+            let weights = Setting::find(WEIGHTS).filter(|_| now("keys") == "weights" && !is_above(WEIGHTS));
             let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
             html! {
                 <>
-                    <OwnKeys
-                        keys={now(OWN_KEYS).to_owned()}
-                        problem={props.problems.get(OWN_KEYS).cloned()}
-                        on_set={props.on_intent.reform(|(name, value)| Intent::Set(name, value))}
-                    />
+                    if !is_above(OWN_KEYS) { { own_keys(props) } }
                     { for weights.map(row) }
                     { sides(difference(props, OWN_KEYS), &on_alike) }
                 </>
@@ -192,6 +257,16 @@ fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting)
         }
         Below::Topics => topics::buttons(&props.values, &props.on_intent),
         Below::Seed => seed(props),
+    }
+}
+
+fn own_keys(props: &SettingsListProps) -> Html {
+    html! {
+        <OwnKeys
+            keys={props.values.now.get(OWN_KEYS).cloned().unwrap_or_default()}
+            problem={props.problems.get(OWN_KEYS).cloned()}
+            on_set={props.on_intent.reform(|(name, value)| Intent::Set(name, value))}
+        />
     }
 }
 

@@ -313,18 +313,19 @@ impl Reader {
         problems.into_iter().for_each(|problem| self.tell(problem));
         let plan = self.link.plan(scenario);
         let setup = plan.setup().expect("invariant link-can-be-played: its settings agree");
-        if let Some(topic) = self
-            .link
-            .selection
-            .topic
-            .take_if(|topic| setup.find_topic(topic).is_none())
-        {
+        let wanted = std::mem::take(&mut self.wanted);
+        let is_created = |name: &str| {
+            wanted
+                .iter()
+                .any(|one| one.action.command.created_topic() == Some(name))
+        };
+        let is_unknown = |name: &mut String| setup.find_topic(name).is_none() && !is_created(name);
+        if let Some(topic) = self.link.selection.topic.take_if(is_unknown) {
             self.tell(LinkProblem::whole(format!(
                 "there is no topic {topic}; {} is shown",
                 setup.topics[self.link.selection.find(&setup).0].name
             )));
         }
-        let wanted = std::mem::take(&mut self.wanted);
         self.link.actions = self.possible(wanted, &setup);
         self.link.actions.sort_by_key(|action| action.at_us);
     }

@@ -45,9 +45,31 @@ fn a_new_leader_is_no_good_news_while_its_partition_stores_nothing() {
 fn it_says_that_the_cluster_is_down_or_that_a_design_falls_behind() {
     let down = free("rate=20;@10=crash:b1;@10=crash:b2;@10=crash:b3", 40);
     assert!(down.text.starts_with("The cluster is down"), "{down:?}");
-    let behind = free("rate=40;processing.ms=50", 15);
-    assert!(behind.text.starts_with("P1 falls behind"), "{behind:?}");
+    let behind = free("rate=90;processing.ms=50", 15);
+    assert!(behind.text.starts_with("This design falls behind: P"), "{behind:?}");
     assert_eq!((down.tone, behind.tone), (HeadlineTone::Bad, HeadlineTone::Bad));
+}
+
+#[test]
+fn it_names_the_hot_key_of_a_click_counter() {
+    let design = "topic=clicks;more.topics=counts;partitions=6;processing.ms=1;stream.operation=count;\
+                  window.size.ms=60000;app/output.topic=counts;@3=rate:10000;@3=keys:hot:60";
+    let line = free(design, 6);
+    assert_eq!(line.tone, HeadlineTone::Bad);
+    let (sent, handled) = (crate::format::grouped(6_000), crate::format::grouped(1_000));
+    let cause = format!("anna sends {sent} a second to a consumer that handles {handled}");
+    assert_eq!(line.text, format!("This design falls behind: {cause}"));
+}
+
+#[test]
+fn it_speaks_of_a_group_that_is_not_shown_and_of_brokers_at_their_limit() {
+    let line = free("rate=30;more.groups=billing:1:100", 12);
+    assert!(
+        line.text.starts_with("This design falls behind at billing: "),
+        "{line:?}"
+    );
+    let line = free("rate=200;broker.records.per.second=100", 12);
+    assert!(line.text.starts_with("This design falls behind: broker "), "{line:?}");
 }
 
 #[test]

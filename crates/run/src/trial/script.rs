@@ -1,4 +1,4 @@
-//! A run in the words of a link: settings and actions on the scenario *Empty cluster*.
+//! A run in the words of a link: settings and actions on the scenario of the free mode.
 
 use crate::link::{Link, Task};
 use crate::{Action, Plan};

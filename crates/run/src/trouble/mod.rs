@@ -5,6 +5,8 @@
 //!
 //! **Invariant:** the troubles of a moment depend only on the plan, and not on the way to that moment.
 
+mod behind;
+mod bottleneck;
 mod cluster;
 mod consumers;
 mod kind;
@@ -12,6 +14,7 @@ mod producers;
 mod systems;
 mod watch;
 
+pub use bottleneck::{Bottleneck, BottleneckCause};
 pub use cluster::is_cut_off;
 pub use kind::{Severity, TroubleArea, TroubleKind};
 pub use watch::TroubleWatch;

@@ -79,13 +79,14 @@ fn records_wait_for_a_leader_that_is_cut_off_although_it_has_a_successor() {
 #[test]
 fn a_cluster_without_brokers_is_down_and_its_records_wait() {
     let down = worst("rate=20;@10=crash:b1;@10=crash:b2;@10=crash:b3", 40);
-    assert_eq!(down.sentence, "The cluster is down: 611 records wait in the producers");
+    assert_eq!(down.sentence, "The cluster is down: 608 records wait in the producers");
     assert!(down.is_fault() && down.is_of_group);
 }
 
 #[test]
 fn a_lag_grows_drains_and_ends_without_flicker() {
-    let parts = "rate=40;processing.ms=50;@20=rate:5";
+    // Five of these keys go to P1.
+    let parts = "own.keys=anna,ben,carla,dora,emil,fred;rate=40;processing.ms=50;@20=rate:5";
     assert_eq!(story(parts, 70), [None, Some(LagGrows), Some(LagDrains), None]);
     let grows = worst(parts, 15);
     assert_eq!((grows.severity, &grows.partitions[..]), (Severity::Fault, &[1][..]));
@@ -159,7 +160,7 @@ fn the_troubles_of_a_moment_do_not_depend_on_the_way_to_it() {
 fn troubles_of_one_kind_are_summed_up() {
     let troubles = at(&mut open("rate=100;processing.ms=500"), 10 * SECOND);
     let records: u64 = troubles.iter().map(|trouble| trouble.size).sum();
-    let sentence = format!("2 partitions fall behind: {records} records wait");
+    let sentence = format!("3 partitions fall behind: {records} records wait");
     assert_eq!(troubles.summed_up(troubles.worst().unwrap()), sentence);
     assert_eq!(troubles.description(), Some(format!("Trouble: {sentence}.")));
 }

@@ -1,9 +1,11 @@
-//! The entries of a broker's menu for its power, for the size of the cluster, and for a restart of all brokers.
+//! The entries of a broker's menu for its power and its network, for the size of the cluster, and for a restart
+//! of all brokers.
 
-use super::{Entry, MenuAction, act, entry};
+use super::{Entry, Menu, MenuAction, act, entry};
 use crate::process::ProcessStatus;
-use partitura_engine::base::{BrokerId, Limits};
+use partitura_engine::base::{BrokerId, Limits, NodeId, NodeSet};
 use partitura_engine::observe::{BrokerView, ClusterView};
+use partitura_engine::setup::parse_action;
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::{ProcessFault, RackFault};
 use partitura_engine::wire::PartitionState;
@@ -34,6 +36,48 @@ pub(super) fn rolling_entries(world: &World) -> [Entry; 2] {
     [false, true].map(|is_upgrade| act(Command::Roll { is_upgrade }).unless(is_under_way, "One is under way already."))
 }
 
+/// Starts one more broker in the running cluster.
+pub(super) fn add_entry(world: &World) -> Entry {
+    let is_full = world.first().view().brokers.len() >= Limits::MAX_BROKERS.into();
+    act(Command::AddBroker(None)).unless(is_full, "A run can have no more brokers.")
+}
+
+/// Cuts a broker from the clients, or from one other broker.
+pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
+    let from = NodeSet::only(id.into());
+    let cut = |label: String, note: &str, to: NodeSet| {
+        let is_cut = view
+            .cuts
+            .iter()
+            .any(|cut| [(from, to), (to, from)].contains(&(cut.from, cut.to)));
+        let both_ways = true;
+        entry(label, note, MenuAction::Act(Command::Cut { from, to, both_ways })).unless(is_cut, "It is cut already.")
+    };
+    // Also those of other topics, and those that start later.
+    let clients = match parse_action("cut:b1:p,c,s") {
+        Ok(Command::Cut { to, .. }) => to,
+        _ => NodeSet::default(),
+    };
+    let mut entries = vec![cut("The clients".to_owned(), "It still leads its partitions.", clients)];
+    let others = view
+        .brokers
+        .iter()
+        .filter(|other| other.id != id && other.process != ProcessState::Removed);
+    entries.extend(others.map(|other| {
+        let label = format!("Broker {}", view.broker_ids.of(other.id));
+        cut(
+            label,
+            "These two cannot copy from each other.",
+            NodeSet::only(NodeId::from(other.id)),
+        )
+    }));
+    entries.push(act(Command::Heal).unless(view.cuts.is_empty(), "Nothing is cut."));
+    Menu {
+        title: format!("Cut broker {} from", view.broker_ids.of(id)),
+        entries,
+    }
+}
+
 /// Adds a broker, and gives this one its share of the topic. Or empties it, and then removes it.
 pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world: Focus) -> Vec<Entry> {
     let works = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) == ProcessStatus::Running;
@@ -50,10 +94,7 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world:
                 "Copies are being moved already.",
             )
     };
-    let mut entries = vec![act(Command::AddBroker(None)).unless(
-        view.brokers.len() >= Limits::MAX_BROKERS.into(),
-        "A run can have no more brokers.",
-    )];
+    let mut entries = vec![add_entry(&world)];
     if view.partitions.iter().all(|row| !row.replicas.contains(&broker.id)) && working.contains(&broker.id) {
         let note = "Reassigns the topic over all brokers that work.";
         entries.push(reassign(

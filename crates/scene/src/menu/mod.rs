@@ -84,6 +84,8 @@ pub enum Submenu {
     Seek(u8),
     /// The offsets to which the selected group can be reset.
     Reset,
+    /// The nodes from which a broker can be cut.
+    Cut(BrokerId),
 }
 
 /// An entry that is enabled, and has no heading.
@@ -173,6 +175,7 @@ pub fn more(sub: Submenu, view: &ClusterView) -> Option<Menu> {
     match sub {
         Submenu::Seek(consumer) => groups::seek_menu(consumer, view),
         Submenu::Reset => Some(groups::reset_menu(view)),
+        Submenu::Cut(broker) => Some(brokers::cut_menu(broker, view)),
     }
 }
 
@@ -226,6 +229,8 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     };
     let mut entries = process_entries(node, broker.process.into(), what);
     entries.push(cut_entry(node, is_cut_off(view, id)));
+    let cut = MenuAction::More(Submenu::Cut(id));
+    entries.push(entry("Cut it only from…", "The clients, or one other broker.", cut));
     let disk = |bytes_per_s| Command::SlowDisk {
         broker: id,
         bytes_per_s,
@@ -445,6 +450,7 @@ mod tests {
             "Stop cleanly",
             "Pause (long GC)",
             "Cut from the network",
+            "Cut it only from…",
             "Slow the disk",
             "Destroy the disk",
             "Cut the power",
@@ -472,6 +478,23 @@ mod tests {
         };
         view.cuts = vec![CutView { from: *from, to: *to }];
         assert_eq!(labels(&menu(&view))[3], ("Heal the network", true));
+    }
+
+    #[test]
+    fn a_broker_is_cut_from_the_clients_or_from_one_other_broker() {
+        let mut world = world();
+        let menu = |world: &World| more(Submenu::Cut(BrokerId(3)), &world.first().view()).unwrap();
+        for place in [0, 2] {
+            let MenuAction::Act(cut) = &menu(&world).entries[place].does else {
+                panic!("a cut")
+            };
+            world.command(cut);
+        }
+        let names = ["The clients", "Broker 1", "Broker 2", "Broker 4", "Heal the network"];
+        let expected: Vec<_> = names.into_iter().zip([false, true, false, true, true]).collect();
+        assert_eq!(labels(&menu(&world)), expected);
+        let reaches = |node| world.first().view().cuts.iter().all(|cut| !cut.to.contains(node));
+        assert!(!reaches(NodeId::Producer(1)) && !reaches(NodeId::Consumer(1)) && reaches(NodeId::Broker(1)));
     }
 
     #[test]

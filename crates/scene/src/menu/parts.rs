@@ -1,6 +1,6 @@
 //! The menus of the parts around Kafka: a system, a region, the brokers as a whole, and a migration.
 
-use super::{Entry, Menu, MenuAction, act, entry, process_entries};
+use super::{Entry, Menu, MenuAction, act, brokers, entry, process_entries};
 use crate::drawing::Picture;
 use crate::process::ProcessStatus;
 use partitura_engine::apps::application::MigrationStep;
@@ -30,7 +30,12 @@ pub fn menu(part: SystemPart, inside: Option<ViewId>, world: &World) -> Menu {
     let (title, entries) = match part {
         SystemPart::System(system) => (capitalised(system.title()), system_entries(system, world)),
         SystemPart::Region(region) => (format!("Region {}", region.name()), region_entries(region, world)),
-        SystemPart::Brokers => ("All brokers".to_owned(), super::brokers::rolling_entries(world).into()),
+        SystemPart::Brokers => {
+            let entries = [brokers::add_entry(world)]
+                .into_iter()
+                .chain(brokers::rolling_entries(world));
+            ("All brokers".to_owned(), entries.collect())
+        }
         SystemPart::Migration => ("The move to Kafka".to_owned(), migration_entries(world)),
     };
     let about = |view: ViewId| match Picture::of(view) {

@@ -10,7 +10,9 @@ use partitura_engine::trace::LedgerColumn;
 use partitura_lesson::{Span, Text};
 use partitura_lesson::{Symptom, Symptoms};
 use partitura_run::Run;
+use partitura_run::format::{grouped, lasted};
 use partitura_run::plan::{Action, Plan};
+use partitura_run::trouble::Bottleneck;
 use std::rc::Rc;
 
 /// A line of the ledger: a measure and its texts in this panel.
@@ -49,6 +51,8 @@ lines! {
         Some(LedgerColumn::Retried), false;
     duplicated "duplicated" "stored more than once" Some(LedgerColumn::Duplicated), true;
     lost "lost after acknowledgement" "not in the leader’s log" Some(LedgerColumn::Lost), true;
+    unprocessed "lag" "stored, and not processed yet" None, false;
+    p99_us "delay" "from send() to processed, for 99 of 100 at most" None, false;
     effects "took effect" "each counted once" None, false;
     redelivered "processed again" "more often than needed" None, true;
     effects_repeated "took effect twice" "sink.dedup prevents this" None, true;
@@ -73,12 +77,22 @@ impl ResultLine {
         self.is_bad && count > 0 && !intended.has(Symptom::of_measure(self.id))
     }
 
+    /// A figure of this line, or a difference of two, with its unit.
+    #[must_use]
+    pub fn written(&self, figure: u64) -> String {
+        if self.id == "p99_us" {
+            lasted(figure)
+        } else {
+            grouped(figure)
+        }
+    }
+
     /// Whether the line is shown although its count is 0.
     #[must_use]
     pub fn is_always_shown(&self, has_regions: bool) -> bool {
         match self.id {
             "processed_in_both" | "not_mirrored" | "aborted_mirrored" => has_regions,
-            "effects" | "redelivered" | "effects_repeated" | "lost_by_group" => true,
+            "unprocessed" | "p99_us" | "effects" | "redelivered" | "effects_repeated" | "lost_by_group" => true,
             _ => self.column.is_some(),
         }
     }
@@ -239,7 +253,11 @@ impl Trial {
     /// Names the setting that does not accept its value.
     pub fn plan(&self, first: &Plan) -> Result<Plan, String> {
         let mut plan = first.clone();
+        let setup = first.setup()?;
         for (setting, value) in &self.settings {
+            // An action that changes the setting later would undo the trial.
+            plan.actions
+                .retain(|action| setting.value_of(&action.command, &setup).is_none());
             plan.set(setting.clone(), value)?;
         }
         for action in &self.actions {
@@ -268,12 +286,9 @@ const TRIED: [(&str, &[&str]); 4] = [
     ("enable.idempotence", &["false", "true"]),
 ];
 
-/// The trials for a run: the variants of its scenario, then single settings of the topic that is shown.
+/// The variants of the scenario.
 #[must_use]
-pub fn trials(first: &Plan, shown: &Run) -> Vec<Trial> {
-    let Ok(setup) = first.setup() else {
-        return Vec::new();
-    };
+pub fn variants(first: &Plan) -> Vec<Trial> {
     let variants = first.scenario.variants.iter().map(|variant| Trial {
         title: variant.title.clone(),
         before: first.scenario.title.clone(),
@@ -288,7 +303,22 @@ pub fn trials(first: &Plan, shown: &Run) -> Vec<Trial> {
             .collect(),
         about: plain(&variant.text),
     });
-    let mut trials: Vec<Trial> = variants.collect();
+    variants.collect()
+}
+
+/// The trials for a run: the variants of its scenario, then single settings of the topic that is shown. If the run
+/// has a `bottleneck`, only what helps against that follows the variants.
+#[must_use]
+pub fn trials(first: &Plan, shown: &Run, bottleneck: Option<&Bottleneck>) -> Vec<Trial> {
+    let Ok(setup) = first.setup() else {
+        return Vec::new();
+    };
+    let mut trials = variants(first);
+    if let Some(bottleneck) = bottleneck {
+        let is_playable = |trial: &Trial| trial.plan(first).is_ok_and(|plan| plan.setup().is_ok());
+        trials.extend(super::cures::cures(shown, bottleneck).into_iter().filter(is_playable));
+        return trials;
+    }
     for (name, values) in TRIED {
         let Some(setting) = Setting::find(name) else { continue };
         let scoped = shown.scoped(setting);
@@ -325,7 +355,7 @@ mod tests {
 
     #[test]
     fn the_current_value_is_not_offered_as_a_trial() {
-        let trials = trials(run().plan(), &run());
+        let trials = trials(run().plan(), &run(), None);
         let acks = named(&trials, "acks=1").before;
         assert!(trials.iter().all(|trial| trial.title != acks), "{trials:?}");
     }
@@ -334,7 +364,7 @@ mod tests {
     fn a_second_trial_is_compared_with_the_first_run() {
         let mut run = run();
         let first = KeptResult::from_run(&run);
-        let trials = trials(&first.plan, &run);
+        let trials = trials(&first.plan, &run, None);
         run.play(named(&trials, "acks=1").plan(&first.plan).unwrap()).unwrap();
         run.play(named(&trials, "min.insync.replicas=3").plan(&first.plan).unwrap())
             .unwrap();

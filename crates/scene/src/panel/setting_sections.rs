@@ -305,9 +305,13 @@ const AREAS: [(Area, &str); 13] = [
     (Area::Run, "Run"),
 ];
 
-/// The sections of a view: its own ones, then the common ones.
+/// The sections of a view: its own ones, then the common ones. The map shows everything, so it begins with those.
 pub fn of(view_id: ViewId) -> impl Iterator<Item = &'static Section> {
-    own(view_id).iter().chain(&ALWAYS)
+    let (first, second) = match view_id {
+        ViewId::System => (&ALWAYS[..], own(view_id)),
+        _ => (own(view_id), &ALWAYS[..]),
+    };
+    first.iter().chain(second)
 }
 
 /// The settings of a section in a view. A setting appears only in the first section that lists it.
@@ -377,6 +381,7 @@ mod tests {
     fn the_settings_of_the_current_view_come_first() {
         let first = |view_id| of(view_id).flat_map(move |s| rows(s, view_id)).next().map(|s| s.name);
         assert_eq!(first(ViewId::Brokers), Some("brokers"));
+        assert_eq!(first(ViewId::System), Some("brokers"));
         assert_eq!(first(ViewId::Groups), Some("consumers"));
         assert_eq!(first(ViewId::Retries), Some("poison"));
         assert_eq!(first(ViewId::Queue), Some("queue.workers"));

@@ -29,16 +29,21 @@ impl Values {
     /// The current values of a run.
     #[must_use]
     pub fn from_run(run: &Run) -> Self {
+        let unchanged = run.plan().unchanged();
+        let original = |setting: &'static Setting| {
+            let kept = unchanged.settings.iter().find(|(scoped, _)| scoped.setting == setting);
+            kept.map_or_else(|| run.original_value(setting), |(_, value)| value.clone())
+        };
         Self {
             now: Setting::all()
                 .map(|setting| (setting.name, run.value(setting)))
                 .collect(),
             original: Setting::all()
-                .map(|setting| (setting.name, run.original_value(setting)))
+                .map(|setting| (setting.name, original(setting)))
                 .collect(),
             seed: run.plan().seed,
             original_seed: run.scenario().setup.seed,
-            changes: run.plan().changes(),
+            changes: run.plan().changes() - unchanged.changes(),
             topic: run.name_in_front(Scope::Topic).map(str::to_owned),
             group: run.name_in_front(Scope::Group).map(str::to_owned),
             notes: notes(run.world().setup()),

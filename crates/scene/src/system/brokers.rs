@@ -6,9 +6,13 @@ use crate::drawing::sheet::Sheet;
 use crate::drawing::symbols;
 use crate::flow::shape::words_at;
 use crate::flow::{FlowTarget, Ink};
+use crate::menu::parts::SystemPart;
 use crate::process::ProcessStatus;
 use partitura_run::format::counted;
 use partitura_run::view_id::ViewId;
+
+/// The width of the button behind the brokers, with its margins.
+const BUTTON_W: f64 = 36.0;
 
 /// The height of the strip; 0 without it.
 pub(super) fn height(sheet: &Sheet) -> f64 {
@@ -30,8 +34,9 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         return;
     }
     let (view, troubles, world) = (sheet.shown.view.clone(), sheet.shown.marked_troubles(), sheet.world);
-    let pitch = ((strip.w - 14.0) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
-    let left = (strip.w - pitch * view.brokers.len() as f64) / 2.0;
+    let button_w = if sheet.shown.details.is_free() { BUTTON_W } else { 0.0 };
+    let pitch = ((strip.w - 14.0 - button_w) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
+    let left = (strip.w - button_w - pitch * view.brokers.len() as f64) / 2.0;
     // The topics of the setup, without Kafka's own.
     let image = world.authoritative_image();
     let topics = image.topics.keys().filter(|topic| world.is_listed(**topic));
@@ -70,6 +75,14 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
             format!("Broker {id}: {state}."),
             FlowTarget::Elsewhere(ViewId::Brokers.into()),
         );
+    }
+    if button_w > 0.0 {
+        let x = left + view.brokers.len() as f64 * pitch + 3.0;
+        let rect = Rect::new(x, strip.y + 6.0, button_w - 6.0, strip.h - 12.0);
+        shapes.extend(symbols::card(rect, false, None));
+        shapes.push(Ink::Soft.text(words_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
+        let words = "Add a broker, or restart all brokers.".to_owned();
+        sheet.part("all brokers", rect, words, FlowTarget::Part(SystemPart::Brokers, None));
     }
     sheet.layer("brokers", shapes);
 }

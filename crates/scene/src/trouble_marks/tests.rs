@@ -72,6 +72,9 @@ const FAULTS: &[(&str, &str, TroubleKind, &str)] = &[
     (TWO_REGIONS, "region:west:down", RegionDown, "region:west:up"),
 ];
 
+/// Keys of which five go to P1.
+const UNEVEN: &str = "own.keys=anna,ben,carla,dora,emil,fred";
+
 /// The empty cluster with traffic and these parts of a link, at that second.
 fn play(parts: &str, seconds: u64) -> Playback {
     let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;events/rate=20;{parts}"));
@@ -151,7 +154,7 @@ fn all_views_look_healthy_without_a_fault_and_after_its_end() {
 
 #[test]
 fn stuck_records_are_marked_at_their_partition_and_their_producers() {
-    let playback = play("@18=cut:b1:all", 42);
+    let playback = play(&format!("{UNEVEN};@18=cut:b1:all"), 42);
     let moment = moment(&playback);
     let waiting = moment.shown.troubles.waiting_for(1);
     let label = format!("{waiting} wait in producers");
@@ -167,7 +170,7 @@ fn stuck_records_are_marked_at_their_partition_and_their_producers() {
 
 #[test]
 fn without_brokers_the_records_stay_and_the_consumers_wait() {
-    let crashes = at(10, "crash:b1 crash:b2 crash:b3");
+    let crashes = format!("{UNEVEN};{}", at(10, "crash:b1 crash:b2 crash:b3"));
     let before = play(&crashes, 10);
     let playback = play(&crashes, 40);
     let (before, moment) = (moment(&before), moment(&playback));

@@ -1,0 +1,135 @@
+//! The free mode: the scenario without a story, which opens on a ready cluster and plays in real time.
+
+use crate::Plan;
+use crate::intent::Intent;
+use crate::link::Link;
+use crate::playback::Playback;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::ScopedSetting;
+use partitura_lesson::{EMPTY, Speed};
+
+/// The link of the start page and the menus, without its `#`. The scenario itself has no traffic, because it is also
+/// the base of the console, the editor and other links.
+pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;room=system";
+/// The `rate` of that link.
+const RATE: &str = "20";
+/// By then the brokers have started, the topic exists, and the group has shared out its partitions.
+const READY_US: Micros = 4_000_000;
+
+impl Link {
+    /// Whether it is a run of the free mode, and no file or task.
+    pub fn is_free_mode(&self) -> bool {
+        self.scenario == EMPTY && self.origin.is_none()
+    }
+}
+
+impl Playback {
+    /// Chooses real time. If the link names no moment, it also goes to the ready cluster, and plays if `may_play`.
+    pub fn open_free_mode(&mut self, link: &Link, may_play: bool) {
+        self.execute(Intent::Speed(Speed::Permille(1_000)));
+        if link.at_us.is_none() {
+            self.go_to(READY_US, may_play);
+        }
+    }
+}
+
+impl Plan {
+    /// The plan without the changes of the person. The traffic with which the free mode opens is none of them.
+    #[must_use]
+    pub fn unchanged(&self) -> Self {
+        let is_traffic = |(scoped, value): &&(ScopedSetting, String)| {
+            self.scenario.id == EMPTY && scoped.setting.name == "rate" && scoped.of.is_none() && value == RATE
+        };
+        Self {
+            settings: self.settings.iter().filter(is_traffic).cloned().collect(),
+            ..Self::new(self.scenario.clone())
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Run;
+    use crate::trouble::Troubles;
+    use crate::view_id::PagePlace;
+    use partitura_engine::observe::Readings;
+    use partitura_engine::sim::Selection;
+
+    fn open(fragment: &str, may_play: bool) -> Playback {
+        let (link, problems) = Link::parse(fragment);
+        assert!(problems.is_empty() && link.is_free_mode(), "{fragment}: {problems:?}");
+        let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), None, link.at_us);
+        playback.open_free_mode(&link, may_play);
+        arrive(&mut playback);
+        playback
+    }
+
+    fn arrive(playback: &mut Playback) {
+        let mut frames = 0..;
+        while playback.seek().is_some() {
+            playback.frame(frames.next().unwrap() * 1_000_000, || true);
+        }
+    }
+
+    #[test]
+    fn it_opens_on_a_healthy_system_that_plays_in_real_time() {
+        let playback = open(FREE_MODE, true);
+        assert!(playback.is_playing() && playback.speed() == Speed::Permille(1_000));
+        assert!(Troubles::from_run(playback.run()).is_empty());
+        let mut readings = Readings::new(playback.run().focus());
+        assert_eq!(readings.named("consumers_with_work", None), 3);
+        assert!((0..3).all(|index| readings.named("processed", Some(index)) > 0));
+        assert!(!open(FREE_MODE, false).is_playing());
+        let at_a_moment = open(&format!("{FREE_MODE};at=1"), true);
+        assert_eq!((at_a_moment.is_playing(), at_a_moment.moment()), (false, 1_000_000));
+    }
+
+    #[test]
+    fn its_keys_spread_as_evenly_as_six_keys_can() {
+        for partitions in [2, 3, 4, 6] {
+            let playback = open(
+                &format!("v1;scenario=empty-cluster;rate=50;partitions={partitions}"),
+                false,
+            );
+            let rows = playback.run().focus().view().partitions;
+            let keys: Vec<usize> = rows.iter().map(|row| row.top.len()).collect();
+            let even = 6 / partitions..=6_usize.div_ceil(partitions);
+            assert!(
+                keys.len() == partitions && keys.iter().all(|count| even.contains(count)),
+                "{keys:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn its_traffic_stays_when_all_changes_are_reset() {
+        let mut playback = open(&format!("{FREE_MODE};acks=1"), false);
+        playback.execute(Intent::Forget);
+        assert_eq!(playback.run().plan(), open(FREE_MODE, false).run().plan());
+    }
+
+    #[test]
+    fn its_own_link_is_sound_whatever_became_of_the_shown_topic() {
+        let mut playback = open(
+            &format!("{FREE_MODE};more.topics=payments;@2=create-topic:orders:partitions=1"),
+            false,
+        );
+        let reread = |playback: &Playback| {
+            let (link, problems) = Link::parse(&PagePlace::default().link(playback).to_fragment().unwrap());
+            assert_eq!(problems, []);
+            link.selection
+        };
+        for topic in ["orders", "payments"] {
+            let selection = Selection {
+                topic: Some(topic.to_owned()),
+                group: Some(format!("{topic}-readers")),
+            };
+            playback.execute(Intent::Show(selection.clone()));
+            arrive(&mut playback);
+            assert_eq!(reread(&playback), selection);
+        }
+        playback.execute(Intent::Forget);
+        assert_eq!(reread(&playback), Selection::default());
+    }
+}

@@ -1,0 +1,53 @@
+//! Whether a design falls behind: any group of the whole system, and not only the one that is shown.
+
+use super::bottleneck::BROKER_LIMIT_PERMILLE;
+use super::watch::LagTrend;
+use super::{Bottleneck, BottleneckCause};
+use crate::Run;
+use partitura_engine::sim::Focus;
+
+impl Run {
+    /// The bottleneck of a lag that grows now, or of brokers at their limit. The shown group comes first.
+    pub fn bottleneck(&self) -> Option<Bottleneck> {
+        let (shown, watch) = (self.focus(), &self.account().watch);
+        let grows = |focus: &Focus| {
+            let trend = |index| watch.lag_trend(focus.topic_id()?.partition_at(index), focus.group);
+            (0..focus.partition_count()).any(|index| trend(index) == Some(LagTrend::Grows))
+        };
+        let all = [shown].into_iter().chain(self.world().topics().flat_map(Focus::groups));
+        let mut of_groups = all.filter(grows).filter_map(Bottleneck::from_focus);
+        // The rates are averages. Just after a change they still say that the lag shrinks.
+        let of_group = of_groups.find(|found| found.cause != BottleneckCause::CatchingUp);
+        of_group.or_else(|| self.bottleneck_of_brokers())
+    }
+
+    fn bottleneck_of_brokers(&self) -> Option<Bottleneck> {
+        let limits = &self.world().setup().broker;
+        if limits.records_per_s == 0 && limits.bytes_per_s == 0 {
+            return None;
+        }
+        let hottest = self
+            .focus()
+            .view()
+            .brokers
+            .iter()
+            .filter_map(|broker| broker.heat_permille)
+            .max();
+        hottest.filter(|heat| *heat >= BROKER_LIMIT_PERMILLE)?;
+        let mut of_topics = self.world().topics().filter_map(Bottleneck::from_focus);
+        of_topics.find(|found| found.cause == BottleneckCause::Brokers)
+    }
+}
+
+impl Bottleneck {
+    /// `This design falls behind: …`, without a full stop. Among several groups with consumers, it names the place.
+    pub fn headline(&self, run: &Run) -> String {
+        let setup = run.world().setup();
+        let has_several = setup.groups.iter().filter(|group| group.consumers > 0).count() > 1;
+        let place = match setup.groups.get(self.group) {
+            Some(group) if has_several && self.cause != BottleneckCause::Brokers => format!(" at {}", group.name()),
+            _ => String::new(),
+        };
+        format!("This design falls behind{place}: {}", self.sentence)
+    }
+}

@@ -1,0 +1,49 @@
+//! The kinds of bottlenecks, and what helps against each.
+
+/// Why records pile up.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BottleneckCause {
+    /// A broker gets more than it can store.
+    Brokers,
+    /// The partition cannot be read.
+    NoLeader,
+    /// The partition has no owner, or its owner does not run.
+    NoConsumer,
+    /// The consumer restores its state first.
+    Restore,
+    /// One record fails again and again.
+    Blocked,
+    /// The consumer waits for retries, and later records wait with it.
+    Retries,
+    /// One key alone is more than a consumer can process.
+    HotKey,
+    /// One partition alone is more than a consumer can process.
+    TooFewPartitions,
+    /// A consumer could process each of its partitions, but not all of them.
+    TooFewConsumers,
+    /// The consumer loses its time between the records, for example with commits or fetches.
+    Slow,
+    /// The backlog is from earlier, and shrinks.
+    CatchingUp,
+}
+
+impl BottleneckCause {
+    /// What helps and what cannot, in full sentences.
+    pub fn advice(self) -> &'static str {
+        match self {
+            Self::Brokers => "Add brokers, or store fewer copies. More consumers cannot help.",
+            Self::NoLeader => "Start a broker that has a copy. With more copies, another one takes over.",
+            Self::NoConsumer => "Start a consumer. A shorter session.timeout.ms replaces a dead one sooner.",
+            Self::Restore => "A compacted changelog makes a restore shorter.",
+            Self::Blocked => {
+                "Move the record aside, to a retry topic or a dead-letter topic. More consumers cannot help."
+            }
+            Self::Retries => "With retry topics, later records do not wait for one that fails.",
+            Self::HotKey => "Salt the key, or make the work faster. More partitions or consumers alone cannot help.",
+            Self::TooFewPartitions => "Spread the records over more partitions. More consumers alone cannot help.",
+            Self::TooFewConsumers => "Add consumers, up to one for each partition.",
+            Self::Slow => "Look at what the consumer does between records: commits, fetches, quotas and rebalances.",
+            Self::CatchingUp => "More spare capacity ends a backlog sooner.",
+        }
+    }
+}

@@ -1,0 +1,264 @@
+//! Why a group falls behind. It is read from one moment of a world, and needs no run and no account.
+
+mod cause;
+
+pub use cause::BottleneckCause;
+
+use super::{process_trouble, records_wait};
+use crate::format::{counted, grouped};
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::base::KeyId;
+use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
+use partitura_engine::sim::{Focus, ProcessState};
+use std::collections::BTreeMap;
+
+/// Fewer records are no backlog.
+const LEAST_RECORDS: u64 = 10;
+/// A broker with this load is at its limit, in thousandths. Producers that it holds back send no more than it stores.
+pub(super) const BROKER_LIMIT_PERMILLE: u32 = 900;
+/// The share of a key is taken from about this many records.
+const SAMPLES: u64 = 200;
+
+/// What keeps one group from keeping up with one topic. All rates are those of the last five seconds.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Bottleneck {
+    /// The index of the topic in the setup.
+    pub topic: usize,
+    /// The index of the group in the setup.
+    pub group: usize,
+    /// The kind of cause.
+    pub cause: BottleneckCause,
+    /// The cause with its figures, without a capital or a full stop:
+    /// `ad-1 sends 6 000 a second to a consumer that handles 1 000`.
+    pub sentence: String,
+}
+
+type Finding = (BottleneckCause, String);
+
+impl Bottleneck {
+    /// The cause of the largest backlog of that topic and group. `None` if no records pile up now.
+    pub fn from_focus(focus: Focus) -> Option<Self> {
+        let view = focus.view();
+        let (cause, sentence) = of_brokers(&view).or_else(|| of_readers(focus, &view))?;
+        Some(Self {
+            topic: focus.topic,
+            group: focus.group,
+            cause,
+            sentence,
+        })
+    }
+}
+
+/// A broker of the topic is at its limit, and records wait for it.
+fn of_brokers(view: &ClusterView) -> Option<Finding> {
+    let has_copy = |id| view.partitions.iter().any(|row| row.replicas.contains(&id));
+    let brokers = view.brokers.iter().filter(|broker| has_copy(broker.id));
+    let broker = brokers.max_by_key(|broker| broker.heat_permille)?;
+    let heat = broker.heat_permille.filter(|heat| *heat >= BROKER_LIMIT_PERMILLE)?;
+    let leaders = view.replicas.iter().filter(|replica| replica.is_leader);
+    let uncopied: u64 = leaders.map(|log| log.log_end.saturating_sub(log.high_watermark)).sum();
+    let unsent: u64 = view.producers.iter().map(|one| one.waiting + one.backlog).sum();
+    let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.in_per_s)).sum();
+    let waiting = uncopied.max(unsent);
+    (waiting >= LEAST_RECORDS.max(arriving / 2)).then(|| {
+        let id = view.broker_ids.of(broker.id);
+        let sentence = match heat {
+            1_100.. => format!(
+                "broker {id} gets {} % of what it can store",
+                rounded((heat / 10).into())
+            ),
+            _ => format!("broker {id} is at its limit, and {}", records_wait(waiting)),
+        };
+        (BottleneckCause::Brokers, sentence)
+    })
+}
+
+fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
+    // The records of a quarter of a second are only on their way.
+    let piles_up = |row: &&PartitionView| row.unprocessed >= LEAST_RECORDS.max((row.in_per_s / 4).into());
+    let behind = view.partitions.iter().filter(piles_up);
+    let partition = behind.max_by_key(|row| row.unprocessed)?;
+    let index = partition.index;
+    if partition.leader.is_none() {
+        return Some((BottleneckCause::NoLeader, format!("P{index} has no leader")));
+    }
+    let members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
+    let members: Vec<&ConsumerView> = members.collect();
+    let owners = members
+        .iter()
+        .filter(|one| one.owned.iter().any(|own| own.partition == index));
+    // A consumer that is frozen still believes that it owns its partitions.
+    let owner = owners.max_by_key(|one| one.process == ProcessState::Running && !one.stalled);
+    let Some((consumer, app)) = owner.and_then(|one| Some((*one, focus.consumer_app(one.node.number())?))) else {
+        return Some((BottleneckCause::NoConsumer, format!("no consumer reads P{index}")));
+    };
+    let reader = Reader {
+        focus,
+        view,
+        partition,
+        members,
+        consumer,
+        app,
+    };
+    let found = reader.standstill().or_else(|| reader.overload());
+    Some(found.unwrap_or_else(|| reader.pace()))
+}
+
+/// The partition with the largest backlog, and the consumer that owns it.
+struct Reader<'a> {
+    focus: Focus<'a>,
+    view: &'a ClusterView,
+    partition: &'a PartitionView,
+    members: Vec<&'a ConsumerView>,
+    consumer: &'a ConsumerView,
+    app: &'a ConsumerApp,
+}
+
+impl Reader<'_> {
+    /// The records per second that the consumer can process; `None` if its work takes no time.
+    fn capacity(&self) -> Option<f64> {
+        let each_us = self.app.processing_us();
+        (each_us > 0).then(|| 1e6 / each_us as f64)
+    }
+
+    /// Whether attempts have failed, and the application waits for its retries.
+    fn retries_in_place(&self) -> bool {
+        let policy = self.focus.group().application.policy;
+        self.focus.reads().retries.failed_attempts > 0 && (policy == FailurePolicy::Stop || policy.blocks_consumer())
+    }
+
+    /// The partition is not processed at all.
+    fn standstill(&self) -> Option<Finding> {
+        let (index, number) = (self.partition.index, self.consumer.node.number());
+        let down = process_trouble(self.consumer.process).map(|(_, state)| state);
+        if let Some(state) = down.or(self.consumer.stalled.then_some("hangs")) {
+            let sentence = format!("consumer {number} {state}, and P{index} waits for it");
+            return Some((BottleneckCause::NoConsumer, sentence));
+        }
+        if self.app.restore_progress().is_some() {
+            let sentence = format!("consumer {number} restores its state");
+            return Some((BottleneckCause::Restore, sentence));
+        }
+        if self.focus.is_sink_down() && self.retries_in_place() {
+            let sentence = "the service that the consumers call is down".to_owned();
+            return Some((BottleneckCause::Retries, sentence));
+        }
+        let owned = self.consumer.owned.iter();
+        let rows = owned.filter_map(|own| self.view.partitions.get(usize::from(own.partition)));
+        let done: f64 = rows.map(|row| f64::from(row.out_per_s)).sum();
+        // A busy consumer also leaves a partition alone for seconds, while it works on another one.
+        let is_idle = self.partition.out_per_s == 0 && self.capacity().is_none_or(|most| done < most / 2.0);
+        let is_blocked = self.app.failed_copies().next().is_some() || is_idle && self.retries_in_place();
+        is_blocked.then(|| (BottleneckCause::Blocked, format!("a failing record blocks P{index}")))
+    }
+
+    /// More records arrive than the consumer could process without any pause.
+    fn overload(&self) -> Option<Finding> {
+        let heat = self.consumer.heat_permille.filter(|heat| *heat > 1_000)?;
+        let (capacity, arriving) = (self.capacity()?, f64::from(self.partition.in_per_s));
+        let (index, handles) = (self.partition.index, per_second(capacity));
+        let hottest = self.hottest_key().map(|(key, share)| (key, share * arriving));
+        if let Some((key, rate)) = hottest.filter(|(_, rate)| *rate > capacity) {
+            let (key, rate) = (self.focus.dictionary().key_text(key), per_second(rate));
+            let key = crate::format::shortened(key, 24);
+            let sentence = format!("{key} sends {rate} a second to a consumer that handles {handles}");
+            return Some((BottleneckCause::HotKey, sentence));
+        }
+        let running = self.members.iter().filter(|one| one.process == ProcessState::Running);
+        let (consumers, partitions) = (running.clone().count(), self.view.partitions.len());
+        if arriving > capacity {
+            let mut sentence = format!(
+                "P{index} gets {} a second, and a consumer handles {handles}",
+                per_second(arriving)
+            );
+            if consumers > partitions {
+                sentence += &format!(". Only {partitions} of {consumers} consumers can have a partition");
+            }
+            return Some((BottleneckCause::TooFewPartitions, sentence));
+        }
+        let load = |heat: u32| per_second(capacity * f64::from(heat) / 1_000.0);
+        let all_heat = running.filter_map(|one| one.heat_permille).fold(0, u32::saturating_add);
+        let sentence = if all_heat as usize > consumers * 1_000 {
+            let (all, verb) = (
+                per_second(capacity * consumers as f64),
+                if consumers == 1 { "handles" } else { "handle" },
+            );
+            format!(
+                "{} a second arrive, and {} {verb} {all}",
+                load(all_heat),
+                counted(consumers as u64, "consumer")
+            )
+        } else {
+            let (number, owned) = (
+                self.consumer.node.number(),
+                self.consumer.owned.len() + self.consumer.owned_elsewhere,
+            );
+            format!(
+                "consumer {number} gets {} a second from {owned} partitions, and handles {handles}",
+                load(heat)
+            )
+        };
+        Some((BottleneckCause::TooFewConsumers, sentence))
+    }
+
+    /// The consumer has the capacity. So it catches up, or it loses its time between the records.
+    fn pace(&self) -> Finding {
+        let PartitionView {
+            index,
+            in_per_s,
+            out_per_s,
+            unprocessed,
+            ..
+        } = *self.partition;
+        let (arriving, done) = (rounded(in_per_s.into()), rounded(out_per_s.into()));
+        if out_per_s > in_per_s {
+            let gain = rounded((out_per_s - in_per_s).into());
+            let sentence = format!(
+                "{} in P{index} from before, {gain} fewer each second",
+                records_wait(unprocessed)
+            );
+            return (BottleneckCause::CatchingUp, sentence);
+        }
+        let sentence = format!("P{index} gets {arriving} a second, and its consumer finishes {done}");
+        match self.retries_in_place() {
+            true => (BottleneckCause::Retries, sentence + " between its retries"),
+            false => (BottleneckCause::Slow, sentence),
+        }
+    }
+
+    /// The most frequent key among the records of the last seconds, and its share from 0 to 1. The counts of the
+    /// whole run would hide a key that has just become hot.
+    fn hottest_key(&self) -> Option<(KeyId, f64)> {
+        let index = self.partition.index;
+        let end = self.focus.leader_of(index)?.log.end();
+        let records = (2 * u64::from(self.partition.in_per_s)).max(SAMPLES / 4).min(end);
+        let offsets = (end - records..end).step_by((records / SAMPLES).max(1) as usize);
+        let (mut counts, mut all) = (BTreeMap::<KeyId, u32>::new(), 0_u32);
+        for record in offsets.filter_map(|offset| self.focus.record_at(index, offset)) {
+            all += 1;
+            if let Some(key) = record.key {
+                *counts.entry(key).or_default() += 1;
+            }
+        }
+        let (key, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
+        Some((key, f64::from(count) / f64::from(all)))
+    }
+}
+
+/// `0.5`, `83`, `6 000`.
+fn per_second(rate: f64) -> String {
+    match rate {
+        ..0.95 => format!("{rate:.1}"),
+        _ => rounded(rate.round() as u64),
+    }
+}
+
+/// Two significant digits, so that a sentence does not change with each frame.
+fn rounded(number: u64) -> String {
+    let unit = 10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
+    grouped((number + unit / 2) / unit * unit)
+}
+
+#[cfg(test)]
+mod tests;

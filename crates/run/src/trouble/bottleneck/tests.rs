@@ -1,0 +1,86 @@
+use super::BottleneckCause::*;
+use super::*;
+use crate::Run;
+use crate::link::Link;
+
+fn found(parts: &str, seconds: u64) -> Option<Bottleneck> {
+    let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;{parts}"));
+    assert_eq!(problems, [], "{parts}");
+    let mut run = Run::open(link.plan(link.lesson())).unwrap();
+    assert!(run.advance_to(seconds * 1_000_000, || true));
+    Bottleneck::from_focus(run.focus())
+}
+
+#[test]
+fn each_cause_is_named_with_its_figures() {
+    for (parts, cause, words) in [
+        (
+            "rate=100;keys=hot:60;processing.ms=40",
+            HotKey,
+            "anna sends * to a consumer that handles 25",
+        ),
+        (
+            "rate=100;processing.ms=40;@7=keys:hot:60;partitions=6;consumers=6",
+            HotKey,
+            "anna sends *25",
+        ),
+        (
+            "rate=120;processing.ms=33;consumers=6",
+            TooFewPartitions,
+            "P*handles 30. Only 3 of 6 consumers can have a partition",
+        ),
+        (
+            "rate=60;processing.ms=25;consumers=1",
+            TooFewConsumers,
+            "* a second arrive, and 1 consumer handles 40",
+        ),
+        (
+            "rate=90;processing.ms=20;consumers=2",
+            TooFewConsumers,
+            "consumer * from 2 partitions, and handles 50",
+        ),
+        ("rate=20;poison=offset:1:5", Blocked, "a failing record blocks P1*"),
+        (
+            "rate=60;failure.percent=20;failure.policy=in-place;retry.delays.ms=500",
+            Retries,
+            "P* between its retries",
+        ),
+        (
+            "rate=200;broker.records.per.second=100",
+            Brokers,
+            "broker * % of what it can store",
+        ),
+        (
+            "rate=20;@5=stall:c2",
+            NoConsumer,
+            "consumer 2 hangs, and P* waits for it",
+        ),
+        ("rate=20;consumers=0", NoConsumer, "no consumer reads P*"),
+        ("rate=200;processing.ms=40;@5=rate:6", CatchingUp, "* fewer each second"),
+    ] {
+        let bottleneck = found(parts, 12).unwrap_or_else(|| panic!("{parts}: it keeps up"));
+        let ((start, end), sentence) = (words.split_once('*').unwrap(), &bottleneck.sentence);
+        assert_eq!(bottleneck.cause, cause, "{parts}: {sentence}");
+        assert!(
+            sentence.starts_with(start) && sentence.ends_with(end),
+            "{parts}: {sentence}"
+        );
+    }
+}
+
+#[test]
+fn a_group_that_keeps_up_has_no_bottleneck() {
+    for parts in [
+        "rate=0",
+        "rate=60;processing.ms=25",
+        "rate=80;broker.records.per.second=100",
+    ] {
+        assert_eq!(found(parts, 12), None, "{parts}");
+    }
+}
+
+#[test]
+fn figures_have_two_digits() {
+    assert_eq!([0, 7, 83, 994, 5_961].map(rounded), [0, 7, 83, 990, 6_000].map(grouped));
+    assert_eq!(per_second(0.5), "0.5");
+}

@@ -1,0 +1,192 @@
+//! What a lesson is about, for the top of *Settings*: what its controls, its variants and its script change.
+
+use super::result::{Trial, variants};
+use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup};
+use partitura_engine::sim::{Command, Selection};
+use partitura_lesson::{ControlChange, ControlKind, Scenario, Target};
+use partitura_run::Run;
+
+/// The settings and the variants of a lesson. All is empty for a run without steps and variants.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct LessonSettings {
+    /// Those of the cluster, and of the topic and the group that are shown. The most important one is first.
+    pub shown: Vec<&'static Setting>,
+    /// Those of other topics and groups: what shows them, and words such as `acks of payments`.
+    pub elsewhere: Vec<(Selection, String)>,
+    /// The variants, each with whether the run has all of its changes.
+    pub variants: Vec<(Trial, bool)>,
+}
+
+impl LessonSettings {
+    /// Those of the run's scenario.
+    pub fn from_run(run: &Run) -> Self {
+        let (scenario, plan, focus) = (run.scenario(), run.plan(), run.focus());
+        if scenario.steps.is_empty() && scenario.variants.is_empty() {
+            return Self::default();
+        }
+        let mut own = Self::default();
+        let mut others = Vec::new();
+        for ScopedSetting { setting, of } in changed(run) {
+            let (scope, setup) = (setting.scope(), &scenario.setup);
+            let of = of.or_else(|| (!setting.is_inherited()).then(|| setup.default_name(scope).to_owned()));
+            match (scope, of) {
+                (Scope::Topic, Some(name)) if name != focus.topic().name => others.push((setting, name)),
+                (Scope::Group, Some(name)) if name != focus.group().name() => others.push((setting, name)),
+                _ if own.shown.contains(&setting) => {}
+                _ => own.shown.push(setting),
+            }
+        }
+        for (setting, name) in others {
+            let words = format!("{} of {name}", setting.name);
+            let (is_of_topic, is_there) = (
+                setting.scope() == Scope::Topic,
+                run.world().setup().names(setting.scope()).contains(&&*name),
+            );
+            let (topic, group) = if is_of_topic {
+                (Some(name), None)
+            } else {
+                (None, Some(name))
+            };
+            if is_there && own.elsewhere.iter().all(|(_, other)| *other != words) {
+                own.elsewhere.push((Selection { topic, group }, words));
+            }
+        }
+        let is_played = scenario.variants.iter().map(|variant| {
+            let has_action = |(at_us, command): &(_, Command)| {
+                plan.actions
+                    .iter()
+                    .any(|action| action.at_us == *at_us && action.command == *command)
+            };
+            let has_value = |(scoped, value): &(ScopedSetting, String)| {
+                scoped
+                    .setting
+                    .canonical(value)
+                    .is_ok_and(|value| run.value_of(scoped) == value)
+            };
+            plan.changes() > 0 && variant.settings.iter().all(has_value) && variant.actions.iter().all(has_action)
+        });
+        own.variants = variants(plan).into_iter().zip(is_played).collect();
+        own
+    }
+
+    /// Whether there is nothing to show.
+    pub fn is_empty(&self) -> bool {
+        self.shown.is_empty() && self.elsewhere.is_empty() && self.variants.is_empty()
+    }
+}
+
+/// The settings of the controls, of the variants, those that steps point at, and those of the script, with repeats.
+fn changed(run: &Run) -> Vec<ScopedSetting> {
+    let Scenario {
+        steps, variants, setup, ..
+    } = &**run.scenario();
+    let mut all = Vec::new();
+    for (step, control) in steps.iter().filter_map(|step| Some((step, step.control.as_ref()?))) {
+        let of_button = match &control.kind {
+            ControlKind::Button(effects) => &effects[..],
+            _ => &[],
+        };
+        let effects = control
+            .values()
+            .iter()
+            .flat_map(|value| &value.effects)
+            .chain(of_button);
+        let changes = effects.filter_map(|effect| effect.change(run.world().focus(&step.selection)).ok());
+        all.extend(changes.filter_map(|change| match change {
+            ControlChange::Setting(scoped, _) => Some(scoped),
+            ControlChange::Action(command) => setting_of(&command, setup),
+        }));
+    }
+    for variant in variants {
+        all.extend(variant.settings.iter().map(|(scoped, _)| scoped.clone()));
+        all.extend(
+            variant
+                .actions
+                .iter()
+                .filter_map(|(_, command)| setting_of(command, setup)),
+        );
+    }
+    let pointers = steps.iter().flat_map(|step| &step.highlight);
+    all.extend(pointers.filter_map(|pointer| match pointer.target {
+        Target::Setting(setting) => Some(ScopedSetting::from(setting)),
+        _ => None,
+    }));
+    all.extend(
+        setup
+            .commands
+            .iter()
+            .filter_map(|(_, command)| setting_of(command, setup)),
+    );
+    let bursting = setup
+        .topics
+        .iter()
+        .filter(|topic| !topic.workload.rate.bursts.is_empty());
+    all.extend(bursting.filter_map(|topic| ScopedSetting::named(&format!("{}/rate", topic.name)).ok()));
+    all
+}
+
+/// The setting that an action changes, or that gives the same result from the start.
+fn setting_of(command: &Command, setup: &Setup) -> Option<ScopedSetting> {
+    let (name, setting) = match command.split() {
+        (name, Command::AddPartitions(_)) => (name, Setting::find("partitions")?),
+        (_, Command::Group { group, .. }) => (Some(&**group), Setting::find("consumers")?),
+        (name, action) => (name, Setting::of_command(action)?.0),
+    };
+    // An action without a name is only for the first topic or group.
+    let of = (setting.scope() != Scope::Run).then(|| name.unwrap_or(setup.default_name(setting.scope())).to_owned());
+    Some(ScopedSetting { setting, of })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_lesson::{BUILT_IN, ControlEffect, EMPTY};
+    use partitura_run::Plan;
+    use std::rc::Rc;
+
+    fn open(id: &str) -> Run {
+        Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap()
+    }
+
+    #[test]
+    fn each_lesson_offers_what_its_controls_and_variants_change() {
+        for (id, _) in BUILT_IN {
+            let run = open(id);
+            let (own, lesson) = (LessonSettings::from_run(&run), run.scenario());
+            assert_eq!(own.is_empty(), id == EMPTY, "{id}");
+            assert_eq!(own.variants.len(), lesson.variants.len(), "{id}");
+            assert!(own.variants.iter().all(|(_, is_played)| !is_played), "{id}");
+            let values = lesson
+                .steps
+                .iter()
+                .flat_map(|step| &step.control)
+                .flat_map(|control| control.values());
+            let of_controls = values
+                .flat_map(|value| &value.effects)
+                .filter_map(|effect| match effect {
+                    ControlEffect::Fixed(ControlChange::Setting(scoped, _)) => Some(scoped),
+                    _ => None,
+                });
+            let of_variants = lesson
+                .variants
+                .iter()
+                .flat_map(|variant| &variant.settings)
+                .map(|(scoped, _)| scoped);
+            for ScopedSetting { setting, of } in of_controls.chain(of_variants) {
+                let is_named = |(_, words): &(Selection, String)| words.starts_with(&format!("{} of ", setting.name));
+                let is_offered = own.shown.contains(setting) || own.elsewhere.iter().any(is_named);
+                assert!(is_offered, "{id}: {} of {of:?}", setting.name);
+            }
+        }
+    }
+
+    #[test]
+    fn the_ticket_queue_begins_with_its_keys_and_marks_the_variant_that_is_played() {
+        let mut run = open("ticket-queue");
+        let own = LessonSettings::from_run(&run);
+        let names: Vec<&str> = own.shown.iter().map(|setting| setting.name).collect();
+        assert_eq!(names, ["own.keys", "rate"]);
+        run.play(own.variants[0].0.plan(run.plan()).unwrap()).unwrap();
+        assert!(LessonSettings::from_run(&run).variants[0].1);
+    }
+}

@@ -1,0 +1,70 @@
+//! Finds settings by their names, their values, and the words of their descriptions.
+
+use partitura_engine::setup::Setting;
+
+/// The settings that have all words of the query, the best first. None for a query without a word.
+pub fn search(query: &str) -> Vec<&'static Setting> {
+    let wanted = words(query);
+    if wanted.is_empty() {
+        return Vec::new();
+    }
+    let mut found: Vec<_> = Setting::all()
+        .filter_map(|setting| Some((rank(setting, &wanted)?, setting)))
+        .collect();
+    found.sort_by_key(|(rank, _)| *rank);
+    found.into_iter().map(|(_, setting)| setting).collect()
+}
+
+/// In lower case. `max.poll`, `MAX_POLL` and `max poll` have the same ones.
+fn words(text: &str) -> Vec<String> {
+    let words = text
+        .split(|letter: char| !letter.is_alphanumeric())
+        .filter(|word| !word.is_empty());
+    words.map(str::to_lowercase).collect()
+}
+
+/// Lower is better: the words that are not in the name, then the length of a name that has all of them, or 0 for the
+/// name itself.
+fn rank(setting: &Setting, wanted: &[String]) -> Option<(usize, usize)> {
+    let has = |words: &[String], start: &str| words.iter().any(|word| word.starts_with(start));
+    let name = words(setting.name);
+    let missing: Vec<&String> = wanted.iter().filter(|word| !has(&name, word)).collect();
+    if missing.is_empty() {
+        return Some((0, if name == wanted { 0 } else { setting.name.len() }));
+    }
+    let described = words(&format!("{} {}", setting.about, setting.kind.allowed()));
+    missing
+        .iter()
+        .all(|word| has(&described, word))
+        .then_some((missing.len(), 0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names(query: &str) -> Vec<&'static str> {
+        search(query).into_iter().map(|setting| setting.name).collect()
+    }
+
+    #[test]
+    fn each_setting_is_the_first_result_for_its_name() {
+        for setting in Setting::all() {
+            assert_eq!(names(setting.name)[0], setting.name);
+        }
+    }
+
+    #[test]
+    fn parts_of_a_name_come_before_words_of_a_description() {
+        assert_eq!(names("MAX_POLL rec")[0], "max.poll.records");
+        assert!(names("salt").contains(&"key") && names("zstd").contains(&"compression.type"));
+        let found = names("tombstone");
+        assert!(found.contains(&"delete.retention.ms") && !found.contains(&"acks"));
+        assert_eq!(names("linger")[..2], ["linger.ms", "delivery.timeout.ms"]);
+    }
+
+    #[test]
+    fn all_words_must_be_there() {
+        assert_eq!([names("acks xylophone"), names(" . ")], [[""; 0]; 2]);
+    }
+}

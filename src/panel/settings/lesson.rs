@@ -1,0 +1,52 @@
+//! The first section of *Settings* after a lesson: its variants, and the settings that it changes.
+
+use crate::components::button::button;
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::Selection;
+use partitura_run::intent::Intent;
+use partitura_scene::panel::lesson_settings::LessonSettings;
+use partitura_scene::panel::result::Trial;
+use yew::prelude::*;
+
+pub(super) fn section(
+    lesson: &LessonSettings,
+    row: &dyn Fn(&'static Setting) -> Html,
+    on_variant: &Callback<Trial>,
+    on_intent: &Callback<Intent>,
+) -> Html {
+    if lesson.is_empty() {
+        return Html::default();
+    }
+    let variant = |(trial, is_played): &(Trial, bool)| {
+        let (chosen, is_played) = (trial.clone(), *is_played);
+        // A second press would add the variant's actions again.
+        let on_press = on_variant.reform(move |_| chosen.clone());
+        let on_press = if is_played { Callback::noop() } else { on_press };
+        button("quiet", "variant")
+            .title(trial.about.clone())
+            .pressed(is_played)
+            .on(on_press)
+            .text(trial.title.clone())
+    };
+    let elsewhere = |(selection, words): &(Selection, String)| {
+        let selection = selection.clone();
+        button("quiet", "")
+            .on(on_intent.reform(move |_| Intent::Show(selection.clone())))
+            .text(format!("Show {words}"))
+    };
+    html! {
+        <div class="setting-group" data-testid="lesson-settings">
+            <h3>{ "This lesson" }</h3>
+            if !lesson.variants.is_empty() {
+                <div class="lesson-buttons" role="group" aria-label="Play it again with">
+                    <span>{ "Play it again with" }</span>
+                    { for lesson.variants.iter().map(variant) }
+                </div>
+            }
+            <div>{ for lesson.shown.iter().copied().map(row) }</div>
+            if !lesson.elsewhere.is_empty() {
+                <div class="lesson-buttons">{ for lesson.elsewhere.iter().map(elsewhere) }</div>
+            }
+        </div>
+    }
+}
