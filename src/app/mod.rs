@@ -19,6 +19,7 @@ use crate::context::{Pace, RunProvider, SitePage, address, use_run};
 use crate::dialogs::embed::EmbedDialog;
 use crate::dialogs::export::ExportDialog;
 use crate::dialogs::legend::Legend;
+use crate::dialogs::real_kafka::RealKafkaDialog;
 use crate::dialogs::share::ShareDialog;
 use crate::dialogs::sizing::SizingDialog;
 use crate::dialogs::your_cluster::ClusterDialog;
@@ -106,6 +107,7 @@ fn App() -> Html {
             <SizingDialog />
             <ClusterDialog />
             <ExportDialog />
+            <RealKafkaDialog />
             <EmbedDialog />
             <Console />
             <AddressBar />

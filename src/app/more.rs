@@ -3,7 +3,7 @@
 use crate::browser::{call_tool, save};
 use crate::console;
 use crate::context::RunContext;
-use crate::dialogs::{embed, export, run_script, sizing, your_cluster};
+use crate::dialogs::{embed, export, real_kafka, run_script, sizing, your_cluster};
 use partitura_run::export::ExportFormat;
 use partitura_scene::menu::more::MoreEntry;
 use yew::platform::spawn_local;
@@ -14,6 +14,7 @@ pub(super) fn choose(context: &RunContext, entry: MoreEntry) {
         MoreEntry::Present => crate::slides::toggle(context),
         MoreEntry::Sizing => sizing::open(context),
         MoreEntry::Cluster => your_cluster::open(context),
+        MoreEntry::RealKafka => real_kafka::open(context),
         MoreEntry::Console => console::open(context),
         MoreEntry::Print => super::paper::print(),
         MoreEntry::Embed => embed::copy(context),

@@ -3,6 +3,7 @@
 pub mod embed;
 pub mod export;
 pub mod legend;
+pub mod real_kafka;
 pub mod share;
 pub mod sizing;
 pub mod your_cluster;

@@ -6,7 +6,7 @@ use crate::report::Report;
 use crate::state::TopicState;
 use crate::words::joined;
 
-const IMAGE: &str = "apache/kafka:4.4.0";
+pub(crate) const IMAGE: &str = "apache/kafka:4.4.0";
 
 /// The text of the file. A topic with unequal numbers of copies gets the fewest, because Kafka creates no other.
 pub fn compose_file(report: &Report, topic: &TopicState) -> String {

@@ -5,6 +5,8 @@
 //! and each [`risk`] with its [`cure`]. A risk and a [`question`] hand out trials. The caller plays them where it
 //! likes, and gives their outcomes back for a verdict or an answer.
 //!
+//! [`real_kafka`] goes the other way: it writes a design as files for a real cluster.
+//!
 //! **Invariant:** it has no rule of Kafka of its own. Values, refusals, placements and elections are the engine's.
 
 mod client_check;
@@ -17,6 +19,7 @@ pub mod now;
 mod partition_list;
 pub mod question;
 pub mod read;
+pub mod real_kafka;
 mod report;
 pub mod risk;
 mod session;

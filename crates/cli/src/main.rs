@@ -5,6 +5,7 @@ mod check;
 mod console;
 mod encoding;
 mod end;
+mod export;
 mod hash;
 mod input;
 mod keys;
@@ -37,6 +38,7 @@ enum Command {
     Keys(keys::Args),
     Advise(advise::Args),
     Size(size::Args),
+    Export(export::Args),
     Storm(storm::Args),
 }
 
@@ -50,6 +52,7 @@ fn main() -> ExitCode {
         Command::Keys(args) => keys::keys(&args),
         Command::Advise(args) => advise::advise(&args),
         Command::Size(args) => size::size(&args),
+        Command::Export(args) => export::export(&args),
         Command::Storm(args) => storm::storm(&args),
     };
     end::exit_code(done)

@@ -110,3 +110,18 @@ fn an_old_link_plays_the_lesson_that_took_its_place_and_says_what_is_left_out() 
     assert!(plain.stderr.is_empty());
     assert!(String::from_utf8_lossy(&changed.stderr).contains("are left out"));
 }
+
+#[test]
+fn a_link_is_exported_into_a_folder_and_replaces_no_file_unasked() {
+    let folder = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("exported-link");
+    let _ = std::fs::remove_dir_all(&folder);
+    let export = |more: &[&str]| {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_partitura"));
+        command.args(["export", "v1;scenario=empty-cluster;@3=add-partitions:5", "--to"]);
+        command.arg(&folder).args(more).output().unwrap().status.code()
+    };
+    assert_eq!([export(&[]), export(&[]), export(&["--force"])], [0, 2, 0].map(Some));
+    let script = std::fs::read_to_string(folder.join("create-topics.sh")).unwrap();
+    assert!(script.contains("--topic events --partitions 5"), "{script}");
+    assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 4);
+}

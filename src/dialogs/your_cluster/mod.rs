@@ -9,6 +9,8 @@ mod risks;
 mod store;
 mod what_if;
 
+pub(super) use parts::code_block;
+
 use crate::browser::take_cluster_request;
 use crate::components::dialog::Dialog;
 use crate::context::{Pace, RunContext, use_run};

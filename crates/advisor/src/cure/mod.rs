@@ -1,7 +1,7 @@
 //! Cures. A cure is a list of steps in a safe order. Its commands and its run are both made from these steps, so they
 //! cannot differ.
 
-mod commands;
+pub(crate) mod commands;
 mod instructions;
 mod planner;
 mod play;

@@ -5,6 +5,7 @@ mod answers;
 mod cures;
 mod now;
 mod questions;
+mod real_kafka;
 mod rules;
 mod secrets;
 

@@ -13,6 +13,8 @@ partitura_run::table! {
         Sizing = ["How big a cluster?", "A calculator for partitions, brokers, disks and cost, filled in from this run."],
         /// Opens the dialog that checks a pasted cluster.
         Cluster = ["Your cluster", "Paste what Kafka's tools print, and see what fails with each broker."],
+        /// Opens the files that build this design on a real Kafka.
+        RealKafka = ["Export to a real Kafka", "The commands for its topics, its client settings, and a compose file."],
         /// Opens the browser's print dialog.
         Print = ["Print", "Picture, step and figures on one page."],
         /// Puts an `<iframe>` of this run on the clipboard.

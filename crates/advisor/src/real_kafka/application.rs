@@ -1,0 +1,142 @@
+//! What the application of a group must do itself, because Kafka has no setting for it.
+
+use super::values::Values;
+use crate::words::joined;
+use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Guarantee, Role};
+use partitura_engine::setup::{GroupSetup, Setup};
+
+/// An application with results commits by itself, because they must be stored before its offsets.
+pub(super) fn commits_automatically(group: &GroupSetup) -> bool {
+    group.consumer.auto_commit && !group.application.has_output()
+}
+
+/// One or two sentences for each duty.
+pub(super) fn duties(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
+    let own = &setup.groups[group];
+    let dedup = "Store the id of each record with its effect, and skip a record whose id is there.";
+    let repair = || {
+        let millis = values.get("order.timeout.ms");
+        format!("Hold a record until all earlier ones about the same thing are there, for at most {millis} ms.")
+    };
+    let mut duties: Vec<String> = [operation(own, values), output(own, values), commit(own, values)]
+        .into_iter()
+        .flatten()
+        .collect();
+    let mut outputs = own
+        .application
+        .output_topics()
+        .filter_map(|name| setup.find_topic(name));
+    if outputs.any(|topic| setup.is_merged(topic)) {
+        duties.push("Send the counts of all keys of one subject to the same partition, for their merge.".to_owned());
+    }
+    duties.extend(failures(setup, group, values));
+    duties.extend(values.changed("sink.dedup").map(|_| dedup.to_owned()));
+    duties.extend(values.changed("order.repair").map(|_| repair()));
+    duties
+}
+
+fn operation(group: &GroupSetup, values: &Values) -> Option<String> {
+    let stream = &group.application.stream;
+    Some(match values.changed("stream.operation")?.as_str() {
+        "count" if stream.window_us > 0 => {
+            let [size, grace] = ["window.size.ms", "window.grace.ms"].map(|name| values.get(name));
+            let emit = values
+                .changed("window.emit")
+                .map(|how| format!(" Emit only the final count, with {how}."));
+            let emit = emit.unwrap_or_default();
+            format!("Count the records of each key in windows of {size} ms, with a grace period of {grace} ms.{emit}")
+        }
+        "count" => "Count the records of each key.".to_owned(),
+        "join" => format!("Join each record with the table {}.", values.get("join.table")),
+        "merge" => "Keep the latest count of each salted or compound key, and add up those of one subject.".to_owned(),
+        "repartition" => "Give each record what it is about as its key.".to_owned(),
+        "map" => "Keep the key of each record.".to_owned(),
+        other => format!("Apply the operation {other} to each record."),
+    })
+}
+
+fn output(group: &GroupSetup, values: &Values) -> Option<String> {
+    let application = &group.application;
+    let is_streams = application.stream.is_kafka_streams();
+    let topics: Vec<&str> = application.output_topics().collect();
+    values.skip(&["output.topic", "processing.guarantee"]);
+    let how = match application.guarantee {
+        Guarantee::Outbox => " Store them in an outbox table first, and publish them from there.",
+        _ if is_streams => "",
+        Guarantee::AtLeastOnce => " Wait for their acknowledgement before a commit.",
+        Guarantee::ExactlyOnce => " Put those of each poll into one transaction, with sendOffsetsToTransaction().",
+    };
+    (!topics.is_empty()).then(|| format!("Write the results to {}.{how}", joined(topics, " and ")))
+}
+
+fn commit(group: &GroupSetup, values: &Values) -> Option<String> {
+    let application = &group.application;
+    let has_output = application.has_output();
+    values.skip(&["commit"]);
+    if application.stream.is_kafka_streams() {
+        return values
+            .changed("leave.group.on.close")
+            .map(|_| "Close it with the option to leave the group.".to_owned());
+    }
+    let when = match application.commit {
+        _ if commits_automatically(group) || application.has_transactions() => {
+            return None;
+        }
+        CommitStrategy::EachRecord if !has_output => "after each record",
+        CommitStrategy::BeforeProcessing if !has_output => "after each poll(), before its records are processed",
+        _ => "after all records of a poll() are processed",
+    };
+    Some(format!("Commit {when}."))
+}
+
+fn failures(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
+    let own = &setup.groups[group];
+    let application = &own.application;
+    let is_streams = application.stream.is_kafka_streams();
+    values.skip(&["failure.policy", "retry.delays.ms", "dead.letters"]);
+    let wait = |attempts: u32| Some(format!("{} ms", application.delays.after(attempts)?.div_ceil(1_000)));
+    let waits = joined((1..).map_while(wait), ", ");
+    let mut duties = vec![match application.policy {
+        FailurePolicy::Stop if is_streams => "End at a record that fails.".to_owned(),
+        FailurePolicy::Stop => {
+            format!("Try a record that fails again after {waits}. Repeat the last wait until it succeeds.")
+        }
+        FailurePolicy::Skip => "Skip a record that fails.".to_owned(),
+        FailurePolicy::InPlace => format!("Try a record that fails again after {waits}, without a poll() in between."),
+        FailurePolicy::SeekBack => format!("Seek back to a record that fails, and poll it again after {waits}."),
+        FailurePolicy::SpringDefault => {
+            "Leave failures to the DefaultErrorHandler of Spring, without a back-off.".to_owned()
+        }
+        FailurePolicy::RetryTopics => {
+            "Send a record that fails to the next retry topic, and commit past it.".to_owned()
+        }
+    }];
+    let isolation = if application.has_transactions() {
+        " and isolation.level=read_committed"
+    } else {
+        ""
+    };
+    for tier in 1..=application.tiers() {
+        let (role, wait) = (Role::Retry(tier), wait(tier.into()).unwrap_or_default());
+        duties.push(format!(
+            "Read {} as the group {}, with auto.offset.reset=earliest{isolation}. Process each record {wait} after it \
+             has failed.",
+            setup.topic_for(group, role),
+            own.name_for(role),
+        ));
+    }
+    if application.has_dead_letters() {
+        duties.push(format!(
+            "After the last attempt, send the record to {}.",
+            setup.topic_for(group, Role::DeadLetter)
+        ));
+    } else if application.tiers() > 0 || application.policy.blocks_consumer() {
+        duties.push("After the last attempt, skip the record.".to_owned());
+    }
+    let jitter = values.changed("retry.jitter.percent");
+    duties.extend(jitter.map(|percent| format!("Make each wait up to {percent} % longer or shorter, at random.")));
+    if application.tiers() > 0 && values.changed("retry.keep.order").is_some() {
+        duties.push("While a record is retried, send the later records of its key after it.".to_owned());
+    }
+    duties
+}

@@ -1,0 +1,61 @@
+//! Writes the lines of a file whose comments begin with `#`.
+
+use super::DesignFile;
+use std::fmt::{Display, Write as _};
+
+/// Comments are wrapped at this many characters.
+const WIDTH: usize = 100;
+
+/// A file that is being written.
+pub(super) struct Lines {
+    about: String,
+    text: String,
+}
+
+impl Lines {
+    /// A file that begins with the sentence on what it is for. `first` comes before that.
+    pub(super) fn new(first: &str, about: String) -> Self {
+        let mut lines = Self {
+            about: String::new(),
+            text: first.to_owned(),
+        };
+        lines.comment(&about);
+        lines.about = about;
+        lines
+    }
+
+    pub(super) fn line(&mut self, line: impl Display) {
+        let _ = writeln!(self.text, "{line}");
+    }
+
+    /// A line of a `.properties` file.
+    pub(super) fn set(&mut self, name: &str, value: impl Display) {
+        self.line(format_args!("{name}={value}"));
+    }
+
+    /// No line break in the text can end the comment.
+    pub(super) fn comment(&mut self, text: &str) {
+        let mut line = "#".to_owned();
+        for word in text.split_whitespace() {
+            if line.len() > 1 && line.len() + 1 + word.len() > WIDTH {
+                self.line(std::mem::replace(&mut line, "#".to_owned()));
+            }
+            line = line + " " + word;
+        }
+        self.line(line);
+    }
+
+    /// A comment after an empty line.
+    pub(super) fn paragraph(&mut self, text: &str) {
+        self.line("");
+        self.comment(text);
+    }
+
+    pub(super) fn into_file(self, name: String) -> DesignFile {
+        DesignFile {
+            name,
+            about: self.about,
+            text: self.text,
+        }
+    }
+}

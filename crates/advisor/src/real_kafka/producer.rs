@@ -1,0 +1,194 @@
+//! The settings of a Java producer.
+
+use super::lines::Lines;
+use super::values::Values;
+use super::{DesignFile, bootstrap_servers, topics};
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::setup::{Setting, Setup};
+
+/// The settings that producers and consumers share (`CommonClientConfigs`). A group has those of its first topic.
+pub(super) const OF_ALL_CLIENTS: &[&str] = &[
+    "request.timeout.ms",
+    "retry.backoff.ms",
+    "retry.backoff.max.ms",
+    "reconnect.backoff.ms",
+    "reconnect.backoff.max.ms",
+    "metadata.max.age.ms",
+];
+/// The settings of how a producer sends. The simulator has Kafka's default for each.
+pub(super) const OF_SENDING: &[&str] = &[
+    "batch.size",
+    "compression.type",
+    "buffer.memory",
+    "max.block.ms",
+    "max.request.size",
+];
+const OF_RETRIES_AND_PARTITIONS: &[&str] = &[
+    "retries",
+    "max.in.flight.requests.per.connection",
+    "partitioner.ignore.keys",
+    "partitioner.adaptive.partitioning.enable",
+    "partitioner.availability.timeout.ms",
+];
+/// `create-topics.sh` and the files of the share groups have these.
+const OF_OTHER_FILES: &[&str] = &[
+    "partitions",
+    "replication.factor",
+    "replica.assignment",
+    "share.groups",
+    "share.acknowledgement.mode",
+    "share.acquire.mode",
+];
+
+/// Whether producers of its own write the topic. Those of a topic that an application writes count only if they send.
+pub(super) fn has_producers(setup: &Setup, topic: usize) -> bool {
+    let own = &setup.topics[topic];
+    let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
+    let is_silent = Values::of_topic(setup, topic).get("rate") == "0"
+        && own.workload.rate.bursts.is_empty()
+        && own.workload.listed.is_empty();
+    own.producers > 0 && !(is_silent && written.any(|name| name == own.name))
+}
+
+pub(super) fn of_topic(setup: &Setup, topic: usize) -> DesignFile {
+    let (own, values) = (&setup.topics[topic], Values::of_topic(setup, topic));
+    let mut lines = Lines::new("", format!("The settings of the producers of {}.", own.name));
+    settings(&mut lines, setup, &own.producer, &values);
+    if let Some(id) = values.changed("transactional.id") {
+        let is_numbered = values.get("transaction.id.suffix") == "number";
+        transactions(
+            &mut lines,
+            &format!("{id}{}", if is_numbered { "-1" } else { "" }),
+            &values,
+        );
+        lines.comment(&match values.get("transaction.interval.ms").as_str() {
+            "0" => "The application must begin and end each transaction.".to_owned(),
+            millis => format!("The application must commit each transaction {millis} ms after its first record."),
+        });
+    }
+    lines.paragraph(&format!("The application must {}", key_rule(&own.workload.key)));
+    if let Some(limits) = values.changed("send.limit") {
+        lines.comment(&format!(
+            "It must send at most this many records a second about these keys: {limits}"
+        ));
+    }
+    for names in [topics::OF_LOG, topics::OF_REPLICATION, OF_OTHER_FILES, &["key"]] {
+        values.skip(names);
+    }
+    values.list_the_rest(&mut lines);
+    lines.into_file(format!("producer-{}", own.name))
+}
+
+/// The producer in the consumers of a group. It is like that of the group's first topic, but has `acks=all`.
+/// `is_transactional` puts its records and the group's offsets into one transaction.
+pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> DesignFile {
+    let (own, topic) = (&setup.groups[group], setup.topics_of(group)[0]);
+    let mut alone = Setup::new(0, "topic");
+    alone.topics[0].producer = setup.topics[topic].producer.clone();
+    alone.topics[0].producer.client_id = own.consumer.client_id.clone();
+    let mut changes = vec![("acks", "all")];
+    if !own.application.has_output() {
+        // The application calls flush() after each copy.
+        changes.push(("linger.ms", "0"));
+        let overrides = own.application.copies.producer.0.iter();
+        changes.extend(overrides.map(|(name, value)| (*name, value.as_str())));
+    }
+    for (name, value) in changes {
+        let applied = Setting::named(name).and_then(|setting| setting.apply(value, &mut alone));
+        debug_assert_eq!(applied, Ok(()), "the form of retry.producer has checked the value");
+    }
+    if is_transactional {
+        let producer = &mut alone.topics[0].producer;
+        (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
+        producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MOST_IN_FLIGHT);
+    }
+    let values = Values::of_topic(&alone, 0);
+    let mut lines = Lines::new(
+        "",
+        format!("The settings of the producer in each consumer of {}.", own.name()),
+    );
+    settings(&mut lines, setup, &alone.topics[0].producer, &values);
+    if is_transactional {
+        transactions(&mut lines, &format!("{}-1", own.name()), &values);
+    }
+    lines.into_file(format!("producer-in-{}", own.name()))
+}
+
+fn settings(lines: &mut Lines, setup: &Setup, config: &ProducerConfig, values: &Values) {
+    if let Some(library) = values.changed("producer.client").filter(|library| library != "java") {
+        lines.comment(&format!(
+            "These are the names of the Java client, with the values of {library}."
+        ));
+    }
+    lines.set("bootstrap.servers", bootstrap_servers(setup));
+    for part in ["key", "value"] {
+        lines.set(
+            &format!("{part}.serializer"),
+            "org.apache.kafka.common.serialization.StringSerializer",
+        );
+    }
+    lines.set("acks", values.get("acks"));
+    // Kafka refuses an explicit `true` that the other settings do not allow.
+    lines.set("enable.idempotence", config.is_idempotent());
+    values.skip(&["enable.idempotence", "delivery.timeout.ms"]);
+    for names in [
+        &["client.id", "linger.ms"],
+        OF_SENDING,
+        OF_RETRIES_AND_PARTITIONS,
+        OF_ALL_CLIENTS,
+    ] {
+        values
+            .all_changed(names)
+            .iter()
+            .for_each(|(name, value)| lines.set(name, value));
+    }
+    if config.delivery_timeout() != ProducerConfig::default().delivery_timeout() {
+        let least: u64 = [config.linger_us, config.request_timeout_us]
+            .iter()
+            .map(|us| us.div_ceil(1_000))
+            .sum();
+        lines.set(
+            "delivery.timeout.ms",
+            config.delivery_timeout().div_ceil(1_000).max(least),
+        );
+    }
+    match values.changed("partitioner.class").as_deref() {
+        None => {}
+        Some("round-robin") => lines.set(
+            "partitioner.class",
+            "org.apache.kafka.clients.producer.RoundRobinPartitioner",
+        ),
+        Some(other) => lines.paragraph(&format!(
+            "The design has the partitioner {other}, which the Java client lacks. Write a Partitioner that does the \
+             same, and name it in partitioner.class."
+        )),
+    }
+}
+
+fn transactions(lines: &mut Lines, id: &str, values: &Values) {
+    lines.paragraph(
+        "A producer fences the one before it with the same id. So each needs its own, also after a restart.",
+    );
+    lines.set("transactional.id", id);
+    let changed = values.all_changed(&["transaction.timeout.ms"]);
+    changed.iter().for_each(|(name, value)| lines.set(name, value));
+}
+
+/// The end of a sentence that begins with *The application must*.
+fn key_rule(rule: &KeyRule) -> String {
+    match rule {
+        KeyRule::None => "send its records without a key.".to_owned(),
+        KeyRule::Subject => "use what a record is about as its key.".to_owned(),
+        KeyRule::Salt { shards, only } => format!(
+            "salt {}: it adds # and a random number from 0 to {}. Readers must merge the parts.",
+            if only.is_empty() {
+                "each key".to_owned()
+            } else {
+                format!("the keys {}", only.join(", "))
+            },
+            shards.saturating_sub(1)
+        ),
+        KeyRule::Compound { part, .. } => format!("make each key of what the record is about, a |, and its {part}."),
+    }
+}

@@ -1,0 +1,158 @@
+//! `create-topics.sh`: the topics, and the other configs that Kafka keeps in its metadata.
+
+use super::DesignFile;
+use super::lines::Lines;
+use super::values::Values;
+use crate::cure::commands::SERVER;
+use crate::words::joined;
+use partitura_engine::base::BrokerId;
+use partitura_engine::server::share::DEAD_LETTER_PREFIX;
+use partitura_engine::setup::Setup;
+use shell_words::quote;
+
+pub(super) const NAME: &str = "create-topics.sh";
+
+/// The configs of a log. The simulator has Kafka's default for each.
+pub(super) const OF_LOG: &[&str] = &[
+    "cleanup.policy",
+    "retention.ms",
+    "retention.bytes",
+    "file.delete.delay.ms",
+    "segment.bytes",
+    "internal.segment.bytes",
+    "segment.ms",
+    "flush.messages",
+    "flush.ms",
+    "segment.index.bytes",
+    "index.interval.bytes",
+    "min.cleanable.dirty.ratio",
+    "min.compaction.lag.ms",
+    "max.compaction.lag.ms",
+    "delete.retention.ms",
+    "log.compression.type",
+    "max.message.bytes",
+    "max.decompressed.message.bytes",
+    "message.timestamp.type",
+    "message.timestamp.before.max.ms",
+    "message.timestamp.after.max.ms",
+];
+/// The configs of a topic for which the cluster has a default of its own.
+pub(super) const OF_REPLICATION: &[&str] = &["min.insync.replicas", "unclean.leader.election.enable"];
+/// The configs of a share group.
+pub(super) const OF_SHARE_GROUPS: &[&str] = &["share.auto.offset.reset", "share.isolation.level", DEAD_LETTERS];
+/// The default quotas of clients.
+pub(super) const QUOTAS: &[&str] = &["producer_byte_rate", "consumer_byte_rate"];
+const DEAD_LETTERS: &str = "errors.deadletterqueue.topic.name";
+
+type Configs = Vec<(&'static str, String)>;
+
+pub(super) fn script(setup: &Setup) -> DesignFile {
+    let mut lines = Lines::new("#!/bin/sh\n", "Creates the topics of this design.".to_owned());
+    lines.comment(
+        "A topic that exists stays as it is. BOOTSTRAP names a broker, and KAFKA_BIN the folder of Kafka's tools.",
+    );
+    lines.line("set -eu");
+    lines.line(format_args!(
+        "BOOTSTRAP=\"${{BOOTSTRAP:-localhost:{}}}\"",
+        super::FIRST_PORT
+    ));
+    lines.line("PATH=\"${KAFKA_BIN:+$KAFKA_BIN:}$PATH\"");
+    for (index, topic) in setup.topics.iter().enumerate() {
+        let mut configs = replication(setup, index);
+        configs.extend(Values::of_topic(setup, index).all_changed(OF_LOG));
+        let placed = topic.assignment.replicas(
+            topic.partitions,
+            topic.replication_factor,
+            &setup.broker_ids,
+            setup.brokers,
+        );
+        let ids = |replicas: &Vec<BrokerId>| joined(replicas.iter().map(|broker| setup.broker_ids.of(*broker)), ":");
+        let size = match placed {
+            Some(placed) => format!("--replica-assignment {}", joined(placed.iter().map(ids), ",")),
+            None => size(setup, index),
+        };
+        lines.line("");
+        create(&mut lines, &topic.name, &size, &configs);
+    }
+    (0..setup.groups.len()).for_each(|group| side_topics(&mut lines, setup, group));
+    share_groups(&mut lines, setup);
+    let quotas = Values::of_cluster(setup).all_changed(QUOTAS);
+    if !quotas.is_empty() {
+        lines.paragraph("The quota of each client id.");
+        alter(&mut lines, "clients --entity-default", &quotas);
+    }
+    lines.into_file(NAME.to_owned())
+}
+
+fn size(setup: &Setup, topic: usize) -> String {
+    let topic = &setup.topics[topic];
+    format!(
+        "--partitions {} --replication-factor {}",
+        topic.partitions, topic.replication_factor
+    )
+}
+
+/// Those that differ from Kafka's default, or from that of the compose file. So the script fits both clusters.
+fn replication(setup: &Setup, topic: usize) -> Configs {
+    let (own, cluster) = (Values::of_topic(setup, topic), Values::of_cluster(setup));
+    let needed = OF_REPLICATION
+        .iter()
+        .filter(|name| own.changed(name).or(cluster.changed(name)).is_some());
+    needed.map(|name| (*name, own.get(name))).collect()
+}
+
+/// The retry topics and the dead-letter topic of a group. They are like its first topic, but keep each record.
+fn side_topics(lines: &mut Lines, setup: &Setup, group: usize) {
+    let (own, like) = (&setup.groups[group], setup.topics_of(group)[0]);
+    if !own.side_roles().is_empty() {
+        lines.paragraph(&format!("For the records that fail in the group {}.", own.name()));
+    }
+    for role in own.side_roles() {
+        let limit = own.application.copies.limit_for(role).map(|bytes| bytes.to_string());
+        let limit = limit.or_else(|| Values::of_topic(setup, like).changed("max.message.bytes"));
+        let mut configs = replication(setup, like);
+        configs.extend(limit.map(|bytes| ("max.message.bytes", bytes)));
+        create(lines, &setup.topic_for(group, role), &size(setup, like), &configs);
+    }
+}
+
+fn share_groups(lines: &mut Lines, setup: &Setup) {
+    let cluster = Values::of_cluster(setup);
+    let (letters, configs) = (cluster.get(DEAD_LETTERS), cluster.all_changed(OF_SHARE_GROUPS));
+    if let Some((like, _)) = setup
+        .share_groups()
+        .next()
+        .filter(|_| letters.starts_with(DEAD_LETTER_PREFIX))
+    {
+        lines.paragraph("For the records that share groups give up (KIP-1191).");
+        let permit = [("errors.deadletterqueue.group.enable", "true".to_owned())];
+        create(lines, &letters, &size(setup, like), &permit);
+    }
+    for (_, group) in setup.share_groups().filter(|_| !configs.is_empty()) {
+        lines.line("");
+        alter(lines, &format!("groups --entity-name {}", quote(&group.name)), &configs);
+    }
+}
+
+fn create(lines: &mut Lines, name: &str, size: &str, configs: &[(&str, String)]) {
+    let option = |(name, value): &(&str, String)| {
+        // The simulator's name tells it from that of the producer.
+        let name = name.strip_prefix("log.").unwrap_or(name);
+        format!(
+            " \\\n  --config {name}={}",
+            if value.is_empty() { "".into() } else { quote(value) }
+        )
+    };
+    let (name, configs) = (quote(name), joined(configs.iter().map(option), ""));
+    lines.line(format_args!(
+        "kafka-topics.sh {SERVER} --create --if-not-exists \\\n  --topic {name} {size}{configs}"
+    ));
+}
+
+fn alter(lines: &mut Lines, entity: &str, configs: &[(&str, String)]) {
+    let configs = joined(configs.iter().map(|(name, value)| format!("{name}={value}")), ",");
+    let configs = quote(&configs);
+    lines.line(format_args!(
+        "kafka-configs.sh {SERVER} --alter \\\n  --entity-type {entity} --add-config {configs}"
+    ));
+}

@@ -1,0 +1,176 @@
+//! A design as files for a real Kafka. `tests/measured/real-kafka.sh` gives them to Kafka itself.
+
+use partitura_advisor::real_kafka::{DesignFile, design_files};
+use partitura_engine::setup::Setup;
+use partitura_lesson::{BUILT_IN, Scenario};
+use partitura_run::Run;
+use partitura_run::link::Link;
+use std::collections::BTreeMap;
+
+/// The files of the free mode with these parts of a link, after five seconds.
+fn files(parts: &str) -> Vec<DesignFile> {
+    let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;{parts}"));
+    assert_eq!(problems, []);
+    let mut run = Run::open(link.plan(link.lesson())).unwrap();
+    assert!(run.advance_to(5_000_000, || true));
+    design_files(&run.design())
+}
+
+fn text<'a>(files: &'a [DesignFile], name: &str) -> &'a str {
+    let names: Vec<&str> = files.iter().map(|file| &*file.name).collect();
+    &files
+        .iter()
+        .find(|file| file.name == name)
+        .unwrap_or_else(|| panic!("{name} is not among {names:?}"))
+        .text
+}
+
+fn properties(text: &str) -> BTreeMap<String, String> {
+    java_properties::read(text.as_bytes()).unwrap().into_iter().collect()
+}
+
+/// The comments as one line.
+fn comments(text: &str) -> String {
+    text.lines().filter_map(|line| line.strip_prefix('#')).collect()
+}
+
+/// The words of each `kafka-topics.sh`, from the name of its topic on.
+fn creations(script: &str) -> Vec<Vec<String>> {
+    let words = shell_words::split(script).unwrap();
+    let commands = words.split(|word| word == "kafka-topics.sh").skip(1);
+    commands.map(|words| words[5..].to_vec()).collect()
+}
+
+#[test]
+fn the_script_creates_each_topic_with_its_changed_configs_and_those_for_failures() {
+    let files = files(
+        "cleanup.policy=compact;log.compression.type=zstd;failure.policy=retry-topics;retry.delays.ms=1000;\
+         retry.max.message.bytes=2000000;more.topics=logs;logs/min.insync.replicas=1;logs/replication.factor=1",
+    );
+    let lines: Vec<String> = creations(text(&files, "create-topics.sh"))
+        .iter()
+        .map(|words| words.join(" "))
+        .collect();
+    let (safe, log) = (
+        "--replication-factor 3 --config min.insync.replicas=2",
+        "--config cleanup.policy=compact --config compression.type=zstd",
+    );
+    assert_eq!(
+        lines,
+        [
+            format!("events --partitions 3 {safe} {log}"),
+            format!("logs --partitions 3 --replication-factor 1 --config min.insync.replicas=1 {log}"),
+            format!("events-retry-1 --partitions 3 {safe} --config max.message.bytes=2000000"),
+            format!("events-dlq --partitions 3 {safe}"),
+        ]
+    );
+    let duties = comments(text(&files, "consumer-app.properties"));
+    assert!(duties.contains("Read events-retry-1 as the group app-retry-1") && duties.contains("to events-dlq."));
+    assert_eq!(properties(text(&files, "producer-in-app.properties"))["linger.ms"], "0");
+}
+
+#[test]
+fn any_name_is_one_word_for_the_shell_and_gives_a_file_of_its_own() {
+    let names = ["it's a $(name)\n; x", "Orders", "orders", &"x".repeat(249)];
+    let mut setup = Setup::new(0, names[0]);
+    names[1..].iter().for_each(|name| _ = setup.topics.add(name));
+    let files = design_files(&setup);
+    let created: Vec<String> = creations(&files[0].text).iter().map(|words| words[0].clone()).collect();
+    assert_eq!(created, names);
+    assert!(text(&files, "producer-orders-2.properties").contains("of orders."));
+    assert!(
+        files
+            .iter()
+            .all(|file| file.name.len() < 255 && !file.name.contains(['/', ' ', '$']))
+    );
+}
+
+#[test]
+fn a_client_gets_what_it_had_in_the_run_and_comments_for_the_rest() {
+    let files = files(
+        "acks=1;linger.ms=0.5;key=salt:8:anna;sink.dedup=on;processing.ms=2;partition.assignment.strategy=sticky",
+    );
+    let (producer, consumer) = (
+        text(&files, "producer-events.properties"),
+        text(&files, "consumer-app.properties"),
+    );
+    let (of_producer, of_consumer) = (properties(producer), properties(consumer));
+    assert_eq!(
+        ["acks", "enable.idempotence", "linger.ms"].map(|name| &*of_producer[name]),
+        ["1", "false", "1"]
+    );
+    assert_eq!(
+        ["auto.offset.reset", "enable.auto.commit"].map(|name| &*of_consumer[name]),
+        ["earliest", "false"]
+    );
+    assert_eq!(
+        of_consumer["partition.assignment.strategy"],
+        "org.apache.kafka.clients.consumer.StickyAssignor"
+    );
+    assert!(comments(producer).contains("salt the keys anna: it adds # and a random number from 0 to 7"));
+    assert!(
+        comments(consumer).contains("skip a record whose id is there")
+            && comments(consumer).ends_with("processing.ms=2")
+    );
+}
+
+#[test]
+fn kafka_streams_has_its_own_names_and_its_output_has_no_other_producer() {
+    let files =
+        files("more.topics=counts;stream.operation=count;app/output.topic=counts;processing.guarantee=exactly_once_v2");
+    let names: Vec<&str> = files.iter().map(|file| &*file.name).collect();
+    assert_eq!(names[2..], ["producer-events.properties", "streams-app.properties"]);
+    let streams = properties(&files[3].text);
+    let names = [
+        "application.id",
+        "processing.guarantee",
+        "commit.interval.ms",
+        "main.consumer.max.poll.records",
+    ];
+    assert_eq!(
+        names.map(|name| &*streams[name]),
+        ["app", "exactly_once_v2", "100", "500"]
+    );
+}
+
+#[test]
+fn changes_during_the_run_are_part_of_the_design() {
+    let files = files("@3=add-partitions:6;@3=consumers:5;@3=add-broker;@3=retention.ms:60000;@9=consumers:1");
+    let events = creations(text(&files, "create-topics.sh"))[0].join(" ");
+    assert!(
+        events.contains("--partitions 6") && events.ends_with("retention.ms=60000"),
+        "{events}"
+    );
+    assert!(text(&files, "consumer-app.properties").contains("5 instances"));
+    assert!(text(&files, "compose.yaml").contains("  broker-4:\n"));
+}
+
+#[test]
+fn the_topics_of_kafka_itself_fit_the_brokers() {
+    let files = files("brokers=1;controllers=1;replication.factor=1;min.insync.replicas=1");
+    let lines = text(&files, "compose.yaml").lines();
+    let sizes: Vec<&str> = lines
+        .filter(|line| line.contains("REPLICATION_FACTOR") || line.contains("MIN_ISR"))
+        .collect();
+    assert!(
+        sizes.len() == 5 && sizes.iter().all(|line| line.ends_with("\"1\"")),
+        "{sizes:?}"
+    );
+}
+
+#[test]
+fn your_cluster_reads_the_compose_file_of_each_lesson_as_that_cluster() {
+    for (id, _) in BUILT_IN {
+        let setup = Scenario::built_in(id).unwrap().setup;
+        let files = design_files(&setup);
+        let report = super::report(&[text(&files, "compose.yaml")]);
+        assert_eq!(report.state.brokers.ids.len(), usize::from(setup.brokers), "{id}");
+        assert!(creations(&files[0].text).len() >= setup.topics.len(), "{id}");
+        assert!(
+            files[2..]
+                .iter()
+                .all(|file| properties(&file.text).contains_key("bootstrap.servers")),
+            "{id}"
+        );
+    }
+}

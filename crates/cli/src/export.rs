@@ -1,0 +1,59 @@
+//! `partitura export`: writes a design as files for a real Kafka.
+
+use crate::end::Failure;
+use crate::input::{fragment_of, read_link, read_scenario};
+use partitura_advisor::real_kafka::design_files;
+use partitura_engine::setup::Setup;
+use partitura_run::Run;
+use std::io::{self, Write as _};
+use std::path::{Path, PathBuf};
+
+/// Write a design as files for a real Kafka
+///
+/// They are create-topics.sh, compose.yaml, and a .properties file for the producers of each topic and for each group.
+/// A file gives the design at its start, and a link the one at its moment.
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Example: partitura export docs/examples/shop.toml --to shop")]
+pub(crate) struct Args {
+    /// The scenario's file, or a link of the page in 'quotes'
+    #[arg(value_name = "FILE|LINK")]
+    file: PathBuf,
+    /// The folder for the files; it is created if it is missing
+    #[arg(long, value_name = "DIR")]
+    to: PathBuf,
+    /// Replace files of the same names in that folder
+    #[arg(long)]
+    force: bool,
+}
+
+pub(crate) fn export(args: &Args) -> Result<(), Failure> {
+    let files = design_files(&read_design(&args.file)?);
+    let mut paths = files.iter().map(|file| args.to.join(&file.name));
+    if let Some(path) = paths.find(|path| !args.force && path.exists()) {
+        return Err(Failure::BadInput(format!(
+            "{} exists: choose another folder, or add --force",
+            path.display()
+        )));
+    }
+    std::fs::create_dir_all(&args.to).map_err(|error| Failure::writing(&args.to.display().to_string(), error))?;
+    let mut listing = String::new();
+    for file in &files {
+        let path = args.to.join(&file.name);
+        std::fs::write(&path, &file.text).map_err(|error| Failure::writing(&path.display().to_string(), error))?;
+        listing += &format!("{}: {}\n", path.display(), file.about);
+    }
+    io::stdout().write_all(listing.as_bytes()).map_err(Failure::stdout)
+}
+
+fn read_design(source: &Path) -> Result<Setup, Failure> {
+    let Some(fragment) = source.to_str().filter(|_| !source.exists()).and_then(fragment_of) else {
+        return Ok(read_scenario(source)?.setup);
+    };
+    let link = read_link(fragment)?;
+    let mut run = Run::open(link.plan(link.lesson())).map_err(Failure::BadInput)?;
+    // Without a moment, it waits until the last action has had its effect.
+    let after_actions = link.actions.last().map(|action| action.at_us + 1_000_000);
+    let until_us = link.at_us.or(after_actions).unwrap_or(0);
+    while !run.advance_to(until_us, || true) {}
+    Ok(run.design())
+}

@@ -1,0 +1,82 @@
+// The free mode: how it opens, its brokers, a design that falls behind, and the export to a real Kafka.
+
+import { readFile } from "node:fs/promises";
+import { arrive, expect, expectAccessibleEverywhere, id, open, pause, playUntil, set, test } from "./support.mjs";
+
+const EMPTY = "./#v1;scenario=empty-cluster";
+const FREE = `${EMPTY};rate=20;room=system`;
+
+const choose = (page, name) => page.getByRole("menuitem", { name }).click();
+
+test("it opens on a healthy map that plays, and its traffic is no change", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await open(page, FREE);
+  await playUntil(page, (expect) => expect(id(page, "clock")).toContainText("00:05"));
+  await expect(id(page, "caption")).toHaveClass(/\bgood\b/);
+  await expect(id(page, "forget")).toHaveCount(0);
+  await pause(page);
+  await set(page, "partitions", 6);
+  await id(page, "forget").click();
+  await expect(id(page, "setting-partitions")).toHaveValue("3");
+  await expect(id(page, "setting-rate")).toHaveValue("20");
+});
+
+test("with reduced motion it waits on the ready cluster", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, EMPTY);
+  await expect(id(page, "clock")).toContainText("00:04.000");
+  await expect(id(page, "play")).toHaveAttribute("data-playing", "false");
+  await expect(id(page, "system")).toContainText("Broker 3: leads 1 partition");
+});
+
+test("a broker is added in the map, and cut from one other broker in its menu", async ({ page }) => {
+  await open(page, `${FREE};at=5`);
+  await id(page, "part-all brokers").click();
+  await choose(page, /^Add a broker/);
+  await arrive(page);
+  await expect(id(page, "part-broker 4")).toBeVisible();
+  await id(page, "view-brokers").click();
+  await id(page, "broker-B2").press("Shift+Enter");
+  await choose(page, /^Cut it only from/);
+  await arrive(page);
+  await choose(page, /^Broker 3/);
+  await arrive(page);
+  await expect(page).toHaveURL(/=add-broker.*=cut:b2:b3/);
+});
+
+test("its link is sound after the shown topic has been reset away", async ({ page }) => {
+  await open(page, `${FREE};more.topics=payments;room.topic=payments;at=5`);
+  await id(page, "forget").click();
+  await playUntil(page, (expect) => expect(page.url()).not.toContain("payments"));
+});
+
+test("a design that falls behind says why, and Result offers what helps", async ({ page }) => {
+  await open(page, `${EMPTY};rate=100;keys=hot:60;processing.ms=40;room=system;at=10`);
+  await expect(id(page, "caption")).toHaveText(/^This design falls behind: anna sends \d+ a second to .* handles 25$/);
+  await page.getByRole("tab", { name: "Result" }).click();
+  await expect(id(page, "behind")).toContainText("Salt the key");
+  await expect(id(page, "ledger-unprocessed")).toHaveClass(/\bbad\b/);
+  await expect(id(page, "ledger-p99_us")).toHaveText(/ s$/);
+  await expect(id(page, "trial").locator("option")).toHaveText([/^key=salt/, /^processing\.ms/]);
+  await id(page, "behind-settings").click();
+  await expect(id(page, "setting-search")).toBeFocused();
+  await page.getByRole("tab", { name: "Result" }).click();
+  await id(page, "try").click();
+  await playUntil(page, (expect) => expect(id(page, "clock")).toContainText("00:10"));
+  await expect(id(page, "behind")).toHaveCount(0);
+});
+
+test("a design is exported as files, each of which can be downloaded", async ({ page }) => {
+  await open(page, `${FREE};failure.policy=retry-topics;at=5`);
+  await id(page, "more").click();
+  await choose(page, /^Export to a real Kafka/);
+  const dialog = id(page, "real-kafka");
+  await expect(dialog.locator("pre")).toContainText("--topic events-dlq --partitions 3");
+  await dialog.getByRole("button", { name: "consumer-app.properties" }).click();
+  const [download] = await Promise.all([page.waitForEvent("download"), id(page, "download-file").click()]);
+  expect(download.suggestedFilename()).toBe("consumer-app.properties");
+  expect(await readFile(await download.path(), "utf8")).toContain("\ngroup.id=app\n");
+  await expectAccessibleEverywhere(page);
+  await page.keyboard.press("Escape");
+  await expect(dialog).toHaveCount(0);
+});
