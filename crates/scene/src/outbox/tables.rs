@@ -32,10 +32,8 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             sheet.target("part outbox", table);
             let x = layout.log_x();
             let rail = PathData::lines(&[(x, layout.top + 2.0), (x, table.bottom())]);
-            shapes.extend([
-                Ink::Edge.stroke(1.5).path(rail),
-                Ink::Soft.text(heading(x - 1.0, "log")),
-            ]);
+            shapes.push(Ink::Edge.stroke(1.5).path(rail));
+            shapes.extend((!sheet.is_narrow()).then(|| Ink::Soft.text(heading(x - 1.0, "log"))));
         }
     }
     sheet.layer("database", shapes);
