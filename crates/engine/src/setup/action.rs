@@ -189,7 +189,12 @@ impl Argument for String {
 impl Argument for CallName {
     fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
         let found = Self::ALL.into_iter().find(|call| call.name() == text);
-        found.ok_or_else(|| format!("{} is none of poll, begin, send, send-offsets and commit", shown(text)))
+        found.ok_or_else(|| {
+            format!(
+                "{} is none of poll, begin, process, send, send-offsets and commit",
+                shown(text)
+            )
+        })
     }
 
     fn write(&self, _: &str) -> String {

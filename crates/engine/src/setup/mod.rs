@@ -10,6 +10,7 @@ mod copies;
 pub mod decimal;
 mod group;
 mod list;
+mod loose_part;
 mod network;
 mod nodes;
 mod outputs;
@@ -25,6 +26,7 @@ pub use broker_names::{parse_action_for, write_action_for};
 pub use group::GroupSetup;
 pub(crate) use group::group_settings;
 pub use list::List;
+pub use loose_part::{LoosePart, PartKind};
 pub(crate) use network::link_settings;
 pub use network::{LinkConfig, NetworkConfig};
 pub use setting::{
@@ -98,6 +100,9 @@ config! {
         // The field has all groups, and at least one.
         #[setting(1010, "more.groups", Group, form::<Vec<MoreGroup>>(), then(Setup::share_client_settings))]
         pub groups: List<GroupSetup> = List::default(),
+        /// Parts on the board that are not connected yet, and do nothing: the kind, the name, and what it will write.
+        #[setting(1015, "unconnected.parts", Group, form::<Vec<LoosePart>>())]
+        pub loose_parts: Vec<LoosePart> = Vec::new(),
         /// Share consumers with settings of their own, by their number.
         pub own_share_consumers: Vec<(u8, ShareConsumerConfig)> = Vec::new(),
         /// The plain work queue beside a topic.

@@ -73,6 +73,8 @@ named! {
         SendOffsets = "send-offsets",
         /// Its transaction is committed.
         Commit = "commit",
+        /// It has processed a record, which has had its effect, and has committed nothing since.
+        Process = "process",
     }
 }
 
@@ -220,10 +222,11 @@ impl ApplicationConfig {
 
     /// The calls that the application makes for each poll, in their order.
     pub fn calls(&self) -> &'static [CallName] {
+        use CallName::{Begin, Commit, Poll, Process, Send, SendOffsets};
         match self.guarantee {
-            _ if !self.has_output() => &[CallName::Poll],
-            Guarantee::ExactlyOnce => &CallName::ALL,
-            Guarantee::AtLeastOnce | Guarantee::Outbox => &[CallName::Poll, CallName::Send],
+            _ if !self.has_output() => &[Poll, Process],
+            Guarantee::ExactlyOnce => &[Poll, Begin, Process, Send, SendOffsets, Commit],
+            Guarantee::AtLeastOnce | Guarantee::Outbox => &[Poll, Process, Send],
         }
     }
 }

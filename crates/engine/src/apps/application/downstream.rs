@@ -44,6 +44,9 @@ config! {
         /// That needs a lookup for each record, and memory for all of them.
         #[setting(1000, "sink.dedup", Consumers, Choice(&["off", "on"]))]
         pub dedup: bool = false,
+        /// The name of the database that the application writes to. The map draws a sink that has a name.
+        #[setting(1005, "sink.name", Consumers, OPTIONAL_NAME, inherited(false))]
+        pub name: String = String::new(),
     }
 }
 

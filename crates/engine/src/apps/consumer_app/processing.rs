@@ -3,7 +3,7 @@
 use super::ConsumerApp;
 use super::poll::Phase;
 use super::seek_back::BackOff;
-use crate::apps::application::{AttemptOutcome, CommitStrategy, Operation, Role};
+use crate::apps::application::{AttemptOutcome, CallName, CommitStrategy, Operation, Role};
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::log::{Record, RetryHeaders};
@@ -104,8 +104,16 @@ impl ConsumerApp {
         if let Some(record) = record {
             self.process(&record, ctx);
         }
-        self.after_record();
-        true
+        self.survives_record(ctx)
+    }
+
+    /// Finishes a processed record, unless the process is to be killed there. Returns whether it lives.
+    fn survives_record(&mut self, ctx: &mut AppCtx) -> bool {
+        let dies = self.dies_after(CallName::Process, ctx);
+        if !dies {
+            self.after_record();
+        }
+        !dies
     }
 
     /// Removes the record in hand, and returns it as a run of its own.
@@ -165,8 +173,7 @@ impl ConsumerApp {
                 if let Some(record) = self.take_one() {
                     self.process(&record, ctx);
                 }
-                self.after_record();
-                true
+                self.survives_record(ctx)
             }
             AttemptOutcome::Failed(why) => self.fail(hand, why, ctx),
             AttemptOutcome::Crash => {

@@ -187,6 +187,7 @@ impl ConsumerApp {
     }
 
     /// Kills the process if a person has asked for that after this call. Returns whether it has.
+    #[inline]
     pub(super) fn dies_after(&mut self, call: CallName, ctx: &mut AppCtx) -> bool {
         let dies = self.state.transform.dies_after == Some(call);
         if dies {

@@ -4,7 +4,7 @@ use super::forms::{Written, are_distinct, each, lines, list};
 use super::kind::{Field, SettingValue, is_group_name, is_legal_name, wrong};
 use crate::base::{BrokerIds, Micros, ReplicaAssignment};
 use crate::server::share::ShareGroupSetup;
-use crate::setup::{GroupSetup, Limits, List, TopicSetup, decimal};
+use crate::setup::{GroupSetup, Limits, List, LoosePart, PartKind, TopicSetup, decimal};
 use std::sync::Arc;
 
 /// Maximum processing time: one hour, as for `processing.ms`.
@@ -179,6 +179,48 @@ fn read_group(text: &str) -> Option<MoreGroup> {
         name: name.to_owned(),
         consumers: u8::try_from(consumers).ok().filter(|n| *n <= Limits::MAX_CONSUMERS)?,
         processing_us,
+    })
+}
+
+impl Written for Vec<LoosePart> {
+    const ALLOWED: &'static str =
+        "producers, consumers, stream-step or database with a name, as consumers:billing:ledger,database:ledger";
+
+    fn read(text: &str) -> Result<Self, String> {
+        if text.trim().is_empty() {
+            return Ok(Vec::new());
+        }
+        let parts = each(text, read_loose_part).filter(|parts| {
+            let names: Vec<&str> = parts.iter().map(|part| part.name.as_str()).collect();
+            parts.len() <= LoosePart::MOST && are_distinct(&names)
+        });
+        parts.ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        list(&mut self.iter().map(|part| {
+            let words = [part.kind.name(), &part.name].into_iter();
+            let words: Vec<&str> = words.chain(part.writes.iter().map(String::as_str)).collect();
+            words.join(":")
+        }))
+    }
+}
+
+fn read_loose_part(text: &str) -> Option<LoosePart> {
+    let words: Vec<&str> = text.split(':').map(str::trim).collect();
+    let [kind, name, writes @ ..] = &words[..] else {
+        return None;
+    };
+    let kind = PartKind::ALL.into_iter().find(|known| known.name() == *kind)?;
+    let is_possible = match kind {
+        PartKind::Topic | PartKind::Service => false,
+        PartKind::Producers | PartKind::Database => writes.is_empty(),
+        PartKind::Consumers | PartKind::StreamStep => writes.len() <= Limits::MAX_TOPICS,
+    };
+    (is_possible && words[1..].iter().all(|name| is_group_name(name))).then(|| LoosePart {
+        kind,
+        name: (*name).to_owned(),
+        writes: writes.iter().map(|name| (*name).to_owned()).collect(),
     })
 }
 

@@ -69,6 +69,12 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
             format!("two groups are called {}: each needs its own name", groups[place]),
         );
     }
+    let sinks = setup.groups.iter().map(|group| group.downstream.name.clone());
+    let sinks: Vec<String> = sinks.filter(|name| !name.is_empty()).collect();
+    if let Some(place) = twice(&sinks) {
+        let message = format!("two groups write {}, but a sink is simulated for one", sinks[place]);
+        return problem(["sink.name"], message);
+    }
     match setup.work_queue.topic.as_str() {
         "" => Ok(()),
         topic => is_topic(setup, "queue.topic", topic),

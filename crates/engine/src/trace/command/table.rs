@@ -568,8 +568,8 @@ commands! {
     36 CrashAfter { consumer: u8, call: CallName }
         | { consumer, call } [consumer, call]
             file "crash-after:c{consumer}:{call}" "crash-after:c1:send"
-                "kills the consumer after its next `poll`, `begin`, `send`, `send-offsets` or `commit`; `send` needs \
-                `output.topic`, and the other three also need `exactly_once_v2`"
+                "kills the consumer after its next `poll`, `process`, `send`, `begin`, `send-offsets` or `commit`; \
+                `send` needs `output.topic`, and the last three also need `exactly_once_v2`"
             trace "kill c{consumer} after {call}"
             page "asked to kill consumer {consumer} after its step {call}"
             mark "kill after {call}";
