@@ -24,14 +24,16 @@ pub fn question_of(id: &str) -> Option<&'static str> {
 }
 
 impl Scenario {
-    /// The built-in scenario with that id. In a browser, only available after [`Scenario::take_in`] has received its
-    /// file.
+    /// The built-in lesson or challenge with that id. In a browser, a lesson is only available after
+    /// [`Scenario::take_in`] has received its file.
     ///
     /// # Panics
     /// Never, unless its file was broken when this was compiled; a test reads all of them.
     #[must_use]
     pub fn built_in(id: &str) -> Option<Self> {
-        let place = place_of(id)?;
+        let Some(place) = place_of(id) else {
+            return crate::challenge::built_in(id);
+        };
         let file = BUILT_IN[place].1;
         if file.is_empty() {
             return READ[place].get().cloned();

@@ -7,6 +7,7 @@
 mod ask;
 mod basis;
 mod built_in;
+pub mod challenge;
 mod checkpoint;
 mod clip;
 mod control;

@@ -1,8 +1,10 @@
 //! The content of a scenario's file.
 
+use crate::challenge::Challenge;
 use crate::{Basis, Glossary, Step, Symptoms, Text, Variant};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setup;
+use std::sync::Arc;
 
 /// A scenario, as read from its file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -31,6 +33,8 @@ pub struct Scenario {
     pub steps: Vec<Step>,
     /// Variants of the run with other settings.
     pub variants: Vec<Variant>,
+    /// The task and its demands, if the scenario is a challenge.
+    pub challenge: Option<Arc<Challenge>>,
     /// All terms that the texts can use: the general ones and the scenario's own.
     pub glossary: Glossary,
 }

@@ -23,6 +23,7 @@ impl Storm {
             intended: Symptoms::default(),
             steps: Vec::new(),
             variants: Vec::new(),
+            challenge: None,
             glossary: Glossary::built_in(),
         }
     }

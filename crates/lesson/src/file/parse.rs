@@ -8,16 +8,34 @@ use super::{lists, script, settings, step};
 use crate::glossary::Glossary;
 use crate::target::Known;
 use crate::text::Text;
-use crate::{Scenario, Symptoms, basis, variant, view};
+use crate::{Scenario, Symptoms, basis, challenge, variant, view};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Scope, Setup, SetupProblem, groups_made};
+use std::sync::Arc;
 
 /// The supported version of the file format.
 const FORMAT: u64 = 1;
 /// Top-level fields of the file.
-pub(crate) const FIELDS: [&str; 18] = [
-    "format", "id", "title", "question", "summary", "rests_on", "remember", "seed", "until", "view", "intended",
-    "settings", "topic", "group", "script", "step", "variant", "terms",
+pub(crate) const FIELDS: [&str; 19] = [
+    "format",
+    "id",
+    "title",
+    "question",
+    "summary",
+    "rests_on",
+    "remember",
+    "seed",
+    "until",
+    "view",
+    "intended",
+    "settings",
+    "topic",
+    "group",
+    "script",
+    "step",
+    "variant",
+    "terms",
+    "challenge",
 ];
 /// Fields of `[script]`.
 pub(crate) const SCRIPT: [&str; 3] = ["events", "actions", "bursts"];
@@ -42,18 +60,10 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
     }
     root.only(&FIELDS, faults);
     let mut doubts = Doubts::default();
-    let all = read_settings(&mut root, &mut doubts, faults).into_iter();
-    let (mut own, mut settings): (Vec<Value>, Vec<Value>) = all.partition(|value| value.name().contains('/'));
     let mut setup = Setup::new(0, "events");
+    let settings = read_setup(&mut root, &mut setup, &mut doubts, faults);
     let seed = root.read_if_there("seed", faults, |seed| seed.integer(0..=u64::MAX));
     setup.seed = seed.ok().flatten().unwrap_or(42);
-    settings::apply(&settings, &mut setup, &mut doubts, faults);
-    for scope in [Scope::Topic, Scope::Group] {
-        own.extend(lists::read(&root, scope, &settings, &mut setup, (&mut doubts, faults)));
-    }
-    setup.share_client_settings();
-    settings::apply(&own, &mut setup, &mut doubts, faults);
-    settings.extend(own);
     let script = script::open(&root, &mut doubts, faults);
     if let Some(script) = &script {
         script::read_bursts(script, &mut setup, &doubts, faults);
@@ -90,7 +100,12 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
     let question = root.read_if_there("question", faults, |question| question.line().map(str::to_owned));
     let remember = read_remember(&root, &glossary, faults);
     let rests_on = basis::read(&root, &glossary, faults);
+    let challenge = challenge::read(&root, &setup, &glossary, faults);
     format?;
+    let challenge = challenge?.map(Arc::new);
+    if let Some(challenge) = &challenge {
+        challenge.impose(&mut setup);
+    }
     Ok(Scenario {
         id: id?,
         title: title?,
@@ -103,9 +118,29 @@ fn read(mut root: Table, faults: &mut Faults) -> Result<Scenario, Told> {
         intended: intended?.unwrap_or_default(),
         steps: steps?,
         variants: variants?,
+        challenge,
         glossary,
         setup,
     })
+}
+
+/// Applies `[settings]`, `[[topic]]` and `[[group]]` to a setup, and returns their settings.
+pub(crate) fn read_setup<'a>(
+    root: &mut Table<'a>,
+    setup: &mut Setup,
+    doubts: &mut Doubts,
+    faults: &mut Faults,
+) -> Vec<Value<'a>> {
+    let all = read_settings(root, doubts, faults).into_iter();
+    let (mut own, mut settings): (Vec<Value>, Vec<Value>) = all.partition(|value| value.name().contains('/'));
+    settings::apply(&settings, setup, doubts, faults);
+    for scope in [Scope::Topic, Scope::Group] {
+        own.extend(lists::read(root, scope, &settings, setup, (doubts, faults)));
+    }
+    setup.share_client_settings();
+    settings::apply(&own, setup, doubts, faults);
+    settings.extend(own);
+    settings
 }
 
 /// Reads `remember`: exactly three sentences, few enough to learn by heart.

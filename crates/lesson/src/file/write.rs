@@ -67,7 +67,7 @@ fn own_settings(setup: &Setup, scope: Scope) -> ArrayOfTables {
 }
 
 /// Adds a setting under its name, as a dotted key if possible.
-fn insert(table: &mut dyn TableLike, setting: &Setting, text: &str) {
+pub(crate) fn insert(table: &mut dyn TableLike, setting: &Setting, text: &str) {
     let is_bare = matches!(
         setting.kind,
         SettingKind::Number { .. } | SettingKind::Millis { .. } | SettingKind::Switch

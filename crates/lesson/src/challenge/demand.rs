@@ -1,0 +1,160 @@
+//! A demand of a challenge: what must hold, in figures, and in which troubles.
+
+use crate::file::error::FieldResult;
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::{Table, Value};
+use crate::{BUILT_IN, Glossary, Text};
+use partitura_engine::setup::decimal::shorten;
+use partitura_engine::setup::did_you_mean;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// Something that a demand limits. The worst kind comes first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Flaw {
+    /// Records that do not reach a database.
+    Lost,
+    /// Records that reach a database, although the service has no row for them.
+    Invented,
+    /// Effects in a database beyond the first one of each record.
+    Twice,
+    /// Records that arrive after a later one about the same subject.
+    OutOfOrder,
+    /// Broken records that are skipped, and kept in no dead-letter topic.
+    Discarded,
+    /// The longest time from `send()` to the database, in microseconds.
+    Late,
+}
+
+impl Flaw {
+    /// All flaws, the worst kind first.
+    pub const ALL: [Self; 6] = [
+        Self::Lost,
+        Self::Invented,
+        Self::Twice,
+        Self::OutOfOrder,
+        Self::Discarded,
+        Self::Late,
+    ];
+
+    /// Its name in `at_most`, and in the output of the command line.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Lost => "lost",
+            Self::Invented => "invented",
+            Self::Twice => "twice",
+            Self::OutOfOrder => "out_of_order",
+            Self::Discarded => "discarded",
+            Self::Late => "late",
+        }
+    }
+}
+
+/// The most that is allowed of each flaw. One without an entry has no limit.
+pub type FlawLimits = BTreeMap<Flaw, u64>;
+
+/// A demand.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Demand {
+    /// What a design that meets it does: `Loses no click when a broker dies`.
+    pub title: String,
+    /// How it is tested.
+    pub test: DemandTest,
+    /// What helps, without the whole answer.
+    pub hint: Text,
+    /// The id of the built-in lesson that helps.
+    pub lesson: &'static str,
+}
+
+/// How a demand is tested.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum DemandTest {
+    /// The design costs at most this much.
+    Cost(u64),
+    /// It holds in each run of some troubles.
+    Played {
+        /// Places among the troubles of the challenge. Never empty.
+        troubles: Vec<usize>,
+        /// The place of the database that it is about; `None` for all.
+        database: Option<usize>,
+        /// They always limit [`Flaw::Lost`] and [`Flaw::Invented`]. So a design that does nothing meets no demand.
+        limits: FlawLimits,
+    },
+}
+
+impl Demand {
+    /// The places of the troubles that test it.
+    #[must_use]
+    pub fn troubles(&self) -> &[usize] {
+        match &self.test {
+            DemandTest::Cost(_) => &[],
+            DemandTest::Played { troubles, .. } => troubles,
+        }
+    }
+}
+
+/// The names that a demand can use.
+pub(super) struct Names<'n> {
+    pub(super) troubles: &'n [&'n str],
+    pub(super) databases: &'n [&'n str],
+}
+
+pub(super) fn read(mut table: Table, names: &Names, glossary: &Glossary, faults: &mut Faults) -> Result<Demand, Told> {
+    table.only(&["title", "troubles", "database", "at_most", "hint", "lesson"], faults);
+    let title = table.read("title", faults, |title| title.line().map(str::to_owned));
+    let hint = table.need("hint", faults);
+    let hint = hint.and_then(|hint| glossary.paragraph(&hint, faults));
+    let lessons = BUILT_IN.map(|(id, _)| id);
+    let lesson = table.read("lesson", faults, |lesson| place_of(lesson, "lesson", &lessons));
+    let test = read_test(&table, names, faults);
+    Ok(Demand {
+        title: title?,
+        test: test?,
+        hint: hint?,
+        lesson: lessons[lesson?],
+    })
+}
+
+fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<DemandTest, Told> {
+    let mut at_most = table.read("at_most", faults, |value| value.table("at_most"))?;
+    let known: Vec<&'static str> = Flaw::ALL.map(Flaw::name).into_iter().chain(["cost"]).collect();
+    at_most.only(&known, faults);
+    if let Some(cost) = at_most.get("cost") {
+        if at_most.fields().len() > 1 || table.get("troubles").or(table.get("database")).is_some() {
+            let message = "a demand with cost is not played, so it has no troubles, database or other limits";
+            return Err(faults.add(cost.name_error(message.to_owned())));
+        }
+        return faults.take(cost.integer(1..=1_000_000_000)).map(DemandTest::Cost);
+    }
+    let troubles = table.read("troubles", faults, |value| match value.list()?.as_slice() {
+        [] => Err(value.error("troubles must name at least one trouble".to_owned())),
+        list => list
+            .iter()
+            .map(|one| place_of(one, "trouble", names.troubles))
+            .collect(),
+    });
+    let database = table.read_if_there("database", faults, |name| place_of(name, "database", names.databases));
+    let mut limits = FlawLimits::from([(Flaw::Lost, 0), (Flaw::Invented, 0)]);
+    for flaw in Flaw::ALL {
+        let limit = at_most.read_if_there(flaw.name(), faults, |limit| match flaw {
+            Flaw::Late => limit.seconds(),
+            _ => limit.integer(0..=1_000_000_000),
+        });
+        limits.extend(limit?.map(|limit| (flaw, limit)));
+    }
+    Ok(DemandTest::Played {
+        troubles: troubles?,
+        database: database?,
+        limits,
+    })
+}
+
+/// The place of a name among those of its kind.
+pub(super) fn place_of(value: &Value, kind: &str, names: &[&str]) -> FieldResult<usize> {
+    let name = value.line()?;
+    names.iter().position(|known| *known == name).ok_or_else(|| {
+        let hint = did_you_mean(name, names.iter().copied());
+        value.error(format!("there is no {kind} {}{hint}", shorten(name)))
+    })
+}

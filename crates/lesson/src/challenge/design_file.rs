@@ -1,0 +1,94 @@
+//! A design as a file: `[settings]`, `[[topic]]` and `[[group]]`, as in a scenario, on top of its challenge.
+
+use super::Challenge;
+use crate::file::doubts::Doubts;
+use crate::file::parse::read_setup;
+use crate::file::reader::read_file;
+use crate::file::settings::{named, place_problem, tell_problems};
+use crate::file::write::insert;
+use crate::{Scenario, ScenarioErrors};
+use partitura_engine::setup::decimal::shorten;
+use partitura_engine::setup::{Scope, Setting, Setup, SetupProblem};
+use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, value};
+
+/// The id of the challenge that a text is a design for; `None` if it is no design.
+#[must_use]
+pub fn challenge_of_design(text: &str) -> Option<String> {
+    let id = read_file(text, "a design", |root, faults| {
+        root.read("challenge", faults, |id| id.line().map(str::to_owned))
+    });
+    id.ok()
+}
+
+impl Scenario {
+    /// Reads the file of a design for this challenge.
+    ///
+    /// # Errors
+    ///
+    /// All mistakes with their places, among them each setting that the challenge gives.
+    pub fn read_design(&self, text: &str) -> Result<Setup, ScenarioErrors> {
+        read_file(text, "a design", |mut root, faults| {
+            root.only(&["challenge", "settings", "topic", "group"], faults);
+            let id = root.read("challenge", faults, |id| match id.line()? {
+                own if own == self.id => Ok(()),
+                other => Err(id.error(format!("this design is for {}, not for {}", shorten(other), self.id))),
+            });
+            id?;
+            let (mut setup, mut doubts) = (self.setup.clone(), Doubts::default());
+            let values = read_setup(&mut root, &mut setup, &mut doubts, faults);
+            for value in &values {
+                if let Ok(Err(message)) = named(value).map(|scoped| Challenge::check_choice(scoped.setting)) {
+                    faults.add(value.name_error(message));
+                }
+            }
+            self.challenge.iter().for_each(|challenge| challenge.impose(&mut setup));
+            let place = |problem: &SetupProblem| place_problem(&root, &values, problem);
+            tell_problems(&setup, &mut doubts, faults, place);
+            Ok(setup)
+        })
+    }
+
+    /// Writes a design for this challenge, so that [`Scenario::read_design`] reads it again.
+    #[must_use]
+    pub fn write_design(&self, design: &Setup) -> String {
+        let is_listed = |setting: &Setting| setting.is_name() || setting.name.starts_with("more.");
+        let chosen = |scope| {
+            let all = Setting::all().filter(move |setting| setting.scope() == scope);
+            all.filter(move |setting| Challenge::lets_choose(setting) && !is_listed(setting))
+        };
+        let mut file = DocumentMut::new();
+        file["challenge"] = value(&self.id);
+        let mut settings = Table::new();
+        for setting in chosen(Scope::Run).filter(|setting| setting.read(design) != setting.read(&self.setup)) {
+            insert(&mut settings, setting, &setting.read(design));
+        }
+        // The lists of the challenge's own design may be longer.
+        for setting in Setting::all().filter(|setting| setting.name.starts_with("more.")) {
+            if !setting.read(&self.setup).is_empty() {
+                insert(&mut settings, setting, "");
+            }
+        }
+        settings.set_implicit(true);
+        file["settings"] = Item::Table(settings);
+        for scope in [Scope::Topic, Scope::Group] {
+            let mut tables = ArrayOfTables::new();
+            for (index, name) in design.names(scope).into_iter().enumerate() {
+                let mut table = Table::from_iter([("name", name)]);
+                for setting in chosen(scope) {
+                    let usual = match index {
+                        0 => setting.read_of(Some(0), &self.setup),
+                        _ if setting.is_inherited() => setting.read(&self.setup),
+                        _ => setting.default(),
+                    };
+                    let own = setting.read_of(Some(index), design);
+                    if own != usual {
+                        insert(&mut table, setting, &own);
+                    }
+                }
+                tables.push(table);
+            }
+            file[scope.name()] = Item::ArrayOfTables(tables);
+        }
+        file.to_string()
+    }
+}

@@ -1,0 +1,128 @@
+//! Challenges: a task for a design, with a workload, demands in figures, and the troubles that test them.
+//!
+//! A challenge is a [`Scenario`](crate::Scenario) with a table `[challenge]`, described in `challenges/README.md`. Its
+//! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_run::judge` plays
+//! it.
+
+mod built_in;
+mod demand;
+mod design_file;
+mod given;
+mod read;
+#[cfg(test)]
+mod tests;
+mod trouble;
+
+pub use built_in::CHALLENGES;
+pub(crate) use built_in::built_in;
+pub use demand::{Demand, DemandTest, Flaw, FlawLimits};
+pub use design_file::challenge_of_design;
+pub(crate) use read::read;
+pub use trouble::{BROKEN_KEY, ChallengeTrouble, TroubleAction, TroubleRole, TroubleStep};
+
+use crate::practice::Level;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::TopicSetup;
+
+/// The table `[challenge]` of a file.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Challenge {
+    /// Whom it is for.
+    pub level: Level,
+    /// What a record is called: `click`. Its plural has an s.
+    pub record: String,
+    /// What a record is about: `ad`.
+    pub subject: String,
+    /// How long a group that writes no database works on a record.
+    pub step_us: Micros,
+    /// What the parts cost.
+    pub prices: Prices,
+    /// The cost of the cheapest design that is known to pass.
+    pub best_cost: u64,
+    /// Each trouble is played on each of these. There are at least five.
+    pub seeds: Vec<u64>,
+    /// When the troubles begin. Until then all runs of a seed are the same.
+    pub healthy_until_us: Micros,
+    /// Where the records have to arrive. There is at least one.
+    pub databases: Vec<ChallengeDatabase>,
+    /// A trouble that no demand names is a follow-up question for a design that passes.
+    pub troubles: Vec<ChallengeTrouble>,
+    /// Four to six.
+    pub demands: Vec<Demand>,
+    /// The first topic of the file. Its producers and their workload stay as they are.
+    source: TopicSetup,
+}
+
+/// What each part costs in a month, in dollars.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Prices {
+    /// One broker.
+    pub broker: u64,
+    /// One process of an application, or the worker of Kafka Connect.
+    pub consumer: u64,
+    /// One copy of one partition.
+    pub replica: u64,
+}
+
+/// A database that the design has to fill.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChallengeDatabase {
+    /// The `sink.name` of the group that writes it.
+    pub name: String,
+    /// What it has to get.
+    pub needs: DatabaseNeed,
+    /// How long a consumer needs for one write.
+    pub write_us: Micros,
+    /// How much longer it needs with `sink.dedup`.
+    pub dedup_us: Micros,
+}
+
+/// What a database has to get.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DatabaseNeed {
+    /// Each record.
+    Records,
+    /// One row for each subject, with the number of its records. A record adds 1 to the row, and a count replaces it.
+    Counts,
+    /// The count of each subject in each window of this length, written once.
+    FinalCounts(Micros),
+}
+
+impl Challenge {
+    /// The length of the windows that a database needs; 0 for none.
+    #[must_use]
+    pub fn window_us(&self) -> Micros {
+        let window = |database: &ChallengeDatabase| match database.needs {
+            DatabaseNeed::FinalCounts(window_us) => Some(window_us),
+            DatabaseNeed::Records | DatabaseNeed::Counts => None,
+        };
+        self.databases.iter().find_map(window).unwrap_or(0)
+    }
+
+    /// The database with that name.
+    #[must_use]
+    pub fn database(&self, name: &str) -> Option<&ChallengeDatabase> {
+        self.databases.iter().find(|database| database.name == name)
+    }
+
+    /// The demands that a trouble tests, with their places.
+    pub fn demands_on(&self, trouble: usize) -> impl Iterator<Item = (usize, &Demand)> {
+        let all = self.demands.iter().enumerate();
+        all.filter(move |(_, demand)| demand.troubles().contains(&trouble))
+    }
+
+    /// For each flaw that a demand limits, the highest such limit. A follow-up question is judged by these.
+    #[must_use]
+    pub fn laxest_limits(&self) -> FlawLimits {
+        let mut laxest = FlawLimits::new();
+        for demand in &self.demands {
+            if let DemandTest::Played { limits, .. } = &demand.test {
+                for (flaw, limit) in limits {
+                    let known = laxest.entry(*flaw).or_default();
+                    *known = (*known).max(*limit);
+                }
+            }
+        }
+        laxest
+    }
+}

@@ -1,0 +1,185 @@
+//! Reads the table `[challenge]`.
+
+use super::demand::{self, Names};
+use super::{Challenge, ChallengeDatabase, DatabaseNeed, Prices, trouble};
+use crate::Glossary;
+use crate::file::error::FieldResult;
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::{Table, Value};
+use crate::practice::Level;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{Setting, Setup, decimal};
+use std::ops::RangeInclusive;
+
+const FIELDS: [&str; 11] = [
+    "level", "record", "subject", "step_ms", "prices", "best", "seeds", "healthy", "database", "trouble", "demand",
+];
+const USUAL_PRICES: Prices = Prices {
+    broker: 100,
+    consumer: 20,
+    replica: 1,
+};
+
+/// `None` for a file without that table. `setup` is that of the file.
+pub(crate) fn read(
+    root: &Table,
+    setup: &Setup,
+    glossary: &Glossary,
+    faults: &mut Faults,
+) -> Result<Option<Challenge>, Told> {
+    let Some(value) = root.get("challenge") else {
+        return Ok(None);
+    };
+    let mut table = faults.take(value.table("a challenge"))?;
+    table.only(&FIELDS, faults);
+    for field in ["script", "step", "variant"]
+        .into_iter()
+        .filter_map(|name| root.get(name))
+    {
+        faults.add(field.name_error(format!("a challenge has troubles and demands, and no {}", field.name())));
+    }
+    let source = faults.take(source_of(setup).map_err(|message| value.name_error(message.to_owned())));
+    let level = table.read("level", faults, read_level);
+    let [record, subject] = ["record", "subject"].map(|name| table.read(name, faults, |v| v.line().map(str::to_owned)));
+    let step_us = table.read("step_ms", faults, read_millis);
+    let prices = read_prices(&table, faults);
+    let best_cost = table.read("best", faults, |best| best.integer(1..=1_000_000_000));
+    let seeds = table.read_if_there("seeds", faults, |seeds| seeds.integer(5..=100));
+    let healthy_until_us = table.read("healthy", faults, |healthy| match healthy.seconds()? {
+        until_us @ 1_000_000..=60_000_000 => Ok(until_us),
+        _ => Err(healthy.error("healthy must be 1 to 60 seconds".to_owned())),
+    });
+
+    let [databases, troubles, demands] = [
+        ("database", "a database", 1..=4),
+        ("trouble", "a trouble", 1..=12),
+        ("demand", "a demand", 4..=6),
+    ]
+    .map(|(name, what, count)| table.read(name, faults, |value| tables(value, what, count)));
+    let (databases, troubles, demands) = (databases?, troubles?, demands?);
+    let names = Names {
+        troubles: &names_in(&troubles, "id", faults),
+        databases: &names_in(&databases, "name", faults),
+    };
+    let databases = faults.each(databases, read_database);
+    let troubles = faults.each(troubles, |one, faults| {
+        trouble::read(one, names.databases, setup, faults)
+    });
+    let demands = faults.each(demands, |one, faults| demand::read(one, &names, glossary, faults));
+    let challenge = Challenge {
+        level: level?,
+        record: record?,
+        subject: subject?,
+        step_us: step_us?,
+        prices: prices?,
+        best_cost: best_cost?,
+        seeds: (0..seeds?.unwrap_or(5)).map(|n| setup.seed.wrapping_add(n)).collect(),
+        healthy_until_us: healthy_until_us?,
+        databases: databases?,
+        troubles: troubles?,
+        demands: demands?,
+        source: source?,
+    };
+    let has_other_window = |database: &ChallengeDatabase| match database.needs {
+        DatabaseNeed::Records => false,
+        DatabaseNeed::Counts => challenge.window_us() > 0,
+        DatabaseNeed::FinalCounts(window_us) => challenge.window_us() != window_us,
+    };
+    if challenge.databases.iter().any(has_other_window) {
+        let message = "the databases of a challenge that need counts must have the same window_ms, or none";
+        return Err(faults.add(value.name_error(message.to_owned())));
+    }
+    Ok(Some(challenge))
+}
+
+/// The topic that has the workload. Its producers are 0 if a service writes it.
+fn source_of(setup: &Setup) -> Result<partitura_engine::setup::TopicSetup, &'static str> {
+    let mut source = setup.topics[Challenge::source_topic(setup)].clone();
+    let is_served = !setup.systems.service_topic.is_empty();
+    let rate = if is_served {
+        source.producers = 0;
+        setup.systems.service_rate
+    } else {
+        source.workload.rate.per_second
+    };
+    if rate == 0 || source.workload.keys.is_empty() || !is_served && source.producers == 0 {
+        return Err("a challenge needs a workload: own.keys, and a rate or a service.rate above 0");
+    }
+    Ok(source)
+}
+
+fn tables<'a>(value: &Value<'a>, what: &'static str, count: RangeInclusive<usize>) -> FieldResult<Vec<Table<'a>>> {
+    let tables = value.tables(what)?;
+    if count.contains(&tables.len()) {
+        return Ok(tables);
+    }
+    let (name, least, most) = (value.name(), count.start(), count.end());
+    let message = format!(
+        "a challenge has {least} to {most} of [[challenge.{name}]], not {}",
+        tables.len()
+    );
+    Err(value.name_error(message))
+}
+
+/// The name of each table, so that others can refer to it even if the table has a mistake. Reports equal names.
+fn names_in<'a>(tables: &[Table<'a>], field: &str, faults: &mut Faults) -> Vec<&'a str> {
+    let mut names = Vec::new();
+    for value in tables.iter().map(|table| table.get(field)) {
+        let name = value.as_ref().and_then(|value| value.line().ok()).unwrap_or_default();
+        if let Some(value) = value.filter(|_| !name.is_empty() && names.contains(&name)) {
+            faults.add(value.error(format!("{} is there twice", decimal::shorten(name))));
+        }
+        names.push(name);
+    }
+    names
+}
+
+fn read_level(value: &Value) -> FieldResult<Level> {
+    let name = value.line()?;
+    let level = Level::ALL.into_iter().find(|level| level.name() == name);
+    level.ok_or_else(|| value.error("level must be junior, senior or staff".to_owned()))
+}
+
+fn read_millis(value: &Value) -> FieldResult<Micros> {
+    let us = decimal::parse(&value.scalar()?, 3).ok().filter(|us| *us <= 600_000_000);
+    us.ok_or_else(|| value.error(format!("{} must be 0 to 600 000 milliseconds", value.name())))
+}
+
+fn read_prices(table: &Table, faults: &mut Faults) -> Result<Prices, Told> {
+    let Some(mut prices) = table.read_if_there("prices", faults, |prices| prices.table("prices"))? else {
+        return Ok(USUAL_PRICES);
+    };
+    let names = ["broker", "consumer", "replica"];
+    prices.only(&names, faults);
+    let [broker, consumer, replica] =
+        names.map(|name| prices.read_if_there(name, faults, |price| price.integer(0..=1_000_000)));
+    Ok(Prices {
+        broker: broker?.unwrap_or(USUAL_PRICES.broker),
+        consumer: consumer?.unwrap_or(USUAL_PRICES.consumer),
+        replica: replica?.unwrap_or(USUAL_PRICES.replica),
+    })
+}
+
+fn read_database(mut table: Table, faults: &mut Faults) -> Result<ChallengeDatabase, Told> {
+    table.only(&["name", "needs", "window_ms", "write_ms", "dedup_ms"], faults);
+    let name = table.read("name", faults, |value| {
+        let text = value.line()?;
+        let name = Setting::named("sink.name").and_then(|setting| setting.canonical(text));
+        name.map_err(|message| value.error(message))
+    });
+    let write_us = table.read("write_ms", faults, read_millis);
+    let dedup_us = table.read_if_there("dedup_ms", faults, read_millis);
+    let window_us = table.read_if_there("window_ms", faults, read_millis)?;
+    let needs = table.read("needs", faults, |needs| match (needs.line()?, window_us) {
+        ("records", None) => Ok(DatabaseNeed::Records),
+        ("counts", None) => Ok(DatabaseNeed::Counts),
+        ("final-counts", Some(window_us @ 1..)) => Ok(DatabaseNeed::FinalCounts(window_us)),
+        _ => Err(needs.error("needs must be records or counts, or final-counts with a window_ms".to_owned())),
+    });
+    Ok(ChallengeDatabase {
+        name: name?,
+        needs: needs?,
+        write_us: write_us?,
+        dedup_us: dedup_us?.unwrap_or(0),
+    })
+}

@@ -1,0 +1,193 @@
+//! A trouble of a challenge. It is written before the design is known, so it names roles, and no nodes.
+
+use super::demand::place_of;
+use crate::file::error::FieldResult;
+use crate::file::faults::{Faults, Told};
+use crate::file::reader::{Table, Value};
+use crate::file::settings::{named, text_of};
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::setup::{Scope, Setting, Setup, parse_action};
+use partitura_engine::sim::Command;
+
+/// The key of the record that `broken-record` sends.
+pub const BROKEN_KEY: &str = "broken";
+/// A longer trouble would keep the candidate waiting.
+const LONGEST_US: Micros = 600_000_000;
+const MOST_STEPS: usize = 50;
+/// The settings that a trouble can change. The others belong to the design.
+const SETTINGS: [&str; 5] = ["rate", "keys", "service.rate", "failure.percent", "downstream"];
+
+/// A trouble.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ChallengeTrouble {
+    /// Its name in the demands.
+    pub id: String,
+    /// What happens: `A broker dies`.
+    pub title: String,
+    /// The records that are sent until this time after its beginning are judged.
+    pub lasts_us: Micros,
+    /// By time.
+    pub steps: Vec<TroubleStep>,
+}
+
+/// Something that happens in a trouble.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct TroubleStep {
+    /// The time after the trouble's beginning.
+    pub at_us: Micros,
+    /// The place of the database whose group it is for; `None` for all groups that it can be for.
+    pub database: Option<usize>,
+    /// What happens.
+    pub action: TroubleAction,
+}
+
+/// What a step does.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum TroubleAction {
+    /// An action as in a script, in which a [`TroubleRole`] stands for nodes.
+    Do(String),
+    /// A live setting of the workload, or of the groups that write a database.
+    Set(&'static Setting, String),
+    /// The producers send one record with [`BROKEN_KEY`], which no application can process.
+    BrokenRecord,
+}
+
+/// A word of an action that stands for nodes of the design.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TroubleRole {
+    /// The broker that leads the busiest partition of the source's topic, when the trouble begins.
+    Leader,
+    /// The other brokers with a copy of that partition.
+    Followers,
+    /// The first of those.
+    Follower,
+    /// The busiest consumer of a group. The action is done for each group.
+    Consumer,
+}
+
+impl TroubleRole {
+    fn named(word: &str) -> Option<Self> {
+        match word {
+            "leader" => Some(Self::Leader),
+            "followers" => Some(Self::Followers),
+            "follower" => Some(Self::Follower),
+            "consumer" => Some(Self::Consumer),
+            _ => None,
+        }
+    }
+
+    /// Whether an action has this role.
+    #[must_use]
+    pub fn is_in(self, action: &str) -> bool {
+        action.split(':').any(|word| Self::named(word) == Some(self))
+    }
+
+    /// The command of an action, with the nodes of its roles. `None` if a role has no nodes.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`parse_action`].
+    pub fn fill(action: &str, nodes: impl Fn(Self) -> Vec<NodeId>) -> Result<Option<Command>, String> {
+        let filled = |word: &str| match Self::named(word).map(&nodes) {
+            None => Some(word.to_owned()),
+            Some(nodes) if nodes.is_empty() => None,
+            Some(nodes) => Some(nodes.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")),
+        };
+        let words: Option<Vec<String>> = action.split(':').map(filled).collect();
+        words.map(|words| parse_action(&words.join(":"))).transpose()
+    }
+}
+
+pub(super) fn read(
+    mut table: Table,
+    databases: &[&str],
+    setup: &Setup,
+    faults: &mut Faults,
+) -> Result<ChallengeTrouble, Told> {
+    table.only(&["id", "title", "lasts", "actions"], faults);
+    let [id, title] = ["id", "title"].map(|name| table.read(name, faults, |text| text.line().map(str::to_owned)));
+    let lasts_us = table.read("lasts", faults, |lasts| match lasts.seconds()? {
+        lasts_us @ 1..=LONGEST_US => Ok(lasts_us),
+        _ => Err(lasts.error("lasts must be more than 0 seconds, and at most 600".to_owned())),
+    });
+    let actions = table.read_if_there("actions", faults, |value| match value.tables("an action")? {
+        tables if tables.len() > MOST_STEPS => Err(value.error(format!("a trouble has at most {MOST_STEPS} actions"))),
+        tables => Ok(tables),
+    });
+    let until_us = lasts_us.unwrap_or(Micros::MAX);
+    let steps = faults.each(actions?.unwrap_or_default(), |action, faults| {
+        read_steps(action, (databases, setup), until_us, faults)
+    });
+    let mut steps = steps?.concat();
+    steps.sort_by_key(|step| step.at_us);
+    Ok(ChallengeTrouble {
+        id: id?,
+        title: title?,
+        lasts_us: lasts_us?,
+        steps,
+    })
+}
+
+fn read_steps(
+    mut table: Table,
+    (databases, setup): (&[&str], &Setup),
+    until_us: Micros,
+    faults: &mut Faults,
+) -> Result<Vec<TroubleStep>, Told> {
+    table.only(&["at", "do", "set", "database"], faults);
+    let at_us = table.read("at", faults, |at| match at.seconds()? {
+        at_us if at_us > until_us => Err(at.error("at must not be later than lasts".to_owned())),
+        at_us => Ok(at_us),
+    });
+    let database = table.read_if_there("database", faults, |name| place_of(name, "database", databases));
+    let action = table.read_if_there("do", faults, |action| read_action(action, setup));
+    let set = table.read_if_there("set", faults, |set| set.table("a set of settings"));
+    let set = set?.map(|set| set.dotted_fields()).unwrap_or_default();
+    let mut actions = faults.each(&set, |value, faults| faults.take(read_setting(value, setup)))?;
+    actions.extend(action?);
+    if actions.is_empty() {
+        return Err(faults.add(table.place().error("an action needs \"do\" or \"set\"".to_owned())));
+    }
+    let (at_us, database) = (at_us?, database?);
+    let step = |action| TroubleStep {
+        at_us,
+        database,
+        action,
+    };
+    Ok(actions.into_iter().map(step).collect())
+}
+
+fn read_action(value: &Value, setup: &Setup) -> FieldResult<TroubleAction> {
+    let text = value.line()?;
+    if text == "broken-record" {
+        return match setup.systems.service_topic.as_str() {
+            "" => Ok(TroubleAction::BrokenRecord),
+            _ => Err(value.error("broken-record needs producers, and a service sends none".to_owned())),
+        };
+    }
+    let examples = |role| match role {
+        TroubleRole::Leader => vec![NodeId::Broker(1)],
+        TroubleRole::Follower => vec![NodeId::Broker(2)],
+        TroubleRole::Followers => vec![NodeId::Broker(2), NodeId::Broker(3)],
+        TroubleRole::Consumer => vec![NodeId::Consumer(1)],
+    };
+    let command = TroubleRole::fill(text, examples).map_err(|message| value.error(message))?;
+    let is_of_design = |command: &Command| command.split().0.is_some() || command.fact().scope() != Scope::Run;
+    if command.as_ref().is_some_and(is_of_design) {
+        let message = "a trouble cannot know the topics and groups of a design: use set, or an action on a role";
+        return Err(value.error(message.to_owned()));
+    }
+    Ok(TroubleAction::Do(text.to_owned()))
+}
+
+fn read_setting(value: &Value, setup: &Setup) -> FieldResult<TroubleAction> {
+    let setting = named(value)?.setting;
+    if !SETTINGS.contains(&value.name()) {
+        return Err(value.name_error(format!("a trouble can only set {}", SETTINGS.join(", "))));
+    }
+    match (setting.name, setup.systems.service_topic.is_empty()) {
+        ("rate" | "keys", false) => Err(value.name_error("the source is a service: set service.rate".to_owned())),
+        ("service.rate", true) => Err(value.name_error("the source is no service: set rate".to_owned())),
+        _ => Ok(TroubleAction::Set(setting, text_of(setting, value)?)),
+    }
+}
