@@ -5,7 +5,9 @@
 #![allow(unreachable_pub)]
 
 mod app;
+mod board;
 mod browser;
+mod challenge;
 mod compare;
 mod components;
 mod console;

@@ -2,6 +2,8 @@
 
 use super::back_bar::BackBar;
 use super::header::Header;
+use super::more;
+use crate::challenge::{ChallengePanel, WatchedFigure};
 use crate::compare::Pair;
 use crate::components::button::button;
 use crate::components::topics;
@@ -32,12 +34,14 @@ pub(super) fn Page() -> Html {
         files::read(context, files::dropped(&event));
     });
     use_focus_in_view(layout.view);
+    let is_challenge = page.is_challenge() && !layout.is_presenting && layout.view.is_of_the_run();
     let folded = |is_folded: bool| if is_folded { "folded" } else { "open" };
     html! {
         <div
             class="page"
             data-mode={if layout.is_lab { "lab" } else { "lesson" }}
             data-draw={shown.details.chosen().map(|details| details.to_string())}
+            data-challenge={is_challenge.then_some("")}
             data-view={layout.view.name()}
             data-presenting={layout.is_presenting.then_some("")}
             data-text={folded(layout.is_text_folded)}
@@ -57,7 +61,7 @@ pub(super) fn Page() -> Html {
                 // It is always there, so that it keeps the person's own keys while another view is open.
                 <KeysView />
                 if layout.view.is_of_the_run() {
-                    <TextPanel />
+                    if is_challenge { <ChallengePanel on_more={context.callback(more::choose)} /> } else { <TextPanel /> }
                     <Stage />
                     if has_panel { <Panel /> }
                     <Timeline />
@@ -100,6 +104,7 @@ fn Stage() -> Html {
     html! {
         <main class="place-stage" tabindex="-1">
             <BackBar />
+            if context.read().is_challenge() { <WatchedFigure /> }
             if context.read().has_topic_bar() { { topics::bar(playback.run(), &shown, &on_intent) } }
             if playback.is_comparing() {
                 <Pair />

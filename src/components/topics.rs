@@ -1,4 +1,4 @@
-//! The topics of a run: the bar above the picture, and the buttons that add and remove one.
+//! The topics of a run: the bar above the picture, and whose settings the panel shows.
 
 use crate::components::button::button;
 use crate::components::form::SelectField;
@@ -66,19 +66,4 @@ pub fn owners(values: &Values) -> Html {
         _ => return Html::default(),
     };
     html! { <p class="setting-note owners" data-testid="owners">{ text }</p> }
-}
-
-/// The buttons in the settings.
-pub fn buttons(values: &Values, on_intent: &Callback<Intent>) -> Html {
-    let add = button("quiet", "add-topic").on(on_intent.reform(|_| Intent::AddTopic));
-    let remove = values
-        .topic
-        .as_ref()
-        .filter(|topic| values.now.get("topic") != Some(topic))
-        .map(|topic| {
-            button("quiet", "remove-topic")
-                .on(on_intent.reform(|_| Intent::RemoveTopic))
-                .text(format!("Remove {topic}"))
-        });
-    html! { <p class="topic-buttons">{ add.text("Add a topic") }{ remove }</p> }
 }

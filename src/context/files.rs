@@ -2,6 +2,7 @@
 
 use super::{Problems, RunContext};
 use crate::browser::{file_text, save};
+use partitura_lesson::challenge::{CHALLENGES, challenge_of_design};
 use partitura_lesson::{Draft, ScenarioError, ScenarioErrors};
 use partitura_run::link::Origin;
 use partitura_run::{Plan, Run};
@@ -40,8 +41,15 @@ pub fn read(context: &RunContext, files: Option<FileList>) {
 
 /// The text of a built-in lesson. `Err` has a sentence for the visitor.
 pub async fn built_in(id: &str) -> Result<String, String> {
+    if let Some(file) = challenge_file(id) {
+        return Ok(file.to_owned());
+    }
     let file = file_text(&format!("scenarios/{id}.toml")).await;
     file.ok_or_else(|| "The lesson did not arrive. Check the connection, then try again.".to_owned())
+}
+
+fn challenge_file(id: &str) -> Option<&'static str> {
+    CHALLENGES.iter().find(|(known, _)| *known == id).map(|(_, file)| *file)
 }
 
 impl RunContext {
@@ -80,8 +88,17 @@ pub fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>
     let problems = |lines: Vec<String>| Problems::beside_the_run(format!("{name} cannot be played."), lines);
     let problem = |line: String| problems(vec![line]);
     let text = text.map_err(problem)?;
-    let origin = Origin::from_file(&text).map_err(|errors| problems(mistakes(&errors)))?;
-    let run = Run::open(Plan::new(origin.scenario.clone())).map_err(problem)?;
+    // The file of a design opens on top of its challenge.
+    let unknown = |id| problem(format!("it is a design for {id}, which is no built-in challenge"));
+    let challenge = challenge_of_design(&text).map(|id| challenge_file(&id).ok_or_else(|| unknown(id)));
+    let challenge = challenge.transpose()?;
+    let origin = Origin::from_file(challenge.unwrap_or(&text)).map_err(|errors| problems(mistakes(&errors)))?;
+    let mut plan = Plan::new(origin.scenario.clone());
+    if challenge.is_some() {
+        let design = (origin.scenario.read_design(&text)).map_err(|errors| problems(mistakes(&errors)))?;
+        plan = plan.with_design(&design).map_err(problem)?;
+    }
+    let run = Run::open(plan).map_err(problem)?;
     Ok((run, Rc::new(origin)))
 }
 

@@ -62,10 +62,13 @@ impl PageState {
         self.counts.intents += 1;
         let is_change = matches!(
             intent,
-            Intent::Act(_) | Intent::Set(..) | Intent::Play(..) | Intent::Compare(_)
+            Intent::Act(_) | Intent::Set(..) | Intent::Play(..) | Intent::Edit(_) | Intent::Compare(_)
         );
         let is_answer = matches!(intent, Intent::Answer(_));
-        let is_revert = matches!(intent, Intent::Revert(_) | Intent::Return(_));
+        let is_revert = matches!(
+            intent,
+            Intent::Revert(_) | Intent::Return(_) | Intent::Edit(_) | Intent::Watch(..)
+        );
         // A problem with a setting is shown beside it.
         let is_setting = matches!(intent, Intent::Set(..));
         let step = |playback: &Playback| (playback.step_number(), playback.is_asking());
@@ -149,7 +152,12 @@ impl PageState {
 
     /// Whether there is anything to read beside the run.
     pub fn has_text(&self) -> bool {
-        self.playback.step().is_some() || self.task().is_some() || self.layout.is_editing
+        self.playback.step().is_some() || self.task().is_some() || self.layout.is_editing || self.is_challenge()
+    }
+
+    /// Whether the run is a design for a challenge, and not the draft of one in the editor.
+    pub fn is_challenge(&self) -> bool {
+        self.playback.run().scenario().challenge.is_some() && !self.layout.is_editing
     }
 
     /// The run at this moment, to be handed out or edited.

@@ -13,7 +13,8 @@ use futures::future::{AbortHandle, Either, abortable, join, select};
 use gloo::file::{Blob, ObjectUrl};
 use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Spawnable, WorkerBridge};
-use partitura_run::job::{Job, JobReply};
+use partitura_run::job::{Job, JobReply, SentDesign};
+use partitura_run::judge::{TroubleOutcome, TroubleRun};
 use partitura_run::measure_change::MeasureChange;
 use partitura_run::trial::{Trial, TrialOutcome};
 use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
@@ -72,6 +73,14 @@ impl JobWorker {
     pub async fn play(&mut self, trial: &Trial) -> TrialOutcome {
         match self.run(Job::Trial(trial.clone())).await? {
             JobReply::Readings(readings) => Ok(readings),
+            _ => Err(STOPPED.to_owned()),
+        }
+    }
+
+    /// Plays a design in one trouble. `Err` has a sentence for the visitor.
+    pub async fn examine(&mut self, design: &SentDesign, run: TroubleRun) -> Result<TroubleOutcome, String> {
+        match self.run(Job::Examine(design.clone(), run)).await? {
+            JobReply::Outcome(outcome) => Ok(outcome),
             _ => Err(STOPPED.to_owned()),
         }
     }

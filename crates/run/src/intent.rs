@@ -1,5 +1,6 @@
 //! What a person can do with the run on the screen.
 
+use crate::board::Edit;
 use crate::guess::Given;
 use crate::landmark::Landmark;
 use crate::playback::{ControlInput, UndoDirection};
@@ -47,10 +48,10 @@ pub enum Intent {
     Show(Selection),
     /// Follows the next record of the shown topic through the map.
     FollowRecord,
-    /// Adds a topic with a group, and shows it.
-    AddTopic,
-    /// Removes the topic that is shown.
-    RemoveTopic,
+    /// Changes the design on the board.
+    Edit(Edit),
+    /// Plays another run of the same design from that moment on, in real time. The text says what happens in it.
+    Watch(Box<Plan>, Micros, String),
     /// Pauses at that moment.
     GoTo(Micros),
     /// The same for a mark of the timeline. In a lesson the text follows.

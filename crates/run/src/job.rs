@@ -1,12 +1,14 @@
 //! Runs without a picture. The page sends these jobs to its Web Worker, which has no lesson files of its own.
 
-use crate::Run;
 use crate::export::{Export, ExportFormat};
+use crate::judge::{Design, Examiner, TroubleOutcome, TroubleRun};
 use crate::link::{Link, Origin};
 use crate::measure_change::MeasureChange;
 use crate::trial::{Reading, Trial};
+use crate::{Plan, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
+use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{Scenario, ScenarioErrors, Solution};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -31,6 +33,8 @@ pub enum Job {
     ContinueExport,
     /// Plays a trial. The reply is [`JobReply::Readings`].
     Trial(Trial),
+    /// Plays a design in one trouble of its challenge. The reply is [`JobReply::Outcome`].
+    Examine(SentDesign, TroubleRun),
 }
 
 /// The result of a [`Job`].
@@ -53,6 +57,40 @@ pub enum JobReply {
     ExportEnd,
     /// A reading for each moment of a trial.
     Readings(Vec<Reading>),
+    /// What came of a trouble.
+    Outcome(TroubleOutcome),
+}
+
+/// A design with its challenge, in a form that can be sent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SentDesign(String);
+
+impl SentDesign {
+    /// `origin` is that of the page. Without a file in it, the plan is of a built-in challenge.
+    #[must_use]
+    pub fn new(plan: &Plan, origin: Option<&Origin>) -> Self {
+        let built_in = CHALLENGES.iter().find(|(id, _)| *id == plan.scenario.id);
+        let file = origin.and_then(|origin| origin.file.as_deref());
+        let file = file.or(built_in.map(|(_, file)| *file)).unwrap_or_default();
+        Self(link_with_file(&plan.only_settings(), origin, file).to_unpacked())
+    }
+
+    fn examiner(&self) -> Result<Examiner, String> {
+        let link = Link::from_unpacked(&self.0).map_err(|problem| problem.to_string())?;
+        Ok(Examiner::new(Design::new(&link.plan(link.lesson()))?))
+    }
+}
+
+/// The link of a plan that needs no built-in scenario.
+fn link_with_file(plan: &Plan, origin: Option<&Origin>, file: &str) -> Link {
+    let mut origin = origin
+        .cloned()
+        .unwrap_or_else(|| Origin::from_scenario(plan.scenario.clone()));
+    origin.file = Some(file.into());
+    Link {
+        origin: Some(Rc::new(origin)),
+        ..Link::from_plan(plan, None, None)
+    }
 }
 
 /// A run to export, in a form that can be sent.
@@ -68,15 +106,10 @@ impl ExportJob {
     /// `origin` is that of the page. `file` is the text of the run's lesson, also if that is a built-in one.
     #[must_use]
     pub fn new(run: &Run, origin: Option<&Origin>, file: &str, furthest_us: Micros, format: ExportFormat) -> Self {
-        let plan = run.plan();
-        let mut origin = origin
-            .cloned()
-            .unwrap_or_else(|| Origin::from_scenario(plan.scenario.clone()));
-        origin.file = Some(file.into());
         let link = Link {
-            origin: Some(Rc::new(origin)),
             selection: run.selection().clone(),
-            ..Link::from_plan(plan, None, Some(run.now()))
+            at_us: Some(run.now()),
+            ..link_with_file(run.plan(), origin, file)
         };
         Self {
             link: link.to_unpacked(),
@@ -97,6 +130,8 @@ impl ExportJob {
 pub struct JobRunner {
     export: Option<Export>,
     exported_bytes: usize,
+    /// It keeps the healthy beginning of its last seed.
+    examiner: Option<(SentDesign, Examiner)>,
 }
 
 impl JobRunner {
@@ -116,6 +151,14 @@ impl JobRunner {
             }
             Job::ContinueExport => self.continue_export(),
             Job::Trial(trial) => trial.play().map(JobReply::Readings),
+            Job::Examine(design, run) => {
+                let examiner = match self.examiner.take().filter(|(known, _)| known == design) {
+                    Some((_, examiner)) => examiner,
+                    None => design.examiner()?,
+                };
+                let (_, examiner) = self.examiner.insert((design.clone(), examiner));
+                examiner.play(*run).map(JobReply::Outcome)
+            }
         }
     }
 

@@ -6,6 +6,7 @@
 //! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
 //! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and
 //!   times.
+//! - The [`board`] is a plan as parts that a person can connect, and the [`judge`] tests it against a challenge.
 //! - A [`handout`] gives a run to a class, and a [`job`] is a run without a picture, for the page's worker.
 //!
 //! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.
@@ -14,6 +15,7 @@
 mod table;
 
 pub mod account;
+pub mod board;
 pub mod console;
 mod design;
 pub mod export;
@@ -26,6 +28,7 @@ mod heap;
 pub mod history;
 pub mod intent;
 pub mod job;
+pub mod judge;
 mod keyframes;
 pub mod lag;
 pub mod landmark;
@@ -145,6 +148,11 @@ impl Run {
     /// The scenario, the changes and the actions that the run is made from.
     pub fn plan(&self) -> &Plan {
         &self.plan
+    }
+
+    /// The setup that the plan gives. That of the world also has what was created since.
+    pub fn setup(&self) -> &Setup {
+        &self.setup
     }
 
     /// The scenario without changes.
@@ -274,11 +282,17 @@ impl Run {
     /// Changes a setting: in the running world if that is possible, and else by a restart. On an error, nothing has
     /// changed.
     pub fn set(&mut self, setting: &'static Setting, value: &str) -> Result<RunChange, String> {
-        if setting.is_live() {
+        // In a challenge each setting belongs to the design, which is tested from its start.
+        let is_design = self.plan.scenario.challenge.is_some();
+        if setting.is_live() && !is_design {
             self.act(setting.command(value)?)?;
             return Ok(RunChange::Live);
         }
-        let mut plan = self.plan.clone();
+        let mut plan = if is_design {
+            self.plan.only_settings()
+        } else {
+            self.plan.clone()
+        };
         self.set_in(&mut plan, setting, value)?;
         plan.check_effect(setting)?;
         plan.hold_script(self.done, self.now())?;

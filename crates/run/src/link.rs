@@ -17,7 +17,9 @@ mod write;
 pub use moved::MovedLink;
 pub use origin::{Origin, Task};
 pub use problem::{LinkProblem, LinkTooLong};
+pub(crate) use read::command as read_action;
 pub use versus::Versus;
+pub(crate) use write::action as write_action;
 
 use crate::playback::ControlUse;
 use crate::view_id::ViewId;

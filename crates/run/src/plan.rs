@@ -4,6 +4,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, Setup, apply_all, check_nodes, validate};
 use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
+use partitura_lesson::challenge::Challenge;
 use std::rc::Rc;
 
 /// The name of the seed as a setting. The settings catalogue does not contain the seed, because scenarios and
@@ -54,10 +55,16 @@ impl Plan {
 
     /// The scenario's setup with the plan's settings, which may contradict each other.
     pub(super) fn configured(&self) -> Result<Setup, String> {
-        let mut setup = self.scenario.setup.clone();
-        setup.seed = self.seed;
-        apply_all(&self.settings, &mut setup).map_err(|(_, message)| message)?;
-        Ok(setup)
+        configured(&self.scenario, &self.settings, self.seed)
+    }
+
+    /// The same settings, without the actions and with the scenario's seed.
+    #[must_use]
+    pub fn only_settings(&self) -> Self {
+        Self {
+            settings: self.settings.clone(),
+            ..Self::new(self.scenario.clone())
+        }
     }
 
     /// The initial state of the world, or why the plan cannot be played.
@@ -213,6 +220,23 @@ impl Plan {
             .filter(|action| action.command != Command::HoldScript);
         usize::from(self.seed != self.scenario.setup.seed) + self.settings.len() + actions.count()
     }
+}
+
+/// The scenario's setup with those settings. A challenge refuses the settings that it gives, and imposes them.
+pub(super) fn configured(
+    scenario: &Scenario,
+    settings: &[(ScopedSetting, String)],
+    seed: u64,
+) -> Result<Setup, String> {
+    let mut setup = scenario.setup.clone();
+    setup.seed = seed;
+    apply_all(settings, &mut setup).map_err(|(_, message)| message)?;
+    if let Some(challenge) = &scenario.challenge {
+        let mut chosen = settings.iter();
+        chosen.try_for_each(|(scoped, _)| Challenge::check_choice(scoped.setting))?;
+        challenge.impose(&mut setup);
+    }
+    Ok(setup)
 }
 
 /// The setup with those actions in its script that create a topic or a broker, so that other actions may name it.

@@ -1,5 +1,6 @@
 //! The run or two runs on the screen, the player, and the position in the lesson. It carries out every [`Intent`].
 
+mod board;
 mod branch;
 mod control;
 mod lesson;
@@ -334,8 +335,8 @@ impl Playback {
                 self.arrive_soon();
             }
             Intent::FollowRecord => self.runs.iter_mut().for_each(|(_, run)| run.follow_next_record()),
-            Intent::AddTopic => return self.add_topic(),
-            Intent::RemoveTopic => return self.remove_topic(),
+            Intent::Edit(edit) => return self.edit(&edit),
+            Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
             Intent::GoTo(at_us) => self.jump(at_us),
             Intent::GoToMark(at_us) => self.scrub(at_us),
             Intent::Scrub(place) => self.scrub(self.moment_at(place)),

@@ -1,14 +1,8 @@
-//! The topic and the group that a run shows, and changes to the list of topics.
+//! The topic and the group that a run shows.
 
 use crate::{Plan, Run, RunChange};
-use partitura_engine::setup::{Limits, Scope, ScopedSetting, Setting};
+use partitura_engine::setup::{Scope, ScopedSetting, Setting};
 use partitura_engine::sim::{Focus, Selection};
-
-/// Names for new topics: as many as a run can have.
-const NAMES: [&str; Limits::MAX_TOPICS] = [
-    "payments", "clicks", "refunds", "invoices", "emails", "logins", "reviews", "prices", "alerts", "searches",
-    "returns", "metrics",
-];
 
 impl Run {
     /// The world, seen from the topic and the group that are shown.
@@ -103,49 +97,6 @@ impl Run {
             add_group(plan, focus.group().name(), 0, &focus.topic().name)?;
         }
         plan.set(scoped, value)
-    }
-
-    /// A name for one more topic. `None` if the run has as many as it can have.
-    pub fn spare_topic(&self) -> Option<&'static str> {
-        let spare = NAMES.into_iter().find(|name| self.setup.find_topic(name).is_none());
-        spare.filter(|_| self.setup.topics.len() < Limits::MAX_TOPICS)
-    }
-
-    /// Adds a topic, with a group that reads it.
-    pub fn add_topic(&mut self, name: &str) -> Result<RunChange, String> {
-        let mut plan = self.plan.clone();
-        edit_list(&mut plan, "more.topics", &|topics| topics.push(name.to_owned()))?;
-        add_group(&mut plan, &self.setup.spare_group_name(name), 2, name)?;
-        // Some lessons send only listed records, which a new topic does not get.
-        let rate = ScopedSetting::named(&format!("{name}/rate"))?;
-        if rate.read(&plan.configured()?) == "0" {
-            plan.set(rate, "20")?;
-        }
-        self.replace(plan)
-    }
-
-    /// Removes a topic, with the groups that read nothing else.
-    pub fn remove_topic(&mut self, name: &str) -> Result<RunChange, String> {
-        let mut plan = self.plan.clone();
-        for (index, group) in self.setup.groups.iter().enumerate() {
-            let topics = &group.consumer.topics;
-            let others: Vec<&str> = topics
-                .iter()
-                .map(|topic| &**topic)
-                .filter(|topic| *topic != name)
-                .collect();
-            if others.len() == topics.len() {
-                continue;
-            }
-            if others.is_empty() && index > 0 {
-                let is_other = |entry: &String| entry.split(':').next() != Some(group.name());
-                edit_list(&mut plan, "more.groups", &|groups| groups.retain(is_other))?;
-            } else {
-                subscribe(&mut plan, group.name(), &others.join(","))?;
-            }
-        }
-        edit_list(&mut plan, "more.topics", &|topics| topics.retain(|topic| topic != name))?;
-        self.replace(plan)
     }
 }
 

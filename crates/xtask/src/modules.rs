@@ -171,6 +171,8 @@ mod tests {
         "panel",
         "dialogs",
         "lesson",
+        "board",
+        "challenge",
         "views",
         "compare",
         "timeline",

@@ -1,7 +1,7 @@
 //! Puts another run on the screen: that of a link, of a file, or of the start page.
 
 use super::{ChangeCounts, PageState};
-use crate::browser::{is_narrower, storage};
+use crate::browser::{is_narrower, prefers_stillness, storage};
 use crate::context::address::{self, Opened};
 use crate::context::proof::ProofState;
 use crate::context::{PageLayout, Problems};
@@ -113,6 +113,11 @@ impl PageState {
         self.set_editing(false);
         self.make_space();
         self.follow_step();
+        if self.is_challenge() {
+            // The board needs the room, and has the choices that matter.
+            self.layout.is_panel_folded = true;
+            self.playback.open_challenge(!prefers_stillness());
+        }
     }
 
     fn go_to(&mut self, place: PagePlace) {
@@ -120,7 +125,7 @@ impl PageState {
             true => self.playback.moment_view(),
             false => self.playback.step_view(),
         };
-        let view = place.view_id.unwrap_or(led_view);
+        let view = (place.view_id).unwrap_or(if self.is_challenge() { ViewId::System } else { led_view });
         let layout = &mut self.layout;
         (layout.view, layout.is_view_led) = (view, view == led_view);
         (layout.record, layout.before_interview) = (None, place.before_interview);

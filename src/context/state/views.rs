@@ -39,9 +39,9 @@ impl PageState {
         (layout.view, self.is_touched) = (view, true);
     }
 
-    /// Whether the topics have their bar. A lesson's drawing shows the topics of its step, and needs the room.
+    /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room.
     pub fn has_topic_bar(&self) -> bool {
-        !self.playback.is_lesson() || self.layout.view.main_view() != ViewId::System
+        !self.playback.is_lesson() && !self.is_challenge() || self.layout.view.main_view() != ViewId::System
     }
 
     /// Where the bar above the open view leads: back to the lesson's view, or else from a detail to its view.

@@ -6,13 +6,16 @@ mod row;
 mod search;
 mod send;
 
+use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use crate::components::topics;
 use crate::context::{Pace, PanelTab, RunContext, use_run};
 use own_keys::OwnKeys;
-use partitura_engine::setup::Setting;
+use partitura_engine::setup::{Scope, Setting};
 use partitura_engine::sim::Selection;
+use partitura_lesson::challenge::Challenge;
 use partitura_run::Side;
+use partitura_run::format::shortened;
 use partitura_run::intent::Intent;
 use partitura_run::plan::SEED;
 use partitura_run::view_id::ViewId;
@@ -176,7 +179,9 @@ fn SettingsList(props: &SettingsListProps) -> Html {
     };
     // The keys are lines of a text, which a row cannot show.
     let any_row = |setting: &'static Setting| {
-        if setting.name == OWN_KEYS {
+        if props.values.is_design && !Challenge::lets_choose(setting) {
+            given(setting, &props.values)
+        } else if setting.name == OWN_KEYS {
             own_keys(props)
         } else {
             row(setting)
@@ -196,6 +201,8 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             }) }
             if is_searching {
                 { search::results(&query, &found, &any_row) }
+            } else if props.values.is_design {
+                <div class="setting-groups">{ for SCOPES.map(|scope| of_design(scope, &row)) }</div>
             } else {
                 <div class="setting-groups">
                     { lesson::section(&props.lesson, &any_row, &props.on_variant, &props.on_intent) }
@@ -234,6 +241,33 @@ fn group(props: &SettingsListProps, section: &'static Section, row: &dyn Fn(&'st
     }
 }
 
+const SCOPES: [(Scope, &str); 3] = [
+    (Scope::Topic, "The topic and its producers"),
+    (Scope::Group, "The group"),
+    (Scope::Run, "The cluster"),
+];
+
+/// The settings that a challenge lets a design choose.
+fn of_design((scope, title): (Scope, &'static str), row: &dyn Fn(&'static Setting) -> Html) -> Html {
+    let own = Setting::all().filter(|setting| setting.scope() == scope && Challenge::lets_choose(setting));
+    html! { <div class="setting-group" key={title}><h3>{ title }</h3><div>{ for own.map(row) }</div></div> }
+}
+
+fn given(setting: &'static Setting, values: &Values) -> Html {
+    let value = values.now.get(setting.name).map_or("", |value| value.as_str());
+    let text = format!("{} = {}: the challenge gives it.", setting.name, shortened(value, 40));
+    html! { <p class="setting-note" key={setting.name}>{ text }</p> }
+}
+
+/// Parts are added in the map.
+#[component]
+fn WayToBoard() -> Html {
+    let context = use_run(Pace::Still);
+    let open = button("quiet", "open-board").on(context.callback(|context, _| context.open_view(ViewId::System)));
+    let is_there = context.read().layout.view == ViewId::System;
+    html! { if !is_there { <p class="topic-buttons">{ open.text("Add a topic in the map") }</p> } }
+}
+
 fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting) -> Html) -> Html {
     let now = |name| props.values.now.get(name).map_or("", |value| value.as_str());
     match below {
@@ -255,7 +289,7 @@ fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting)
             let hashes = now("partitioner.class") == "default" && now("partitioner.ignore.keys") != "true";
             html! { <SendForm {partitions} {hashes} on_act={props.on_intent.reform(Intent::Act)} /> }
         }
-        Below::Topics => topics::buttons(&props.values, &props.on_intent),
+        Below::Topics => html! { <WayToBoard /> },
         Below::Seed => seed(props),
     }
 }

@@ -2,16 +2,19 @@
 
 use super::ViewProps;
 use super::flow::{Animator, Choice, DotSource, Things, Travellers, use_description};
+use crate::board::{self, BoardMarks, BoardTools};
 use crate::components::button::button;
 use crate::components::size::use_size;
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
 use crate::dialogs::sizing;
 use crate::views::mark_area::mark_areas;
+use partitura_run::board::PartId;
 use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
+use partitura_scene::brokers::geometry::{Point, Rect};
 use partitura_scene::drawing::{Drawing, DrawingRequest, PICTURES, Picture};
 use partitura_scene::flow::{FlowTarget, FlowThing};
 use std::rc::Rc;
@@ -28,7 +31,13 @@ pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
     let followed = use_store_value::<FollowedRecord>();
     let (room, animator) = (use_node_ref(), use_mut_ref(Animator::<Drawing>::default));
     let (size, update) = (use_size(room.clone()), use_force_update());
-    let on_choice = use_memo(side, |side| context.callback_of(*side, choose));
+    let places = use_mut_ref(Vec::new);
+    let on_choice = use_memo(side, |side| {
+        let places = places.clone();
+        context.callback_of(*side, move |context, choice| {
+            choose_on_board(context, choice, places.borrow().clone())
+        })
+    });
     let dots = use_memo(side, |&side| {
         let context = context.clone();
         DotSource::new(move |drawing: &Drawing, found| drawing.dots(context.read().run(side).now(), found))
@@ -57,6 +66,12 @@ pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
         "stage-summary-right"
     };
     let has_tools = page.layout.is_lab && !page.layout.is_presenting && !playback.is_comparing();
+    let is_board = board::is_open(&page);
+    let parts = drawing
+        .as_ref()
+        .filter(|_| is_board)
+        .map(|drawing| &drawing.board_places);
+    places.borrow_mut().clone_from(parts.unwrap_or(&Vec::new()));
     let sheet = drawing.as_ref().map(|drawing| {
         let redraw = Callback::from(move |()| update.force_update());
         html! {
@@ -77,6 +92,7 @@ pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
                     {summary}
                 />
                 { mark_areas(&drawing.mark_places(&shown)) }
+                if is_board { <BoardMarks places={drawing.board_places.clone()} /> }
             </div>
         }
     });
@@ -89,6 +105,7 @@ pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
                 </header>
             }
             <div class="flow-room" ref={room} data-picture="">{ sheet }</div>
+            if is_board { <BoardTools /> }
         </div>
     }
 }
@@ -119,7 +136,28 @@ fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
     html! { <>{ follow }{ for scenes.map(way) }{ sizing.text("How big?") }</> }
 }
 
-fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
+/// A click in a part of the board opens its card, which also leads to the menu of the thing that was clicked.
+fn choose_on_board(context: &RunContext, choice: Choice, places: Vec<(PartId, Rect)>) {
+    let is_inside = |(_, rect): &(PartId, Rect)| {
+        let is_in = |Point { x, y }| (rect.x..=rect.right()).contains(&x) && (rect.y..=rect.bottom()).contains(&y);
+        choice.centre.is_some_and(is_in)
+    };
+    let is_plain = !choice.is_menu && !matches!(choice.target, FlowTarget::Record(_));
+    let Some((part, _)) = places.into_iter().find(is_inside).filter(|_| is_plain) else {
+        return choose(context, choice);
+    };
+    let has_menu = matches!(
+        choice.target,
+        FlowTarget::Part(..) | FlowTarget::Consumer(_) | FlowTarget::Lane(_)
+    );
+    let on_faults = has_menu.then(|| context.callback(move |context, ()| choose(context, choice.clone())));
+    board::choose_part(context, part, on_faults);
+}
+
+fn choose(context: &RunContext, choice: Choice) {
+    let Choice {
+        target, at, is_menu, ..
+    } = choice;
     let menu = |of| context.change(|page| page.layout.menu = Some((of, at)));
     let is_presenting = context.read().layout.is_presenting;
     match target {

@@ -127,7 +127,12 @@ pub fn use_dots(side: Side) -> DotSource<FlowScene> {
     (*source).clone()
 }
 
-fn choose(context: &RunContext, Choice { target, at, is_menu }: Choice) {
+fn choose(
+    context: &RunContext,
+    Choice {
+        target, at, is_menu, ..
+    }: Choice,
+) {
     let menu = |target| context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at)));
     let is_presenting = context.read().layout.is_presenting;
     match target {

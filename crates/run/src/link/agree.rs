@@ -2,8 +2,8 @@
 
 use super::LinkProblem;
 use super::read::Chosen;
-use crate::plan::{is_set_by_preset, unscoped};
-use partitura_engine::setup::{ScopedSetting, apply_all, validate};
+use crate::plan::{configured, is_set_by_preset, unscoped};
+use partitura_engine::setup::{ScopedSetting, validate};
 use partitura_lesson::Scenario;
 
 type Settings = Vec<(ScopedSetting, String)>;
@@ -65,14 +65,12 @@ pub(super) fn agreeing(
 }
 
 fn playable(base: &Settings, settings: &Settings, scenario: &Scenario, seed: u64) -> Result<(), String> {
-    let mut setup = scenario.setup.clone();
-    setup.seed = seed;
     let is_kept = |(setting, _): &&(ScopedSetting, String)| settings.iter().all(|(other, _)| other != setting);
     let mut whole: Settings = base.iter().filter(is_kept).chain(settings).cloned().collect();
     // `settings` may remove a topic or a group that `base` has settings for.
     let lists = unscoped(&whole, scenario);
     whole.retain(|one| settings.contains(one) || one.0.index(&lists).is_ok());
-    apply_all(&whole, &mut setup).map_err(|(_, message)| message)?;
+    let setup = configured(scenario, &whole, seed)?;
     validate(&setup).map_err(|problem| problem.message)?;
     settings
         .iter()

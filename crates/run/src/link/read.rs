@@ -16,6 +16,7 @@ use partitura_engine::setup::{
 };
 use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
+use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{BUILT_IN, Scenario};
 use percent_encoding::percent_decode_str;
 use std::rc::Rc;
@@ -113,8 +114,12 @@ pub(super) fn scenario_of(fragment: &str) -> &'static str {
     let named = unpacked
         .split(';')
         .filter_map(|part| decoded(part.strip_prefix("scenario=")?).ok());
-    let mut known = named.filter_map(|name| BUILT_IN.iter().map(|(id, _)| *id).find(|id| *id == name));
+    let mut known = named.filter_map(|name| built_in_ids().find(|id| *id == name));
     known.next_back().unwrap_or(BUILT_IN[0].0)
+}
+
+fn built_in_ids() -> impl Iterator<Item = &'static str> + Clone {
+    BUILT_IN.iter().chain(&CHALLENGES).map(|(id, _)| *id)
 }
 
 /// The parts of a link as text. A packed link that is damaged has none.
@@ -271,7 +276,7 @@ impl Reader {
 
     /// Checks the scenario's id. [`scenario_of`] has chosen the scenario already.
     fn scenario(&self, id: &str) -> Result<(), String> {
-        let ids = BUILT_IN.iter().map(|(id, _)| *id);
+        let ids = built_in_ids();
         if ids.clone().any(|known| known == id) {
             return Ok(());
         }
@@ -467,7 +472,7 @@ fn moment(seconds: &str) -> Result<Micros, String> {
 }
 
 /// `rate:500`, `crash:b3`, `send:match-7:Goal`, `send:Goal`, `send-to:3:match-7:Goal`.
-fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
+pub(crate) fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
     if let Some((name, rest)) = action.split_once('/')
         && !name.contains(':')
         && (rest.starts_with("send:") || rest.starts_with("send-to:"))

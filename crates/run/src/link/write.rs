@@ -128,7 +128,7 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
     }
 }
 
-fn action(command: &Command, ids: &BrokerIds) -> String {
+pub(crate) fn action(command: &Command, ids: &BrokerIds) -> String {
     match command {
         Command::For { name, command } => format!("{name}/{}", action(command, ids)),
         Command::Send { key, value, partition } => {

@@ -1,6 +1,7 @@
 //! Jumps, searches, branches and undo. Each result is compared with the same plan, played straight from its start.
 
 use super::{Answer, Playback, UndoDirection};
+use crate::board::{Edit, PartId, PartKind};
 use crate::guess::Given;
 use crate::intent::Intent;
 use crate::keyframes::Keyframes;
@@ -319,8 +320,8 @@ fn each_kind_of_change_can_be_undone_and_redone() {
         Intent::Compare(None),
         Intent::Set("acks", "1".into()),
         Intent::Keep(Side::Right),
-        Intent::AddTopic,
-        Intent::RemoveTopic,
+        Intent::Edit(Edit::Add(PartId::new(PartKind::Topic, "payments"))),
+        Intent::Edit(Edit::Remove(PartId::new(PartKind::Topic, "payments"))),
         Intent::Forget,
     ] {
         does(&mut playback, intent);

@@ -1,9 +1,7 @@
-//! Choosing, adding and removing topics. Two runs side by side always show the same one.
+//! Choosing a topic. Two runs side by side always show the same one.
 
-use super::{Answer, Playback};
-use crate::side::On;
+use super::Playback;
 use crate::{Plan, Run, RunChange};
-use partitura_engine::setup::Limits;
 use partitura_engine::sim::Selection;
 
 impl Playback {
@@ -27,35 +25,5 @@ impl Playback {
         let mut run = Run::open(plan)?;
         run.select(self.run().selection());
         Ok(run)
-    }
-
-    pub(super) fn add_topic(&mut self) -> Answer {
-        let Some(name) = self.run().spare_topic() else {
-            return Answer::Refused(format!("A run can have {} topics.", Limits::MAX_TOPICS));
-        };
-        let answer = self.change(On::Both, |run| run.add_topic(name), &format!("with the topic {name}"));
-        self.show_after(answer, Some(name))
-    }
-
-    pub(super) fn remove_topic(&mut self) -> Answer {
-        let name = self.run().focus().topic().name.clone();
-        let answer = self.change(
-            On::Both,
-            |run| run.remove_topic(&name),
-            &format!("without the topic {name}"),
-        );
-        self.show_after(answer, None)
-    }
-
-    fn show_after(&mut self, answer: Answer, topic: Option<&str>) -> Answer {
-        if let Answer::Refused(problem) = answer {
-            return Answer::Refused(format!("The topics stay as they are: {problem}."));
-        }
-        self.show(&Selection {
-            topic: topic.map(str::to_owned),
-            group: None,
-        });
-        self.arrive_soon();
-        answer
     }
 }

@@ -1,3 +1,4 @@
+use crate::board::{Connection, Edit, PartId, PartKind};
 use crate::intent::Intent;
 use crate::link::Link;
 use crate::playback::{Answer, Playback};
@@ -21,11 +22,33 @@ fn show_group(playback: &mut Playback, name: &str) {
     want(playback, Intent::Show(playback.run().with_group(name.to_owned())));
 }
 
+fn parts_of_payments() -> [PartId; 3] {
+    [
+        PartId::new(PartKind::Topic, "payments"),
+        PartId::new(PartKind::Producers, "checkout"),
+        PartId::new(PartKind::Consumers, "payments-readers"),
+    ]
+}
+
 /// A run at 6 s, which shows its second topic.
 fn with_payments() -> Playback {
     let mut playback = Playback::new(Run::open(Plan::new(Rc::new(Scenario::built_in("world-cup").unwrap()))).unwrap());
     want(&mut playback, Intent::GoTo(6_000_000));
-    want(&mut playback, Intent::AddTopic);
+    let [topic, producers, readers] = parts_of_payments();
+    for part in [&topic, &producers, &readers] {
+        want(&mut playback, Intent::Edit(Edit::Add(part.clone())));
+    }
+    for (from, to) in [(producers, topic.clone()), (topic, readers)] {
+        want(
+            &mut playback,
+            Intent::Edit(Edit::Connect(Connection { from, to }, Vec::new())),
+        );
+    }
+    let payments = Selection {
+        topic: Some("payments".to_owned()),
+        group: None,
+    };
+    want(&mut playback, Intent::Show(payments));
     set(&mut playback, "rate", "30");
     playback
 }
@@ -111,11 +134,13 @@ fn two_runs_can_differ_in_one_topic() {
 }
 
 #[test]
-fn a_topic_takes_its_groups_settings_and_actions_with_it() {
+fn removed_parts_take_their_settings_and_actions_with_them() {
     let mut playback = with_payments();
     set(&mut playback, "acks", "1");
     set(&mut playback, "consumers", "1");
-    want(&mut playback, Intent::RemoveTopic);
+    for part in parts_of_payments() {
+        want(&mut playback, Intent::Edit(Edit::Remove(part)));
+    }
     assert_eq!(playback.run().plan().changes(), 0);
     assert_eq!(playback.run().world().setup().names(Scope::Topic), ["match-events"]);
 }

@@ -22,6 +22,7 @@ use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
 use edge::Stream;
 use partitura_engine::base::Micros;
+use partitura_run::board::PartId;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
@@ -63,6 +64,8 @@ pub struct Drawing {
     pub targets: Vec<(String, Rect)>,
     /// The targets of the open step that the picture does not have, by those names.
     pub missing: Vec<String>,
+    /// The parts of the board, each with the place of a node that stands for it. The first one of a part is its own.
+    pub board_places: Vec<(PartId, Rect)>,
     tiles: Vec<Tile>,
     /// Whether the drawing before it was of a distant moment, as on the way to the step of a link.
     has_jumped: bool,

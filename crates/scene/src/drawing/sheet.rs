@@ -10,6 +10,7 @@ use crate::trouble_marks::TroubleMark;
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::account::traffic::RecordId;
+use partitura_run::board::PartId;
 use partitura_run::playback::Playback;
 use partitura_run::{RecordName, Run};
 
@@ -157,6 +158,11 @@ impl<'r> Sheet<'r> {
             value: None,
         });
         &mut self.drawing.things[place]
+    }
+
+    /// Lets a click on that place choose a part of the board.
+    pub(crate) fn board_place(&mut self, id: PartId, rect: Rect) {
+        self.drawing.board_places.push((id, rect));
     }
 
     /// Adds a sentence to the picture in words.

@@ -23,6 +23,8 @@ pub struct Values {
     pub topic: Option<String>,
     /// The group whose values these are, unless they are those of all groups.
     pub group: Option<String>,
+    /// Whether they are a design for a challenge, which gives most settings.
+    pub is_design: bool,
 }
 
 impl Values {
@@ -46,6 +48,7 @@ impl Values {
             changes: run.plan().changes() - unchanged.changes(),
             topic: run.name_in_front(Scope::Topic).map(str::to_owned),
             group: run.name_in_front(Scope::Group).map(str::to_owned),
+            is_design: run.scenario().challenge.is_some(),
             notes: notes(run.world().setup()),
         }
     }

@@ -175,6 +175,7 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
     };
     let into_row = |party, topic, row: Option<RowOf>| all(party, topic, &|_| [None, row]);
     match (&from.part, &to.part) {
+        (Part::Loose(_), _) | (_, Part::Loose(_) | Part::Producers) => Vec::new(),
         (_, Part::Topic) => {
             let Some(topic) = to.focus.topic_id() else {
                 return Vec::new();
@@ -223,7 +224,6 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
             sent
         }
         (_, Part::System(system) | Part::ConsumersOf(system)) => vec![([None; 2], traffic.of_system(*system))],
-        (_, Part::Producers) => Vec::new(),
     }
 }
 

@@ -7,6 +7,7 @@ use partitura_engine::observe::ShareGroupView;
 use partitura_engine::sim::{Command, Focus, World};
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
+use partitura_run::board::PartId;
 
 /// What a node is.
 #[derive(Debug, Clone)]
@@ -26,6 +27,8 @@ pub(super) enum Part {
     System(System),
     /// The consumers of another broker.
     ConsumersOf(System),
+    /// A part of the board that no record reaches yet.
+    Loose(PartId),
 }
 
 /// A part of the run.
@@ -74,6 +77,10 @@ pub(super) struct Graph<'w> {
     pub(super) nodes: Vec<Node<'w>>,
     /// From the place of a node to that of the one that it feeds.
     pub(super) edges: Vec<(usize, usize)>,
+    /// Pairs that are laid out like the ends of an edge, but are not connected.
+    pub(super) neighbours: Vec<(usize, usize)>,
+    /// For each node: the part of the board that a click on it chooses. Empty in a lesson.
+    pub(super) part_ids: Vec<Option<PartId>>,
 }
 
 impl<'w> Graph<'w> {
@@ -95,6 +102,9 @@ impl<'w> Graph<'w> {
             graph.add_mirrors(east);
         }
         graph.add_other_brokers(east);
+        if !sheet.playback.is_lesson() {
+            graph.add_board(&sheet.run.board(), east);
+        }
         graph
     }
 
@@ -126,7 +136,7 @@ impl<'w> Graph<'w> {
     }
 
     /// The place of a node, which is added if it is new.
-    fn node(&mut self, name: &str, part: Part, focus: Focus<'w>, region: Region) -> usize {
+    pub(super) fn node(&mut self, name: &str, part: Part, focus: Focus<'w>, region: Region) -> usize {
         let is_same = |node: &Node| node.name == name_in(region, name) && node.part.is_like(&part);
         self.nodes.iter().position(is_same).unwrap_or_else(|| {
             let mut name = name_in(region, name);
@@ -144,7 +154,7 @@ impl<'w> Graph<'w> {
         })
     }
 
-    fn connect(&mut self, from: usize, to: usize) {
+    pub(super) fn connect(&mut self, from: usize, to: usize) {
         if !self.edges.contains(&(from, to)) {
             self.edges.push((from, to));
         }
@@ -204,7 +214,7 @@ impl<'w> Graph<'w> {
     }
 
     /// Adds a group with all that its application writes.
-    fn add_group(&mut self, group: Focus<'w>, region: Region) -> usize {
+    pub(super) fn add_group(&mut self, group: Focus<'w>, region: Region) -> usize {
         let (name, application) = (group.group().name(), &group.group().application);
         let place = self.node(name, Part::Group, group, region);
         let written = application.written_topics();
@@ -302,7 +312,8 @@ fn has_sink(group: Focus) -> bool {
         let addressee = group.setup().addressee(Scope::Group, name);
         matches!(command, Command::Downstream { .. }) && addressee == Some(group.group)
     };
-    group.is_sink_down() || group.group().downstream.dedup || group.setup().commands.iter().any(is_switched)
+    let sink = &group.group().downstream;
+    group.is_sink_down() || sink.dedup || !sink.name.is_empty() || group.setup().commands.iter().any(is_switched)
 }
 
 /// Whether any broker of that world runs.

@@ -42,6 +42,7 @@ impl Footprint {
             Part::System(system) if System::OTHER_BROKERS.contains(&system) => (12.0, true),
             Part::Retries | Part::DeadLetters => (9.0, true),
             Part::Producers | Part::Sink | Part::System(_) => (7.5, false),
+            Part::Loose(_) => (8.5, false),
         };
         Self {
             width,
@@ -124,7 +125,7 @@ impl MapLayout {
         thread_local!(static LAST: RefCell<Vec<(Request, Rc<MapLayout>)>> = const { RefCell::new(Vec::new()) });
         let request = Request {
             nodes: graph.nodes.iter().map(Footprint::new).collect(),
-            edges: graph.edges.clone(),
+            edges: [&graph.edges[..], &graph.neighbours].concat(),
             room,
         };
         LAST.with_borrow_mut(|last| {

@@ -3,6 +3,7 @@
 //! `graph` says which parts there are, and `layout` gives each a place. A part draws itself as a `Card`, and says
 //! where its rows are. `edges` joins the rows, and `trail` moves the named records over them.
 
+mod board;
 mod brokers;
 mod card;
 mod edges;
@@ -50,6 +51,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
             Part::Sink => systems::draw_sink(&mut card),
             Part::System(system) => systems::draw_system(&mut card, *system),
             Part::ConsumersOf(system) => groups::draw_other_consumers(&mut card, *system),
+            Part::Loose(id) => board::draw_loose(&mut card, id),
         }
         cards.push(card.finish());
     }
@@ -58,6 +60,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     for (node, shapes) in graph.nodes.iter().zip(shapes) {
         sheet.layer(format!("part-{}", node.name), shapes);
     }
+    board::note_places(sheet, &graph, &layout);
     trail::draw(sheet, &graph, &ports, &strands);
     brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip));
 }

@@ -60,11 +60,15 @@ pub(super) fn draw(card: &mut Card) {
     if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
         card.sheet.target("producers", card.ports.rect);
     }
+    let (count, name) = (counted(setup.producers.into(), "producer"), &*setup.producer.client_id);
+    // A lesson counts its producers, and the board names them.
+    let is_named = !name.is_empty() && !card.sheet.playback.is_lesson();
+    facts.extend(is_named.then(|| count.clone()));
     card.frame(Heading {
-        short_title: Some("Producers"),
+        short_title: (!is_named).then_some("Producers"),
         mark,
         facts,
-        ..Heading::new(counted(setup.producers.into(), "producer"), note, click(card))
+        ..Heading::new(if is_named { name.to_owned() } else { count }, note, click(card))
     });
 }
 

@@ -119,8 +119,9 @@ pub(super) fn draw_sink(card: &mut Card) {
         .flat_map(|(_, passage)| passage.since(card.sheet.now).take(12))
         .collect();
     last.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
+    let name = &group.group().downstream.name;
     let mut heading = Heading::new(
-        "Sink",
+        if name.is_empty() { "Sink" } else { name },
         format!("{} stored", grouped(effects.applied)),
         super::topics::click(card),
     );
@@ -129,6 +130,16 @@ pub(super) fn draw_sink(card: &mut Card) {
     heading.facts.extend(
         (effects.repeated > 0 && card.may_tell()).then(|| format!("{} stored twice", grouped(effects.repeated))),
     );
+    // A count that comes again only replaces its row.
+    let has_counts = group
+        .setup()
+        .writers_of(group.topic)
+        .any(|writer| group.setup().stream_of(writer).has_counts());
+    heading.mark = (effects.repeated > 0 && !name.is_empty() && !has_counts).then(|| TroubleMark {
+        severity: Severity::Fault,
+        label: format!("{} twice", grouped(effects.repeated)),
+        sentence: "Records that came again have had a second effect.".to_owned(),
+    });
     draw_database(card, heading, last.into_iter().map(|(_, record)| record));
 }
 

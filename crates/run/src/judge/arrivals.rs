@@ -1,0 +1,157 @@
+//! Compares the records of the source with the writes to one database.
+
+use super::tally::{Sent, Tally, Write};
+use partitura_engine::apps::application::StreamConfig;
+use partitura_engine::apps::consumer_app::Windows;
+use partitura_engine::base::Micros;
+use partitura_engine::log::Timestamp;
+use partitura_lesson::challenge::{DatabaseNeed, Flaw};
+use std::collections::BTreeMap;
+
+/// What has come of the records on their way to one database.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Arrivals {
+    /// For each record that has arrived: when it was sent, and when the database had it.
+    pub(super) waits: Vec<(Micros, Micros)>,
+    /// A moment for each case of the other flaws. That of a lost record is when it was sent.
+    cases: BTreeMap<Flaw, Vec<Micros>>,
+    /// Whether counts have come for rows that the database does not have, such as that of a salted key.
+    pub(super) has_other_rows: bool,
+}
+
+/// A row of counts: one subject in one window.
+#[derive(Default)]
+struct Row {
+    sent_us: Vec<Micros>,
+    /// The last count that was written, and the highest one so far.
+    count: usize,
+    reached: usize,
+    written_us: Option<Micros>,
+}
+
+impl Arrivals {
+    /// `dedup` is `sink.dedup`. Windows count if they end by `until_us`.
+    pub(super) fn new(tally: &Tally, database: usize, needs: DatabaseNeed, dedup: bool, until_us: Micros) -> Self {
+        let (mut arrivals, writes) = (Self::default(), &tally.writes[database]);
+        let has_counts = writes.iter().any(|write| write.count_time.is_some());
+        match needs {
+            DatabaseNeed::Counts if has_counts => arrivals.follow_counts(tally, writes, (0, Micros::MAX), dedup),
+            DatabaseNeed::Records | DatabaseNeed::Counts => arrivals.follow_records(tally, writes, dedup),
+            DatabaseNeed::FinalCounts(size_us) => arrivals.follow_counts(tally, writes, (size_us, until_us), dedup),
+        }
+        (tally.discarded.iter()).for_each(|(at_us, _)| arrivals.note(Flaw::Discarded, *at_us, 1));
+        arrivals
+    }
+
+    fn note(&mut self, flaw: Flaw, at_us: Micros, times: usize) {
+        self.cases
+            .entry(flaw)
+            .or_default()
+            .extend(std::iter::repeat_n(at_us, times));
+    }
+
+    /// Each record has an effect of its own, and is known by its subject and its number.
+    fn follow_records(&mut self, tally: &Tally, writes: &[Write], dedup: bool) {
+        let mut is_there: Vec<Vec<bool>> = tally.sent.iter().map(|own| vec![false; own.len()]).collect();
+        let mut latest = vec![0; tally.sent.len()];
+        for write in writes.iter().filter(|write| write.count_time.is_none()) {
+            let (subject, place) = (write.subject.index(), write.sequence.saturating_sub(1) as usize);
+            let Some(sent) = tally.sent.get(subject).and_then(|own| *own.get(place)?) else {
+                self.note(Flaw::Invented, write.at_us, 1);
+                continue;
+            };
+            if std::mem::replace(&mut is_there[subject][place], true) {
+                self.note(Flaw::Twice, write.at_us, usize::from(!dedup));
+                continue;
+            }
+            self.waits.push((sent.at_us, write.at_us));
+            self.note(
+                Flaw::OutOfOrder,
+                write.at_us,
+                usize::from(write.sequence < latest[subject]),
+            );
+            latest[subject] = latest[subject].max(write.sequence);
+        }
+        for (sent, is_there) in tally.sent.iter().flatten().zip(is_there.into_iter().flatten()) {
+            if let Some(sent) = sent.filter(|_| !is_there) {
+                self.note(Flaw::Lost, sent.at_us, 1);
+            }
+        }
+    }
+
+    /// The n-th record of a row has arrived when its count reaches n. Without windows, a plain record adds 1.
+    fn follow_counts(&mut self, tally: &Tally, writes: &[Write], (size_us, until_us): (Micros, Micros), dedup: bool) {
+        let windows = Windows::new(&StreamConfig {
+            window_us: size_us,
+            ..StreamConfig::default()
+        });
+        let is_judged = |start: Timestamp| size_us == 0 || windows.closes_at(start) <= until_us.cast_signed();
+        let mut rows: BTreeMap<(usize, Timestamp), Row> = BTreeMap::new();
+        for (subject, own) in tally.sent.iter().enumerate() {
+            for Sent { at_us, timestamp } in own.iter().flatten() {
+                let start = windows.start_of(*timestamp);
+                if is_judged(start) {
+                    rows.entry((subject, start)).or_default().sent_us.push(*at_us);
+                }
+            }
+        }
+        for write in writes.iter().filter(|write| write.count_time.is_some() || size_us == 0) {
+            let start = windows.start_of(write.count_time.unwrap_or_default());
+            let Some(row) = rows.get_mut(&(write.subject.index(), start)) else {
+                self.has_other_rows |= is_judged(start);
+                continue;
+            };
+            let count = write.count_time.map_or(row.count + 1, |_| write.sequence as usize);
+            let is_again = size_us > 0 && row.written_us.is_some() && !(dedup && count == row.count);
+            self.note(Flaw::Twice, write.at_us, usize::from(is_again));
+            let new = row.sent_us.iter().take(count).skip(row.reached);
+            self.waits.extend(new.map(|sent_us| (*sent_us, write.at_us)));
+            (row.count, row.reached, row.written_us) = (count, row.reached.max(count), Some(write.at_us));
+        }
+        for row in rows.into_values() {
+            let surplus = row.count.saturating_sub(row.sent_us.len());
+            self.note(Flaw::Twice, row.written_us.unwrap_or_default(), surplus);
+            (row.sent_us.iter().skip(row.count)).for_each(|sent_us| self.note(Flaw::Lost, *sent_us, 1));
+        }
+    }
+
+    /// How much there is of a flaw.
+    pub(super) fn amount(&self, flaw: Flaw) -> u64 {
+        match flaw {
+            Flaw::Late => self
+                .longest_wait()
+                .map_or(0, |(sent_us, at_us)| at_us.saturating_sub(sent_us)),
+            _ => self.cases.get(&flaw).map_or(0, |cases| cases.len() as u64),
+        }
+    }
+
+    /// When the slowest record was sent, and when it arrived.
+    pub(super) fn longest_wait(&self) -> Option<(Micros, Micros)> {
+        let waits = self.waits.iter().copied();
+        waits.max_by_key(|(sent_us, at_us)| at_us.saturating_sub(*sent_us))
+    }
+
+    /// The moment of the first case of a flaw.
+    pub(super) fn first(&self, flaw: Flaw) -> Option<Micros> {
+        self.cases.get(&flaw)?.iter().copied().min()
+    }
+
+    /// The amount at each of these moments, which ascend: the age of the oldest record on its way, or the cases so far.
+    pub(super) fn course(&self, flaw: Flaw, moments: impl Iterator<Item = Micros>) -> Vec<u64> {
+        if flaw != Flaw::Late {
+            let mut cases = self.cases.get(&flaw).cloned().unwrap_or_default();
+            cases.sort_unstable();
+            return moments
+                .map(|now| cases.partition_point(|at| *at <= now) as u64)
+                .collect();
+        }
+        let mut waits = self.waits.clone();
+        waits.sort_unstable();
+        let mut waiting = waits.into_iter().peekable();
+        let age = |now: Micros| {
+            while waiting.next_if(|(_, at_us)| *at_us <= now).is_some() {}
+            waiting.peek().map_or(0, |(sent_us, _)| now.saturating_sub(*sent_us))
+        };
+        moments.map(age).collect()
+    }
+}

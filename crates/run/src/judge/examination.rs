@@ -1,0 +1,118 @@
+//! The runs of one verdict: which are still to be played, and what has come of the others.
+
+use super::{Design, Examiner, TroubleOutcome, TroubleRun};
+
+/// The test of one design.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Examination {
+    /// What is tested.
+    pub design: Design,
+    /// In the order of their seeds and troubles, whatever the order was in which they came.
+    pub(super) outcomes: Vec<TroubleOutcome>,
+    pub(super) seeds: Vec<u64>,
+    /// The runs that are not handed out yet.
+    waiting: Vec<TroubleRun>,
+    has_asked_more: bool,
+}
+
+impl Examination {
+    /// The examination on the seeds of the challenge.
+    #[must_use]
+    pub fn new(design: Design) -> Self {
+        Self::on_seeds(design.challenge.seeds.clone(), design)
+    }
+
+    /// The examination on other seeds.
+    #[must_use]
+    pub fn on_seeds(seeds: Vec<u64>, design: Design) -> Self {
+        let troubles = troubles(&design, true);
+        let runs = |seed: &u64| {
+            troubles
+                .iter()
+                .map(|&trouble| TroubleRun { seed: *seed, trouble })
+                .collect::<Vec<_>>()
+        };
+        Self {
+            waiting: seeds.iter().flat_map(runs).collect(),
+            design,
+            outcomes: Vec::new(),
+            seeds,
+            has_asked_more: false,
+        }
+    }
+
+    /// The next run for an examiner whose last run had that seed. `None` if all are handed out.
+    ///
+    /// An examiner stays with its seed, whose beginning it has. Then it takes a seed that no other one has begun, and
+    /// at last helps the others. Once the design has passed, the follow-up questions come.
+    pub fn next_run(&mut self, last_seed: Option<u64>) -> Option<TroubleRun> {
+        if !self.has_asked_more && self.has_passed() {
+            self.has_asked_more = true;
+            let seed = *self.seeds.last()?;
+            let follow_ups = troubles(&self.design, false).into_iter();
+            self.waiting = follow_ups.map(|trouble| TroubleRun { seed, trouble }).collect();
+        }
+        let left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
+        let own = self.waiting.iter().position(|run| Some(run.seed) == last_seed);
+        // The second examiner of a seed begins at the other end of the troubles, so each of them is tried early.
+        let fullest = || (0..self.waiting.len()).max_by_key(|place| left(self.waiting[*place].seed));
+        let is_first = self.waiting.len() == self.runs();
+        let place = own.or(is_first.then_some(0)).or_else(fullest)?;
+        let run = self.waiting.remove(place);
+        if own.is_none() && !is_first {
+            self.waiting
+                .sort_by_key(|other| (other.seed == run.seed).then_some(std::cmp::Reverse(other.trouble)));
+        }
+        Some(run)
+    }
+
+    /// Adds what has come of a run.
+    pub fn add(&mut self, outcome: TroubleOutcome) {
+        let place = self.outcomes.partition_point(|other| other.run < outcome.run);
+        self.outcomes.insert(place, outcome);
+    }
+
+    /// Plays all runs on this thread.
+    ///
+    /// # Errors
+    /// Those of [`Examiner::play`].
+    pub fn play(mut self) -> Result<Self, String> {
+        let (mut examiner, mut seed) = (Examiner::new(self.design.clone()), None);
+        while let Some(run) = self.next_run(seed) {
+            seed = Some(run.seed);
+            self.add(examiner.play(run)?);
+        }
+        Ok(self)
+    }
+
+    /// Number of runs that the demands need.
+    #[must_use]
+    pub fn runs(&self) -> usize {
+        self.seeds.len() * troubles(&self.design, true).len()
+    }
+
+    /// Number of those that are played.
+    #[must_use]
+    pub fn played(&self) -> usize {
+        let is_for_demands = |outcome: &&TroubleOutcome| outcome.findings.iter().any(|one| one.demand.is_some());
+        self.outcomes.iter().filter(is_for_demands).count()
+    }
+
+    /// Whether nothing more will come, also no answer to a follow-up question.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        let follow_ups = if self.has_passed() {
+            troubles(&self.design, false).len()
+        } else {
+            0
+        };
+        self.outcomes.len() == self.runs() + follow_ups
+    }
+}
+
+/// The places of the troubles that a demand names, or of the others.
+fn troubles(design: &Design, are_demanded: bool) -> Vec<usize> {
+    let places = 0..design.challenge.troubles.len();
+    let is_wanted = |place: &usize| design.challenge.demands_on(*place).next().is_some() == are_demanded;
+    places.filter(is_wanted).collect()
+}

@@ -1,0 +1,167 @@
+//! What the source has sent and what was written to the databases, from the events of a run.
+
+use super::Design;
+use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, grown};
+use partitura_engine::log::{LogEntry, Timestamp};
+use partitura_engine::sim::World;
+use partitura_engine::trace::{Event, Fact};
+use partitura_lesson::challenge::BROKEN_KEY;
+
+/// A record of the source.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Sent {
+    /// When `send()` was called. For a service: when its row was committed.
+    pub(super) at_us: Micros,
+    /// The time of its event, once a leader has stored it.
+    pub(super) timestamp: Timestamp,
+}
+
+/// A write to a database.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Write {
+    pub(super) at_us: Micros,
+    pub(super) subject: KeyId,
+    /// The number of the record, or the count.
+    pub(super) sequence: u32,
+    /// For a count: its timestamp, which tells its window.
+    pub(super) count_time: Option<Timestamp>,
+}
+
+/// The tally of one run. It grows with the workload, which the challenge bounds.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Tally {
+    /// By subject, and by sequence number from 1. A request without a row leaves a gap.
+    pub(super) sent: Vec<Vec<Option<Sent>>>,
+    /// By database, in the order of time.
+    pub(super) writes: Vec<Vec<Write>>,
+    /// When a broken record was skipped without a copy, and the index of that group.
+    pub(super) discarded: Vec<(Micros, usize)>,
+    /// By the number of a consumer: the records that it has processed.
+    pub(super) processed: Vec<u64>,
+    /// By group: the place of the database that it writes.
+    databases: Vec<Option<usize>>,
+    /// The topics with counts, by name.
+    count_topics: Vec<String>,
+    has_windows: bool,
+    absorbed: EventId,
+}
+
+impl Tally {
+    pub(super) fn new(design: &Design) -> Self {
+        let (setup, databases) = (&design.setup, &design.challenge.databases);
+        let written = |name: &str| databases.iter().position(|database| database.name == name);
+        let counted = (0..setup.topics.len()).filter(|topic| design.has_counts(*topic));
+        let mut count_topics: Vec<String> = counted.map(|topic| setup.topics[topic].name.clone()).collect();
+        for (index, group) in setup.groups.iter().enumerate() {
+            if design.has_counts(setup.topics_of(index)[0]) {
+                count_topics.extend(group.side_roles().into_iter().map(|role| setup.topic_for(index, role)));
+            }
+        }
+        Self {
+            writes: vec![Vec::new(); databases.len()],
+            databases: setup
+                .groups
+                .iter()
+                .map(|group| written(&group.downstream.name))
+                .collect(),
+            count_topics,
+            has_windows: design.challenge.window_us() > 0,
+            ..Self::default()
+        }
+    }
+
+    /// Takes in the events since the last call.
+    pub(super) fn absorb(&mut self, world: &World) {
+        let broken = world.dictionary().find_key(BROKEN_KEY);
+        let source = world.on_topic(partitura_lesson::challenge::Challenge::source_topic(world.setup()));
+        let stamped = source.topic_id().filter(|_| self.has_windows);
+        for event in world.trace().since(self.absorbed) {
+            match (event.fact, event.node) {
+                (Fact::RecordSent { subject, sequence, .. }, NodeId::Producer(_))
+                | (Fact::RowCommitted { subject, sequence }, _)
+                    if Some(subject) != broken =>
+                {
+                    *self.place(subject, sequence) = Some(Sent {
+                        at_us: event.at,
+                        timestamp: event.at.cast_signed(),
+                    });
+                }
+                (
+                    Fact::Appended {
+                        partition,
+                        base_offset,
+                        as_leader: true,
+                        ..
+                    },
+                    NodeId::Broker(number),
+                ) if Some(partition.topic) == stamped => self.stamp(world, BrokerId(number), partition, base_offset),
+                (Fact::RecordProcessed { .. }, NodeId::Consumer(number)) => {
+                    *grown(&mut self.processed, number.into()) += 1;
+                    self.note_write(event, world);
+                }
+                (Fact::RecordSkipped { subject, .. }, node) if Some(world.dictionary().original(subject)) == broken => {
+                    let has_no_copy = |group: &usize| {
+                        let stream = &world.setup().groups[*group].application.stream;
+                        !stream.is_kafka_streams() || stream.dead_letter_topic.is_empty()
+                    };
+                    let group = world.application_of(node).filter(has_no_copy);
+                    self.discarded.extend(group.map(|group| (event.at, group)));
+                }
+                _ => {}
+            }
+        }
+        self.absorbed = world.trace().count();
+    }
+
+    fn place(&mut self, subject: KeyId, sequence: u32) -> &mut Option<Sent> {
+        grown(
+            grown(&mut self.sent, subject.index()),
+            sequence.saturating_sub(1) as usize,
+        )
+    }
+
+    /// Only the log has the timestamps of records.
+    fn stamp(&mut self, world: &World, leader: BrokerId, partition: PartitionId, offset: Offset) {
+        let replica = world.replica_at(leader, partition);
+        let Some(entry) = replica.and_then(|replica| replica.log().entries_from(offset).next()) else {
+            return;
+        };
+        for (place, record) in entry.batch.records().iter().enumerate() {
+            if let Some(sent) = self.place(record.subject, record.sequence) {
+                sent.timestamp = entry.batch.timestamp_at(place);
+            }
+        }
+    }
+
+    fn note_write(&mut self, event: &Event, world: &World) {
+        let Fact::RecordProcessed {
+            partition,
+            offset,
+            subject,
+            sequence,
+            ..
+        } = event.fact
+        else {
+            return;
+        };
+        let group = world.application_of(event.node);
+        let Some(database) = group.and_then(|group| *self.databases.get(group)?) else {
+            return;
+        };
+        let topic = world.names().topics.get(usize::from(partition.topic.0));
+        let is_count = topic.is_some_and(|topic| self.count_topics.iter().any(|name| **name == **topic));
+        self.writes[database].push(Write {
+            at_us: event.at,
+            subject: world.dictionary().original(subject),
+            sequence,
+            count_time: is_count.then(|| timestamp_of(world, partition, offset).unwrap_or_default()),
+        });
+    }
+}
+
+/// A record that a consumer has read is on every replica that has its offset.
+fn timestamp_of(world: &World, partition: PartitionId, offset: Offset) -> Option<Timestamp> {
+    let at = |entry: &LogEntry| Some(entry.batch.timestamp_at(entry.record_at(offset)?.0));
+    let mut replicas = world.brokers().filter_map(|broker| broker.replica(partition));
+    replicas.find_map(|replica| replica.log().entries_from(offset).next().and_then(at))
+}

@@ -1,0 +1,90 @@
+use super::*;
+use crate::Run;
+use crate::job::{Job, JobReply, JobRunner, SentDesign};
+use crate::link::Link;
+use partitura_lesson::challenge::Flaw;
+
+/// One consumer that is fast enough, on one copy, and a database that does not recognise repeats.
+const PLAIN: &str = "notifications;group.id=senders;consumers=2;partitions=2;sink.name=provider";
+
+fn plan(link: &str) -> Plan {
+    let (link, problems) = Link::parse(&format!("v1;scenario={link}"));
+    assert_eq!(problems, []);
+    link.plan(link.lesson())
+}
+
+fn run_of(plan: &Plan, id: &str) -> TroubleRun {
+    let challenge = plan.scenario.challenge.as_ref().unwrap();
+    TroubleRun {
+        seed: challenge.seeds[1],
+        trouble: challenge.troubles.iter().position(|trouble| trouble.id == id).unwrap(),
+    }
+}
+
+#[test]
+fn the_run_that_is_watched_has_the_flaw_of_the_verdict() {
+    let plan = plan(PLAIN);
+    let mut examination = Examination::new(Design::new(&plan).unwrap());
+    examination.add(
+        Examiner::new(examination.design.clone())
+            .play(run_of(&plan, "crash"))
+            .unwrap(),
+    );
+    let replay = examination
+        .verdicts()
+        .into_iter()
+        .find_map(|verdict| verdict.replay)
+        .unwrap();
+    assert_eq!((replay.report.flaw, replay.amount_at(replay.from_us)), (Flaw::Twice, 0));
+    let mut run = Run::open(replay.plan(&plan).unwrap()).unwrap();
+    run.advance_to(90_000_000, || true);
+    assert_eq!(run.focus().sink().repeated, replay.report.amount);
+    assert_eq!(replay.amount_at(run.now()), replay.report.amount);
+}
+
+#[test]
+fn an_outcome_depends_neither_on_the_runs_before_it_nor_on_the_worker() {
+    let plan = plan(PLAIN);
+    let (design, run) = (Design::new(&plan).unwrap(), run_of(&plan, "broker"));
+    let alone = Examiner::new(design).play(run).unwrap();
+    let (mut worker, sent) = (JobRunner::default(), SentDesign::new(&plan, None));
+    worker.run(&Job::Examine(sent.clone(), run_of(&plan, "crash"))).unwrap();
+    assert_eq!(worker.run(&Job::Examine(sent, run)), Ok(JobReply::Outcome(alone)));
+}
+
+#[test]
+fn two_examiners_get_each_run_once_and_seldom_change_their_seed() {
+    let mut examination = Examination::new(Design::new(&plan(PLAIN)).unwrap());
+    let (mut seeds, mut runs, mut changes) = ([None; 2], Vec::new(), 0);
+    while let Some(run) = examination.next_run(seeds[runs.len() % 2]) {
+        changes += usize::from(seeds[runs.len() % 2].replace(run.seed) != Some(run.seed));
+        runs.push(run);
+    }
+    let troubles = examination.runs() / 5;
+    let mut first: Vec<usize> = runs[..=troubles].iter().map(|run| run.trouble).collect();
+    first.sort_unstable();
+    first.dedup();
+    assert_eq!(first.len(), troubles, "each trouble is tried early");
+    runs.sort_unstable();
+    runs.dedup();
+    assert_eq!((runs.len(), changes), (examination.runs(), 6));
+}
+
+#[test]
+fn the_actions_and_the_seed_of_a_link_are_no_part_of_its_design() {
+    let helped = plan(&format!("{PLAIN};seed=1;@1=consumers:30;@2=rate:0"));
+    assert_eq!(Design::new(&helped), Design::new(&plan(PLAIN)));
+    let handed_out = plan(&format!("{PLAIN};@1=consumers:30;@2=rate:0;title=Mine;task="));
+    assert_eq!(Design::new(&handed_out).unwrap().setup.commands, []);
+}
+
+#[test]
+fn retry_topics_and_their_consumers_have_a_price() {
+    let cost = Design::new(&plan(&format!("{PLAIN};failure.policy=retry-topics")))
+        .unwrap()
+        .cost();
+    assert_eq!(
+        (cost.brokers, cost.consumers, cost.replicas, cost.total),
+        (3, 5, 10, 410)
+    );
+}

@@ -1,0 +1,74 @@
+//! Changes of the design on the board, and runs of it that a verdict shows.
+
+use super::{Answer, Playback};
+use crate::Plan;
+use crate::board::Edit;
+use partitura_engine::base::Micros;
+use partitura_engine::sim::Selection;
+use partitura_lesson::Speed;
+use partitura_lesson::challenge::Challenge;
+
+/// By then the brokers are up, and the groups have their partitions.
+const READY_US: Micros = 5_000_000;
+
+impl Playback {
+    /// Chooses real time. A run at its start goes on to where its design is at work, and plays if `may_play`.
+    pub fn open_challenge(&mut self, may_play: bool) {
+        self.player.set_speed(Speed::Permille(1_000));
+        let challenge = self.run().scenario().challenge.as_ref();
+        if let Some(ready_us) = challenge.map(|own| own.healthy_until_us).filter(|_| self.moment() == 0) {
+            self.go_to(ready_us, may_play);
+        }
+    }
+
+    pub(super) fn edit(&mut self, edit: &Edit) -> Answer {
+        let (now, plan) = (self.moment(), self.run().plan());
+        let edited = plan.edited(edit).and_then(|mut edited| {
+            let done = edited.actions.partition_point(|action| action.at_us <= now);
+            edited.hold_script(done, now).map(|()| edited)
+        });
+        let plan = match edited {
+            Ok(plan) => plan,
+            Err(problem) => return Answer::Refused(problem),
+        };
+        // A run in which nothing has happened looks the same at any time, so a long replay would be in vain.
+        let is_uneventful = plan.actions.is_empty() && plan.scenario.steps.is_empty();
+        let ready_us = (plan.scenario.challenge.as_ref()).map_or(READY_US, |challenge| challenge.healthy_until_us);
+        let is_playing = self.is_playing();
+        self.continue_with(plan, if is_uneventful { now.min(ready_us) } else { now }, is_playing)
+    }
+
+    pub(super) fn watch(&mut self, plan: Plan, from_us: Micros) -> Answer {
+        self.player.set_speed(Speed::Permille(1_000));
+        self.continue_with(plan, from_us, true)
+    }
+
+    /// Plays another plan alone, from that moment on.
+    fn continue_with(&mut self, plan: Plan, at_us: Micros, is_playing: bool) -> Answer {
+        if let Err(problem) = self.runs.left.play(plan) {
+            return Answer::Refused(problem);
+        }
+        self.runs.right = None;
+        let (setup, shown) = (self.run().setup(), self.run().selection());
+        let is_there = shown.topic.as_ref().is_none_or(|name| setup.find_topic(name).is_some())
+            && shown.group.as_ref().is_none_or(|name| setup.has_group_called(name));
+        let source = self
+            .run()
+            .scenario()
+            .challenge
+            .as_ref()
+            .map(|_| Challenge::source_topic(setup));
+        if !is_there || source.is_some() {
+            let topic = source
+                .filter(|topic| *topic > 0)
+                .map(|topic| setup.topics[topic].name.clone());
+            self.runs.left.select(&Selection { topic, group: None });
+        }
+        self.restart();
+        self.problems.clear();
+        (self.pause_at, self.ahead, self.outlook, self.seen) = (None, None, None, None);
+        self.go_to(at_us, is_playing);
+        self.arrive_soon();
+        Answer::Done
+    }
+}

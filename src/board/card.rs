@@ -1,0 +1,215 @@
+//! The card of a part: its name, its connections and its choices. The page stays usable while it is open.
+
+use super::{OpenCard, apply, choices, close_card, connections};
+use crate::browser::window_size;
+use crate::components::button::button;
+use crate::components::icon::Icon;
+use crate::context::{Pace, RunContext, use_run};
+use crate::panel::search_settings;
+use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
+use gloo::utils::{document, window};
+use partitura_engine::sim::Selection;
+use partitura_run::Run;
+use partitura_run::board::{Board, Edit, PartId, PartKind};
+use partitura_scene::destination::Destination;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, HtmlInputElement};
+use yew::prelude::*;
+
+/// The id of the frame around the open part.
+pub(super) const ANCHOR: &str = "board-chosen";
+const GAP: f64 = 12.0;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct PartCardProps {
+    pub card: OpenCard,
+}
+
+#[component]
+pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
+    let (context, node) = (use_run(Pace::Still), use_node_ref());
+    use_place(&node, card);
+    use_dismissal(&context);
+    let page = context.read();
+    let (run, board) = (page.playback.run(), page.playback.run().board());
+    let onkeydown = context.callback(|context, event: KeyboardEvent| {
+        // Undo still works. The other shortcuts of the page would take the keys of the fields.
+        if !event.ctrl_key() && !event.meta_key() {
+            event.stop_propagation();
+        }
+        if event.key() == "Escape" && !connections::cancel(context) {
+            close_card(context);
+        }
+    });
+    let close = button("ghost square", "close-card").label("Close");
+    let close = close.on(context.callback(|context, _| close_card(context)));
+    let (kind, name) = card
+        .part
+        .as_ref()
+        .map_or(("cluster", "Brokers"), |id| (id.kind_words(), &id.name));
+    html! {
+        <section ref={node} class="board-card" role="dialog" aria-label={format!("{name}, {kind}")} tabindex="-1"
+            data-testid="part-card" {onkeydown}>
+            <header>
+                <div>
+                    <p class="eyebrow">{ kind }</p>
+                    { title(&context, card.part.as_ref().filter(|id| board.check_own(id, run.setup()).is_ok()), name) }
+                </div>
+                { close.icon(Icon::Close) }
+            </header>
+            <p class="board-problem" role="alert" data-testid="card-problem">{ card.problem.clone() }</p>
+            if let Some((id, (direction, offers))) = card.part.as_ref().zip(card.offers.as_ref()) {
+                { connections::offers(&context, id, *direction, offers) }
+            } else {
+                if let Some(id) = &card.part { { connections::list(&context, &board, id) } }
+                { choices::list(&context, card.part.as_ref(), &run.choices(card.part.as_ref())) }
+                <footer>{ footer(&context, card, run, &board) }</footer>
+            }
+        </section>
+    }
+}
+
+/// A field for the name of a part that is the person's own.
+fn title(context: &RunContext, own: Option<&PartId>, name: &str) -> Html {
+    let Some(id) = own.cloned() else {
+        return html! { <h2>{ name }</h2> };
+    };
+    let onchange = context.callback(move |context, event: Event| {
+        let name = event
+            .target_unchecked_into::<HtmlInputElement>()
+            .value()
+            .trim()
+            .to_owned();
+        if name != id.name {
+            apply(context, Edit::Rename(id.clone(), name));
+        }
+    });
+    html! {
+        <input class="field" aria-label="Name" value={name.to_owned()} maxlength="40" autocomplete="off"
+            autocapitalize="off" spellcheck="false" data-testid="part-name" {onchange} />
+    }
+}
+
+fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Html {
+    let leave = |text: &'static str, id: &'static str, go: Callback<()>| {
+        let onclick = context.callback(move |context, _| {
+            close_card(context);
+            go.emit(());
+        });
+        button("ghost", id).on(onclick).text(text)
+    };
+    let selection = selection_of(card.part.as_ref(), run, board);
+    let inside = selection.clone().filter(|_| card.part.is_some()).map(|selection| {
+        let open = move |context: &RunContext, ()| context.open_view(Destination::Flow(selection.clone()));
+        leave("Look inside", "look-inside", context.callback(open))
+    });
+    let settings = selection.map(|selection| {
+        let open = move |context: &RunContext, ()| search_settings(context, selection.clone());
+        leave("All settings", "all-settings", context.callback(open))
+    });
+    let faults = card
+        .on_faults
+        .clone()
+        .map(|open| leave("Break it…", "part-faults", open));
+    let remove = card
+        .part
+        .clone()
+        .filter(|id| board.check_own(id, run.setup()).is_ok())
+        .map(|id| {
+            let onclick = context.callback(move |context, _| {
+                if apply(context, Edit::Remove(id.clone())) {
+                    close_card(context);
+                }
+            });
+            button("ghost remove", "remove-part").on(onclick).text("Remove")
+        });
+    html! { <>{ inside }{ settings }{ faults }{ remove }</> }
+}
+
+/// The topic and the group that have the settings of a part. `None` for a part that is not in the run.
+fn selection_of(part: Option<&PartId>, run: &Run, board: &Board) -> Option<Selection> {
+    let Some(id) = part else {
+        return Some(run.selection().clone());
+    };
+    let (setup, home) = (run.setup(), board.part(id)?.home?);
+    let group = (id.is_group() || id.kind == PartKind::Database).then_some(home);
+    let topic = group.map_or(home, |group| setup.topics_of(group)[0]);
+    Some(Selection {
+        topic: Some(setup.topics[topic].name.clone()),
+        group: group.map(|group| setup.groups[group].name().to_owned()),
+    })
+}
+
+/// Puts the card beside its part, and gives it the focus. When the card closes, the focus goes back.
+#[hook]
+fn use_place(node: &NodeRef, card: &OpenCard) {
+    use_effect_with((), |()| {
+        let before = document().active_element();
+        move || {
+            let is_lost = document()
+                .active_element()
+                .is_none_or(|now| is_within(&now, ".board-card") || now.tag_name() == "BODY");
+            if let Some(before) = before.filter(|before| is_lost && before.is_connected()) {
+                let _ = before.unchecked_into::<HtmlElement>().focus();
+            }
+        }
+    });
+    let (placed, is_new) = (node.clone(), use_mut_ref(|| card.is_new));
+    use_effect_with(card.offers.is_some(), move |_| {
+        // The map draws the frame of the part in the same turn.
+        let timer = Timeout::new(0, move || {
+            let Some(card) = placed.cast::<HtmlElement>() else {
+                return;
+            };
+            place(&card);
+            let name = card.query_selector("input").ok().flatten().filter(|_| is_new.take());
+            match name.and_then(|name| name.dyn_into::<HtmlInputElement>().ok()) {
+                Some(name) => _ = name.focus().map(|()| name.select()),
+                None => _ = card.focus(),
+            }
+        });
+        move || drop(timer)
+    });
+}
+
+/// On the side of the part that has more room. The styles keep it inside the window while it grows.
+fn place(card: &HtmlElement) {
+    let anchor = document().get_element_by_id(ANCHOR);
+    let anchor = anchor.or_else(|| document().query_selector("[data-testid=board-brokers]").ok()?);
+    let Some(part) = anchor.map(|anchor| anchor.get_bounding_client_rect()) else {
+        return;
+    };
+    let ((width, height), own) = (window_size(), f64::from(card.offset_width()));
+    let fits_right = part.right() + own + 2.0 * GAP <= width;
+    let left = if fits_right {
+        part.right() + GAP
+    } else {
+        part.left() - GAP - own
+    };
+    let top = part.top().min(height - f64::from(card.offset_height()) - 6.0 * GAP);
+    for (name, value) in [("--left", left.max(GAP)), ("--top", top.max(5.0 * GAP))] {
+        let _ = card.style().set_property(name, &format!("{value:.0}px"));
+    }
+    let _ = card.set_attribute("data-placed", "");
+}
+
+/// A press beside the card closes it, unless it chooses a part.
+#[hook]
+fn use_dismissal(context: &RunContext) {
+    use_effect_with(context.clone(), |context| {
+        let context = context.clone();
+        let listener = EventListener::new(&window(), "click", move |event| {
+            let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+            let keeps = ".board-card, .board-tools button, .flow-things rect";
+            if target.is_some_and(|target| target.is_connected() && !is_within(&target, keeps)) {
+                close_card(&context);
+            }
+        });
+        move || drop(listener)
+    });
+}
+
+fn is_within(element: &Element, selector: &str) -> bool {
+    element.closest(selector).ok().flatten().is_some()
+}

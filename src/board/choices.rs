@@ -1,0 +1,87 @@
+//! The choices in the card of a part.
+
+use super::apply;
+use crate::components::button::button;
+use crate::components::form::SelectField;
+use crate::context::RunContext;
+use partitura_run::board::{Choice, ChoiceControl, ChosenValues, Edit, PartId};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The main choices, and the others one click further.
+pub(super) fn list(context: &RunContext, part: Option<&PartId>, choices: &[Choice]) -> Html {
+    let part = part.cloned();
+    let on_choose = context.callback(move |context, values| _ = apply(context, Edit::Choose(part.clone(), values)));
+    let rows = |choices: &[Choice]| html! { <div>{ for choices.iter().map(|choice| row(choice, &on_choose)) }</div> };
+    // One more choice takes no more room than the way to it.
+    let shown = if choices.len() == Choice::MAIN + 1 {
+        choices.len()
+    } else {
+        choices.len().min(Choice::MAIN)
+    };
+    let (main, more) = choices.split_at(shown);
+    html! {
+        <div class="board-choices">
+            { rows(main) }
+            if !more.is_empty() {
+                <details><summary data-testid="more-choices">{ "More choices" }</summary>{ rows(more) }</details>
+            }
+        </div>
+    }
+}
+
+fn row(
+    Choice {
+        label,
+        setting,
+        control,
+    }: &Choice,
+    on_choose: &Callback<ChosenValues>,
+) -> Html {
+    let control = match control {
+        ChoiceControl::Number { value, most } => stepper(label, setting, *value, *most, on_choose),
+        ChoiceControl::List { options, current } => {
+            let entries = options.iter().enumerate();
+            let entries: Vec<_> = entries
+                .map(|(place, option)| (place.to_string(), option.label.clone()))
+                .collect();
+            let options = options.clone();
+            let on_choose = on_choose.reform(move |place: String| {
+                let chosen = place.parse().ok().and_then(|place: usize| options.get(place));
+                chosen.map(|option| option.values.clone()).unwrap_or_default()
+            });
+            html! { <SelectField label={*label} name={*setting} options={entries} value={current.to_string()} {on_choose} /> }
+        }
+    };
+    html! {
+        <div class="board-choice" key={*setting}>
+            <p>{ *label }<code>{ *setting }</code></p>
+            { control }
+        </div>
+    }
+}
+
+fn stepper(
+    label: &'static str,
+    setting: &'static str,
+    value: u64,
+    most: u64,
+    on_choose: &Callback<ChosenValues>,
+) -> Html {
+    let step = |sign: &'static str, word: &str, to: u64| {
+        button("ghost square", format!("{}-{setting}", word.to_lowercase()))
+            .label(format!("{word}: {label}"))
+            .disabled(!(1..=most).contains(&to) && to > value || to == 0)
+            .on(on_choose.reform(move |_| vec![(setting, to.to_string())]))
+            .text(sign)
+    };
+    let typed = move |event: Event| vec![(setting, event.target_unchecked_into::<HtmlInputElement>().value())];
+    html! {
+        <div class="board-stepper">
+            { step("−", "Fewer", value.saturating_sub(1)) }
+            <input inputmode="numeric" aria-label={label} data-field={setting} value={value.to_string()}
+                onchange={on_choose.reform(typed)} />
+            { step("+", "More", value + 1) }
+        </div>
+    }
+}

@@ -1,0 +1,96 @@
+//! The connections in the card of a part, and the list of what it can be connected to.
+
+use super::{BoardState, apply, change_card};
+use crate::components::button::button;
+use crate::components::icon::Icon;
+use crate::context::RunContext;
+use partitura_run::board::{Board, Direction, Edit, Offer, PartId, PartKind};
+use yew::prelude::*;
+
+/// A line for each side of the part.
+pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
+    let side = |direction: Direction| {
+        let verb = direction.verb(id.kind)?;
+        let (others, test_id): (Vec<&PartId>, _) = match direction {
+            Direction::In => (board.inputs(id).collect(), "connect-in"),
+            Direction::Out => (board.outputs(id).collect(), "connect-out"),
+        };
+        let chip = |other: &&PartId| {
+            let connection = direction.connection(id, other);
+            let cut = board.check_cut(&connection).is_ok().then(|| {
+                button("ghost", format!("cut-{}", other.name))
+                    .label(format!("Disconnect {}", other.name))
+                    .on(context.callback(move |context, _| _ = apply(context, Edit::Disconnect(connection.clone()))))
+                    .icon(Icon::Close)
+            });
+            html! { <span class="board-chip">{ &other.name }{ cut }</span> }
+        };
+        let own = id.clone();
+        let connect = button(if others.is_empty() { "quiet is-needed" } else { "ghost" }, test_id)
+            .label(format!("Connect: {verb}"))
+            .on(context.callback(move |context, _| begin(context, &own, direction)));
+        Some(html! {
+            <div class="board-side">
+                <p>{ verb }</p>
+                <div>{ for others.iter().map(chip) }{ connect.text("Connect…") }</div>
+            </div>
+        })
+    };
+    let need = match id.kind {
+        PartKind::Database => "Connect consumers that read a topic. Then it has its choices.",
+        _ => "Connect a topic. Then it has its choices.",
+    };
+    html! {
+        <div class="board-sides">
+            { for [Direction::In, Direction::Out].into_iter().filter_map(side) }
+            if !board.is_in_run(id) { <p class="form-note">{ need }</p> }
+        </div>
+    }
+}
+
+fn begin(context: &RunContext, id: &PartId, direction: Direction) {
+    let offers = context.read().playback.run().plan().offers(id, direction);
+    change_card(context, |card| {
+        (card.offers, card.problem) = (Some((direction, offers.into())), None)
+    });
+}
+
+/// Ends the search for a part to connect. Returns whether there was one.
+pub(super) fn cancel(context: &RunContext) -> bool {
+    let is_open = context
+        .dispatch::<BoardState>()
+        .get()
+        .0
+        .as_ref()
+        .is_some_and(|card| card.offers.is_some());
+    change_card(context, |card| (card.offers, card.problem) = (None, None));
+    is_open
+}
+
+/// All other parts. Each that cannot be connected says why.
+pub(super) fn offers(context: &RunContext, id: &PartId, direction: Direction, offers: &[Offer]) -> Html {
+    let entry = |Offer { part, edit, note }: &Offer| {
+        let edit = edit.clone();
+        let is_refused = edit.is_none();
+        let onclick = context.callback(move |context, _| edit.iter().for_each(|edit| _ = apply(context, edit.clone())));
+        html! {
+            <button type="button" aria-disabled={is_refused.then_some("true")} {onclick}
+                data-testid={format!("offer-{}", part.name)}>
+                <strong>{ &part.name }</strong><small>{ part.kind_words() }</small>
+                if !note.is_empty() { <span>{ note }</span> }
+            </button>
+        }
+    };
+    let verb = direction.verb(id.kind).unwrap_or_default();
+    let lead = match offers.iter().any(|offer| offer.edit.is_some()) {
+        true => format!("{verb} which part? Choose it here or in the map."),
+        false => "No part fits yet. Add one with the buttons below the map.".to_owned(),
+    };
+    html! {
+        <div class="board-offers">
+            <p class="form-note">{ lead }</p>
+            <div>{ for offers.iter().map(entry) }</div>
+            { button("quiet", "cancel-connect").on(context.callback(|context, _| _ = cancel(context))).text("Back") }
+        </div>
+    }
+}

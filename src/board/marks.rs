@@ -1,0 +1,51 @@
+//! What the board draws over the map: the frame of the open part, and what can be connected to it.
+
+use super::card::{ANCHOR, PartCard};
+use super::{BoardState, close_card};
+use crate::context::{Pace, use_run};
+use partitura_run::board::{Offer, PartId};
+use partitura_scene::brokers::geometry::Rect;
+use yew::prelude::*;
+use yewdux::use_store_value;
+
+#[derive(PartialEq, Properties)]
+pub struct BoardMarksProps {
+    /// The places of the parts in the picture. The first one of a part is its own.
+    pub places: Vec<(PartId, Rect)>,
+}
+
+#[component]
+pub fn BoardMarks(BoardMarksProps { places }: &BoardMarksProps) -> Html {
+    let (context, state) = (use_run(Pace::Still), use_store_value::<BoardState>());
+    // A card belongs to its board, and to the run that it was opened in.
+    let scenario = context.read().playback.run().scenario().id.clone();
+    use_effect_with(scenario, {
+        let context = context.clone();
+        move |_| move || close_card(&context)
+    });
+    let Some(card) = &state.0 else {
+        return Html::default();
+    };
+    let place_of = |id: &PartId| places.iter().find(|(own, _)| own == id).map(|(_, rect)| *rect);
+    let own = card.part.as_ref().map(place_of);
+    // Undo can take the part away.
+    if own == Some(None) {
+        return Html::default();
+    }
+    let offered = |offer: &Offer| {
+        let class = classes!("board-offer", offer.edit.is_none().then_some("is-refused"));
+        place_of(&offer.part).map(|rect| html! { <div {class} style={style(rect)}></div> })
+    };
+    html! {
+        <div class="board-marks" data-screen-only="">
+            if let Some(Some(rect)) = own { <div id={ANCHOR} class="board-chosen" style={style(rect)}></div> }
+            <div>{ for card.offers.iter().flat_map(|(_, offers)| offers.iter()).filter_map(offered) }</div>
+            // The picture would cut it off.
+            { create_portal(html! { <PartCard key={card.number} card={card.clone()} /> }, gloo::utils::body().into()) }
+        </div>
+    }
+}
+
+fn style(Rect { x, y, w, h }: Rect) -> String {
+    format!("left:{x:.0}px;top:{y:.0}px;width:{w:.0}px;height:{h:.0}px")
+}

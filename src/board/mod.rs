@@ -1,0 +1,96 @@
+//! The board: adding, naming, connecting and removing parts in the map, and the choices of each part.
+
+mod card;
+mod choices;
+mod connections;
+mod marks;
+mod tools;
+
+pub use marks::BoardMarks;
+pub use tools::BoardTools;
+
+use crate::context::{PageState, RunContext};
+use partitura_run::board::{Direction, Edit, Offer, PartId};
+use partitura_run::intent::Intent;
+use partitura_run::view_id::ViewId;
+use std::rc::Rc;
+use yew::Callback;
+use yewdux::Store;
+
+/// The open card, if there is one.
+#[derive(Default, Clone, PartialEq, Store)]
+struct BoardState(Option<OpenCard>);
+
+#[derive(Default, Clone, PartialEq)]
+struct OpenCard {
+    /// `None` for the brokers.
+    part: Option<PartId>,
+    /// Counts the cards. A card stays in its place while its part changes.
+    number: u32,
+    /// Whether the part was just added, so that its name is typed first.
+    is_new: bool,
+    /// While a part to connect is chosen: the side, and what is possible there.
+    offers: Option<(Direction, Rc<[Offer]>)>,
+    /// Opens the menu with the faults of the thing that was clicked.
+    on_faults: Option<Callback<()>>,
+    /// Why the last change was refused.
+    problem: Option<String>,
+}
+
+/// Whether the map is a board now. A lesson, a slide and a comparison only show their runs.
+pub fn is_open(page: &PageState) -> bool {
+    let layout = &page.layout;
+    let is_free = layout.is_lab && !layout.is_presenting && !layout.is_editing;
+    is_free && layout.view == ViewId::System && !page.playback.is_comparing()
+}
+
+/// Handles a click on a part. It is connected if the person looks for a part to connect. Otherwise its card opens.
+pub fn choose_part(context: &RunContext, part: PartId, on_faults: Option<Callback<()>>) {
+    let open = context.dispatch::<BoardState>().get();
+    let offers = open
+        .0
+        .iter()
+        .flat_map(|card| &card.offers)
+        .flat_map(|(_, offers)| offers.iter());
+    match offers.into_iter().find(|offer| offer.part == part) {
+        Some(Offer { edit: Some(edit), .. }) => _ = apply(context, edit.clone()),
+        Some(Offer { note, .. }) => change_card(context, |card| card.problem = Some(note.clone())),
+        None => open_card(context, Some(part), false, on_faults),
+    }
+}
+
+fn open_card(context: &RunContext, part: Option<PartId>, is_new: bool, on_faults: Option<Callback<()>>) {
+    context.dispatch::<BoardState>().reduce_mut(|BoardState(open)| {
+        *open = Some(OpenCard {
+            part,
+            number: open.as_ref().map_or(0, |card| card.number + 1),
+            is_new,
+            on_faults,
+            ..OpenCard::default()
+        });
+    });
+}
+
+fn change_card(context: &RunContext, change: impl FnOnce(&mut OpenCard)) {
+    (context.dispatch::<BoardState>()).reduce_mut(|BoardState(open)| open.as_mut().map(change).unwrap_or_default());
+}
+
+fn close_card(context: &RunContext) {
+    context.dispatch::<BoardState>().set(BoardState(None));
+}
+
+/// Carries out an edit, or shows in the open card why it is refused. Returns whether it is done.
+fn apply(context: &RunContext, edit: Edit) -> bool {
+    let problem = context.read().playback.run().plan().edited(&edit).err();
+    let is_possible = problem.is_none();
+    change_card(context, |card| {
+        (card.problem, card.offers) = (problem, None);
+        if let (Edit::Rename(_, name), Some(part), true) = (&edit, &mut card.part, is_possible) {
+            part.name.clone_from(name);
+        }
+    });
+    if is_possible {
+        context.execute(Intent::Edit(edit));
+    }
+    is_possible
+}

@@ -1,0 +1,49 @@
+//! The buttons below the map that add a part, and the one that opens the brokers.
+
+use super::open_card;
+use crate::components::button::button;
+use crate::context::{Pace, RunContext, use_run};
+use partitura_run::board::{Edit, PartKind};
+use partitura_run::format::counted;
+use partitura_run::intent::Intent;
+use yew::prelude::*;
+
+const KINDS: [(PartKind, &str); 5] = [
+    (PartKind::Producers, "Producer"),
+    (PartKind::Topic, "Topic"),
+    (PartKind::Consumers, "Consumers"),
+    (PartKind::StreamStep, "Stream step"),
+    (PartKind::Database, "Database"),
+];
+
+#[component]
+pub fn BoardTools() -> Html {
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    let (run, board) = (page.playback.run(), page.playback.run().board());
+    let add = |(kind, name): (PartKind, &str)| {
+        button("ghost", format!("add-{}", kind.name()))
+            .label(format!("Add: {name}"))
+            .on(context.callback(move |context, _| add(context, kind)))
+            .text(format!("+ {name}"))
+    };
+    let brokers = button("ghost", "board-brokers").title("Choose the number of brokers");
+    let brokers = brokers.on(context.callback(|context, _| open_card(context, None, false, None)));
+    html! {
+        <div class="board-tools" role="group" aria-label="Add a part" data-screen-only="">
+            <div>
+                { for KINDS.into_iter().filter(|(kind, _)| board.check_new(*kind).is_ok()).map(add) }
+                { brokers.text(counted(run.setup().brokers.into(), "broker")) }
+            </div>
+        </div>
+    }
+}
+
+fn add(context: &RunContext, kind: PartKind) {
+    let id = context.read().playback.run().board().spare_id(kind);
+    context.execute(Intent::Edit(Edit::Add(id.clone())));
+    // A toast says why if the run has no room for it.
+    if context.read().playback.run().board().part(&id).is_some() {
+        open_card(context, Some(id), true, None);
+    }
+}

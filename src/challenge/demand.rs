@@ -1,0 +1,75 @@
+//! One demand: whether it is met, why not, and the ways to watch that and to learn more.
+
+use super::watched::watch_button;
+use crate::components::button::button;
+use crate::components::icon::{Icon, sign};
+use crate::context::{Pace, use_run};
+use crate::lesson::text::prose;
+use partitura_lesson::challenge::Demand;
+use partitura_lesson::question_of;
+use partitura_run::judge::{DemandState, DemandVerdict, demand_terms};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct DemandRowProps {
+    /// From 0.
+    pub place: usize,
+    pub demand: Demand,
+    /// `None` before the first test.
+    pub verdict: Option<DemandVerdict>,
+    /// Whether the verdict is on an earlier design.
+    pub is_stale: bool,
+}
+
+#[component]
+pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
+    let (context, has_hint) = (use_run(Pace::Still), use_state_eq(|| false));
+    let (page, demand) = (context.read(), &props.demand);
+    let scenario = page.playback.run().scenario();
+    let Some(challenge) = &scenario.challenge else {
+        return Html::default();
+    };
+    let verdict = props
+        .verdict
+        .as_ref()
+        .filter(|verdict| verdict.state != DemandState::Open);
+    let (state, icon, word) = match verdict.map(|verdict| verdict.state) {
+        Some(DemandState::Met) => ("met", Some(Icon::Check), "Met: "),
+        Some(DemandState::Failed) => ("failed", Some(Icon::Close), "Not met: "),
+        Some(DemandState::Open) | None => ("open", None, ""),
+    };
+    let toggle = {
+        let has_hint = has_hint.clone();
+        button("link", "hint")
+            .pressed(*has_hint)
+            .on(Callback::from(move |_| has_hint.set(!*has_hint)))
+    };
+    let replay = verdict
+        .and_then(|verdict| verdict.replay.as_ref())
+        .filter(|_| !props.is_stale);
+    let is_failed = state == "failed";
+    html! {
+        <li class={classes!("demand", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
+            data-testid={format!("demand-{}", props.place + 1)}>
+            <i aria-hidden="true">{ icon.map(sign) }</i>
+            <h4><span class="visually-hidden">{ word }</span>{ &demand.title }</h4>
+            <p>
+                if let Some(verdict) = verdict {
+                    <b>{ &verdict.figure }</b>{ &verdict.rest }
+                } else {
+                    { demand_terms(challenge, demand) }
+                }
+            </p>
+            if is_failed {
+                <p class="demand-ways">{ replay.map(|replay| watch_button(&context, replay)) }{ toggle.text("Hint") }</p>
+            }
+            if is_failed && *has_hint {
+                <p class="demand-hint" data-testid="hint-text">
+                    { prose(&demand.hint, &scenario.glossary) }{ " Lesson: " }
+                    // In another tab, so that the design stays open.
+                    <a href={format!("#v1;scenario={}", demand.lesson)} target="_blank">{ question_of(demand.lesson) }</a>
+                </p>
+            }
+        </li>
+    }
+}

@@ -1,0 +1,98 @@
+//! A challenge on the page: its task and its demands beside the board, and the test of the design.
+
+mod demand;
+mod result;
+mod test;
+mod watched;
+
+pub use watched::WatchedFigure;
+
+use crate::components::button::button;
+use crate::context::{Pace, use_run};
+use crate::lesson::text::prose;
+use partitura_lesson::challenge::CHALLENGES;
+use partitura_run::judge::{DemandState, Design, Examination, dollars, given_terms};
+use partitura_scene::menu::more::MoreEntry;
+use test::TestState;
+use yew::prelude::*;
+use yewdux::use_store_value;
+
+#[derive(PartialEq, Properties)]
+pub struct ChallengePanelProps {
+    /// Does what an entry of the menu *More* does.
+    pub on_more: Callback<MoreEntry>,
+}
+
+#[component]
+pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
+    let (context, state) = (use_run(Pace::Still), use_store_value::<TestState>());
+    let (on_test, is_testing) = test::use_test(&context);
+    let body = use_node_ref();
+    let page = context.read();
+    let (plan, scenario) = (page.playback.run().plan(), page.playback.run().scenario());
+    let tested = state.of(plan);
+    let is_current = tested.is_some_and(|test| test.plan == plan.only_settings());
+    let examination = tested.map(|test| &test.examination);
+    let has_passed = is_current && examination.is_some_and(Examination::has_passed);
+    use_effect_with((has_passed, body.clone()), |(has_passed, body)| {
+        if let Some(body) = body.cast::<web_sys::Element>().filter(|_| *has_passed) {
+            body.set_scroll_top(0);
+        }
+    });
+    let (Some(challenge), Ok(design)) = (&scenario.challenge, Design::new(plan)) else {
+        return Html::default();
+    };
+    let number = CHALLENGES
+        .iter()
+        .position(|(id, _)| *id == scenario.id)
+        .filter(|_| page.origin.is_none());
+    let place = number.map_or(String::new(), |number| {
+        format!(" {} of {}", number + 1, CHALLENGES.len())
+    });
+    let verdicts = examination.map(Examination::verdicts);
+    let met = verdicts
+        .iter()
+        .flatten()
+        .filter(|one| one.state == DemandState::Met)
+        .count();
+    let heading = match examination {
+        None => "The demands".to_owned(),
+        Some(_) if !is_current => "You have changed the design: test it again".to_owned(),
+        Some(test) if test.played() < test.runs() => format!("Played {} of {} runs", test.played(), test.runs()),
+        Some(_) => format!("Your design passes {met} of {}", challenge.demands.len()),
+    };
+    let demands = challenge.demands.iter().enumerate().map(|(place, own)| {
+        let verdict = verdicts.as_ref().map(|verdicts| verdicts[place].clone());
+        html! { <demand::DemandRow key={place} {place} demand={own.clone()} {verdict} is_stale={!is_current} /> }
+    });
+    let (cost, is_busy) = (design.cost(), is_testing && is_current && !has_passed);
+    let test = button("strong", "test-design").on(on_test);
+    html! {
+        <aside class="panel left challenge" aria-label="The challenge" data-testid="challenge">
+            <div class="challenge-body" ref={body} tabindex="0" role="group" aria-label="Task and demands">
+                <p class="eyebrow">{ format!("Challenge{place} · {}", challenge.level.name()) }</p>
+                <h2>{ &scenario.title }</h2>
+                if let Some(examination) = examination.filter(|_| has_passed) {
+                    { result::view(&context, examination, number, &props.on_more) }
+                } else {
+                    <p class="challenge-task">{ prose(&scenario.summary, &scenario.glossary) }</p>
+                    if let Some(task) = page.task().filter(|task| !task.text.is_empty()) { <p>{ &task.text }</p> }
+                }
+                <h3 class="eyebrow" role="status" data-testid="verdict">{ heading }</h3>
+                <ol class="demands">{ for demands }</ol>
+                <details class="challenge-given">
+                    <summary>{ "What is given" }</summary>
+                    <ul>{ for given_terms(challenge).into_iter().map(|line| html! { <li>{ line }</li> }) }</ul>
+                </details>
+            </div>
+            <div class="challenge-foot">
+                if let Some(problem) = &state.problem { <p class="board-problem" role="alert">{ problem }</p> }
+                <p data-testid="cost">
+                    <b>{ dollars(cost.total) }</b>
+                    { format!(" a month. The best known design costs {}.", dollars(challenge.best_cost)) }
+                </p>
+                { test.text(if is_busy { "Testing…" } else { "Test my design" }) }
+            </div>
+        </aside>
+    }
+}

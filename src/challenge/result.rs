@@ -1,0 +1,91 @@
+//! What a candidate gets for a design that passes: its cost, what to say, its limits, and ways to take it along.
+
+use super::watched::watch_button;
+use crate::browser::save;
+use crate::components::button::button;
+use crate::context::RunContext;
+use crate::dialogs::real_kafka;
+use partitura_lesson::challenge::CHALLENGES;
+use partitura_run::judge::{DemandState, DemandVerdict, Examination, dollars};
+use partitura_run::view_id::ViewId;
+use partitura_scene::menu::more::MoreEntry;
+use std::cmp::Ordering;
+use yew::prelude::*;
+
+/// `number` is the place of a built-in challenge, from 0.
+pub(super) fn view(
+    context: &RunContext,
+    examination: &Examination,
+    number: Option<usize>,
+    on_more: &Callback<MoreEntry>,
+) -> Html {
+    let (design, follow_ups) = (&examination.design, examination.follow_ups());
+    let (cost, best) = (design.cost(), design.challenge.best_cost);
+    let beside = match cost.total.cmp(&best) {
+        Ordering::Less => format!("{} less than the best known design", dollars(best - cost.total)),
+        Ordering::Equal => "the same as the best known design".to_owned(),
+        Ordering::Greater => format!("{} more than the best known design", dollars(cost.total - best)),
+    };
+    let is_failed = |(_, verdict): &&(&str, DemandVerdict)| verdict.state == DemandState::Failed;
+    let limit = |(title, verdict): &(&str, DemandVerdict)| {
+        let watch = verdict.replay.as_ref().map(|replay| watch_button(context, replay));
+        html! { <li><b>{ format!("{title}. ") }</b>{ verdict.sentence() }{ " " }{ watch }</li> }
+    };
+    let survived: Vec<&str> = follow_ups
+        .iter()
+        .filter(|one| !is_failed(one))
+        .map(|(title, _)| *title)
+        .collect();
+    let next = number.and_then(|number| CHALLENGES.get(number + 1));
+    html! {
+        <section class="challenge-result" aria-label="Result" data-testid="challenge-result">
+            <p class="challenge-passed">
+                <b>{ "Your design passes. " }</b>
+                { format!("It costs {} for {}, {beside}.", dollars(cost.total), cost.parts()) }
+            </p>
+            <h3>{ "Five sentences to say" }</h3>
+            <ol data-testid="sentences">{ for examination.sentences().map(|one| html! { <li>{ one }</li> }) }</ol>
+            <h3>{ "What it still cannot survive" }</h3>
+            <ul data-testid="limits">
+                { for follow_ups.iter().filter(is_failed).map(limit) }
+                if !examination.is_over() {
+                    <li>{ "The follow-up questions are being played." }</li>
+                } else if !follow_ups.iter().any(|one| is_failed(&one)) {
+                    <li>{ "The challenge has no further trouble that it fails in." }</li>
+                }
+            </ul>
+            if !survived.is_empty() { <p class="form-note">{ format!("It also survives: {}.", survived.join(". ")) }</p> }
+            <p class="stack-row">
+                { exports(context, examination, on_more) }
+                if let Some((id, _)) = next {
+                    <a class="quiet" href={format!("#v1;scenario={id}")} data-testid="next-challenge">{ "Next challenge" }</a>
+                }
+            </p>
+        </section>
+    }
+}
+
+fn exports(context: &RunContext, examination: &Examination, on_more: &Callback<MoreEntry>) -> Html {
+    let on_more = on_more.clone();
+    let diagram = context.callback(move |context, _| {
+        context.open_view(ViewId::System);
+        on_more.emit(MoreEntry::Svg);
+    });
+    let setup = examination.design.setup.clone();
+    let file = context.callback({
+        let setup = setup.clone();
+        move |context, _| {
+            let scenario = context.read().playback.run().scenario().clone();
+            let name = format!("{}-design.toml", scenario.id);
+            save(&name, "application/toml", scenario.write_design(&setup).as_str());
+        }
+    });
+    let real = context.callback(move |context, _| real_kafka::open_with(context, &setup));
+    html! {
+        <>
+            { button("quiet", "save-diagram").on(diagram).text("Diagram as SVG") }
+            { button("quiet", "save-design").on(file).text("Design as a file") }
+            { button("quiet", "export-design").on(real).text("Export to a real Kafka") }
+        </>
+    }
+}

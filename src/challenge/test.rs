@@ -1,0 +1,83 @@
+//! *Test my design*: the runs go to a worker on each core, and each outcome shows at once.
+
+use crate::context::RunContext;
+use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped};
+use futures::future::try_join_all;
+use partitura_run::Plan;
+use partitura_run::job::SentDesign;
+use partitura_run::judge::{Design, Examination, Replay};
+use std::rc::Rc;
+use yew::prelude::*;
+use yewdux::{Dispatch, Store};
+
+/// More workers would only load more copies of the engine.
+const MOST_WORKERS: usize = 8;
+
+/// The last test. It outlives a change of the design, because its sentences say what to change.
+#[derive(Default, Clone, PartialEq, Store)]
+pub(super) struct TestState {
+    test: Option<Test>,
+    /// Why the test has stopped.
+    pub problem: Option<String>,
+    /// The run that is watched, with its plan.
+    pub watched: Option<Rc<(Plan, Replay)>>,
+}
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Test {
+    /// What is tested.
+    pub plan: Plan,
+    pub examination: Examination,
+}
+
+impl TestState {
+    /// The last test, if it is of that plan's challenge.
+    pub(super) fn of(&self, plan: &Plan) -> Option<&Test> {
+        self.test.as_ref().filter(|test| test.plan.scenario == plan.scenario)
+    }
+}
+
+/// Returns the callback that starts a test, and whether one runs. A new test ends the one before.
+#[hook]
+pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
+    let (task, is_testing) = (use_mut_ref(|| None::<OwnedTask>), use_state_eq(|| false));
+    let testing = is_testing.setter();
+    let start = context.callback(move |context, _| {
+        let (page, store) = (context.read(), context.dispatch::<TestState>());
+        let plan = page.playback.run().plan().only_settings();
+        let Ok(design) = Design::new(&plan) else { return };
+        let sent = SentDesign::new(&plan, page.origin.as_deref());
+        drop(page);
+        let examination = Examination::new(design);
+        store.reduce_mut(|state| (state.test, state.problem) = (Some(Test { plan, examination }), None));
+        testing.set(true);
+        let testing = testing.clone();
+        task.replace(Some(spawn_until_dropped(async move {
+            let cores = gloo::utils::window().navigator().hardware_concurrency() as usize;
+            let workers = (0..cores.clamp(1, MOST_WORKERS)).map(|_| work(&store, &sent));
+            let problem = try_join_all(workers).await.err();
+            store.reduce_mut(|state| state.problem = problem);
+            testing.set(false);
+        })));
+    });
+    (start, *is_testing)
+}
+
+/// Plays runs until none is left.
+async fn work(store: &Dispatch<TestState>, design: &SentDesign) -> Result<(), String> {
+    let (mut worker, mut seed) = (JobWorker::start().await?, None);
+    loop {
+        let mut next = None;
+        store.reduce_mut(|state| next = state.test.as_mut().and_then(|test| test.examination.next_run(seed)));
+        let Some(run) = next else { return Ok(()) };
+        seed = Some(run.seed);
+        let outcome = worker.examine(design, run).await?;
+        store.reduce_mut(|state| {
+            state
+                .test
+                .as_mut()
+                .map(|test| test.examination.add(outcome))
+                .unwrap_or_default()
+        });
+    }
+}

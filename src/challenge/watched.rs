@@ -1,0 +1,62 @@
+//! *Watch it*: plays the run in which a demand fails, with its figure above the picture.
+
+use super::test::TestState;
+use crate::components::button::button;
+use crate::context::{Pace, RunContext, use_run};
+use partitura_run::Side;
+use partitura_run::intent::Intent;
+use partitura_run::judge::{Replay, flaw_figure};
+use partitura_run::view_id::ViewId;
+use std::rc::Rc;
+use yew::prelude::*;
+use yewdux::use_store_value;
+
+pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
+    let replay = replay.clone();
+    let onclick = context.callback(move |context, _| {
+        let plan = replay.plan(context.read().playback.run().plan());
+        let plan = match plan {
+            Ok(plan) => plan,
+            Err(problem) => return context.say(problem),
+        };
+        let watched = Some(Rc::new((plan.clone(), replay.clone())));
+        context
+            .dispatch::<TestState>()
+            .reduce_mut(|state| state.watched = watched);
+        context.open_view(ViewId::System);
+        context.execute(Intent::Watch(Box::new(plan), replay.from_us, replay.title.clone()));
+        // On a phone the picture is above the demands.
+        gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+    });
+    button("link", "watch").on(onclick).text("Watch it")
+}
+
+/// The trouble that is watched, and how much of its flaw there is at this moment.
+#[component]
+pub fn WatchedFigure() -> Html {
+    let (context, state) = (use_run(Pace::Picture(Side::Left)), use_store_value::<TestState>());
+    let page = context.read();
+    let run = page.playback.run();
+    let is_shown =
+        |(plan, _): &&(partitura_run::Plan, Replay)| plan.seed == run.plan().seed && plan.actions == run.plan().actions;
+    let Some((_, replay)) = state.watched.as_deref().filter(is_shown) else {
+        return Html::default();
+    };
+    let amount = replay.amount_at(run.now());
+    let (label, value) = flaw_figure(replay.report.flaw, amount);
+    let calm = context.callback(|context, _| {
+        let plan = context.read().playback.run().plan().only_settings();
+        let from_us = plan
+            .scenario
+            .challenge
+            .as_ref()
+            .map_or(0, |challenge| challenge.healthy_until_us);
+        context.execute(Intent::Watch(Box::new(plan), from_us, "A calm day".to_owned()));
+    });
+    html! {
+        <div class="watched" data-testid="watched">
+            <p><b>{ &replay.title }</b>{ button("link", "end-watching").screen_only().on(calm).text("End the trouble") }</p>
+            <p>{ label }<strong class={classes!((amount > replay.report.limit).then_some("is-over"))}>{ value }</strong></p>
+        </div>
+    }
+}
