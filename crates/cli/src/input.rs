@@ -20,7 +20,7 @@ pub(crate) fn read_scenario(path: &Path) -> Result<Scenario, Failure> {
 }
 
 /// Writes one line for each mistake, in the form that editors and terminals turn into links.
-fn mistakes(name: &str, errors: &ScenarioErrors) -> String {
+pub(crate) fn mistakes(name: &str, errors: &ScenarioErrors) -> String {
     let count = errors.iter().count();
     let mut lines = Vec::new();
     if count > 1 {

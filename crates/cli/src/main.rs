@@ -1,6 +1,7 @@
 //! The command line of Partitura: runs and checks scenarios, hashes keys, and analyses files of keys.
 
 mod advise;
+mod challenge;
 mod check;
 mod console;
 mod encoding;
@@ -33,6 +34,7 @@ enum Command {
     Run(run::Args),
     Console(console::Args),
     Check(check::Args),
+    Challenge(challenge::Args),
     Steps(steps::Args),
     Hash(hash::Args),
     Keys(keys::Args),
@@ -47,6 +49,7 @@ fn main() -> ExitCode {
         Command::Run(args) => run::run(&args),
         Command::Console(args) => console::console(&args),
         Command::Check(args) => check::check(&args),
+        Command::Challenge(args) => challenge::challenge(&args),
         Command::Steps(args) => steps::steps(&args),
         Command::Hash(args) => hash::hash(&args),
         Command::Keys(args) => keys::keys(&args),

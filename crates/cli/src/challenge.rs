@@ -1,0 +1,214 @@
+//! `partitura challenge`: tests a design, as *Test my design* does on the page.
+
+use crate::end::Failure;
+use crate::input::{fragment_of, mistakes, read_link, read_scenario, read_text};
+use partitura_engine::setup::decimal::format_seconds;
+use partitura_engine::setup::did_you_mean;
+use partitura_lesson::Scenario;
+use partitura_lesson::challenge::{CHALLENGES, Flaw};
+use partitura_run::Plan;
+use partitura_run::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, dollars};
+use partitura_run::link::Link;
+use serde_json::{Value, json};
+use std::fmt::Write as _;
+use std::io::Write as _;
+use std::ops::Range;
+use std::path::Path;
+use std::rc::Rc;
+use std::sync::{Mutex, PoisonError};
+
+/// Test a design against the demands of a challenge
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "Exit status: 0 when the design meets all demands, 1 when it does not, 2 when the input is wrong.\n\n\
+                  Example: partitura challenge ad-clicks 'https://example.org/#v1;scenario=ad-clicks;brokers=4'\n\n\
+                  challenges/README.md describes the files, and each field of --json."
+)]
+pub(crate) struct Args {
+    /// The id of a built-in challenge, or the file of your own
+    #[arg(value_name = "ID")]
+    challenge: String,
+    /// The file of a design, a link of the page in 'quotes', or a file with such a link
+    #[arg(value_name = "DESIGN")]
+    design: String,
+    /// Play these seeds instead of the challenge's own: 100..300 are the 200 from 100 on
+    #[arg(long, value_name = "FROM..TO", value_parser = seeds)]
+    seeds: Option<Range<u64>>,
+    /// Write the verdict as one JSON object
+    #[arg(long)]
+    json: bool,
+}
+
+fn seeds(text: &str) -> Result<Range<u64>, String> {
+    let range = text
+        .split_once("..")
+        .and_then(|(from, to)| Some(from.parse().ok()?..to.parse().ok()?));
+    let range = range.filter(|range: &Range<u64>| !range.is_empty() && range.end - range.start <= 10_000);
+    range.ok_or_else(|| "write 1 to 10 000 seeds as FROM..TO, such as 100..300".to_owned())
+}
+
+pub(crate) fn challenge(args: &Args) -> Result<(), Failure> {
+    let scenario = Rc::new(read_challenge(&args.challenge)?);
+    let plan = read_design(&scenario, &args.design)?;
+    let design = Design::new(&plan).map_err(Failure::BadInput)?;
+    let examination = play(match args.seeds.clone() {
+        Some(seeds) => Examination::on_seeds(seeds.collect(), design),
+        None => Examination::new(design),
+    })?;
+    let text = match args.json {
+        true => format!("{:#}\n", as_json(&examination, &plan)),
+        false => as_text(&examination, &plan),
+    };
+    std::io::stdout().write_all(text.as_bytes()).map_err(Failure::stdout)?;
+    examination.has_passed().then_some(()).ok_or(Failure::NotAsPromised)
+}
+
+fn read_challenge(name: &str) -> Result<Scenario, Failure> {
+    let ids = CHALLENGES.map(|(id, _)| id);
+    let scenario = match Scenario::built_in(name).filter(|_| ids.contains(&name)) {
+        Some(scenario) => scenario,
+        None if Path::new(name).exists() => read_scenario(Path::new(name))?,
+        None => {
+            let (hint, all) = (did_you_mean(name, ids), ids.join(", "));
+            return Err(Failure::BadInput(format!(
+                "there is no challenge or file {name}{hint}\nChallenges: {all}"
+            )));
+        }
+    };
+    if scenario.challenge.is_none() {
+        return Err(Failure::BadInput(format!("{name} has no table [challenge]")));
+    }
+    Ok(scenario)
+}
+
+/// Only the design of a link counts. So a link with an easier copy of the challenge gains nothing.
+fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> {
+    let is_link = |text: &&str| !text.contains('\n') && fragment_of(text).is_some();
+    let text = match Some(design).filter(is_link) {
+        Some(link) => link.to_owned(),
+        None => read_text(Path::new(design))?,
+    };
+    let setup = match Some(text.trim()).filter(is_link).and_then(fragment_of) {
+        Some(fragment) => {
+            let link = read_link(fragment)?;
+            let lesson = link.lesson();
+            if lesson.id != challenge.id {
+                let message = format!("the link is for {}, not for {}", lesson.id, challenge.id);
+                return Err(Failure::BadInput(message));
+            }
+            link.plan(lesson).setup().map_err(Failure::BadInput)?
+        }
+        None => (challenge.read_design(&text)).map_err(|errors| Failure::BadInput(mistakes(design, &errors)))?,
+    };
+    Plan::new(challenge.clone())
+        .with_design(&setup)
+        .map_err(Failure::BadInput)
+}
+
+/// Plays the runs on all cores.
+fn play(examination: Examination) -> Result<Examination, Failure> {
+    let (design, shared) = (examination.design.clone(), Mutex::new(examination));
+    let lock = || shared.lock().unwrap_or_else(PoisonError::into_inner);
+    let results = rayon::broadcast(|_| {
+        let (mut examiner, mut seed) = (Examiner::new(design.clone()), None);
+        loop {
+            let Some(run) = lock().next_run(seed) else {
+                return Ok(());
+            };
+            seed = Some(run.seed);
+            let outcome = examiner.play(run)?;
+            lock().add(outcome);
+        }
+    });
+    results
+        .into_iter()
+        .collect::<Result<(), String>>()
+        .map_err(Failure::BadInput)?;
+    Ok(shared.into_inner().unwrap_or_else(PoisonError::into_inner))
+}
+
+/// The fragment that plays the worst run, if the page knows the challenge.
+fn watch_link(verdict: &DemandVerdict, plan: &Plan) -> Option<String> {
+    let replay = verdict.replay.as_ref()?;
+    Scenario::built_in(&plan.scenario.id).filter(|built_in| *built_in == *plan.scenario)?;
+    let link = Link::from_plan(&replay.plan(plan).ok()?, None, Some(replay.from_us));
+    link.to_fragment().ok().map(|fragment| format!("#{fragment}"))
+}
+
+fn as_text(examination: &Examination, plan: &Plan) -> String {
+    let (challenge, verdicts) = (&examination.design.challenge, examination.verdicts());
+    let met = verdicts.iter().filter(|one| one.state == DemandState::Met).count();
+    let (title, all) = (&plan.scenario.title, verdicts.len());
+    let mut text = format!("{title}: the design meets {met} of {all} demands.\n\n");
+    for (demand, verdict) in challenge.demands.iter().zip(&verdicts) {
+        let is_met = verdict.state == DemandState::Met;
+        let mark = if is_met { "pass" } else { "FAIL" };
+        let _ = writeln!(text, "{mark}  {}\n      {}", demand.title, verdict.sentence());
+        if !is_met {
+            let _ = writeln!(text, "      Hint: {}\n      Lesson: {}", demand.hint, demand.lesson);
+        }
+    }
+    let cost = examination.design.cost();
+    let (total, best) = (dollars(cost.total), dollars(challenge.best_cost));
+    let _ = writeln!(text, "\nIt costs {total} a month. The best known design costs {best}.");
+    if examination.has_passed() {
+        text += "\nWhat to say:\n";
+        (examination.sentences().iter()).for_each(|sentence| _ = writeln!(text, "- {sentence}"));
+        text += "\nFollow-up questions:\n";
+        for (title, verdict) in examination.follow_ups() {
+            let answer = if verdict.state == DemandState::Met {
+                "survives"
+            } else {
+                "fails"
+            };
+            let _ = writeln!(text, "- {title}: it {answer}. {}", verdict.sentence());
+        }
+    }
+    text
+}
+
+fn as_json(examination: &Examination, plan: &Plan) -> Value {
+    let result = |title: &str, verdict: &DemandVerdict| {
+        let figures = verdict.amounts.iter().map(|(flaw, amount)| {
+            let seconds = || format_seconds(*amount).parse().unwrap_or_default();
+            (
+                flaw.name().to_owned(),
+                if *flaw == Flaw::Late { seconds() } else { json!(amount) },
+            )
+        });
+        json!({
+            "title": title,
+            "passed": verdict.state == DemandState::Met,
+            "sentence": verdict.sentence(),
+            "runs": verdict.runs,
+            "failed_runs": verdict.failed_runs,
+            "figures": Value::Object(figures.collect()),
+            "watch": watch_link(verdict, plan),
+        })
+    };
+    let (challenge, cost) = (&examination.design.challenge, examination.design.cost());
+    let demands = challenge
+        .demands
+        .iter()
+        .zip(examination.verdicts())
+        .map(|(demand, verdict)| {
+            let mut result = result(&demand.title, &verdict);
+            (result["hint"], result["lesson"]) = (json!(demand.hint.to_string()), json!(demand.lesson));
+            result
+        });
+    let follow_ups = examination.follow_ups();
+    json!({
+        "challenge": plan.scenario.id,
+        "passed": examination.has_passed(),
+        "demands": demands.collect::<Vec<_>>(),
+        "cost": {
+            "total": cost.total,
+            "best_known": challenge.best_cost,
+            "brokers": cost.brokers,
+            "consumers": cost.consumers,
+            "replicas": cost.replicas,
+        },
+        "sentences": examination.has_passed().then(|| examination.sentences()),
+        "follow_ups": follow_ups.iter().map(|(title, verdict)| result(title, verdict)).collect::<Vec<_>>(),
+    })
+}
