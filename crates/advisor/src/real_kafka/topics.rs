@@ -48,9 +48,7 @@ type Configs = Vec<(&'static str, String)>;
 
 pub(super) fn script(setup: &Setup) -> DesignFile {
     let mut lines = Lines::new("#!/bin/sh\n", "Creates the topics of this design.".to_owned());
-    lines.comment(
-        "A topic that exists stays as it is. BOOTSTRAP names a broker, and KAFKA_BIN the folder of Kafka's tools.",
-    );
+    lines.comment("It can run twice. BOOTSTRAP names a broker, and KAFKA_BIN the folder of Kafka's tools.");
     lines.line("set -eu");
     lines.line(format_args!(
         "BOOTSTRAP=\"${{BOOTSTRAP:-localhost:{}}}\"",
@@ -138,15 +136,21 @@ fn create(lines: &mut Lines, name: &str, size: &str, configs: &[(&str, String)])
     let option = |(name, value): &(&str, String)| {
         // The simulator's name tells it from that of the producer.
         let name = name.strip_prefix("log.").unwrap_or(name);
-        format!(
-            " \\\n  --config {name}={}",
-            if value.is_empty() { "".into() } else { quote(value) }
-        )
+        format!(" \\\n  --config {name}={}", quote(value))
     };
-    let (name, configs) = (quote(name), joined(configs.iter().map(option), ""));
+    let (empty, given): (Vec<_>, Vec<_>) = configs.iter().partition(|(_, value)| value.is_empty());
+    let (name, options) = (quote(name), joined(given.into_iter().map(option), ""));
     lines.line(format_args!(
-        "kafka-topics.sh {SERVER} --create --if-not-exists \\\n  --topic {name} {size}{configs}"
+        "kafka-topics.sh {SERVER} --create --if-not-exists \\\n  --topic {name} {size}{options}"
     ));
+    for (config, _) in empty {
+        lines.comment("kafka-topics.sh refuses an empty list.");
+        alter(
+            lines,
+            &format!("topics --entity-name {name}"),
+            &[(config, "[]".to_owned())],
+        );
+    }
 }
 
 fn alter(lines: &mut Lines, entity: &str, configs: &[(&str, String)]) {

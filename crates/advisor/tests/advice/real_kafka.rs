@@ -70,6 +70,17 @@ fn the_script_creates_each_topic_with_its_changed_configs_and_those_for_failures
 }
 
 #[test]
+fn an_empty_cleanup_policy_is_set_after_the_topic_is_created() {
+    let files = files("cleanup.policy=");
+    let script = text(&files, "create-topics.sh");
+    assert!(
+        script.ends_with("--entity-name events --add-config 'cleanup.policy=[]'\n"),
+        "{script}"
+    );
+    assert!(!script.contains("--config cleanup.policy"));
+}
+
+#[test]
 fn any_name_is_one_word_for_the_shell_and_gives_a_file_of_its_own() {
     let names = ["it's a $(name)\n; x", "Orders", "orders", &"x".repeat(249)];
     let mut setup = Setup::new(0, names[0]);

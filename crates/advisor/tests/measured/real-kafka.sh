@@ -37,7 +37,7 @@ java=(java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m -cp "$folder/lib/*"
 for file in $(grep -l '^format = ' "$root"/scenarios/*.toml "$root"/docs/examples/*.toml); do
   "$partitura" export "$file" --to "designs/$(basename "$file" .toml)" >/dev/null
 done
-link() { "$partitura" export "v1;scenario=empty-cluster;$2" --to "designs/$1" >/dev/null; }
+link() { "$partitura" export "v1;scenario=empty-cluster;$2" --to "designs/link-$1" >/dev/null; }
 counts='more.topics=counts;app/output.topic=counts'
 link streams "$counts;stream.operation=count;processing.guarantee=exactly_once_v2;group.protocol=streams;failure.policy=skip"
 link pipeline "more.topics=a,b;a/producers=0;b/producers=0;app/output.topic=a,b;processing.guarantee=exactly_once_v2;failure.policy=retry-topics"
@@ -66,15 +66,16 @@ for design in pathlib.Path("designs").iterdir():
 PYTHON
 "${java[@]}" "$here/Accepts.java" designs/*/*.properties 2> >(grep -v SLF4J >&2)
 
-{ sed 's/broker-1:/localhost:/g' designs/one-broker/server-broker-1.properties; echo "log.dirs=$folder/data"; } > server.properties
+{ sed 's/broker-1:/localhost:/g' designs/link-one-broker/server-broker-1.properties; echo "log.dirs=$folder/data"; } > server.properties
 "${java[@]}" kafka.tools.StorageTool format --cluster-id AAAAAAAAAAAAAAAAAAAAAg --config server.properties >/dev/null 2>&1
 "${java[@]}" kafka.Kafka server.properties >/dev/null 2>&1 &
 mkdir bin
 tool() { printf '#!/usr/bin/env bash\nexec %s%s "$@" 2> >(grep -v SLF4J >&2)\n' "$(printf '%q ' "${java[@]}")" "$2" > "bin/$1"; chmod +x "bin/$1"; }
 tool kafka-topics.sh org.apache.kafka.tools.TopicCommand
-tool kafka-configs.sh kafka.admin.ConfigCommand
+tool kafka-configs.sh org.apache.kafka.tools.ConfigCommand
 for _ in {1..90}; do bash -c '</dev/tcp/localhost/19092' 2>/dev/null && break; sleep 1; done
-KAFKA_BIN=$folder/bin sh designs/one-broker/create-topics.sh
+KAFKA_BIN=$folder/bin sh designs/link-one-broker/create-topics.sh
 bin/kafka-topics.sh --bootstrap-server localhost:9092 --describe | grep PartitionCount | tee described
 [[ $(wc -l < described) == 5 ]] && grep -q 'Topic: events\s.*cleanup.policy=compact,delete' described
+grep -qE 'Topic: -a\s.*cleanup.policy=(,|$)' described
 echo "Kafka accepts all designs."
