@@ -153,10 +153,10 @@ test("a suggested setting can be tried side by side", async ({ page }) => {
   await arrived(page, `${plan};at=5.000`, "00:05.000");
   if ((await id(page, "panel-tab-3").count()) === 0) await id(page, "fold-panel").click();
   await id(page, "panel-tab-3").click();
-  await id(page, "trial").selectOption({ label: "acks=1" });
+  await id(page, "trial").selectOption({ label: "consumers=6" });
   await id(page, "try-beside").click();
-  await expect(id(page, "title-left")).toHaveText("acks = all");
-  await expect(id(page, "title-right")).toHaveText("acks = 1");
+  await expect(id(page, "title-left")).toHaveText(/^consumers = [1-5]$/);
+  await expect(id(page, "title-right")).toHaveText("consumers = 6");
 });
 
 test("a damaged setting of the right side is reported, and the others are used", async ({ page }) => {

@@ -50,7 +50,8 @@ pub(super) fn field(query: &str, found: Option<usize>, on_query: &Callback<Strin
 }
 
 fn focus_first_result() {
-    let first = gloo::utils::document().query_selector(".found-setting :is(input, select, textarea)");
+    let fields = ".found-setting :is(input, select, textarea, [data-testid^='setting-'] button)";
+    let first = gloo::utils::document().query_selector(fields);
     if let Ok(Some(first)) = first {
         let _ = first.unchecked_into::<HtmlElement>().focus();
     }

@@ -57,11 +57,10 @@ impl LessonSettings {
                     .iter()
                     .any(|action| action.at_us == *at_us && action.command == *command)
             };
+            // The value of this moment is not enough, because the script may change it later.
             let has_value = |(scoped, value): &(ScopedSetting, String)| {
-                scoped
-                    .setting
-                    .canonical(value)
-                    .is_ok_and(|value| run.value_of(scoped) == value)
+                let mut with_it = plan.clone();
+                with_it.set(scoped.clone(), value).is_ok() && with_it.settings == plan.settings
             };
             plan.changes() > 0 && variant.settings.iter().all(has_value) && variant.actions.iter().all(has_action)
         });
@@ -188,5 +187,19 @@ mod tests {
         assert_eq!(names, ["own.keys", "rate"]);
         run.play(own.variants[0].0.plan(run.plan()).unwrap()).unwrap();
         assert!(LessonSettings::from_run(&run).variants[0].1);
+    }
+
+    #[test]
+    fn a_variant_that_only_holds_the_script_back_is_not_marked_with_another_one() {
+        let mut run = open("celebrity-ad");
+        run.play(variants(run.plan())[0].plan(run.plan()).unwrap()).unwrap();
+        let played = LessonSettings::from_run(&run)
+            .variants
+            .into_iter()
+            .filter(|(_, is_played)| *is_played);
+        assert_eq!(
+            played.map(|(trial, _)| trial.title).collect::<Vec<_>>(),
+            ["24 partitions"]
+        );
     }
 }

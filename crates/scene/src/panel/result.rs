@@ -52,7 +52,7 @@ lines! {
     duplicated "duplicated" "stored more than once" Some(LedgerColumn::Duplicated), true;
     lost "lost after acknowledgement" "not in the leader’s log" Some(LedgerColumn::Lost), true;
     unprocessed "lag" "stored, and not processed yet" None, false;
-    p99_us "delay" "from send() to processed, for 99 of 100 at most" None, false;
+    p99_us "delay" "99 of 100 are processed this soon after send()" None, false;
     effects "took effect" "each counted once" None, false;
     redelivered "processed again" "more often than needed" None, true;
     effects_repeated "took effect twice" "sink.dedup prevents this" None, true;
