@@ -61,7 +61,11 @@ pub(super) fn Page() -> Html {
                 // It is always there, so that it keeps the person's own keys while another view is open.
                 <KeysView />
                 if layout.view.is_of_the_run() {
-                    if is_challenge { <ChallengePanel on_more={context.callback(more::choose)} /> } else { <TextPanel /> }
+                    if is_challenge {
+                        <ChallengePanel on_more={context.callback(more::choose)} />
+                    } else {
+                        <TextPanel />
+                    }
                     <Stage />
                     if has_panel { <Panel /> }
                     <Timeline />

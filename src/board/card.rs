@@ -20,6 +20,8 @@ use yew::prelude::*;
 /// The id of the frame around the open part.
 pub(super) const ANCHOR: &str = "board-chosen";
 const GAP: f64 = 12.0;
+/// A card needs this much room to grow in.
+const LEAST_HEIGHT: f64 = 300.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PartCardProps {
@@ -173,7 +175,7 @@ fn use_place(node: &NodeRef, card: &OpenCard) {
     });
 }
 
-/// On the side of the part that has more room. The styles keep it inside the window while it grows.
+/// Below the part, where it covers no neighbour, or else beside it. The styles keep it inside the window while it grows.
 fn place(card: &HtmlElement) {
     let anchor = document().get_element_by_id(ANCHOR);
     let anchor = anchor.or_else(|| document().query_selector("[data-testid=board-brokers]").ok()?);
@@ -181,13 +183,19 @@ fn place(card: &HtmlElement) {
         return;
     };
     let ((width, height), own) = (window_size(), f64::from(card.offset_width()));
-    let fits_right = part.right() + own + 2.0 * GAP <= width;
-    let left = if fits_right {
-        part.right() + GAP
+    let tall = f64::from(card.offset_height());
+    let (left, top) = if part.bottom() + tall.max(LEAST_HEIGHT) + 2.0 * GAP <= height {
+        let centred = part.left() + (part.width() - own) / 2.0;
+        (centred.min(width - own - GAP), part.bottom() + GAP)
     } else {
-        part.left() - GAP - own
+        let fits_right = part.right() + own + 2.0 * GAP <= width;
+        let left = if fits_right {
+            part.right() + GAP
+        } else {
+            part.left() - GAP - own
+        };
+        (left, part.top().min(height - tall - 6.0 * GAP))
     };
-    let top = part.top().min(height - f64::from(card.offset_height()) - 6.0 * GAP);
     for (name, value) in [("--left", left.max(GAP)), ("--top", top.max(5.0 * GAP))] {
         let _ = card.style().set_property(name, &format!("{value:.0}px"));
     }

@@ -50,7 +50,8 @@ fn row(
                 let chosen = place.parse().ok().and_then(|place: usize| options.get(place));
                 chosen.map(|option| option.values.clone()).unwrap_or_default()
             });
-            html! { <SelectField label={*label} name={*setting} options={entries} value={current.to_string()} {on_choose} /> }
+            let value = current.to_string();
+            html! { <SelectField label={*label} name={*setting} options={entries} {value} {on_choose} /> }
         }
     };
     html! {

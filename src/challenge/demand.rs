@@ -47,6 +47,8 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
     let replay = verdict
         .and_then(|verdict| verdict.replay.as_ref())
         .filter(|_| !props.is_stale);
+    let watch = replay.map(|replay| watch_button(&context, replay));
+    let lesson = format!("#v1;scenario={}", demand.lesson);
     let is_failed = state == "failed";
     html! {
         <li class={classes!("demand", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
@@ -61,13 +63,13 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
                 }
             </p>
             if is_failed {
-                <p class="demand-ways">{ replay.map(|replay| watch_button(&context, replay)) }{ toggle.text("Hint") }</p>
+                <p class="demand-ways">{ watch }{ toggle.text("Hint") }</p>
             }
             if is_failed && *has_hint {
                 <p class="demand-hint" data-testid="hint-text">
                     { prose(&demand.hint, &scenario.glossary) }{ " Lesson: " }
                     // In another tab, so that the design stays open.
-                    <a href={format!("#v1;scenario={}", demand.lesson)} target="_blank">{ question_of(demand.lesson) }</a>
+                    <a href={lesson} target="_blank">{ question_of(demand.lesson) }</a>
                 </p>
             }
         </li>

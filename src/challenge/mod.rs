@@ -89,7 +89,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 if let Some(problem) = &state.problem { <p class="board-problem" role="alert">{ problem }</p> }
                 <p data-testid="cost">
                     <b>{ dollars(cost.total) }</b>
-                    { format!(" a month. The best known design costs {}.", dollars(challenge.best_cost)) }
+                    { format!(" a month · best known design {}", dollars(challenge.best_cost)) }
                 </p>
                 { test.text(if is_busy { "Testing…" } else { "Test my design" }) }
             </div>

@@ -54,11 +54,15 @@ pub(super) fn view(
                     <li>{ "The challenge has no further trouble that it fails in." }</li>
                 }
             </ul>
-            if !survived.is_empty() { <p class="form-note">{ format!("It also survives: {}.", survived.join(". ")) }</p> }
+            if !survived.is_empty() {
+                <p class="form-note">{ format!("It also survives: {}.", survived.join(". ")) }</p>
+            }
             <p class="stack-row">
                 { exports(context, examination, on_more) }
                 if let Some((id, _)) = next {
-                    <a class="quiet" href={format!("#v1;scenario={id}")} data-testid="next-challenge">{ "Next challenge" }</a>
+                    <a class="quiet" href={format!("#v1;scenario={id}")} data-testid="next-challenge">
+                        { "Next challenge" }
+                    </a>
                 }
             </p>
         </section>

@@ -3,10 +3,10 @@
 use super::test::TestState;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
-use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::judge::{Replay, flaw_figure};
 use partitura_run::view_id::ViewId;
+use partitura_run::{Plan, Side};
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -37,8 +37,7 @@ pub fn WatchedFigure() -> Html {
     let (context, state) = (use_run(Pace::Picture(Side::Left)), use_store_value::<TestState>());
     let page = context.read();
     let run = page.playback.run();
-    let is_shown =
-        |(plan, _): &&(partitura_run::Plan, Replay)| plan.seed == run.plan().seed && plan.actions == run.plan().actions;
+    let is_shown = |(plan, _): &&(Plan, Replay)| plan.seed == run.plan().seed && plan.actions == run.plan().actions;
     let Some((_, replay)) = state.watched.as_deref().filter(is_shown) else {
         return Html::default();
     };
@@ -53,10 +52,12 @@ pub fn WatchedFigure() -> Html {
             .map_or(0, |challenge| challenge.healthy_until_us);
         context.execute(Intent::Watch(Box::new(plan), from_us, "A calm day".to_owned()));
     });
+    let end = button("link", "end-watching").screen_only().on(calm);
+    let class = classes!((amount > replay.report.limit).then_some("is-over"));
     html! {
         <div class="watched" data-testid="watched">
-            <p><b>{ &replay.title }</b>{ button("link", "end-watching").screen_only().on(calm).text("End the trouble") }</p>
-            <p>{ label }<strong class={classes!((amount > replay.report.limit).then_some("is-over"))}>{ value }</strong></p>
+            <p><b>{ &replay.title }</b>{ end.text("End the trouble") }</p>
+            <p>{ label }<strong {class}>{ value }</strong></p>
         </div>
     }
 }

@@ -21,10 +21,9 @@ async function press(page, name) {
   await arrive(page);
 }
 
-test("a topic can be added, changed by itself, shared in a link, and removed", async ({ page }) => {
-  await open(page, "./#v1;scenario=world-cup;rate=40;at=6.000;room=brokers");
-  await expect(id(page, "topics")).toHaveCount(0);
-  await press(page, "add-topic");
+test("a second topic can be changed by itself, shared in a link, and removed", async ({ page }) => {
+  await open(page, "./#v1;scenario=world-cup;more.topics=payments;rate=40;at=6.000;room=brokers");
+  await press(page, "topic-payments");
   await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
   await expect(id(page, "group")).toContainText("payments-rea");
   await set(page, "partitions", 2);
@@ -42,7 +41,11 @@ test("a topic can be added, changed by itself, shared in a link, and removed", a
   await expect(id(page, "setting-rate")).toHaveValue("40");
 
   await press(page, "topic-payments");
-  await press(page, "remove-topic");
+  await press(page, "open-board");
+  await press(page, "part-payments");
+  await press(page, "remove-part");
+  await press(page, "part-producers-2");
+  await press(page, "remove-part");
   await expect(id(page, "topics")).toHaveCount(0);
   await expect(page).not.toHaveURL(/payments/);
 });

@@ -48,6 +48,7 @@ test("another view does not end a lesson, and the next step returns to the lesso
 test("in System a topic leads to its flow, and a broker to the brokers", async ({ page }) => {
   await open(page, "./#v1;scenario=empty-cluster;more.topics=payments;at=4;room=system");
   await id(page, "part-payments").click();
+  await id(page, "look-inside").click();
   await expectView(page, "flow");
   await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
   await id(page, "view-system").click();

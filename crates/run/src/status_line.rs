@@ -49,7 +49,8 @@ impl StatusLine {
         let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
         let news = news.as_ref();
         let Some(trouble) = troubles.worst() else {
-            return news.map(Self::from_news);
+            let loose = (!playback.is_lesson()).then(|| run.board().next_step()).flatten();
+            return loose.map(|text| Self::plain(&text)).or(news.map(Self::from_news));
         };
         let is_story = playback.is_lesson() && !playback.is_off_the_story();
         let wins = |news: &&Headline| {

@@ -233,6 +233,21 @@ impl Board {
         }
     }
 
+    /// What a part that is not in the run needs, without a full stop. `None` if all parts are in the run.
+    #[must_use]
+    pub fn next_step(&self) -> Option<String> {
+        let loose = self.parts.iter().map(|part| &part.id).filter(|id| !self.is_in_run(id));
+        let PartId { kind, name } = loose.min_by_key(|id| id.kind)?;
+        let has_consumers = self.parts.iter().any(|part| part.id.kind == PartKind::Consumers);
+        Some(match kind {
+            PartKind::Database if has_consumers => {
+                format!("Nothing writes {name} yet: click it, and connect consumers")
+            }
+            PartKind::Database => format!("Nothing writes {name} yet: add consumers below"),
+            _ => format!("{name} has no topic yet: click it, and connect one"),
+        })
+    }
+
     /// An id for one more part of that kind.
     #[must_use]
     pub fn spare_id(&self, kind: PartKind) -> PartId {

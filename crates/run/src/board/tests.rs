@@ -206,8 +206,8 @@ fn a_part_that_is_added_and_removed_leaves_each_lesson_as_it_was() {
 #[test]
 fn each_option_of_each_choice_is_a_value_of_its_setting() {
     let orders = "topic out, stream-step count, events > count, count > out, count window.size.ms 5000, \
-                  count processing.guarantee exactly_once_v2, out > app, events / app, app failure.policy retry-topics, \
-                  database rows, app > rows";
+                  count processing.guarantee exactly_once_v2, out > app, events / app, \
+                  app failure.policy retry-topics, database rows, app > rows";
     for plan in [build(open(FREE), orders).unwrap(), open("orders;service.writes=outbox")] {
         let run = Run::open(plan).unwrap();
         let board = run.board();

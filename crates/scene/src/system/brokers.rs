@@ -34,7 +34,9 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         return;
     }
     let (view, troubles, world) = (sheet.shown.view.clone(), sheet.shown.marked_troubles(), sheet.world);
-    let button_w = if sheet.shown.details.is_free() { BUTTON_W } else { 0.0 };
+    // In a challenge the number of brokers is a part of the design, and no action.
+    let has_button = sheet.shown.details.is_free() && sheet.run.scenario().challenge.is_none();
+    let button_w = if has_button { BUTTON_W } else { 0.0 };
     let pitch = ((strip.w - 14.0 - button_w) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
     let left = (strip.w - button_w - pitch * view.brokers.len() as f64) / 2.0;
     // The topics of the setup, without Kafka's own.

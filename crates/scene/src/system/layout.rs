@@ -274,7 +274,7 @@ impl Request {
                     let most = if self.nodes[*node].rows.is_some() {
                         f64::MAX
                     } else {
-                        1.35 * width + 20.0
+                        (1.35 * width + 20.0).min(200.0)
                     };
                     let (middle, height) = (top + stretch * (y + height / 2.0), (stretch * height).min(most).round());
                     layout.nodes[*node] = Rect::new(x, (middle - height / 2.0).round(), width, height);

@@ -1,0 +1,107 @@
+// The board of the free mode: adding, naming, connecting and removing parts, by mouse, keyboard and touch.
+
+import { add, card, choose, connect, openCard, press } from "./board.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessibleInBothThemes,
+  expectNothingSticksOut,
+  id,
+  pass,
+  phone,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
+
+const FREE = "./#v1;scenario=empty-cluster;rate=20;room=system";
+
+test("a pipeline with retries is built in the map, carries records, and is in the link", async ({ page }) => {
+  await visit(page, FREE);
+  await add(page, "topic", "paid");
+  await expect(id(page, "part-producers of paid")).toHaveCount(0);
+  await connect(page, "in", "app");
+  await add(page, "database", "parcels");
+  await expect(id(page, "part-parcels")).toHaveAccessibleName(/not connected/);
+  await add(page, "consumers", "shipper");
+  await connect(page, "out", "parcels");
+  await connect(page, "in", "paid");
+  await press(page, "more-consumers");
+  await openCard(page, "app");
+  await choose(page, "failure.policy", "retry topics, then a dead letter");
+  await expect(id(page, "part-retries of app")).toBeVisible();
+  await playUntil(page, (expect) => expect(id(page, "part-sink of shipper")).toHaveAccessibleName(/parcels: [1-9]/));
+  await expectAccessibleInBothThemes(page);
+
+  await page.keyboard.press("Escape");
+  await press(page, "play");
+  await expect(page).toHaveURL(/more\.groups=shipper:2.*app\/failure\.policy=retry-topics.*shipper\/sink\.name=parcels/);
+  await page.reload();
+  await visit(page, page.url());
+  await expect(id(page, "part-sink of shipper")).toBeVisible();
+});
+
+test("what cannot be connected says why before it is tried, and a click in the map connects", async ({ page }) => {
+  await visit(page, FREE);
+  await add(page, "database", "rows");
+  await press(page, "connect-in");
+  await expect(id(page, "offer-events")).toContainText("A database does not read Kafka");
+  await expect(id(page, "offer-events")).toHaveAttribute("aria-disabled", "true");
+  await expectAccessibleInBothThemes(page);
+  await pass(page, 500);
+  await arrive(page);
+  await id(page, "part-app").dispatchEvent("click");
+  await arrive(page);
+  await expect(id(page, "cut-app")).toBeVisible();
+  await expect(id(page, "part-sink of app")).toBeVisible();
+});
+
+test("a refused change says why and loses nothing, and each change can be undone", async ({ page }) => {
+  await visit(page, FREE);
+  await openCard(page, "events");
+  await choose(page, "replication.factor", 9);
+  await expect(id(page, "card-problem")).toContainText("brokers");
+  await id(page, "part-name").fill("app");
+  await id(page, "part-name").press("Enter");
+  await expect(id(page, "card-problem")).toHaveText("Another part is called app.");
+  await openCard(page, "app");
+  await press(page, "remove-part");
+  await expect(id(page, "part-app")).toHaveCount(0);
+  await page.keyboard.press("Control+z");
+  await arrive(page);
+  await expect(id(page, "part-app")).toBeVisible();
+});
+
+test("the keyboard alone adds a part, connects it, and returns to where it was", async ({ page }) => {
+  await visit(page, FREE);
+  await id(page, "add-consumers").press("Enter");
+  await arrive(page);
+  await expect(id(page, "part-name")).toBeFocused();
+  for (const keys of [["Tab", "Tab", "Enter"], ["Tab", "Tab", "Tab", "Enter"]]) {
+    for (const key of keys) await page.keyboard.press(key);
+    await arrive(page);
+    await expect(card(page)).toBeFocused();
+  }
+  await expect(id(page, "cut-events")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(id(page, "add-consumers")).toBeFocused();
+  await id(page, "part-events").press("Enter");
+  await arrive(page);
+  await press(page, "all-settings");
+  await expect(id(page, "setting-search")).toBeFocused();
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: phone, hasTouch: true });
+
+  test("a tap opens the card of a part, and its choices fit", async ({ page }) => {
+    await visit(page, FREE);
+    await id(page, "part-events").tap({ position: { x: 20, y: 12 } });
+    await arrive(page);
+    await id(page, "more-partitions").tap();
+    await arrive(page);
+    await expect(card(page).locator('[data-field="partitions"]')).toHaveValue("4");
+    await expect(card(page)).toBeInViewport({ ratio: 1 });
+    await expectNothingSticksOut(page);
+  });
+});
