@@ -53,20 +53,20 @@ pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
     html! {
         <section ref={node} class="board-card" role="dialog" aria-label={format!("{name}, {kind}")} tabindex="-1"
             data-testid="part-card" {onkeydown}>
-            <header>
+            <div class="board-card-head">
                 <div>
                     <p class="eyebrow">{ kind }</p>
                     { title(&context, card.part.as_ref().filter(|id| board.check_own(id, run.setup()).is_ok()), name) }
                 </div>
                 { close.icon(Icon::Close) }
-            </header>
+            </div>
             <p class="board-problem" role="alert" data-testid="card-problem">{ card.problem.clone() }</p>
             if let Some((id, (direction, offers))) = card.part.as_ref().zip(card.offers.as_ref()) {
                 { connections::offers(&context, id, *direction, offers) }
             } else {
                 if let Some(id) = &card.part { { connections::list(&context, &board, id) } }
                 { choices::list(&context, card.part.as_ref(), &run.choices(card.part.as_ref())) }
-                <footer>{ footer(&context, card, run, &board) }</footer>
+                <div class="board-card-foot">{ footer(&context, card, run, &board) }</div>
             }
         </section>
     }
@@ -108,7 +108,7 @@ fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Ht
     });
     let settings = selection.map(|selection| {
         let open = move |context: &RunContext, ()| search_settings(context, selection.clone());
-        leave("All settings", "all-settings", context.callback(open))
+        leave("All settings", "part-settings", context.callback(open))
     });
     let faults = card
         .on_faults
@@ -149,9 +149,8 @@ fn use_place(node: &NodeRef, card: &OpenCard) {
     use_effect_with((), |()| {
         let before = document().active_element();
         move || {
-            let is_lost = document()
-                .active_element()
-                .is_none_or(|now| is_within(&now, ".board-card") || now.tag_name() == "BODY");
+            let is_nowhere = |now: Element| is_within(&now, ".board-card") || now.tag_name() == "BODY";
+            let is_lost = document().active_element().is_none_or(is_nowhere);
             if let Some(before) = before.filter(|before| is_lost && before.is_connected()) {
                 let _ = before.unchecked_into::<HtmlElement>().focus();
             }

@@ -78,7 +78,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                     <p class="challenge-task">{ prose(&scenario.summary, &scenario.glossary) }</p>
                     if let Some(task) = page.task().filter(|task| !task.text.is_empty()) { <p>{ &task.text }</p> }
                 }
-                <h3 class="eyebrow" role="status" data-testid="verdict">{ heading }</h3>
+                <h3 class="eyebrow" aria-live="polite" data-testid="verdict">{ heading }</h3>
                 <ol class="demands">{ for demands }</ol>
                 <details class="challenge-given">
                     <summary>{ "What is given" }</summary>

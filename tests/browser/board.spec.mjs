@@ -87,7 +87,7 @@ test("the keyboard alone adds a part, connects it, and returns to where it was",
   await expect(id(page, "add-consumers")).toBeFocused();
   await id(page, "part-events").press("Enter");
   await arrive(page);
-  await press(page, "all-settings");
+  await press(page, "part-settings");
   await expect(id(page, "setting-search")).toBeFocused();
 });
 

@@ -86,7 +86,7 @@ test("the file of a design opens on its challenge, whose workload cannot be chan
   await expect(id(page, "challenge")).toContainText("Count the clicks on ads");
   await arrive(page);
   await openCard(page, "merger");
-  await press(page, "all-settings");
+  await press(page, "part-settings");
   await page.keyboard.type("processing.ms");
   await expect(id(page, "settings")).toContainText("the challenge gives it");
 });

@@ -50,7 +50,11 @@ impl StatusLine {
         let news = news.as_ref();
         let Some(trouble) = troubles.worst() else {
             let loose = (!playback.is_lesson()).then(|| run.board().next_step()).flatten();
-            return loose.map(|text| Self::plain(&text)).or(news.map(Self::from_news));
+            // The rate and the keys of a challenge are given, and so are no news.
+            let is_calm =
+                run.scenario().challenge.is_some() && news.is_none_or(|news| news.tone == HeadlineTone::Plain);
+            let text = loose.or(is_calm.then(|| "Your design at work".to_owned()));
+            return text.map(|text| Self::plain(&text)).or(news.map(Self::from_news));
         };
         let is_story = playback.is_lesson() && !playback.is_off_the_story();
         let wins = |news: &&Headline| {

@@ -209,3 +209,23 @@ fn a_store_shows_what_is_counted_twice_in_red() {
     assert_eq!(is_red(4, 72, "counter"), (true, true));
     assert_eq!(is_red(5, 86, "exact-counter"), (false, false));
 }
+
+#[test]
+fn parts_that_are_not_connected_wait_at_the_right_and_each_part_has_its_place() {
+    let link = "ad-clicks;more.topics=totals;unconnected.parts=stream-step:counter:totals,consumers:writer:billing";
+    let playback = open(link, 8_000_000);
+    let board = playback.run().board();
+    for size in SIZES {
+        let map = drawing(&playback, ViewId::System, size);
+        assert_eq!(map.faults(), [""; 0], "{size:?}");
+        let x_of = |name: &str| {
+            map.board_places
+                .iter()
+                .find(|(id, _)| id.name == name)
+                .map(|(_, rect)| rect.x)
+        };
+        let places = ["web-servers", "clicks", "counter", "totals", "writer", "billing"].map(x_of);
+        assert!(places[0].is_some() && places.is_sorted_by(|a, b| a < b), "{places:?}");
+        assert_eq!(map.board_places.len(), board.parts.len());
+    }
+}

@@ -8,6 +8,7 @@ use crate::flow::{FlowTarget, usual_rate};
 use crate::menu::parts::SystemPart;
 use crate::trouble_marks::TroubleMark;
 use partitura_engine::apps::application::{Restore, Role};
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{NodeId, Offset, PartitionId};
 use partitura_engine::observe::TierView;
 use partitura_engine::server::broker::Replica;
@@ -158,10 +159,20 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
             && trouble.kind != TroubleKind::RecordsWait
             && trouble.kind.area() != TroubleArea::Reading
     };
-    let note = if topic.topic().log.cleanup.compact {
-        "topic, compacted"
-    } else {
-        "topic"
+    let challenge = card
+        .sheet
+        .run
+        .scenario()
+        .challenge
+        .as_ref()
+        .filter(|_| topic.topic().producers > 0);
+    let note = match (challenge, topic.key_rule()) {
+        _ if topic.topic().log.cleanup.compact => "topic, compacted".to_owned(),
+        (None, _) => "topic".to_owned(),
+        (Some(_), KeyRule::None) => "no key".to_owned(),
+        (Some(challenge), KeyRule::Subject) => format!("key: {}", challenge.subject),
+        (Some(challenge), KeyRule::Salt { .. }) => format!("key: {} + salt", challenge.subject),
+        (Some(challenge), KeyRule::Compound { part, .. }) => format!("key: {} + {part}", challenge.subject),
     };
     let mut facts = vec![counted(count.into(), "partition"), counted(card.total(kept), "record")];
     let is_behind = !readers.is_empty() && (waiting > PASSING || !card.sheet.playback.is_playing());
