@@ -87,6 +87,9 @@ fn storms_that_once_failed_pass() {
         // After an unclean election a replica was cut back into its compacted part, where the record of a member was
         // gone. It then loaded that member without a subscription: a false alarm.
         include_str!("storms/a-member-without-its-record.toml"),
+        // A log was truncated while its reader had records in hand. It committed those, and then went back: a false
+        // alarm.
+        include_str!("storms/truncated-with-records-in-hand.toml"),
         // Two groups committed the same offset, and one commit was attributed to the other group: a false alarm.
         include_str!("storms/a-commit-of-another-group.toml"),
         // Retries with one record per batch took longer than a minute, which is correct behaviour.

@@ -25,6 +25,9 @@ pub(super) struct Rule {
     from: BTreeMap<(GroupId, PartitionId), Offset>,
     /// Partitions whose log was truncated under a reader. It still commits its old position, and then goes back.
     truncated: BTreeSet<(GroupId, PartitionId)>,
+    /// For those partitions: the last offset that was processed since. Records of the old log may still be in hand.
+    /// The application commits them first, and goes back only then.
+    processed_since: BTreeMap<(GroupId, PartitionId), Option<Offset>>,
     /// The last position that an application was set to, with its event.
     set_to: BTreeMap<(GroupId, PartitionId), (Offset, EventId)>,
     /// The previous such position, if it was higher. Its commit may still be on its way.
@@ -46,6 +49,15 @@ impl Rule {
             return;
         }
         let (partition, offset) = match event.fact {
+            Fact::RecordProcessed { partition, offset, .. } if !self.processed_since.is_empty() => {
+                let key = (group.clone(), partition);
+                let last = self.processed_since.get_mut(&key).and_then(|last| last.replace(offset));
+                if last.is_some_and(|last| offset <= last) {
+                    self.processed_since.remove(&key);
+                    self.from.insert(key, offset);
+                }
+                return;
+            }
             Fact::PositionSet {
                 partition,
                 committed: true,
@@ -66,6 +78,7 @@ impl Rule {
         let key = (group.clone(), partition);
         if matches!(event.fact, Fact::LogTruncationDetected { .. }) {
             self.truncated.insert(key.clone());
+            self.processed_since.insert(key.clone(), None);
         }
         match offset {
             None => {
