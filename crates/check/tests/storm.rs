@@ -90,6 +90,8 @@ fn storms_that_once_failed_pass() {
         // A log was truncated while its reader had records in hand. It committed those, and then went back: a false
         // alarm.
         include_str!("storms/truncated-with-records-in-hand.toml"),
+        // A log was truncated and written again, and the check still used the gaps of the old one: a false alarm.
+        include_str!("storms/gaps-of-a-log-that-is-gone.toml"),
         // Two groups committed the same offset, and one commit was attributed to the other group: a false alarm.
         include_str!("storms/a-commit-of-another-group.toml"),
         // Retries with one record per batch took longer than a minute, which is correct behaviour.

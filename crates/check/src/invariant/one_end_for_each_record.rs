@@ -22,6 +22,8 @@ pub(super) struct Rule {
     in_hand: BTreeMap<(NodeId, PartitionId), Offset>,
     /// Offsets without a record for the application, from and to.
     gaps: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
+    /// The same from before its position was set again. A log that was truncated since has other gaps.
+    gaps_in_hand: BTreeMap<(NodeId, PartitionId, Offset), Offset>,
     /// Dead letters taken by a consumer. It does not take them again while it holds them.
     taken: BTreeMap<(NodeId, PartitionId), Intervals>,
 }
@@ -29,11 +31,9 @@ pub(super) struct Rule {
 impl Rule {
     fn end(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) -> Result<(), String> {
         let key = (node, partition);
-        for next in [self.in_hand.get_mut(&key), self.next.get_mut(&key)]
-            .into_iter()
-            .flatten()
-        {
-            while let Some(to) = self.gaps.get(&(node, partition, *next)).filter(|_| *next < offset) {
+        for (next, gaps) in [(&mut self.in_hand, &self.gaps_in_hand), (&mut self.next, &self.gaps)] {
+            let Some(next) = next.get_mut(&key) else { continue };
+            while let Some(to) = gaps.get(&(node, partition, *next)).filter(|_| *next < offset) {
                 *next = *to;
             }
         }
@@ -78,6 +78,9 @@ impl Rule {
                 if let Some(before) = self.next.insert((node, partition), offset) {
                     self.in_hand.insert((node, partition), before);
                 }
+                let own = (node, partition, 0)..=(node, partition, Offset::MAX);
+                self.gaps_in_hand.retain(|gap, _| !own.contains(gap));
+                self.gaps_in_hand.extend(self.gaps.extract_if(own, |_, _| true));
             }
             // A truncation may have moved the position while the record was in hand.
             Fact::SoughtBack { partition, offset } => {
