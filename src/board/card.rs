@@ -174,7 +174,7 @@ fn use_place(node: &NodeRef, card: &OpenCard) {
     });
 }
 
-/// Below the part, where it covers no neighbour, or else beside it. The styles keep it inside the window while it grows.
+/// Below the part, where it covers no neighbour, or else beside it. The styles keep it inside the window.
 fn place(card: &HtmlElement) {
     let anchor = document().get_element_by_id(ANCHOR);
     let anchor = anchor.or_else(|| document().query_selector("[data-testid=board-brokers]").ok()?);

@@ -11,6 +11,7 @@ import { lastStep, randomJumps } from "./jumps.mjs";
 import { flowAtLimits, millionRows, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { measureSpeed } from "./speed.mjs";
+import { measureVerdict } from "./verdict.mjs";
 
 const ROUNDS = 3;
 
@@ -142,6 +143,7 @@ async function measureAll(engine) {
 try {
   await measureAll(process.argv[2]);
   await measureSpeed(browser, site.url, process.argv[3]);
+  await measureVerdict(browser, site.url);
 } finally {
   await browser.close();
   await site.stop();

@@ -5,7 +5,7 @@ use crate::flow::{Animated, Motion, Sprites};
 use crate::shown::ShownRun;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
-use partitura_run::{RecordName, Side};
+use partitura_run::Side;
 
 fn outbox(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Outbox, WIDE)
