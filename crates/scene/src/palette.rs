@@ -93,12 +93,6 @@ impl Palette {
                 *entry = Some((label.into(), Colour::for_key(rank)));
             }
         }
-        // A subject keeps its look in a topic with several sources.
-        for key in (0..ranks.len()).filter_map(|index| texts.key_at(index)) {
-            if texts.source_of(key).is_some() {
-                ranks[key.index()] = ranks[texts.original(key).index()].clone();
-            }
-        }
         let texts = texts.clone();
         Self { texts, ranks, story }
     }
@@ -118,7 +112,7 @@ impl Palette {
 
     /// The number that the key ends in, or its first letters. If those are taken, the next free one of `A` to `Z`.
     pub fn label(&self, key: KeyId) -> &str {
-        match self.ranks.get(key.index()) {
+        match self.rank(key) {
             Some(Some((label, _))) => label,
             Some(None) => first_letters(self.texts.key_text(key)),
             None => "?",
@@ -127,10 +121,14 @@ impl Palette {
 
     /// Neutral for a key outside of the workload.
     pub fn colour(&self, key: KeyId) -> Colour {
-        self.ranks
-            .get(key.index())
+        self.rank(key)
             .and_then(Option::as_ref)
             .map_or(Colour::NONE, |(_, colour)| *colour)
+    }
+
+    /// A subject keeps its look with a salt, and with the name of a source.
+    fn rank(&self, key: KeyId) -> Option<&Option<(Box<str>, Colour)>> {
+        self.ranks.get(self.texts.plain(key).index())
     }
 
     /// The whole key; `?` for one that is newer than this palette.

@@ -74,6 +74,22 @@ fn scene(playback: &Playback) -> FlowScene {
     scene_in(playback, WIDE)
 }
 
+#[test]
+fn a_run_without_producers_has_its_pictures() {
+    let playback = open("empty-cluster;producers=0;rate=20;racks=3", 5_000_000);
+    let shown = ShownRun::from_playback(&playback, Side::Left, false, &ShownRun::default());
+    assert_eq!(shown.captions.producers, "0 producers · 0 records/s");
+    for size in SIZES {
+        let model = model_with(&playback, size, Some("anna"));
+        assert_eq!(model.lanes.len(), usize::from(playback.run().focus().partition_count()));
+        FlowScene::new(&model, &mut Motion::default());
+        crate::brokers::layout::Layout::from_view(&shown.view, &shown.palette, &shown.captions, size);
+        for (picture, _) in crate::clients::ClientsPicture::ALL {
+            crate::clients::ClientsScene::new(&playback, Side::Left, &shown, Some(picture), size);
+        }
+    }
+}
+
 /// All texts of the picture.
 fn texts(scene: &FlowScene) -> Vec<String> {
     let shapes = scene.layers.iter().flat_map(|layer| layer.shapes.iter());

@@ -106,10 +106,7 @@ fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
     if strand.passages.len() > 1 {
         passed.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
     }
-    // The count of a salted key has the colour of its subject.
-    let texts = sheet.world.world().dictionary();
-    let plain = |(at_us, (subject, sequence))| (at_us, (texts.plain(subject), sequence));
-    sheet.stream(&courses, width, passed.into_iter().map(plain));
+    sheet.stream(&courses, width, passed.into_iter());
 }
 
 /// The strands of an edge. Things that share a row share a strand.

@@ -18,6 +18,15 @@ const PIPELINE: &str = "empty-cluster;more.topics=payments;events/rate=20;app/ou
                         sink/retry.delays.ms=500,900";
 const REGIONS: &str = "empty-cluster;more.topics=west.events;events/rate=20;app/group.topics=events,west.events;\
                        mirror.topic=events";
+/// Two applications and the producers write `quotes`. One of the applications also writes `receipts`, and has retries.
+const WRITERS: &str = "empty-cluster;more.topics=quotes,receipts;rate=20;receipts/producers=0;\
+                       app/output.topic=quotes,receipts;app/failure.policy=retry-topics;app/retry.delays.ms=500;\
+                       app/failure.percent=30;app/processing.guarantee=exactly_once_v2;more.groups=other:1,till:1;\
+                       other/output.topic=quotes;till/group.topics=quotes";
+const SALTED: &str = "empty-cluster;more.topics=counts,totals;rate=40;own.keys=ad-1,ad-2;key=salt:4;counts/producers=0;\
+                      totals/producers=0;commit.interval.ms=200;app/stream.operation=count;app/output.topic=counts;\
+                      more.groups=merger:2;merger/group.topics=counts;merger/stream.operation=merge;\
+                      merger/output.topic=totals";
 const TWELVE_TOPICS: &str = "empty-cluster;more.topics=a,b,c,d,e,f,g,h,i,j,k;rate=20;partitions=6;\
                              more.groups=ga:2,gb:2;ga/group.topics=a;gb/group.topics=b,c";
 
@@ -96,7 +105,10 @@ fn runs_of_any_shape_are_legible_and_no_two_parts_overlap() {
         "empty-cluster;rate=20;rabbitmq.queue=on;sqs.queue=fifo;pulsar.subscription=shared;share.groups=sharing:2",
         "empty-cluster;service.topic=events;service.rate=5;service.writes=outbox;@6=crash:connect",
         &format!("{REGIONS};@5=region:east:down;@6=failover:west"),
+        "empty-cluster;producers=0;rate=20",
         PIPELINE,
+        WRITERS,
+        SALTED,
         TWELVE_TOPICS,
     ] {
         let mut playback = open(link, 0);
@@ -152,6 +164,46 @@ fn an_edge_is_live_only_while_records_pass() {
     assert_eq!(live(&playback), [true, true]);
     go_to(&mut playback, 12 * SECOND);
     assert_eq!(live(&playback), [false, false], "the producers still call send()");
+}
+
+#[test]
+fn each_writer_has_a_live_edge_to_each_of_its_topics() {
+    let map = map(&open(WRITERS, 9 * SECOND));
+    for (from, to) in [
+        ("producers of quotes", "quotes"),
+        ("app", "quotes"),
+        ("app", "receipts"),
+        ("app", "retries of app"),
+        ("other", "quotes"),
+        ("quotes", "till"),
+    ] {
+        assert!(!bands(&map, from, to).is_empty(), "{from} to {to}");
+    }
+    assert!(map.things.iter().all(|thing| thing.id != "part-producers of receipts"));
+}
+
+#[test]
+fn a_salted_count_and_its_merge_show_the_same_totals() {
+    let mut playback = open(&format!("{SALTED};@8=rate:0"), 7 * SECOND);
+    for (from, to) in [("app", "counts"), ("counts", "merger"), ("merger", "totals")] {
+        assert!(!bands(&map(&playback), from, to).is_empty(), "{from} to {to}");
+    }
+    go_to(&mut playback, 11 * SECOND);
+    let (map, events) = (map(&playback), playback.run().focus());
+    for ad in ["ad-1", "ad-2"] {
+        let sent = events.writes().about(events.dictionary().find_key(ad).unwrap()).sent;
+        for step in ["part-app", "part-merger"] {
+            let words = &map.thing(step).words;
+            assert!(words.contains(&format!("{ad} has {sent}")), "{words}");
+        }
+    }
+}
+
+#[test]
+fn a_followed_record_keeps_its_trail_in_a_topic_with_several_sources() {
+    let link = "empty-cluster;more.topics=quotes;rate=20;app/output.topic=quotes;more.groups=till:1;\
+                till/group.topics=quotes;quotes/own.keys=other";
+    assert_eq!(stops(&followed(link, 6, 1)), ["till"]);
 }
 
 #[test]
