@@ -5,7 +5,7 @@ use crate::history::snapshot::Change;
 use crate::invariant;
 use crate::violation::{Broken, Violation};
 use crate::{CheckCount, Coverage, Waiver};
-use partitura_engine::apps::application::Guarantee;
+use partitura_engine::apps::application::{Guarantee, Role};
 use partitura_engine::base::{BrokerId, EventId, NodeId, NodeSet, Offset, PartitionId};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::server::broker::{Broker, Replica};
@@ -106,13 +106,20 @@ impl Moment<'_> {
         &setup.topics[topic.unwrap_or(0)].producer
     }
 
-    /// Whether a node is a consumer with `isolation.level=read_committed`.
+    /// Whether a node is a consumer with `isolation.level=read_committed`. Those of retries and dead letters have that
+    /// if these are written in transactions.
     pub(super) fn reads_committed(&self, node: NodeId) -> bool {
         let group = self
             .world
             .application_of(node)
             .filter(|_| matches!(node, NodeId::Consumer(_)));
-        group.is_some_and(|group| reads_committed(&self.world.setup().groups[group]))
+        let reads_copies = || {
+            self.world
+                .consumer_app(node.number())
+                .is_some_and(|app| app.role() != Role::Main)
+        };
+        let group = group.map(|group| &self.world.setup().groups[group]);
+        group.is_some_and(|group| reads_committed(group) || group.application.has_transactions() && reads_copies())
     }
 
     /// The events of the step.

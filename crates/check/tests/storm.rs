@@ -267,6 +267,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-former-leader-with-more-bytes.toml"),
         // A paused leader made a proposal and dropped it in one step, so the checker did not see that race.
         include_str!("storms/proposed-and-dropped-in-one-step.toml"),
+        // A client sent records without a key. The count dropped them, so no total had them: a false alarm.
+        include_str!("storms/no-key-and-no-total.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

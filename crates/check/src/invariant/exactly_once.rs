@@ -1,56 +1,77 @@
 //! What both halves of exactly-once have in common: where it is promised, and what a result is.
 
 use crate::checker::reads_committed;
+use crate::history::History;
 use crate::history::transactions::Part;
 use crate::{Moment, PartitionHistory, Waiver};
-use partitura_engine::apps::application::{Guarantee, Operation};
+use partitura_engine::apps::application::Operation;
 use partitura_engine::base::{KeyId, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
 
-/// An input record and its result have the same subject and sequence.
-pub(super) type RecordId = (KeyId, u32);
+/// An input record and its result have the same subject and sequence, apart from the name of the result's source.
+pub(crate) type RecordId = (KeyId, u32);
 
 /// Whether the group writes one result for each record, with `exactly_once_v2`. The results of an application with a
 /// state are not numbered like its input. The end of a storm counts those.
 pub(super) fn is_promised(focus: Focus) -> bool {
     let application = &focus.group().application;
-    application.guarantee == Guarantee::ExactlyOnce
-        && !application.output_topic.is_empty()
-        && !application.stream.is_stateful()
+    application.has_transactions() && !application.stream.is_stateful()
 }
 
-/// Whether the application gets the records of this batch.
-pub(super) fn is_input(entry: &LogEntry, history: &PartitionHistory, focus: Focus) -> bool {
-    !reads_committed(focus.group()) || !history.removal().is_aborted(entry)
+/// Whether the application gets the records of this batch. Its retry consumers get no aborted ones.
+pub(crate) fn is_input(entry: &LogEntry, history: &PartitionHistory, focus: Focus) -> bool {
+    let reads_all = !reads_committed(focus.group()) && history.topic() == focus.topic().name;
+    reads_all || !history.removal().is_aborted(entry)
 }
 
-/// The group's results in the part of a transaction.
-pub(super) fn results_in<'a>(
-    part: &'a Part,
-    moment: &Moment,
-    focus: Focus,
-) -> impl Iterator<Item = RecordId> + use<'a> {
-    let topic = moment.history.partition(part.partition).map(PartitionHistory::topic);
-    let is_output = topic == Some(&focus.group().application.output_topic);
-    let batches = part.batches.iter().filter(move |_| is_output);
-    let records = batches.flat_map(|entry| entry.batch.records());
-    records.map(|record| (record.subject, record.sequence))
+/// The records of the focused topic whose results the group has written in this batch of the topic `output`.
+pub(crate) fn results_of<'a>(entry: &'a LogEntry, output: usize, focus: Focus<'a>) -> impl Iterator<Item = RecordId> {
+    let is_own = focus.application_of(entry.batch.producer) == Some(focus.group);
+    let source = focus.setup().source_name(focus.group, focus.topic, output);
+    let (records, texts) = (entry.batch.records().iter(), focus.world().dictionary());
+    records.filter(move |_| is_own).filter_map(move |record| {
+        let subject = match &source {
+            Some(source) => texts.source_of(record.subject).filter(|(_, own)| own == source)?.0,
+            None => record.subject,
+        };
+        Some((subject, record.sequence))
+    })
 }
 
-/// Why the records of this input partition need not have one result each: that partition, the partition of its results,
-/// or the log of one of the group's two coordinators has lost records. With `transaction.version` 1, also a late
-/// request of one of the group's producers.
-pub(super) fn waiver(input: PartitionId, moment: &Moment, focus: Focus) -> Option<Waiver> {
-    let (history, application) = (moment.history, &focus.group().application);
-    let outputs = || history.topic(&application.output_topic);
-    let count = outputs().count().max(1);
-    let gets_results = |index: u16| {
-        application.stream.operation != Operation::None || usize::from(index) == usize::from(input.index) % count
+/// The group's results in the part of a transaction, each with the index of its topic.
+pub(super) fn results_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(usize, RecordId)> {
+    let (setup, topic) = (focus.setup(), moment.history.partition(part.partition));
+    let mut outputs = setup.outputs_of(focus.group);
+    let Some(output) = outputs.find(|output| topic.is_some_and(|topic| topic.topic() == setup.topics[*output].name))
+    else {
+        return Vec::new();
     };
-    let mut outputs = outputs().filter(|(id, _)| gets_results(id.index));
+    let results = part.batches.iter().flat_map(|entry| results_of(entry, output, focus));
+    results.map(|record| (output, record)).collect()
+}
+
+/// Why the records of this input partition need not have one result each: that partition, a partition of its results,
+/// or the log of one of the group's two coordinators has lost records. With `transaction.version` 1, also a late
+/// request of one of the group's producers. The same counts for its retries and dead letters.
+pub(crate) fn waiver(input: PartitionId, history: &History, focus: Focus) -> Option<Waiver> {
+    let (setup, group) = (focus.setup(), focus.group());
+    let keeps_index = group.application.stream.operation == Operation::None && !group.application.sends_on();
+    let of_output = |output: usize| {
+        let partitions = || history.topic(&setup.topics[output].name);
+        let is_hashed = !keeps_index || setup.source_name(focus.group, focus.topic, output).is_some();
+        let index = usize::from(input.index) % partitions().count().max(1);
+        let mut own = partitions().filter(|(id, _)| is_hashed || usize::from(id.index) == index);
+        own.find_map(|(_, output)| output.loss())
+    };
+    let of_role = |role| {
+        let topic = focus.topic_for(role);
+        let of_topic = history.topic(&topic).find_map(|(_, own)| own.transaction_waiver());
+        of_topic.or_else(|| history.commit_waiver(&group.name_for(role), focus.world()))
+    };
     history
         .transaction_waiver(input)
-        .or_else(|| outputs.find_map(|(_, output)| output.loss()))
-        .or_else(|| history.commit_waiver(focus.group().name(), moment.world))
+        .or_else(|| setup.outputs_of(focus.group).find_map(of_output))
+        .or_else(|| history.commit_waiver(group.name(), focus.world()))
+        .or_else(|| group.side_roles().into_iter().find_map(of_role))
 }

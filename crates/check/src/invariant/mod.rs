@@ -12,7 +12,7 @@ mod consumers_notice_truncation;
 mod consumers_stay;
 mod coordinator_loads_commits;
 mod effects_once;
-mod exactly_once;
+pub(super) mod exactly_once;
 mod fenced_in_no_isr;
 mod fenced_writes_abort;
 mod high_watermark_monotonic;

@@ -2,7 +2,7 @@
 
 use super::commits::{Commit, Commits};
 use crate::{Broken, Invariant, Moment, PartitionHistory, Waiver};
-use partitura_engine::apps::application::{CommitStrategy, Guarantee};
+use partitura_engine::apps::application::CommitStrategy;
 use partitura_engine::base::{GroupId, Intervals, KeyId, NodeId, Offset, PartitionId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
@@ -24,7 +24,7 @@ pub(super) struct Rule {
     done: BTreeMap<(GroupId, PartitionId), Intervals>,
     /// The original positions of records that a consumer has sent on.
     from: BTreeMap<(NodeId, KeyId, u32), Vec<(PartitionId, Offset)>>,
-    /// The records that each application with exactly-once has processed in its open transaction.
+    /// The records that each application with exactly-once has processed or sent on in its open transaction.
     in_transaction: BTreeMap<u8, Vec<(PartitionId, Offset)>>,
 }
 
@@ -33,6 +33,17 @@ impl Rule {
         let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
         let done = self.done.entry((group.clone(), partition)).or_default();
         done.add(narrow(from)..narrow(to));
+    }
+
+    /// Counts a record that a consumer has processed or stored in another topic. In a transaction, it counts later.
+    fn finish(&mut self, (node, group): (NodeId, &GroupId), partition: PartitionId, offset: Offset, moment: &Moment) {
+        let app = moment.world.consumer_app(node.number());
+        if app.is_some_and(|app| app.config().application.has_transactions()) {
+            let work = self.in_transaction.entry(node.number()).or_default();
+            work.push((partition, offset));
+        } else {
+            self.mark(group, partition, offset, offset + 1);
+        }
     }
 
     /// Counts the work of a transaction that the application commits, and drops that of any other.
@@ -83,13 +94,10 @@ impl Invariant for Rule {
                 continue;
             };
             match event.fact {
-                Fact::RecordProcessed { partition, offset, .. } if has_transactions(event.node, moment) => {
-                    let work = self.in_transaction.entry(event.node.number()).or_default();
-                    work.push((partition, offset));
+                Fact::RecordProcessed { partition, offset, .. } => {
+                    self.finish((event.node, group), partition, offset, moment);
                 }
-                Fact::RecordProcessed { partition, offset, .. } | Fact::RecordSkipped { partition, offset, .. } => {
-                    self.mark(group, partition, offset, offset + 1);
-                }
+                Fact::RecordSkipped { partition, offset, .. } => self.mark(group, partition, offset, offset + 1),
                 Fact::OffsetsSkipped { partition, from, to } => self.mark(group, partition, from, to),
                 Fact::RecordSentOn {
                     partition,
@@ -104,7 +112,7 @@ impl Invariant for Rule {
                 Fact::RecordStoredOn { subject, sequence, .. } => {
                     let from = self.from.get_mut(&(event.node, subject, sequence));
                     if let Some((partition, offset)) = from.filter(|from| !from.is_empty()).map(|from| from.remove(0)) {
-                        self.mark(group, partition, offset, offset + 1);
+                        self.finish((event.node, group), partition, offset, moment);
                     }
                 }
                 Fact::CopyFailed {
@@ -158,12 +166,6 @@ fn may_skip_to(group: &str, partition: PartitionId, moment: &Moment) -> Offset {
         return Offset::MAX;
     }
     history.map_or(0, PartitionHistory::deleted_before)
-}
-
-fn has_transactions(consumer: NodeId, moment: &Moment) -> bool {
-    let group = moment.world.application_of(consumer);
-    let application = group.map(|group| &moment.world.setup().groups[group].application);
-    application.is_some_and(|own| own.guarantee == Guarantee::ExactlyOnce && !own.output_topic.is_empty())
 }
 
 fn commits_after_processing(group: &str, moment: &Moment) -> bool {

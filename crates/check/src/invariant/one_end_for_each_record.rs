@@ -54,13 +54,18 @@ impl Rule {
         }
     }
 
-    /// Handles a taken dead letter. Earlier ones that the consumer already holds are not taken again.
+    /// Handles a taken dead letter. Earlier ones that the consumer already holds are not taken again. Markers can lie
+    /// between them.
     fn take(&mut self, node: NodeId, (partition, offset): (PartitionId, Offset)) {
         let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
         let taken = self.taken.entry((node, partition)).or_default();
         if let Some(next) = self.next.get_mut(&(node, partition)) {
-            while *next < offset && taken.contains(narrow(*next)) {
-                *next += 1;
+            while *next < offset {
+                match self.gaps.get(&(node, partition, *next)) {
+                    Some(to) => *next = *to,
+                    None if taken.contains(narrow(*next)) => *next += 1,
+                    None => break,
+                }
             }
         }
         taken.add(narrow(offset)..narrow(offset) + 1);
@@ -165,6 +170,13 @@ impl Invariant for Rule {
             let NodeId::Consumer(_) = event.node else { continue };
             if matches!(event.fact, Fact::RecordProcessed { .. } | Fact::RecordSkipped { .. }) {
                 moment.count();
+            }
+            // After a failed copy in a transaction, the consumer goes back with the abort, which sets its position.
+            let app = || moment.world.consumer_app(event.node.number());
+            if matches!(event.fact, Fact::CopyFailed { .. })
+                && app().is_some_and(|app| app.config().application.has_transactions())
+            {
+                continue;
             }
             self.note(event.node, event.fact).map_err(|(partition, message)| {
                 let name = moment.name_of(partition);

@@ -1,8 +1,9 @@
 //! An application with exactly-once loses no result.
 
 use super::exactly_once::{RecordId, is_input, results_in, waiver};
+use crate::history::transactions::Part;
 use crate::{Broken, GroupInvariant, Moment, Waiver};
-use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::apps::application::{FailurePolicy, Role};
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
@@ -12,29 +13,70 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// **With `exactly_once_v2`, each record below the group's committed offset has a committed result** (KIP-98, KIP-447).
 /// Offsets and results come from the logs, so work in an aborted transaction counts for nothing. The marker of a result
-/// can come after that of its offset, and must then commit too.
+/// can come after that of its offset, and must then commit too. With several outputs, each one has the result. A record
+/// that has failed has a committed copy in a later retry topic or among the dead letters instead, and the groups of the
+/// retry topics are held to the same rule.
 ///
 /// Holds unless [`waiver`] has a reason. A record needs no result if the failure policy has skipped it, if it was
 /// removed before the group came to it, or if it is before the place at which the group was told to start.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
-    /// The records with a committed result, and those that the policy has skipped.
-    settled: BTreeSet<RecordId>,
+    /// What the group has committed for each record.
+    committed: BTreeSet<(Written, RecordId)>,
+    /// The records that the policy has skipped.
+    skipped: BTreeSet<RecordId>,
     /// The offset up to which the input was looked at.
     next: BTreeMap<PartitionId, Offset>,
     /// The records below a committed offset whose result is in an open transaction.
     owed: Vec<(PartitionId, Offset, RecordId)>,
 }
 
+/// What a group writes for a record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Written {
+    /// A result, in the topic with that index.
+    Result(usize),
+    /// A copy, in the topic with that [`stage`].
+    Copy(usize),
+}
+
+/// The place of a partition's topic on the way of a record that fails, with the role that reads it: 0 for the focused
+/// topic, then its retry topics, then its dead letters.
+fn stage(partition: PartitionId, moment: &Moment, focus: Focus) -> Option<(usize, Role)> {
+    let topic = moment.history.partition(partition)?.topic();
+    let roles = [Role::Main].into_iter().chain(focus.group().side_roles());
+    roles.enumerate().find(|(_, role)| focus.topic_for(*role) == topic)
+}
+
+/// The group's results and copies in the part of a transaction.
+fn written_in(part: &Part, moment: &Moment, focus: Focus) -> Vec<(Written, RecordId)> {
+    if let Some((stage @ 1.., _)) = stage(part.partition, moment, focus) {
+        let copies = part.batches.iter().flat_map(|entry| entry.batch.records());
+        return copies
+            .map(|copy| (Written::Copy(stage), (copy.subject, copy.sequence)))
+            .collect();
+    }
+    let results = results_in(part, moment, focus).into_iter();
+    results
+        .map(|(output, record)| (Written::Result(output), record))
+        .collect()
+}
+
+/// Whether a record of that stage has a result in each output, or a copy in a later stage.
+fn is_finished(stage: usize, focus: Focus, has: impl Fn(Written) -> bool) -> bool {
+    let mut later = stage + 1..=focus.group().side_roles().len();
+    let mut outputs = focus.setup().outputs_of(focus.group);
+    outputs.all(|output| has(Written::Result(output))) || later.any(|stage| has(Written::Copy(stage)))
+}
+
 impl Rule {
     fn note_events(&mut self, moment: &Moment, focus: Focus) {
         let group = focus.group();
+        let skips = group.application.policy != FailurePolicy::Stop && !group.application.has_dead_letters();
         for event in moment.events() {
             match event.fact {
-                Fact::RecordSkipped { subject, sequence, .. }
-                    if group.application.policy == FailurePolicy::Skip && focus.is_of_group(event) =>
-                {
-                    self.settled.insert((subject, sequence));
+                Fact::RecordSkipped { subject, sequence, .. } if skips && focus.is_of_group(event) => {
+                    self.skipped.insert((subject, sequence));
                 }
                 Fact::PositionSet { partition, offset, .. } if focus.is_of_group(event) => {
                     let may_skip = group.consumer.auto_offset_reset == Some(OffsetSpec::Latest)
@@ -72,16 +114,26 @@ impl GroupInvariant for Rule {
             return Ok(());
         }
         for (part, _) in transactions.ended.iter().filter(|(_, marker)| marker.commit) {
-            self.settled.extend(results_in(part, moment, focus));
+            self.committed.extend(written_in(part, moment, focus));
         }
         let name = focus.group().name();
-        for (_, partition, offset) in commits.iter().filter(|(group, ..)| **group == *name) {
-            self.note_commit(*partition, *offset, moment, focus);
+        for (group, partition, offset) in commits {
+            // A dead letter is sent back without a transaction.
+            let role = stage(*partition, moment, focus).filter(|(_, role)| *role != Role::DeadLetter);
+            if role.is_some_and(|(_, role)| **group == *focus.group().name_for(role)) {
+                self.note_commit(*partition, *offset, moment, focus);
+            }
         }
         for (partition, offset, record) in std::mem::take(&mut self.owed) {
-            let (has_result, waiver) = (self.settled.contains(&record), waiver(partition, moment, focus));
-            let mut open = transactions.open().flat_map(|part| results_in(part, moment, focus));
-            if !has_result && waiver.is_none() && open.any(|result| result == record) {
+            let stage = stage(partition, moment, focus).map_or(0, |(stage, _)| stage);
+            let is_committed = |written| self.committed.contains(&(written, record));
+            let is_open = |written| {
+                let mut open = transactions.open();
+                open.any(|part| written_in(part, moment, focus).contains(&(written, record)))
+            };
+            let has_result = self.skipped.contains(&record) || is_finished(stage, focus, is_committed);
+            let waiver = waiver(partition, moment.history, focus);
+            if !has_result && waiver.is_none() && is_finished(stage, focus, |own| is_committed(own) || is_open(own)) {
                 self.owed.push((partition, offset, record));
                 continue;
             }

@@ -8,16 +8,17 @@ use partitura_engine::sim::Focus;
 use partitura_engine::trace::Fact;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// **With `exactly_once_v2` no result is committed twice** (KIP-447), whichever member of the group wrote it: a record
-/// has at most as many committed results as the input has copies of it. Holds unless [`waiver`] has a reason. No storm
-/// moves the offsets of such a group back.
+/// **With `exactly_once_v2` no result is committed twice** (KIP-447), whichever member of the group or consumer of
+/// its retries wrote it: in each output, a record has at most as many committed results as the input has copies of it.
+/// Holds unless [`waiver`] has a reason. No storm moves the offsets of such a group back.
 #[derive(Debug, Default)]
 pub(super) struct Rule {
     /// Where each record is in the input.
     inputs: BTreeMap<RecordId, Vec<(PartitionId, Offset)>>,
     /// The offset up to which the input was read.
     read: BTreeMap<PartitionId, Offset>,
-    results: BTreeMap<RecordId, usize>,
+    /// By the index of their topic, and by their record.
+    results: BTreeMap<(usize, RecordId), usize>,
     /// The positions that retention had deleted.
     deleted: BTreeMap<PartitionId, Offset>,
     /// Where `auto.offset.reset` has then moved a consumer back. A new leader's log can start earlier than the old
@@ -57,7 +58,12 @@ impl Rule {
         }
     }
 
-    fn count_result(&mut self, record: RecordId, moment: &Moment, focus: Focus) -> Result<(), Broken> {
+    fn count_result(
+        &mut self,
+        (output, record): (usize, RecordId),
+        moment: &Moment,
+        focus: Focus,
+    ) -> Result<(), Broken> {
         let copies = self.inputs.get(&record).map_or(&[][..], Vec::as_slice);
         let is_read = |(id, offset): &&(PartitionId, Offset)| {
             let history = moment.history.partition(*id);
@@ -68,13 +74,13 @@ impl Rule {
         };
         let inputs = copies.iter().filter(is_read).count();
         let of_copy = |(id, _): &(PartitionId, Offset)| {
-            waiver(*id, moment, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
+            waiver(*id, moment.history, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
         };
         let waiver = match copies {
             [] => moment.history.topic_loss(&focus.topic().name),
             _ => copies.iter().find_map(of_copy),
         };
-        let results = self.results.entry(record).or_default();
+        let results = self.results.entry((output, record)).or_default();
         *results += 1;
         if moment.applies(waiver) && *results > inputs {
             return Err(Broken::new(format!(
@@ -94,7 +100,9 @@ impl GroupInvariant for Rule {
         let ended = moment.history.transactions().ended.iter();
         for (part, _) in ended.filter(|(_, marker)| marker.commit) {
             self.read_input(moment, focus);
-            results_in(part, moment, focus).try_for_each(|record| self.count_result(record, moment, focus))?;
+            for result in results_in(part, moment, focus) {
+                self.count_result(result, moment, focus)?;
+            }
         }
         Ok(())
     }

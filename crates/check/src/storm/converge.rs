@@ -52,7 +52,8 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
                 topic.groups().filter(catches_up).find_map(|focus| {
                     let reads_count = reads_count(focus, checker);
                     unread(focus, &view, reads_count)
-                        .or_else(|| unretried(focus, reads_count))
+                        // The last offset of a transaction is its marker.
+                        .or_else(|| unretried(focus, reads_count || focus.group().application.has_transactions()))
                         .filter(|_| !is_incomplete(focus, checker))
                         .or_else(|| unmerged(focus))
                 })
@@ -91,7 +92,7 @@ fn undeleted(topic: Focus, checker: &Checker) -> Option<String> {
 }
 
 /// Why a group may never catch up with a topic.
-fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
+pub(super) fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
     // A schema is lost with the records of the registry's topic.
     let waits_for_schema = focus.own_apps().any(|(_, app)| app.waits_for_schema());
     // The application's store of keys still has a record that is lost, or whose consumer ended before it learned that
@@ -115,12 +116,13 @@ fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
 /// comes. A truncation leaves them if it ends where the cleaner has removed records
 /// (`findings/truncated-log-ends-without-a-batch.sh`).
 fn gap_at_the_end(focus: Focus, checker: &Checker) -> Option<Waiver> {
-    let topics = [&focus.topic().name, &focus.group().application.output_topic];
+    let changelog = focus.group().application.output_topics().next();
+    let topics = [Some(focus.topic().name.as_str()), changelog];
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     replicas.find_map(|(id, replica)| {
         let (log, history) = (&replica.log, checker.history().partition(id)?);
         let has_gap = log.end() > log.start() && stored_at(replica, log.end() - 1).is_none();
-        let is_read = replica.is_leader() && topics.iter().any(|topic| *topic == history.topic());
+        let is_read = replica.is_leader() && topics.contains(&Some(history.topic()));
         history
             .loss()
             .filter(|_| is_read && has_gap && history.script().log.cleanup.compact)
@@ -128,15 +130,20 @@ fn gap_at_the_end(focus: Focus, checker: &Checker) -> Option<Waiver> {
 }
 
 /// Why a group may wait for a transaction that no coordinator ends, because its state or its marker was lost. The
-/// transaction is in the group's input, among its offsets, or in a changelog that it restores.
+/// transaction is in the group's input, among its offsets, in its retries, or in a topic that it restores from.
 fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let (group, history) = (focus.group(), checker.history());
-    let has_output = !group.application.output_topic.is_empty();
-    let offsets = partition_of(group.name(), OFFSETS_TOPIC, focus.authoritative_image());
+    let (application, offsets) = (&group.application, Vec::from_iter(logs_of(focus)));
+    let beside: Vec<String> = group
+        .side_roles()
+        .into_iter()
+        .map(|role| focus.topic_for(role))
+        .collect();
     let waits_for = |id: PartitionId, partition: &PartitionHistory| {
-        partition.topic() == focus.topic().name && reads_committed(group)
-            || has_output && Some(id) == offsets
-            || group.application.stream.is_stateful() && partition.topic() == group.application.output_topic
+        partition.topic() == focus.topic().name && (reads_committed(group) || application.stream.is_stateful())
+            || application.has_output() && offsets.contains(&id)
+            || beside.iter().any(|topic| topic == partition.topic())
+            || application.stream.is_stateful() && application.output_topics().next() == Some(partition.topic())
     };
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     replicas.find_map(|(id, replica)| {
@@ -309,11 +316,7 @@ fn unread(world: Focus, view: &ClusterView, reads_count: bool) -> Option<String>
 /// commit again. So the committed offset may stay behind when commits were lost, timed out or were overtaken by an
 /// older one, when a consumer was reset to the end of an empty partition, and when the last offsets have no records.
 fn reads_count(world: Focus, checker: &Checker) -> bool {
-    let is_output = world
-        .setup()
-        .groups
-        .iter()
-        .any(|group| group.application.output_topic == world.topic().name);
+    let is_output = world.setup().writers_of(world.topic).next().is_some();
     let has_gaps =
         is_output || world.topic().log != LogConfig::default() || !world.topic().producer.transactional_id.is_empty();
     let script = checker.history().script().topic(&world.topic().name);

@@ -5,7 +5,7 @@ use super::applications::Applications;
 use super::groups::Groups;
 use super::keys::Keys;
 use super::sharing::Sharing;
-use super::{Storm, aim, clients, faults, logs, machines, removals, retries, systems, timestamps, topics};
+use super::{Storm, aim, clients, faults, logs, machines, pipelines, removals, retries, systems, timestamps, topics};
 use partitura_engine::apps::workload::{KeyRule, Rate};
 use partitura_engine::assignor::Strategy;
 use partitura_engine::base::{Micros, Random};
@@ -130,6 +130,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     logs::add(&mut setup, calm_us, &mut faults);
     topics::add(&mut setup, calm_us, &mut faults);
     systems::add(&mut setup, calm_us, &mut faults);
+    pipelines::add(&mut setup, calm_us, &mut faults);
     machines::add(&mut setup, calm_us, &mut faults);
     clients::add(&mut setup, calm_us, &mut faults);
     timestamps::add(&mut setup);

@@ -35,7 +35,8 @@ pub(super) fn add(setup: &mut Setup) {
                 set(setup, &name, limit, &TOO_SMALL);
             }
         }
-        if setup.groups[group].application.sends_on() && draw.percent(6) {
+        let application = &setup.groups[group].application;
+        if application.sends_on() && !application.has_output() && draw.percent(6) {
             set(setup, &name, "retry.producer", &format!("max.request.size:{TOO_SMALL}"));
         }
     }

@@ -1,5 +1,6 @@
 //! What the systems around Kafka promise when a storm is over.
 
+use super::results::{unwritten, wrong_total};
 use crate::{Checker, Waiver};
 use partitura_engine::apps::application::{Guarantee, Operation, Restore};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, OtherConsumer, ServiceWrites};
@@ -22,7 +23,13 @@ pub(super) fn unsettled(world: &World, checker: &Checker) -> Option<String> {
         })
         .or_else(|| disagreement(world, checker))
         .or_else(|| unmirrored(world, checker))
-        .or_else(|| groups.find_map(|focus| miscounted(focus, checker)))
+        .or_else(|| {
+            groups.find_map(|focus| {
+                miscounted(focus, checker)
+                    .or_else(|| wrong_total(focus, checker))
+                    .or_else(|| unwritten(focus, checker))
+            })
+        })
 }
 
 /// Why one of these topics may lack committed records.
@@ -103,7 +110,7 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
     let has_changelog = application.stream.restore == Restore::Changelog;
     let is_promised = !has_changelog || application.guarantee == Guarantee::ExactlyOnce;
     let history = checker.history();
-    let mut changelog = history.topic(&application.output_topic);
+    let mut changelog = history.topic(application.output_topics().next().unwrap_or_default());
     let waiver = (!is_promised)
         .then_some(Waiver::Settings)
         .or_else(|| history.topic_loss(&focus.topic().name))
@@ -114,7 +121,7 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
 }
 
 /// A consumer whose `poll()` threw has stopped for good.
-fn has_consumer(group: Option<Focus>) -> bool {
+pub(super) fn has_consumer(group: Option<Focus>) -> bool {
     let runs = |group: Focus| {
         group
             .own_apps()

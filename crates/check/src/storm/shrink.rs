@@ -105,7 +105,7 @@ impl Search<'_> {
         let (producer, consumer) = (ProducerConfig::default(), ConsumerConfig::default());
         self.groups(|group| group.consumers = 0);
         self.groups(|group| group.consumers = group.consumers.min(1));
-        self.topics(|topic| topic.producers = 1);
+        self.topics(|topic| topic.producers = topic.producers.min(1));
         self.topics(|topic| topic.partitions = 1);
         self.setup(|setup| setup.broker.groups.offsets_topic_partitions = 1);
         self.groups(|group| group.consumer.rack = consumer.rack.clone());

@@ -1,0 +1,220 @@
+//! What the outputs of applications have when a storm is over.
+
+use super::converge::standstill;
+use super::settled::has_consumer;
+use crate::checker::reads_committed;
+use crate::history::History;
+use crate::invariant::exactly_once::{RecordId, is_input, results_of, waiver};
+use crate::{Checker, Waiver};
+use partitura_engine::apps::application::{FailurePolicy, Operation};
+use partitura_engine::apps::consumer_app::Windows;
+use partitura_engine::base::{KeyId, NodeId, Offset};
+use partitura_engine::log::{LogEntry, Timestamp};
+use partitura_engine::sim::Focus;
+use std::collections::BTreeMap;
+
+/// Counts by the start of their window and their subject.
+type Totals = BTreeMap<(Timestamp, KeyId), u32>;
+
+/// The batches of a topic that are committed and not aborted.
+fn batches<'h>(topic: &'h str, history: &'h History) -> impl Iterator<Item = &'h LogEntry> {
+    history.topic(topic).flat_map(|(_, own)| {
+        let all = own.committed_between(0, Offset::MAX);
+        all.filter(|entry| !own.removal().is_aborted(entry))
+    })
+}
+
+/// An application that skips no record has written a result for each one to each output, with any guarantee. That
+/// includes the records that went through its retry topics, and the dead letters that were sent back. With
+/// transactions, all outputs have the same results.
+pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
+    let (application, history, setup) = (&focus.group().application, checker.history(), focus.setup());
+    let skips = application.policy != FailurePolicy::Stop && !application.has_dead_letters();
+    if !application.has_output() || application.stream.is_stateful() || skips || !is_at_work(focus) {
+        return None;
+    }
+    let inputs = || history.topic(&focus.topic().name);
+    let why = inputs().find_map(|(id, _)| waiver(id, history, focus));
+    let why = why
+        .or_else(|| standstill(focus, checker))
+        .or_else(|| removal(focus, history));
+    if !checker.applies("results-are-complete", why) {
+        return None;
+    }
+    let mut first = None;
+    for output in setup.outputs_of(focus.group) {
+        let (group, topic) = (focus.group().name(), &setup.topics[output].name);
+        let mut results: Vec<RecordId> = batches(topic, history)
+            .flat_map(|entry| results_of(entry, output, focus))
+            .collect();
+        results.sort_unstable();
+        let read = inputs().flat_map(|(_, own)| {
+            let all = own.committed_between(0, Offset::MAX);
+            all.filter(move |entry| is_input(entry, own, focus))
+        });
+        let mut records = read.flat_map(|entry| entry.batch.records());
+        if let Some(record) = records.find(|record| results.binary_search(&(record.subject, record.sequence)).is_err())
+        {
+            let (subject, sequence) = (focus.dictionary().key_text(record.subject), record.sequence);
+            return Some(format!(
+                "{group} has written no result of {subject}#{sequence} to {topic}"
+            ));
+        }
+        if application.has_transactions() && *first.get_or_insert_with(|| results.clone()) != results {
+            return Some(format!(
+                "{group} has committed other results to {topic} than to its first output"
+            ));
+        }
+    }
+    None
+}
+
+/// Whether the group has a consumer for its topic, for each retry topic, and for its dead letters.
+fn is_at_work(focus: Focus) -> bool {
+    let runs = |role| {
+        let group = focus.group().name_for(role);
+        let mut apps = focus.world().consumer_apps_of(&group);
+        apps.any(|(number, _)| focus.is_there(NodeId::Consumer(number)))
+    };
+    has_consumer(Some(focus)) && focus.group().side_roles().into_iter().all(runs)
+}
+
+/// Why records may be gone before the group has read them, or why it may have no topic to write to.
+fn removal(focus: Focus, history: &History) -> Option<Waiver> {
+    let names = [focus.topic().name.as_str()].into_iter();
+    let mut topics = names.chain(focus.group().application.output_topics());
+    let mut inputs = history.topic(&focus.topic().name);
+    (topics.any(|topic| history.script().topic(topic).is_deleted))
+        .then_some(Waiver::DeletedTopic)
+        .or_else(|| {
+            inputs
+                .any(|(_, own)| own.deleted_before() > 0)
+                .then_some(Waiver::Removed)
+        })
+}
+
+/// A merge has the exact total of each subject and window, if its counts are written in transactions and it reads only
+/// committed ones. With `exactly_once_v2`, these totals are also its last results. At least once promises nothing: a
+/// consumer that has lost its partition can write an older count after a newer one.
+pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
+    let (application, history, setup) = (&merge.group().application, checker.history(), merge.setup());
+    let count_at = |group| merge.world().on(setup.topics_of(group)[0], group);
+    let counts = || setup.writers_of(merge.topic).map(count_at);
+    let is_merge = application.stream.operation == Operation::Merge;
+    if !is_merge || !counts().chain([merge]).all(|step| has_consumer(Some(step))) {
+        return None;
+    }
+    let of_step = |step: Focus| {
+        let outputs = step.group().application.output_topics();
+        let topics = outputs.chain([step.topic().name.as_str()]);
+        (topics.flat_map(|topic| history.topic(topic)))
+            .find_map(|(_, own)| own.transaction_waiver())
+            .or_else(|| history.commit_waiver(step.group().name(), step.world()))
+            .or_else(|| standstill(step, checker))
+            .or_else(|| removal(step, history))
+    };
+    let is_promised = reads_committed(merge.group()) && counts().all(|own| own.group().application.has_transactions());
+    let why = (!is_promised).then_some(Waiver::Settings);
+    if !checker.applies(
+        "totals-are-exact",
+        why.or_else(|| counts().chain([merge]).find_map(of_step)),
+    ) {
+        return None;
+    }
+    let (name, windows) = (merge.group().name(), Windows::new(&setup.stream_of(merge.group)));
+    let mut right = Totals::new();
+    counts().for_each(|count| add_records(count, windows, history, &mut right));
+    let running = merge
+        .own_apps()
+        .filter(|(number, _)| merge.is_there(NodeId::Consumer(*number)));
+    let stores = running.flat_map(|(_, app)| app.stores());
+    if stores.flat_map(|store| store.counts.clone()).collect::<Totals>() != right {
+        return Some(format!("{name} has other totals than its counts have records"));
+    }
+    let mut outputs = application.output_topics().filter(|_| application.has_transactions());
+    let wrong = outputs.find(|topic| last_totals(topic, windows, history) != right)?;
+    Some(format!(
+        "the last totals that {name} has committed to {wrong} are wrong"
+    ))
+}
+
+/// Adds the records that a count must count. Kafka Streams drops those without a key (the story `count-without-key`).
+fn add_records(count: Focus, windows: Windows, history: &History, totals: &mut Totals) {
+    let needs_key = count.group().application.stream.is_kafka_streams();
+    for entry in batches(&count.topic().name, history) {
+        let records = entry.batch.records().iter().enumerate();
+        for (place, record) in records.filter(|(_, record)| record.key.is_some() || !needs_key) {
+            let window = windows.start_of(entry.batch.timestamp_at(place));
+            *totals.entry((window, record.subject)).or_default() += 1;
+        }
+    }
+}
+
+fn last_totals(topic: &str, windows: Windows, history: &History) -> Totals {
+    let mut totals = Totals::new();
+    for entry in batches(topic, history) {
+        for (place, total) in entry.batch.records().iter().enumerate() {
+            let window = windows.start_of(entry.batch.timestamp_at(place));
+            totals.insert((window, total.subject), total.sequence);
+        }
+    }
+    totals
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::storm::{Storm, Theme, play};
+    use partitura_engine::setup::{ScopedSetting, Setup, parse_action};
+
+    /// What is wrong after a run in which `app` (c1) writes `results`, and `next` (c2) reads that.
+    fn finding(settings: &[(&str, &str)], action: Option<&str>) -> Option<String> {
+        let mut calm_setup = Setup::new(1, "orders");
+        let usual = [
+            ("partitions", "1"),
+            ("own.keys", "anna,ben"),
+            ("rate", "10"),
+            ("group.id", "app"),
+            ("consumers", "1"),
+            ("max.poll.records", "2"),
+            ("processing.guarantee", "exactly_once_v2"),
+            ("more.topics", "results"),
+            ("more.groups", "next:1"),
+            ("results/producers", "0"),
+            ("app/output.topic", "results"),
+            ("next/group.topics", "results"),
+        ];
+        for (name, value) in usual.iter().chain(settings) {
+            let setting = ScopedSetting::named(name).unwrap();
+            setting.apply(value, &mut calm_setup).unwrap();
+        }
+        let storm = Storm {
+            theme: Theme::Mixed,
+            calm_setup,
+            faults: Vec::from_iter(action.map(|text| (9_000_000, parse_action(text).unwrap()))),
+            calm_us: 8_000_000,
+            until_us: 30_000_000,
+        };
+        play(&storm).violation.map(|violation| violation.to_string())
+    }
+
+    #[test]
+    fn a_record_without_a_result_is_noticed() {
+        let slow = [("app/processing.ms", "200")];
+        assert_eq!(finding(&slow, None), None);
+        let found = finding(&slow, Some("seek:c1:latest")).unwrap();
+        assert!(found.contains("app has written no result of"), "{found}");
+    }
+
+    #[test]
+    fn a_total_that_lacks_a_count_is_noticed() {
+        let steps = [
+            ("key", "salt:4"),
+            ("app/stream.operation", "count"),
+            ("next/stream.operation", "merge"),
+            ("next/processing.ms", "250"),
+        ];
+        assert_eq!(finding(&steps, None), None);
+        let found = finding(&steps, Some("seek:c2:latest")).unwrap();
+        assert!(found.contains("next has other totals"), "{found}");
+    }
+}
