@@ -7,7 +7,7 @@ use partitura_engine::observe::Measure;
 fn a_topic_without_producers_ignores_the_rate_of_the_others() {
     let settings = [("more.topics", "invoices,audit"), ("invoices/producers", "0")];
     let world = play(1, &settings, &[], 5_000);
-    let rates: Vec<u32> = world.topics().map(|topic| topic.rate()).collect();
+    let rates: Vec<u32> = world.topics().map(partitura_engine::sim::Focus::rate).collect();
     assert_eq!(rates, [10, 0, 10]);
     let have_records = ["orders", "invoices", "audit"].map(|topic| !committed(&world, topic).is_empty());
     assert_eq!(have_records, [true, false, true]);

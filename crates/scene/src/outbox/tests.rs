@@ -3,9 +3,9 @@ use crate::drawing::{Drawing, DrawingRequest};
 use crate::flow::tests::{SIZES, WIDE, go_to, open};
 use crate::flow::{Animated, Motion, Sprites};
 use crate::shown::ShownRun;
+use partitura_run::Side;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
-use partitura_run::Side;
 
 fn outbox(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Outbox, WIDE)

@@ -159,7 +159,7 @@ mod tests {
                 .steps
                 .iter()
                 .flat_map(|step| &step.control)
-                .flat_map(|control| control.values());
+                .flat_map(partitura_lesson::Control::values);
             let of_controls = values
                 .flat_map(|value| &value.effects)
                 .filter_map(|effect| match effect {

@@ -252,7 +252,7 @@ fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
         match look.severity {
             Some(severity) => card.shapes.extend(cross_sign(centre, radius, severity.into())),
             None if look.status.runs() && look.has_partitions => {
-                card.shapes.push(Ink::Ok.stroke(0.3 * radius).circle(centre, radius))
+                card.shapes.push(Ink::Ok.stroke(0.3 * radius).circle(centre, radius));
             }
             None => card.shapes.push(Ink::Faint.stroke(1.0).dashed().circle(centre, radius)),
         }
