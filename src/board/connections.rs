@@ -51,7 +51,7 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
 fn begin(context: &RunContext, id: &PartId, direction: Direction) {
     let offers = context.read().playback.run().plan().offers(id, direction);
     change_card(context, |card| {
-        (card.offers, card.problem) = (Some((direction, offers.into())), None)
+        (card.offers, card.problem) = (Some((direction, offers.into())), None);
     });
 }
 

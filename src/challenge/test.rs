@@ -5,7 +5,7 @@ use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped};
 use futures::future::try_join_all;
 use partitura_run::Plan;
 use partitura_run::job::SentDesign;
-use partitura_run::judge::{Design, Examination, Replay};
+use partitura_run::judge::{Design, Examination, Replay, TroubleOutcome};
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Dispatch, Store};
@@ -65,19 +65,18 @@ pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
 
 /// Plays runs until none is left.
 async fn work(store: &Dispatch<TestState>, design: &SentDesign) -> Result<(), String> {
-    let (mut worker, mut seed) = (JobWorker::start().await?, None);
+    let mut worker = JobWorker::start().await?;
+    let mut outcome: Option<TroubleOutcome> = None;
     loop {
         let mut next = None;
-        store.reduce_mut(|state| next = state.test.as_mut().and_then(|test| test.examination.next_run(seed)));
-        let Some(run) = next else { return Ok(()) };
-        seed = Some(run.seed);
-        let outcome = worker.examine(design, run).await?;
         store.reduce_mut(|state| {
-            state
-                .test
-                .as_mut()
-                .map(|test| test.examination.add(outcome))
-                .unwrap_or_default()
+            if let Some(Test { examination, .. }) = &mut state.test {
+                let seed = outcome.as_ref().map(|outcome| outcome.run.seed);
+                outcome.into_iter().for_each(|outcome| examination.add(outcome));
+                next = examination.next_run(seed);
+            }
         });
+        let Some(run) = next else { return Ok(()) };
+        outcome = Some(worker.examine(design, run).await?);
     }
 }

@@ -81,7 +81,7 @@ pub(super) fn SettingsPanel() -> Html {
     let run = page.run(page.playback.on().shown());
     let lesson = use_memo((page.counts.intents, values.clone()), |_| LessonSettings::from_run(run));
     let on_variant = use_callback(context.clone(), |trial, context| {
-        super::result::try_with(context, trial)
+        super::result::try_with(context, trial);
     });
     let on_intent = use_callback(context.clone(), |intent, context| context.execute(intent));
     html! {

@@ -35,7 +35,7 @@ pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
     let on_choice = use_memo(side, |side| {
         let places = places.clone();
         context.callback_of(*side, move |context, choice| {
-            choose_on_board(context, choice, places.borrow().clone())
+            choose_on_board(context, choice, places.borrow().clone());
         })
     });
     let dots = use_memo(side, |&side| {
