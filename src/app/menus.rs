@@ -61,6 +61,9 @@ fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
         MenuOf::Lessons => {
             let id = page.playback.run().scenario().id.as_str();
             let mut menu = menu::lessons(Some(id).filter(|_| page.origin.is_none()));
+            // The editor writes steps, and a challenge has none.
+            menu.entries
+                .retain(|entry| entry.does != MenuAction::EditCopy || !page.is_challenge());
             // The person's files come first, because the menu is long.
             let open_file = page.origin.as_ref().and_then(|origin| origin.file.as_deref());
             menu.entries.splice(0..0, file_entries(open_file));

@@ -13,7 +13,8 @@ use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
-use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, question_of};
+use partitura_lesson::challenge::CHALLENGES;
+use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, Scenario, question_of};
 use partitura_run::format::shortened;
 use partitura_run::trouble::is_cut_off;
 use partitura_run::view_id::ViewId;
@@ -399,6 +400,14 @@ pub fn lessons(open: Option<&str>) -> Menu {
             )
         })
         .collect();
+    for (place, (id, _)) in CHALLENGES.into_iter().enumerate() {
+        let title = Scenario::built_in(id).map(|challenge| challenge.title);
+        entries.push(Entry {
+            current: open == Some(id),
+            heading: (place == 0).then_some("Challenges"),
+            ..entry(title.unwrap_or_default(), "", MenuAction::Open(id))
+        });
+    }
     entries.push(Entry {
         heading: Some("On your own"),
         ..entry("Practise for an interview", "", MenuAction::Visit("#practice"))
