@@ -92,6 +92,15 @@ impl Demand {
             DemandTest::Played { troubles, .. } => troubles,
         }
     }
+
+    /// Its limits for the database at that place; `None` if it is not about that one.
+    #[must_use]
+    pub fn limits_for(&self, place: usize) -> Option<&FlawLimits> {
+        match &self.test {
+            DemandTest::Played { database, limits, .. } if database.is_none_or(|own| own == place) => Some(limits),
+            _ => None,
+        }
+    }
 }
 
 /// The names that a demand can use.

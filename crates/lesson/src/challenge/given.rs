@@ -56,7 +56,11 @@ const CHOSEN: &[&str] = &[
     "group.remote.assignor",
     "partition.assignment.strategy",
     "failure.policy",
-    "retry.",
+    "retry.backoff.",
+    "retry.delays.ms",
+    "retry.jitter.percent",
+    "retry.keep.order",
+    "retry.consumers",
     "dead.letters",
     // Stream steps.
     "stream.operation",

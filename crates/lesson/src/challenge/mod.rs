@@ -35,6 +35,8 @@ pub struct Challenge {
     pub subject: String,
     /// How long a group that writes no database works on a record.
     pub step_us: Micros,
+    /// `broker.records.per.second`; 0 for no limit.
+    pub broker_records_per_s: u64,
     /// What the parts cost.
     pub prices: Prices,
     /// The cost of the cheapest design that is known to pass.
@@ -111,17 +113,15 @@ impl Challenge {
         all.filter(move |(_, demand)| demand.troubles().contains(&trouble))
     }
 
-    /// For each flaw that a demand limits, the highest such limit. A follow-up question is judged by these.
+    /// For each flaw that a demand limits in the database at that place, the highest such limit. A follow-up question
+    /// is judged by these.
     #[must_use]
-    pub fn laxest_limits(&self) -> FlawLimits {
+    pub fn laxest_limits(&self, database: usize) -> FlawLimits {
         let mut laxest = FlawLimits::new();
-        for demand in &self.demands {
-            if let DemandTest::Played { limits, .. } = &demand.test {
-                for (flaw, limit) in limits {
-                    let known = laxest.entry(*flaw).or_default();
-                    *known = (*known).max(*limit);
-                }
-            }
+        let limits = self.demands.iter().filter_map(|demand| demand.limits_for(database));
+        for (flaw, limit) in limits.flatten() {
+            let known = laxest.entry(*flaw).or_default();
+            *known = (*known).max(*limit);
         }
         laxest
     }

@@ -71,6 +71,7 @@ pub(crate) fn read(
         record: record?,
         subject: subject?,
         step_us: step_us?,
+        broker_records_per_s: setup.broker.records_per_s,
         prices: prices?,
         best_cost: best_cost?,
         seeds: (0..seeds?.unwrap_or(5)).map(|n| setup.seed.wrapping_add(n)).collect(),
@@ -80,6 +81,10 @@ pub(crate) fn read(
         demands: demands?,
         source: source?,
     };
+    if challenge.demands.iter().all(|demand| demand.troubles().is_empty()) {
+        let message = "a challenge needs a demand with troubles, or a design that does nothing would pass";
+        return Err(faults.add(value.name_error(message.to_owned())));
+    }
     let has_other_window = |database: &ChallengeDatabase| match database.needs {
         DatabaseNeed::Records => false,
         DatabaseNeed::Counts => challenge.window_us() > 0,

@@ -80,6 +80,16 @@ fn a_mistake_is_reported_at_its_place() {
     }
     let idle = Scenario::parse(&FILE.replacen("rate = 1000", "rate = 0", 1)).unwrap_err();
     assert!(idle.to_string().contains("needs a workload"), "{idle}");
+    let (head, rest) = FILE.split_once("[[challenge.demand]]").unwrap();
+    let cost = format!(
+        "[[challenge.demand]]{}",
+        rest.rsplit_once("[[challenge.demand]]").unwrap().1
+    );
+    let unplayed = Scenario::parse(&format!("{head}{}", cost.repeat(4))).unwrap_err();
+    assert!(
+        unplayed.to_string().contains("needs a demand with troubles"),
+        "{unplayed}"
+    );
 }
 
 #[test]

@@ -55,7 +55,7 @@ pub enum TroubleAction {
 /// A word of an action that stands for nodes of the design.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TroubleRole {
-    /// The broker that leads the busiest partition of the source's topic, when the trouble begins.
+    /// The broker that leads the busiest partition of the least safe topic, when the trouble begins.
     Leader,
     /// The other brokers with a copy of that partition.
     Followers,

@@ -3,7 +3,7 @@
 use super::{Board, ChosenValues, PartId, PartKind};
 use crate::Run;
 use crate::format::{delay, grouped};
-use partitura_engine::apps::application::{Guarantee, Operation};
+use partitura_engine::apps::application::{FailurePolicy, Guarantee, Operation};
 use partitura_engine::setup::{Limits, Scope, ScopedSetting, Setting, Setup};
 use partitura_lesson::challenge::Challenge;
 
@@ -157,10 +157,12 @@ impl Chooser<'_> {
             ("Kafka, then its database", "kafka-first"),
             ("an outbox, which Connect copies", "outbox"),
         ];
-        let mut choices = vec![self.list("It writes", "service.writes", &writes), self.acks()];
+        let mut choices = vec![self.list("It writes", "service.writes", &writes)];
         if self.value("service.writes") == "outbox" {
             let label = "Connect saves its place every";
             choices.push(self.times(label, "offset.flush.interval.ms", &[60_000, 5_000, 1_000]));
+        } else {
+            choices.push(self.acks());
         }
         choices
     }
@@ -211,7 +213,8 @@ impl Chooser<'_> {
             self.number("Consumers", "consumers", Limits::MAX_CONSUMERS.into()),
             self.one_of("If a record fails", policies),
         ];
-        choices.extend((application.sends_on()).then(|| self.list("Wait between attempts", "retry.delays.ms", &waits)));
+        let waits = self.list("Wait between attempts", "retry.delays.ms", &waits);
+        choices.extend(application.sends_on().then(|| waits.clone()));
         choices.extend(self.isolation());
         let (is_slow, poll) = (
             application.processing_us >= 100_000,
@@ -221,6 +224,7 @@ impl Chooser<'_> {
         choices.extend(self.session());
         choices.push(self.guarantee().unwrap_or_else(|| self.commit()));
         choices.extend((!is_slow).then_some(poll));
+        choices.extend((application.policy == FailurePolicy::Stop).then_some(waits));
         choices.extend(
             (application.tiers() > 0).then(|| self.number("Consumers of each retry topic", "retry.consumers", 3)),
         );

@@ -3,6 +3,7 @@
 use super::Design;
 use super::tally::Tally;
 use partitura_engine::base::NodeId;
+use partitura_engine::observe::PartitionView;
 use partitura_engine::setup::{Scope, Setting};
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::challenge::{BROKEN_KEY, TroubleAction, TroubleRole, TroubleStep};
@@ -11,6 +12,8 @@ use partitura_lesson::challenge::{BROKEN_KEY, TroubleAction, TroubleRole, Troubl
 pub(super) struct Cast {
     /// The leader first.
     brokers: Vec<NodeId>,
+    /// The partition of the source that gets a broken record. Its key could lead to one without other records.
+    partition: Option<u16>,
     /// By group.
     consumers: Vec<Option<NodeId>>,
 }
@@ -19,7 +22,10 @@ impl Cast {
     pub(super) fn new(design: &Design, world: &World, tally: &Tally) -> Self {
         let groups = 0..design.setup.groups.len();
         Self {
-            brokers: busiest_partition(design, world),
+            brokers: busiest_partition(world, design.weakest_topic())
+                .map(brokers_of)
+                .unwrap_or_default(),
+            partition: busiest_partition(world, design.source()).map(|row| row.index),
             consumers: groups.map(|group| busiest_consumer(world, tally, group)).collect(),
         }
     }
@@ -47,7 +53,7 @@ impl Cast {
                 let send = Command::Send {
                     key: Some(BROKEN_KEY.to_owned()),
                     value: "?".to_owned(),
-                    partition: None,
+                    partition: self.partition,
                 };
                 // A group that is not meant must not take the record for one of the workload.
                 let poisoned = (0..setup.groups.len()).map(|group| setup.addressed(poison.clone(), group));
@@ -72,16 +78,17 @@ impl Cast {
     }
 }
 
-/// The brokers of the source's busiest partition, its leader first.
-fn busiest_partition(design: &Design, world: &World) -> Vec<NodeId> {
-    let source = world.on_topic(design.source());
-    let rows = source.view().partitions;
-    let records = |index: u16| source.leader_of(index).map_or(0, |leader| leader.log().end());
-    let Some(row) = rows.iter().max_by_key(|row| records(row.index)) else {
-        return Vec::new();
-    };
-    let followers = row.replicas.iter().filter(|id| Some(**id) != row.leader);
-    row.leader.iter().chain(followers).map(|id| (*id).into()).collect()
+/// The partition of a topic with the most records.
+fn busiest_partition(world: &World, topic: usize) -> Option<PartitionView> {
+    let topic = world.on_topic(topic);
+    let records = |row: &PartitionView| topic.leader_of(row.index).map_or(0, |leader| leader.log().end());
+    topic.view().partitions.into_iter().max_by_key(records)
+}
+
+/// Its leader first.
+fn brokers_of(PartitionView { leader, replicas, .. }: PartitionView) -> Vec<NodeId> {
+    let followers = replicas.into_iter().filter(|id| Some(*id) != leader);
+    leader.into_iter().chain(followers).map(NodeId::from).collect()
 }
 
 /// The running consumer of a group that has processed the most, and has a partition.

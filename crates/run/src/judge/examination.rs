@@ -56,7 +56,7 @@ impl Examination {
         let own = self.waiting.iter().position(|run| Some(run.seed) == last_seed);
         // The second examiner of a seed begins at the other end of the troubles, so each of them is tried early.
         let fullest = || (0..self.waiting.len()).max_by_key(|place| left(self.waiting[*place].seed));
-        let is_first = self.waiting.len() == self.runs();
+        let is_first = self.waiting.len() == self.runs() && !self.has_asked_more;
         let place = own.or(is_first.then_some(0)).or_else(fullest)?;
         let run = self.waiting.remove(place);
         if own.is_none() && !is_first {

@@ -12,6 +12,9 @@ mod causes;
 mod cost;
 mod examination;
 mod examiner;
+mod losses;
+mod overload;
+mod playing;
 mod sentences;
 mod tally;
 mod terms;
@@ -19,6 +22,8 @@ mod terms;
 mod tests;
 mod verdict;
 mod waits;
+mod way;
+mod words;
 
 pub use cost::{Cost, dollars};
 pub use examination::Examination;
@@ -28,7 +33,9 @@ pub use verdict::{DemandState, DemandVerdict, Replay, flaw_figure};
 
 use crate::Plan;
 use crate::board::{Board, PartId, PartKind};
+use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::setup::Setup;
+use partitura_engine::wire::Acks;
 use partitura_lesson::challenge::{Challenge, ChallengeDatabase};
 use std::sync::Arc;
 
@@ -88,6 +95,48 @@ impl Design {
 
     fn topics_to(&self, database: &ChallengeDatabase) -> Vec<usize> {
         self.way_to(database, |id| id.kind == PartKind::Topic)
+    }
+
+    /// The parts on the way to any database, each once, in the order of [`Design::way_to`].
+    fn on_all_ways(&self, parts_to: fn(&Self, &ChallengeDatabase) -> Vec<usize>) -> Vec<usize> {
+        let mut all = Vec::new();
+        for part in (self.challenge.databases.iter()).flat_map(|database| parts_to(self, database)) {
+            all.extend((!all.contains(&part)).then_some(part));
+        }
+        all
+    }
+
+    /// Whether a topic is written with the settings of its producers. Connect and applications have their own.
+    fn has_own_producers(&self, topic: usize) -> bool {
+        let systems = &self.setup.systems;
+        topic == self.source() && (systems.service_topic.is_empty() || systems.service_writes != ServiceWrites::Outbox)
+    }
+
+    fn acks(&self, topic: usize) -> Acks {
+        match self.has_own_producers(topic) {
+            true => self.setup.topics[topic].producer.acks,
+            false => Acks::All,
+        }
+    }
+
+    /// How many copies in sync a write to a topic needs with `acks=all`.
+    fn least_copies(&self, topic: usize) -> u8 {
+        let topic = &self.setup.topics[topic];
+        let least = (topic.min_insync_replicas).unwrap_or(self.setup.broker.min_insync_replicas);
+        least.min(topic.replication_factor)
+    }
+
+    /// The topic on the way to a database that survives the least. Among equals it is the first.
+    fn weakest_topic(&self) -> usize {
+        let strength = |index: &usize| {
+            let (copies, waits_for_all) = (
+                self.setup.topics[*index].replication_factor,
+                self.acks(*index) == Acks::All,
+            );
+            (copies > 1, waits_for_all, self.least_copies(*index).min(2), copies)
+        };
+        let topics = self.on_all_ways(Self::topics_to).into_iter();
+        topics.min_by_key(strength).unwrap_or_else(|| self.source())
     }
 
     /// Whether the records of a topic are counts.

@@ -34,7 +34,7 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     format!("{}. {}.", troubles.join(". "), capitalised(&limits.join(", ")))
 }
 
-/// How long the work takes, which no design can change: a sentence for each database, and one for other steps.
+/// What no design can change: the time for the work, the limit of a broker, and the restart of a consumer.
 #[must_use]
 pub fn given_terms(challenge: &Challenge) -> Vec<String> {
     let databases = challenge.databases.iter().map(|database| {
@@ -51,5 +51,9 @@ pub fn given_terms(challenge: &Challenge) -> Vec<String> {
     });
     let step = format!("Any other step takes {} for each record.", delay(challenge.step_us));
     let restart = "A consumer that crashes starts again after 2 s.".to_owned();
-    databases.chain([step, restart]).collect()
+    let broker = (challenge.broker_records_per_s > 0).then(|| {
+        let limit = grouped(challenge.broker_records_per_s);
+        format!("A broker stores up to {limit} records a second. Each copy counts, and each commit.")
+    });
+    databases.chain([step]).chain(broker).chain([restart]).collect()
 }

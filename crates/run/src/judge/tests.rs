@@ -88,3 +88,76 @@ fn retry_topics_and_their_consumers_have_a_price() {
         (3, 5, 10, 410)
     );
 }
+
+/// The flaw that a run of a trouble has, and its cause.
+fn failure_in(plan: &Plan, run: TroubleRun) -> Option<(Flaw, String)> {
+    let outcome = Examiner::new(Design::new(plan).unwrap()).play(run).unwrap();
+    let mut failures = outcome.findings.into_iter().filter_map(|finding| finding.failure);
+    failures.next().map(|report| (report.flaw, report.cause))
+}
+
+#[test]
+fn a_repeat_is_found_also_if_it_comes_long_after_the_last_record() {
+    // A consumer of 16 seldom gets a second video, so none is missing while the group waits for it.
+    let plan = plan("transcoding;key=salt:16;partitions=16;group.id=workers;consumers=16;sink.name=library");
+    let mut examiner = Examiner::new(Design::new(&plan).unwrap());
+    let mut crashes = 0;
+    for seed in 0..5 {
+        let outcome = examiner
+            .play(TroubleRun {
+                seed,
+                ..run_of(&plan, "crash")
+            })
+            .unwrap();
+        let has_crashed = outcome.actions.iter().any(|(_, action)| action.starts_with("start:"));
+        assert_eq!(outcome.findings[0].failure.is_some(), has_crashed, "seed {seed}");
+        crashes += usize::from(has_crashed);
+    }
+    assert!(crashes > 0);
+}
+
+#[test]
+fn a_broken_record_meets_other_records_with_any_number_of_partitions() {
+    // The key of the broken record has a partition for itself here.
+    let plan = plan("ticket-sale;partitions=11;group.id=sellers;consumers=5;sink.name=seats");
+    let (flaw, cause) = failure_in(&plan, run_of(&plan, "broken")).unwrap();
+    assert_eq!(flaw, Flaw::Lost);
+    assert!(cause.contains("tries the broken request again for ever"), "{cause}");
+}
+
+#[test]
+fn a_follow_up_question_has_the_limits_of_each_database() {
+    let plan = plan(
+        "comments;partitions=2;replication.factor=3;group.id=pushers;consumers=2;sink.name=viewers;\
+         more.groups=archivers:2;archivers/sink.name=archive",
+    );
+    // The archive may be a minute late, and the viewers may not.
+    let (flaw, cause) = failure_in(&plan, run_of(&plan, "final")).unwrap();
+    assert_eq!(flaw, Flaw::Late);
+    assert!(cause.starts_with("in the group pushers, stream-1 sends"), "{cause}");
+}
+
+#[test]
+fn the_sentences_follow_the_design() {
+    let say = |link: &str| Examination::new(Design::new(&plan(link)).unwrap()).sentences();
+    assert_eq!(
+        say(&format!(
+            "{PLAIN};replication.factor=3;min.insync.replicas=2;sink.dedup=on;failure.policy=retry-topics"
+        )),
+        [
+            "The key is the user, so the notifications of one user stay in one of the 2 partitions of the topic \
+             notifications.",
+            "The cluster has 3 brokers, the topic notifications has 3 copies, and with acks=all a write counts when \
+             all copies in sync have it, at least 2.",
+            "The group senders with 2 consumers writes provider.",
+            "When a consumer crashes, some notifications come again, and are recognised and ignored by provider.",
+            "A record that fails in senders is tried again after 1 s, 5 s and 30 s from 3 retry topics while the \
+             others continue, and then becomes a dead letter.",
+        ]
+    );
+    let [key, .., repeats, _] = say(&format!(
+        "{PLAIN};partitioner.class=round-robin;commit=before-processing"
+    ));
+    assert!(key.starts_with("The producers ignore the key"), "{key}");
+    assert!(repeats.contains("can be missing in provider"), "{repeats}");
+}

@@ -1,6 +1,6 @@
 //! The verdict on each demand, in words and figures.
 
-use super::examiner::TICK_US;
+use super::playing::{PATIENCE_US, TICK_US};
 use super::{Examination, Finding, FlawReport, TroubleOutcome, dollars};
 use crate::format::{counted, delay, grouped, lasted};
 use crate::link::read_action;
@@ -111,15 +111,10 @@ impl Examination {
         let demands = self.design.challenge.demands.iter().enumerate();
         let verdicts = demands.map(|(place, demand)| match &demand.test {
             DemandTest::Cost(most) => self.on_cost(*most),
-            DemandTest::Played { troubles, limits, .. } => {
+            DemandTest::Played { troubles, .. } => {
                 let is_own = |(_, finding): &(_, &Finding)| finding.demand == Some(place);
                 let findings: Vec<_> = self.findings().filter(is_own).collect();
-                on_runs(
-                    &self.design.challenge,
-                    &findings,
-                    troubles.len() * self.seeds.len(),
-                    limits,
-                )
+                on_runs(&self.design.challenge, &findings, troubles.len() * self.seeds.len())
             }
         });
         verdicts.collect()
@@ -131,15 +126,15 @@ impl Examination {
         self.played() == self.runs() && self.verdicts().iter().all(|one| one.state == DemandState::Met)
     }
 
-    /// The follow-up questions that are played, each with its title. They are judged by the laxest limits of the
-    /// demands.
+    /// The follow-up questions that are played, each with its title. They are judged by the laxest limits that
+    /// the demands have for each database.
     #[must_use]
     pub fn follow_ups(&self) -> Vec<(&str, DemandVerdict)> {
         let challenge = &self.design.challenge;
         let findings = self.findings().filter(|(_, finding)| finding.demand.is_none());
         let verdicts = findings.map(|own| {
             let title = challenge.troubles[own.0.run.trouble].title.as_str();
-            (title, on_runs(challenge, &[own], 1, &challenge.laxest_limits()))
+            (title, on_runs(challenge, &[own], 1))
         });
         verdicts.collect()
     }
@@ -172,12 +167,7 @@ impl Examination {
     }
 }
 
-fn on_runs(
-    challenge: &Challenge,
-    findings: &[(&TroubleOutcome, &Finding)],
-    wanted: usize,
-    limits: &FlawLimits,
-) -> DemandVerdict {
+fn on_runs(challenge: &Challenge, findings: &[(&TroubleOutcome, &Finding)], wanted: usize) -> DemandVerdict {
     let mut amounts = FlawLimits::new();
     for (flaw, amount) in findings.iter().flat_map(|(_, finding)| &finding.amounts) {
         let most = amounts.entry(*flaw).or_default();
@@ -202,7 +192,7 @@ fn on_runs(
             String::new(),
             format!("{runs} of {wanted} runs are played."),
         ),
-        None => (DemandState::Met, String::new(), met(challenge, &amounts, limits, runs)),
+        None => (DemandState::Met, String::new(), met(challenge, &amounts, runs)),
     };
     let replay = worst.map(|(outcome, report)| Replay {
         title: challenge.troubles[outcome.run.trouble].title.clone(),
@@ -225,6 +215,7 @@ fn on_runs(
 fn figure(challenge: &Challenge, report: &FlawReport) -> String {
     let records = counted(report.amount, &challenge.record);
     match report.flaw {
+        Flaw::Lost if report.still_waits => format!("{records} still missing after {}", delay(PATIENCE_US)),
         Flaw::Lost => format!("{records} lost"),
         Flaw::Invented => format!("{records} without a row"),
         Flaw::Twice if challenge.window_us() > 0 => format!("{} written again", counted(report.amount, "count")),
@@ -247,20 +238,20 @@ fn allowed(report: &FlawReport) -> String {
 }
 
 /// The figures of a demand that is met.
-fn met(challenge: &Challenge, amounts: &FlawLimits, limits: &FlawLimits, runs: usize) -> String {
+fn met(challenge: &Challenge, amounts: &FlawLimits, runs: usize) -> String {
     let amount = |flaw| amounts.get(&flaw).copied().unwrap_or(0);
     let counts = [
         (Flaw::Twice, "twice"),
         (Flaw::OutOfOrder, "out of order"),
         (Flaw::Discarded, "thrown away"),
     ];
-    let counts = counts.into_iter().filter(|(flaw, _)| limits.contains_key(flaw));
+    let counts = counts.into_iter().filter(|(flaw, _)| amounts.contains_key(flaw));
     let counts = [(Flaw::Lost, "lost")].into_iter().chain(counts);
     let counts: Vec<String> = counts
         .map(|(flaw, word)| format!("{} {word}", grouped(amount(flaw))))
         .collect();
     let mut sentence = format!("{} in {}", counts.join(", "), counted(runs as u64, "run"));
-    if limits.contains_key(&Flaw::Late) {
+    if amounts.contains_key(&Flaw::Late) {
         sentence += &format!(
             ", and the slowest {} took {}",
             challenge.record,

@@ -1,147 +1,176 @@
-//! Why records wait, read from a moment at which they do.
+//! Why records wait. The end of a run no longer shows that, so the run is played again up to the wait.
 
-use super::Design;
-use super::causes::{Way, read};
+use super::overload::Overload;
+use super::way::{Way, has_broken_record, members_and_consumers, read, the_group, the_topic};
+use super::words::{retry_waits, retry_waits_in_words};
 use crate::format::{counted, delay};
-use crate::trouble::{Bottleneck, BottleneckCause};
 use partitura_engine::apps::application::{Emit, FailurePolicy};
-use partitura_engine::base::{NodeId, System};
+use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::client::consumer::Protocol;
-use partitura_engine::sim::{Focus, World};
-use partitura_lesson::challenge::ChallengeDatabase;
+use partitura_engine::sim::Focus;
 
-/// The first reason for a wait on the way to a database, without a capital or a full stop.
-pub(super) fn cause(design: &Design, database: &ChallengeDatabase, world: &World) -> Option<String> {
-    let way = Way::new(design, database, world);
-    let mut groups = way.groups.clone();
-    groups.sort_by_key(|group| std::cmp::Reverse(read(*group, "unprocessed")));
-    (way.topics.iter().find_map(|topic| of_writes(*topic)))
-        .or_else(|| groups.iter().find_map(|group| of_backlog(&way, *group)))
-        .or_else(|| way.groups.iter().find_map(|group| of_delay(*group)))
+/// A wait that the design has chosen: about how long it is, and it in words.
+type Hold = (Micros, String);
+
+/// The main reason, without a capital or a full stop. `way` is in the middle of the wait.
+///
+/// A part that stands still comes first, and then a chosen wait that alone is longer than `allowed_us`.
+pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crashed: bool) -> Option<String> {
+    let holds = way.groups.iter().flat_map(|group| {
+        let holds = [of_retries(way, *group), of_counts(*group), of_fetches(*group)];
+        holds.into_iter().flatten()
+    });
+    let holds = holds.chain(way.topics.first().and_then(|source| of_linger(*source)));
+    let (long, short) = match holds.max_by_key(|(hold_us, _)| *hold_us) {
+        Some((hold_us, cause)) if hold_us >= allowed_us => (Some(cause), None),
+        Some((hold_us, cause)) if hold_us >= allowed_us / 4 => (None, Some(cause)),
+        _ => (None, None),
+    };
+    (way.topics.iter().copied().chain(way.outputs()).find_map(of_writes))
+        .or_else(|| way.groups.iter().find_map(|group| of_commits(*group)))
+        .or_else(|| way.groups.iter().find_map(|group| of_members(*group, has_crashed)))
+        .or(long)
+        .or_else(|| overload.cause(way.design, allowed_us))
+        .or(short)
+        .or_else(|| overload.backlog())
+        .or_else(|| way.groups.iter().find_map(|group| of_transactions(*group)))
 }
 
 /// A topic does not get its records.
-fn of_writes(topic: Focus) -> Option<String> {
-    let (name, view) = (&topic.topic().name, topic.view());
-    let is_gone = |id| !topic.is_running(NodeId::from(id));
+fn of_writes(focus: Focus) -> Option<String> {
+    let (topic, view) = (the_topic(focus), focus.view());
+    let is_gone = |id| !focus.is_running(NodeId::from(id));
     if let Some(row) = view.partitions.iter().find(|row| row.leader.is_none_or(is_gone)) {
-        return Some(match row.isr.len() + row.elr.len() {
-            0 | 1 => format!(
-                "P{} of {name} has no other copy in sync, and waits for its broker",
-                row.index
-            ),
-            _ => format!(
-                "P{} of {name} waits until the controller notices that its leader is gone",
-                row.index
-            ),
-        });
+        let reason = match row.isr.len() + row.elr.len() {
+            0 | 1 => "has no other copy in sync, and waits for its broker",
+            _ => "waits until the controller notices that its leader is gone",
+        };
+        return Some(format!("P{} of {topic} {reason}", row.index));
     }
     if view.partitions.iter().any(|row| row.under_min_isr) {
         return Some(format!(
-            "{name} takes no writes while it has fewer copies than min.insync.replicas"
+            "{topic} takes no writes while it has fewer copies than min.insync.replicas"
         ));
     }
-    if topic.connect().is_some() && !topic.is_running(NodeId::System(System::Connect)) {
+    if view.partitions.iter().any(|row| row.isr.iter().copied().any(is_gone)) {
+        return Some(format!(
+            "{topic} waits until the controller notices that a follower is gone"
+        ));
+    }
+    if focus.connect().is_some() && !focus.is_running(NodeId::System(System::Connect)) {
         return Some("the events wait in the outbox while Connect is down".to_owned());
     }
     let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
-    let per_s: u64 = topic.rate().into();
-    (has_dead_broker && read(topic, "waiting") > per_s / 2 + 1).then(|| {
-        let timeout = delay(topic.topic().producer.request_timeout_us);
+    (has_dead_broker && read(focus, "waiting") > u64::from(focus.rate()) / 2 + 1).then(|| {
+        let timeout = delay(focus.topic().producer.request_timeout_us);
         format!("the producers wait {timeout} for a broker that is silent (request.timeout.ms)")
     })
 }
 
-/// Records are in a topic, and a group does not take them.
-fn of_backlog(way: &Way, focus: Focus) -> Option<String> {
-    let (group, name) = (focus.group(), focus.group().name());
-    let (application, consumer) = (&group.application, &group.consumer);
-    let waiting = read(focus, "unprocessed");
-    let bottleneck = Bottleneck::from_focus(focus);
-    let cause = bottleneck.as_ref().map(|bottleneck| bottleneck.cause);
-    let poll_us = application.processing_us * u64::from(consumer.max_poll_records);
-    let members = read(focus, "group_members");
-    // A consumer that has started again is a member twice, until its old session is over.
-    let misses_one = members > read(focus, "consumers") || members > 0 && read(focus, "group_stable") == 0;
-    let has_crashed = focus.own_apps().any(|(number, _)| {
-        focus
-            .fatal_errors()
-            .iter()
-            .any(|one| one.node == NodeId::Consumer(number))
-    });
-    if waiting == 0 || has_crashed {
-        return None;
-    }
-    let is_thrown_out = members < read(focus, "consumers") || read(focus, "redelivered") > 0 && !misses_one;
-    if poll_us > consumer.max_poll_interval_us && is_thrown_out {
-        let interval = delay(consumer.max_poll_interval_us);
-        return Some(format!(
-            "one poll takes longer than {interval} (max.poll.interval.ms), so {name} throws its consumers out"
-        ));
-    }
-    if misses_one || cause == Some(BottleneckCause::NoConsumer) && group.consumers > 0 {
-        let timeout_us = match consumer.protocol {
-            Protocol::Classic => consumer.session_timeout_us,
-            _ => focus.setup().broker.groups.consumer_session_timeout_us,
-        };
-        let timeout = delay(timeout_us);
-        return Some(format!(
-            "{name} waits {timeout} for a consumer that has crashed (session.timeout.ms)"
-        ));
-    }
-    let blocks = application.policy == FailurePolicy::Stop || application.policy.blocks_consumer();
-    if blocks && read(focus, "failed_attempts") > 0 {
-        let records = way.records();
-        return Some(format!(
-            "{name} tries a failing record again in place, and the {records} behind it wait"
-        ));
-    }
-    if let Some(bottleneck) = bottleneck {
-        return Some(format!(
-            "in {name}, {}",
-            bottleneck.sentence.replace(". Only", ", and only")
-        ));
-    }
-    // A few records are a backlog, too, if each takes long.
-    let rows = focus.view().partitions;
-    let row = rows.iter().max_by_key(|row| row.unprocessed)?;
-    (row.unprocessed * application.processing_us >= 500_000).then(|| {
-        let (records, each) = (
-            counted(row.unprocessed, &way.design.challenge.record),
-            delay(application.processing_us),
-        );
-        format!(
-            "P{} has {records} for one consumer of {name}, which needs {each} for each",
-            row.index
-        )
-    })
+/// Kafka's own topics take no writes, because too few brokers are left.
+fn of_commits(focus: Focus) -> Option<String> {
+    let (group, broker, left) = (the_group(focus), &focus.setup().broker, read(focus, "live_brokers"));
+    let transactions = broker.groups.transactions.min_insync_replicas;
+    let offsets = broker.min_insync_replicas.min(focus.setup().brokers);
+    let (what, least) = match focus.group().application.has_transactions() {
+        true => ("transactions", transactions.max(offsets)),
+        false => ("offsets", offsets),
+    };
+    let brokers = counted(left, "broker");
+    (left < u64::from(least))
+        .then(|| format!("{group} cannot commit its {what} with {brokers}: their log needs {least}"))
 }
 
-/// A group has taken the records, and holds them or their results back.
-fn of_delay(focus: Focus) -> Option<String> {
-    let (name, application) = (focus.group().name(), &focus.group().application);
-    let stream = focus.setup().stream_of(focus.group);
-    let interval_us = stream.commit_interval(application.guarantee);
-    if read(focus, "in_retry") > 0 {
-        let waits = (1..=application.tiers()).filter_map(|tier| application.delays.after(tier.into()));
-        let waits: Vec<String> = waits.map(delay).collect();
-        Some(format!(
-            "they wait in the retry topics of {name}, for {}",
-            waits.join(", then ")
-        ))
-    } else if stream.has_counts() && stream.is_kafka_streams() && interval_us > stream.grace_us.max(500_000) {
-        let interval = delay(interval_us);
-        Some(format!(
-            "{name} writes its counts only every {interval} (commit.interval.ms)"
-        ))
-    } else if stream.has_counts() && stream.emit != Emit::Updates {
-        let grace = delay(stream.grace_us);
-        Some(format!(
-            "{name} holds each count until {grace} after the end of its window"
-        ))
-    } else if read(focus, "unstable") > 0 {
-        Some(format!("{name} waits for a transaction that is still open"))
-    } else {
+/// A group lacks a consumer.
+fn of_members(focus: Focus, has_crashed: bool) -> Option<String> {
+    let (group, consumer) = (the_group(focus), &focus.group().consumer);
+    let (members, consumers) = members_and_consumers(focus);
+    let poll_us = focus.group().application.processing_us * u64::from(consumer.max_poll_records);
+    let is_stable = read(focus, "group_stable") > 0;
+    if read(focus, "unprocessed") == 0 {
         None
+    } else if poll_us > consumer.max_poll_interval_us
+        && (members < consumers || !has_crashed && read(focus, "redelivered") > 0)
+    {
+        let interval = delay(consumer.max_poll_interval_us);
+        Some(format!(
+            "one poll takes longer than {interval} (max.poll.interval.ms), so {group} throws its consumers out"
+        ))
+    } else if has_crashed && (members > consumers || members > 0 && !is_stable) {
+        let timeout = delay(match consumer.protocol {
+            Protocol::Classic => consumer.session_timeout_us,
+            _ => focus.setup().broker.groups.consumer_session_timeout_us,
+        });
+        Some(format!(
+            "{group} waits {timeout} for a consumer that has crashed (session.timeout.ms)"
+        ))
+    } else {
+        (members == 0).then(|| format!("no consumer has joined {group}"))
     }
+}
+
+fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
+    let (group, application) = (the_group(focus), &focus.group().application);
+    let (waits, words) = (retry_waits(application), retry_waits_in_words(application));
+    let (failures, all_us) = (read(focus, "failed_attempts"), waits.iter().sum::<Micros>());
+    let behind = format!("the {} behind it wait", way.records());
+    match application.policy {
+        FailurePolicy::RetryTopics => (read(focus, "in_retry") > 0 && !has_broken_record(focus.world()))
+            .then(|| (all_us, format!("they wait in the retry topics of {group}, for {words}"))),
+        _ if failures == 0 || waits.is_empty() => None,
+        FailurePolicy::Stop if has_broken_record(focus.world()) => {
+            let record = &way.design.challenge.record;
+            Some((
+                Micros::MAX,
+                format!("{group} tries the broken {record} again for ever, and {behind}"),
+            ))
+        }
+        _ => {
+            let cause = format!("{group} tries a record that fails again in place, after {words}, and {behind}");
+            Some((all_us.max(failures * waits[0]), cause))
+        }
+    }
+}
+
+/// A step holds its counts back.
+fn of_counts(focus: Focus) -> Option<Hold> {
+    let (group, stream) = (the_group(focus), focus.setup().stream_of(focus.group));
+    if !stream.has_counts() || !stream.is_kafka_streams() {
+        return None;
+    }
+    let interval_us = stream.commit_interval(focus.group().application.guarantee);
+    let (grace_us, window_us) = match stream.emit {
+        Emit::Updates => (0, 0),
+        _ => (stream.grace_us, stream.window_us),
+    };
+    let (interval, grace) = (delay(interval_us), delay(grace_us));
+    let cause = match (window_us, interval_us) {
+        (0, _) => format!("{group} writes its counts only every {interval} (commit.interval.ms)"),
+        (_, 0..=1_000_000) => format!("{group} holds each count until {grace} after the end of its window"),
+        _ => format!("{group} holds each count until {grace} after its window, and commits only every {interval}"),
+    };
+    Some((window_us + grace_us + interval_us, cause))
+}
+
+fn of_fetches(focus: Focus) -> Option<Hold> {
+    let consumer = &focus.group().consumer;
+    let (group, wait_us) = (the_group(focus), consumer.fetch_max_wait_us);
+    let cause = format!(
+        "{group} waits up to {} for more records (fetch.min.bytes)",
+        delay(wait_us)
+    );
+    (consumer.fetch_min_bytes > 1).then_some((wait_us, cause))
+}
+
+fn of_linger(source: Focus) -> Option<Hold> {
+    let linger_us = source.topic().producer.linger_us;
+    let cause = format!(
+        "the producers wait {} for a batch to fill (linger.ms)",
+        delay(linger_us)
+    );
+    (linger_us >= 500_000).then_some((linger_us, cause))
+}
+
+fn of_transactions(focus: Focus) -> Option<String> {
+    (read(focus, "unstable") > 0).then(|| format!("{} waits for a transaction that is still open", the_group(focus)))
 }

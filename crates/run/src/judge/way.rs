@@ -1,0 +1,77 @@
+//! The topics and groups between the source and one database, at one moment of a run.
+
+use super::Design;
+use partitura_engine::observe::Measure;
+use partitura_engine::sim::{Focus, World};
+use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase};
+
+/// The way to one database. Its topics and groups are in the order in which a record passes them.
+pub(super) struct Way<'a> {
+    pub(super) design: &'a Design,
+    pub(super) database: &'a ChallengeDatabase,
+    pub(super) topics: Vec<Focus<'a>>,
+    /// Each group, with each topic that it reads on this way.
+    pub(super) groups: Vec<Focus<'a>>,
+}
+
+impl<'a> Way<'a> {
+    pub(super) fn new(design: &'a Design, database: &'a ChallengeDatabase, world: &'a World) -> Self {
+        let topics = design.topics_to(database);
+        let mut groups = Vec::new();
+        for group in design.groups_to(database) {
+            let inputs = design.setup.topics_of(group).into_iter();
+            let inputs = inputs.filter(|topic| topics.contains(topic));
+            groups.extend(inputs.map(|topic| world.on(topic, group)));
+        }
+        Self {
+            design,
+            database,
+            topics: topics.iter().map(|topic| world.on_topic(*topic)).collect(),
+            groups,
+        }
+    }
+
+    /// The topics that its groups write. Each can hold a group up, also if it leads to no database.
+    pub(super) fn outputs(&self) -> impl Iterator<Item = Focus<'a>> {
+        self.groups.iter().flat_map(|group| {
+            let (world, names) = (group.world(), group.group().application.output_topics());
+            names.filter_map(move |name| Some(world.on_topic(world.setup().find_topic(name)?)))
+        })
+    }
+
+    /// What the challenge calls its records: `clicks`.
+    pub(super) fn records(&self) -> String {
+        format!("{}s", self.design.challenge.record)
+    }
+}
+
+/// A measure of the whole run.
+pub(super) fn read(focus: Focus, name: &str) -> u64 {
+    let measure = Measure::named(name).expect("invariant measure-exists: the judge names only those of the table");
+    measure.read(focus, None, None)
+}
+
+/// Whether the run has had a broken record.
+pub(super) fn has_broken_record(world: &World) -> bool {
+    world.dictionary().find_key(BROKEN_KEY).is_some()
+}
+
+/// How many members the coordinator knows, and how many consumers of the group run. A consumer that has started again
+/// is a member twice, until its old session is over.
+pub(super) fn members_and_consumers(focus: Focus) -> (u64, u64) {
+    let view = focus.view();
+    let is_own = |group: &str| *group == *view.group.id;
+    let consumers = view.consumers.iter();
+    let running = consumers.filter(|one| is_own(&one.group) && focus.is_running(one.node));
+    (view.group.members.into(), running.count() as u64)
+}
+
+/// `the group writers`. A name alone is a poor subject, because it is often a plural.
+pub(super) fn the_group(focus: Focus) -> String {
+    format!("the group {}", focus.group().name())
+}
+
+/// `the topic clicks`
+pub(super) fn the_topic(focus: Focus) -> String {
+    format!("the topic {}", focus.topic().name)
+}
