@@ -30,7 +30,10 @@ fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<String> {
     let (record, subject) = (&design.challenge.record, &design.challenge.subject);
     let operation = |group: &Focus| group.group().application.stream.operation;
     let counts = || way.groups.iter().filter(|group| operation(group) == Operation::Count);
-    let is_merged = way.groups.iter().any(|group| operation(group) == Operation::Merge);
+    // A merge that writes the database itself writes what it reads.
+    let merges =
+        |group: &Focus| operation(group) == Operation::Merge && Some(group.group) != design.writer_of(database);
+    let is_merged = way.groups.iter().any(merges);
     let is_salted = design.setup.topics[design.source()].workload.key.spreads();
     if design.writer_of(database).is_none() {
         return Some(format!("no consumers write {name}"));

@@ -129,52 +129,84 @@ fn stored_records(world: &World) -> StoredRecords {
 
 /// Whether a group gets more than it can handle, and why records pile up in front of it.
 fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, String)> {
-    use BottleneckCause::{Brokers, HotKey, TooFewConsumers, TooFewPartitions};
     let (setup, rows) = (focus.group(), focus.view().partitions);
-    let each_us = setup.application.processing_us;
+    let each_us = setup.application.processing_us.max(1);
     let row = rows.iter().max_by_key(|row| row.unprocessed)?;
-    let bottleneck = Bottleneck::from_focus(focus).filter(|bottleneck| bottleneck.cause != Brokers);
+    let bottleneck = Bottleneck::from_focus(focus).filter(|bottleneck| bottleneck.cause != BottleneckCause::Brokers);
     // A few records are a backlog, too, if each takes long.
     if bottleneck.is_none() && row.unprocessed * each_us < 500_000 {
         return None;
     }
-    let (capacity, arriving) = (1e6 / each_us.max(1) as f64, rates.iter().sum::<f64>());
-    let all_handle = capacity * f64::from(setup.consumers);
-    let in_total = || {
-        let (arriving, handled) = (per_second(arriving), per_second(all_handle));
-        let consumers = counted(setup.consumers.into(), "consumer");
-        format!("{arriving} a second arrive, and {consumers} can handle {handled}")
+    let load = Load {
+        focus,
+        rates,
+        capacity: 1e6 / each_us as f64,
     };
-    let busiest = rates.get(usize::from(row.index)).copied().unwrap_or(0.0);
-    let (is_overloaded, cause) = match bottleneck {
-        _ if arriving > 1.5 * all_handle && u16::from(setup.consumers) <= focus.topic().partitions => {
-            (true, in_total())
-        }
-        Some(one) if matches!(one.cause, HotKey | TooFewPartitions | TooFewConsumers) => {
-            (true, one.sentence.replace(". Only", "; only"))
-        }
-        // The rates of a bottleneck lack what Connect and other applications write.
-        _ if busiest > capacity => {
-            let (busiest, handled) = (per_second(busiest), per_second(capacity));
-            (
-                true,
-                format!(
-                    "P{} gets {busiest} a second, and a consumer handles {handled}",
-                    row.index
-                ),
-            )
-        }
-        _ if arriving > all_handle => (true, in_total()),
-        _ => {
-            let (records, each) = (counted(row.unprocessed, &way.design.challenge.record), delay(each_us));
-            (
-                false,
-                format!("P{} has {records} for one consumer, and each takes {each}", row.index),
-            )
-        }
-    };
-    let remark = remark(way.design, focus, arriving <= all_handle).unwrap_or_default();
+    let excess = load.excess(row.index, bottleneck);
+    let is_overloaded = excess.is_some();
+    let cause = excess.unwrap_or_else(|| {
+        let (records, each) = (counted(row.unprocessed, &way.design.challenge.record), delay(each_us));
+        format!("P{} has {records} for one consumer, and each takes {each}", row.index)
+    });
+    let remark = remark(way.design, focus, load.of_group() <= 1.0).unwrap_or_default();
     Some((is_overloaded, format!("in {}, {cause}{remark}", the_group(focus))))
+}
+
+/// What a group has got since the trouble began. The rates of a [`Bottleneck`] are those of the last seconds, which
+/// chance can double, and they lack what Connect and other applications write.
+struct Load<'a> {
+    focus: Focus<'a>,
+    /// Records per second, by partition.
+    rates: &'a [f64],
+    /// Records per second that one consumer can process.
+    capacity: f64,
+}
+
+impl Load<'_> {
+    /// All records over what all consumers can handle.
+    fn of_group(&self) -> f64 {
+        self.rates.iter().sum::<f64>() / (self.capacity * f64::from(self.focus.group().consumers))
+    }
+
+    fn rate_of(&self, partition: u16) -> f64 {
+        self.rates.get(usize::from(partition)).copied().unwrap_or(0.0)
+    }
+
+    /// Why the consumer of a partition gets more than it can handle, if it does.
+    fn excess(&self, partition: u16, bottleneck: Option<Bottleneck>) -> Option<String> {
+        let (view, consumers) = (self.focus.view(), self.focus.group().consumers);
+        let (partitions, handles) = (self.focus.topic().partitions, per_second(self.capacity));
+        let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
+        let owner = members.find(|one| one.owned.iter().any(|own| own.partition == partition))?;
+        let of_owner: f64 = owner.owned.iter().map(|own| self.rate_of(own.partition)).sum();
+        let hot_key = bottleneck.filter(|one| one.cause == BottleneckCause::HotKey);
+        if of_owner <= self.capacity {
+            None
+        } else if u16::from(consumers) > partitions && self.of_group() > f64::from(partitions) / f64::from(consumers) {
+            let rate = per_second(of_owner);
+            Some(format!(
+                "P{partition} gets {rate} a second, a consumer handles {handles}, and only {partitions} of {consumers} \
+                 consumers can have a partition"
+            ))
+        } else if self.of_group() > 1.5 || self.of_group() > 1.0 && (hot_key.is_none() || consumers == 1) {
+            let (arriving, all) = (self.rates.iter().sum(), self.capacity * f64::from(consumers));
+            let (arriving, all) = (per_second(arriving), per_second(all));
+            let consumers = counted(consumers.into(), "consumer");
+            Some(format!("{arriving} a second arrive, and {consumers} can handle {all}"))
+        } else if let Some(hot_key) = hot_key {
+            Some(hot_key.sentence)
+        } else if let [_] = owner.owned[..] {
+            let rate = per_second(of_owner);
+            Some(format!(
+                "P{partition} gets {rate} a second, and a consumer handles {handles}"
+            ))
+        } else {
+            let (rate, owned) = (per_second(of_owner), owner.owned.len());
+            Some(format!(
+                "one consumer gets {rate} a second from {owned} partitions, and handles {handles}"
+            ))
+        }
+    }
 }
 
 /// What in the design makes a backlog worse. `is_uneven`: all consumers together would be fast enough.
