@@ -2,9 +2,9 @@
 
 use super::Design;
 use super::way::{Way, the_group};
-use super::words::listed;
+use super::words::{listed, per_second};
 use crate::format::{counted, delay, grouped};
-use crate::trouble::{Bottleneck, BottleneckCause, per_second};
+use crate::trouble::{Bottleneck, BottleneckCause};
 use partitura_engine::apps::application::{CommitStrategy, Operation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, Micros};
@@ -180,6 +180,7 @@ impl Load<'_> {
         let owner = members.find(|one| one.owned.iter().any(|own| own.partition == partition))?;
         let of_owner: f64 = owner.owned.iter().map(|own| self.rate_of(own.partition)).sum();
         let hot_key = bottleneck.filter(|one| one.cause == BottleneckCause::HotKey);
+        let is_usual = of_owner <= 1.25 * self.capacity * self.of_group();
         if of_owner <= self.capacity {
             None
         } else if u16::from(consumers) > partitions && self.of_group() > f64::from(partitions) / f64::from(consumers) {
@@ -188,7 +189,7 @@ impl Load<'_> {
                 "P{partition} gets {rate} a second, a consumer handles {handles}, and only {partitions} of {consumers} \
                  consumers can have a partition"
             ))
-        } else if self.of_group() > 1.5 || self.of_group() > 1.0 && (hot_key.is_none() || consumers == 1) {
+        } else if self.of_group() > 1.5 || self.of_group() > 1.0 && is_usual {
             let (arriving, all) = (self.rates.iter().sum(), self.capacity * f64::from(consumers));
             let (arriving, all) = (per_second(arriving), per_second(all));
             let consumers = counted(consumers.into(), "consumer");

@@ -61,7 +61,8 @@ fn of_writes(focus: Focus) -> Option<String> {
         return Some("the events wait in the outbox while Connect is down".to_owned());
     }
     let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
-    (has_dead_broker && read(focus, "waiting") > u64::from(focus.rate()) / 2 + 1).then(|| {
+    let is_lingering = of_linger(focus).is_some();
+    (has_dead_broker && !is_lingering && read(focus, "waiting") > u64::from(focus.rate()) / 2 + 1).then(|| {
         let timeout = delay(focus.topic().producer.request_timeout_us);
         format!("the producers wait {timeout} for a broker that is silent (request.timeout.ms)")
     })

@@ -1,6 +1,7 @@
-//! Lists and waits in words.
+//! Lists, rates and waits in words.
 
 use crate::format::delay;
+use crate::trouble;
 use partitura_engine::apps::application::{ApplicationConfig, FailurePolicy};
 use partitura_engine::base::Micros;
 
@@ -10,6 +11,14 @@ pub(super) fn listed(items: impl IntoIterator<Item = String>) -> String {
     match items.pop() {
         Some(last) if !items.is_empty() => format!("{} and {last}", items.join(", ")),
         last => last.unwrap_or_default(),
+    }
+}
+
+/// `1.6`, `83`, `6 000`. Small rates that differ must not look the same.
+pub(super) fn per_second(rate: f64) -> String {
+    match rate {
+        ..9.95 => format!("{rate:.1}"),
+        _ => trouble::per_second(rate),
     }
 }
 
