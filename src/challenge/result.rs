@@ -76,14 +76,12 @@ fn exports(context: &RunContext, examination: &Examination, on_more: &Callback<M
         on_more.emit(MoreEntry::Svg);
     });
     let setup = examination.design.setup.clone();
-    let file = context.callback({
-        let setup = setup.clone();
-        move |context, _| {
-            let scenario = context.read().playback.run().scenario().clone();
-            let name = format!("{}-design.toml", scenario.id);
-            save(&name, "application/toml", scenario.write_design(&setup).as_str());
-        }
+    let file = context.callback(move |context, _| {
+        let scenario = context.read().playback.run().scenario().clone();
+        let name = format!("{}-design.toml", scenario.id);
+        save(&name, "application/toml", scenario.write_design(&setup).as_str());
     });
+    let setup = examination.design.for_real_kafka();
     let real = context.callback(move |context, _| real_kafka::open_with(context, &setup));
     html! {
         <>

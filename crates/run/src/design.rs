@@ -2,6 +2,7 @@
 
 use crate::Run;
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup};
+use partitura_lesson::challenge::Challenge;
 
 impl Run {
     /// The setup with what has changed up to this moment: live settings, new topics and groups, and more partitions
@@ -24,6 +25,9 @@ impl Run {
             topic.partitions = topic.partitions.max(focus.partition_count());
         }
         design.brokers = design.brokers.max(self.world().cluster_brokers().count() as u8);
+        if self.scenario().challenge.is_some() {
+            Challenge::restore_real_times(&mut design);
+        }
         design
     }
 }

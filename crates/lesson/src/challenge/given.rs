@@ -75,7 +75,26 @@ const CHOSEN: &[&str] = &[
     "errors.dead.letter.queue.topic.name",
 ];
 
+/// The times that a challenge shortens, so that a run of seconds shows what takes Kafka minutes or days.
+const SHORTENED: &[&str] = &[
+    "segment.ms",
+    "log.retention.check.interval.ms",
+    "log.initial.task.delay.ms",
+    "log.cleaner.backoff.ms",
+    "replica.lag.time.max.ms",
+    "group.initial.rebalance.delay.ms",
+    "group.consumer.heartbeat.interval.ms",
+];
+
 impl Challenge {
+    /// Gives the times that challenges shorten Kafka's defaults again. A real cluster should not have the short ones.
+    pub fn restore_real_times(setup: &mut Setup) {
+        for setting in Setting::all().filter(|setting| SHORTENED.contains(&setting.name)) {
+            let applied = setting.apply(&setting.default(), setup);
+            debug_assert_eq!(applied, Ok(()), "a default is a value of its setting");
+        }
+    }
+
     /// Whether a design may have a value of its own for a setting.
     #[must_use]
     pub fn lets_choose(setting: &Setting) -> bool {

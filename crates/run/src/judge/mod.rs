@@ -65,6 +65,14 @@ impl Design {
         })
     }
 
+    /// Its setup without the times that the challenge has shortened.
+    #[must_use]
+    pub fn for_real_kafka(&self) -> Setup {
+        let mut setup = self.setup.clone();
+        Challenge::restore_real_times(&mut setup);
+        setup
+    }
+
     /// The index of the topic that the workload goes to.
     fn source(&self) -> usize {
         Challenge::source_topic(&self.setup)

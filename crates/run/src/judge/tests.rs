@@ -2,6 +2,7 @@ use super::*;
 use crate::Run;
 use crate::job::{Job, JobReply, JobRunner, SentDesign};
 use crate::link::Link;
+use partitura_engine::setup::ScopedSetting;
 use partitura_lesson::challenge::Flaw;
 
 /// One consumer that is fast enough, on one copy, and a database that does not recognise repeats.
@@ -160,4 +161,18 @@ fn the_sentences_follow_the_design() {
     ));
     assert!(key.starts_with("The producers ignore the key"), "{key}");
     assert!(repeats.contains("can be missing in provider"), "{repeats}");
+}
+
+#[test]
+fn a_real_kafka_does_not_get_the_short_times_of_a_challenge() {
+    let plan = plan("payments;more.topics=booked");
+    let design = Design::new(&plan).unwrap();
+    let values = |setup: &Setup| {
+        let names = ["payments/segment.ms", "booked/segment.ms", "replica.lag.time.max.ms"];
+        names.map(|name| ScopedSetting::named(name).unwrap().read(setup))
+    };
+    assert_eq!(values(&design.setup), ["1000", "1000", "4000"]);
+    for real in [design.for_real_kafka(), Run::open(plan).unwrap().design()] {
+        assert_eq!(values(&real), ["604800000", "604800000", "30000"]);
+    }
 }
