@@ -1,6 +1,7 @@
 //! Why a group falls behind. It is read from one moment of a world, and needs no run and no account.
 
 mod cause;
+mod written;
 
 pub use cause::BottleneckCause;
 
@@ -39,7 +40,7 @@ type Finding = (BottleneckCause, String);
 impl Bottleneck {
     /// The cause of the largest backlog of that topic and group. `None` if no records pile up now.
     pub fn from_focus(focus: Focus) -> Option<Self> {
-        let view = focus.view();
+        let view = written::view_with_all_writers(focus);
         let (cause, sentence) = of_brokers(&view).or_else(|| of_readers(focus, &view))?;
         Some(Self {
             topic: focus.topic,

@@ -3,12 +3,16 @@ use super::*;
 use crate::Run;
 use crate::link::Link;
 
-fn found(parts: &str, seconds: u64) -> Option<Bottleneck> {
+fn played(parts: &str, seconds: u64) -> Run {
     let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;{parts}"));
     assert_eq!(problems, [], "{parts}");
     let mut run = Run::open(link.plan(link.lesson())).unwrap();
     assert!(run.advance_to(seconds * 1_000_000, || true));
-    Bottleneck::from_focus(run.focus())
+    run
+}
+
+fn found(parts: &str, seconds: u64) -> Option<Bottleneck> {
+    Bottleneck::from_focus(played(parts, seconds).focus())
 }
 
 #[test]
@@ -83,4 +87,14 @@ fn a_group_that_keeps_up_has_no_bottleneck() {
 fn figures_have_two_digits() {
     assert_eq!([0, 7, 83, 994, 5_961].map(rounded), [0, 7, 83, 990, 6_000].map(grouped));
     assert_eq!(per_second(0.5), "0.5");
+}
+
+#[test]
+fn a_topic_that_an_application_writes_has_its_rate() {
+    let design = "topic=orders;rate=60;processing.ms=1;more.topics=paid;paid/rate=0;app/output.topic=paid;\
+                  more.groups=billing:1:25;billing/group.topics=paid";
+    let found = played(design, 12).bottleneck().unwrap();
+    assert_eq!(found.cause, TooFewConsumers, "{}", found.sentence);
+    let arriving: u32 = found.sentence.split(' ').next().unwrap().parse().unwrap();
+    assert!((50..=70).contains(&arriving), "{}", found.sentence);
 }

@@ -1,0 +1,53 @@
+//! The rates of a topic that applications or systems write. The engine counts only those of its own producers.
+
+use partitura_engine::base::Micros;
+use partitura_engine::log::Log;
+use partitura_engine::observe::ClusterView;
+use partitura_engine::sim::Focus;
+
+const WINDOW_US: Micros = 5_000_000;
+
+/// The view of a topic, in which the rates and the heat of the consumers include all that is written to it.
+pub(super) fn view_with_all_writers(focus: Focus) -> ClusterView {
+    let (mut view, setup) = (focus.view(), focus.setup());
+    if setup.writers_of(focus.topic).next().is_none() && setup.systems.service_topic != focus.topic().name {
+        return view;
+    }
+    for row in &mut view.partitions {
+        let logged = focus
+            .leader_of(row.index)
+            .map(|leader| per_second(leader.log(), view.now_us));
+        row.in_per_s = row.in_per_s.max(logged.unwrap_or(0));
+    }
+    for consumer in &mut view.consumers {
+        let rows = consumer
+            .owned
+            .iter()
+            .filter_map(|own| view.partitions.get(usize::from(own.partition)));
+        let per_s: u64 = rows.map(|row| u64::from(row.in_per_s)).sum();
+        let each_us = focus
+            .consumer_app(consumer.node.number())
+            .map_or(0, |app| app.processing_us());
+        let heat = u32::try_from(per_s * each_us / 1_000).unwrap_or(u32::MAX);
+        consumer.heat_permille = consumer.heat_permille.map(|known| known.max(heat));
+    }
+    view
+}
+
+/// The offsets that were sent in the last seconds, for each second.
+fn per_second(log: &Log, now: Micros) -> u32 {
+    let is_recent = |offset| {
+        let entry = log.entries_from(offset).find(|entry| !entry.batch.records().is_empty());
+        entry.is_none_or(|entry| entry.batch.sent_us(0) + WINDOW_US > now)
+    };
+    let (mut first, mut last) = (log.start(), log.end());
+    while first < last {
+        let middle = first.midpoint(last);
+        if is_recent(middle) {
+            last = middle;
+        } else {
+            first = middle + 1;
+        }
+    }
+    u32::try_from((log.end() - first) * 1_000_000 / WINDOW_US).unwrap_or(u32::MAX)
+}
