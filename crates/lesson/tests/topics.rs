@@ -305,6 +305,7 @@ fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
         ("retry.max.message.bytes", "500"),
         ("dead.letter.max.message.bytes", "500"),
         ("transaction.id.suffix", "none"),
+        ("sink.name", "ledger"),
     ] {
         Setting::named(name).unwrap().apply(value, &mut setup).unwrap();
     }
