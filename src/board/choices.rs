@@ -34,6 +34,7 @@ fn row(
     Choice {
         label,
         setting,
+        note,
         control,
     }: &Choice,
     on_choose: &Callback<ChosenValues>,
@@ -58,6 +59,7 @@ fn row(
         <div class="board-choice" key={*setting}>
             <p>{ *label }<code>{ *setting }</code></p>
             { control }
+            if !note.is_empty() { <small>{ note }</small> }
         </div>
     }
 }
@@ -72,7 +74,7 @@ fn stepper(
     let step = |sign: &'static str, word: &str, to: u64| {
         button("ghost square", format!("{}-{setting}", word.to_lowercase()))
             .label(format!("{word}: {label}"))
-            .disabled(!(1..=most).contains(&to) && to > value || to == 0)
+            .disabled(to == 0 || to > most.max(value))
             .on(on_choose.reform(move |_| vec![(setting, to.to_string())]))
             .text(sign)
     };

@@ -63,6 +63,7 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
                 }
             </p>
             if is_failed {
+                <p class="demand-terms">{ demand_terms(challenge, demand) }</p>
                 <p class="demand-ways">{ watch }{ toggle.text("Hint") }</p>
             }
             if is_failed && *has_hint {

@@ -10,7 +10,7 @@ pub use watched::WatchedFigure;
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
-use partitura_lesson::challenge::CHALLENGES;
+use partitura_lesson::challenge::{CHALLENGES, DemandTest};
 use partitura_run::judge::{DemandState, Design, Examination, dollars, given_terms};
 use partitura_scene::menu::more::MoreEntry;
 use test::TestState;
@@ -66,6 +66,11 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         html! { <demand::DemandRow key={place} {place} demand={own.clone()} {verdict} is_stale={!is_current} /> }
     });
     let (cost, is_busy) = (design.cost(), is_testing && is_current && !has_passed);
+    let budget = challenge.demands.iter().find_map(|demand| match demand.test {
+        DemandTest::Cost(most) => Some(format!(" of {}", dollars(most))),
+        DemandTest::Played { .. } => None,
+    });
+    let budget = budget.unwrap_or_default();
     let test = button("strong", "test-design").on(on_test);
     html! {
         <aside class="panel left challenge" aria-label="The challenge" data-testid="challenge">
@@ -89,7 +94,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 if let Some(problem) = &state.problem { <p class="board-problem" role="alert">{ problem }</p> }
                 <p data-testid="cost">
                     <b>{ dollars(cost.total) }</b>
-                    { format!(" a month · best known design {}", dollars(challenge.best_cost)) }
+                    { format!("{budget} a month · best known: {}", dollars(challenge.best_cost)) }
                 </p>
                 { test.text(if is_busy { "Testing…" } else { "Test my design" }) }
             </div>

@@ -101,6 +101,7 @@ pub fn DrawingView(&ViewProps { side }: &ViewProps) -> Html {
             if has_tools {
                 <header data-screen-only="">
                     { tools(&context, picture.view, side) }
+                    if is_board { <p class="board-invitation">{ "Click a part to change or connect it." }</p> }
                     { trouble_badge(drawing.as_ref().and_then(|drawing| drawing.mark.as_ref())) }
                 </header>
             }

@@ -1,64 +1,12 @@
 //! The choices of a part: what a designer decides about it, in plain words, each with Kafka's name.
 
-use super::{Board, ChosenValues, PartId, PartKind};
+use super::choice::{Chooser, option};
+use super::{Board, Choice, ChoiceOption, PartId, PartKind};
 use crate::Run;
 use crate::format::{delay, grouped};
 use partitura_engine::apps::application::{FailurePolicy, Guarantee, Operation};
-use partitura_engine::setup::{Limits, Scope, ScopedSetting, Setting, Setup};
+use partitura_engine::setup::{Limits, Setting};
 use partitura_lesson::challenge::Challenge;
-
-/// One decision.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Choice {
-    /// What is decided.
-    pub label: &'static str,
-    /// The name of its main setting.
-    pub setting: &'static str,
-    /// How it is decided.
-    pub control: ChoiceControl,
-}
-
-/// How a choice is made.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ChoiceControl {
-    /// A number from 1 to `most`.
-    Number {
-        /// The present one.
-        value: u64,
-        /// The largest.
-        most: u64,
-    },
-    /// One of a list. A value from *All settings* that is not in the list is added to it.
-    List {
-        /// At least two.
-        options: Vec<ChoiceOption>,
-        /// The place of the present one.
-        current: usize,
-    },
-}
-
-/// An entry of a list.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ChoiceOption {
-    /// It in plain words.
-    pub label: String,
-    /// What it sets. The first is the choice's own setting.
-    pub values: ChosenValues,
-}
-
-impl Choice {
-    /// A part shows this many choices at once. They are the ones that matter most for it as it is.
-    pub const MAIN: usize = 4;
-}
-
-/// Reads the values of one part.
-struct Chooser<'r> {
-    run: &'r Run,
-    setup: &'r Setup,
-    challenge: Option<&'r Challenge>,
-    /// The index of its topic or group.
-    home: usize,
-}
 
 impl Run {
     /// The board of this run.
@@ -103,7 +51,7 @@ impl Chooser<'_> {
         ]
     }
 
-    fn of_producers(&self) -> Vec<Choice> {
+    fn key(&self) -> Choice {
         let subject = self.challenge.map_or("subject", |challenge| &challenge.subject);
         let hottest = self.setup.topics[self.home].workload.keys.first();
         let mut keys = vec![
@@ -117,6 +65,10 @@ impl Chooser<'_> {
             )
         }));
         keys.push(("none".to_owned(), "none".to_owned()));
+        self.list("Key", "key", &keys)
+    }
+
+    fn of_producers(&self) -> Vec<Choice> {
         let rates = [1, 20, 200, 1_000, 10_000].map(|rate| (format!("{} a second", grouped(rate)), rate.to_string()));
         let spread = [
             ("all equal", "uniform"),
@@ -125,7 +77,7 @@ impl Chooser<'_> {
         ];
         let repeats = [("is stored once", "true"), ("can be stored twice", "false")];
         let mut choices = vec![
-            self.list("Key", "key", &keys),
+            self.key(),
             self.acks(),
             self.list("Records", "rate", &rates),
             self.list("How often each subject comes", "keys", &spread),
@@ -178,12 +130,15 @@ impl Chooser<'_> {
             keep("the last of each key", "compact", "604800000"),
         ];
         let copies = self.setup.topics[self.home].replication_factor;
-        vec![
+        let choices = [
             self.number("Partitions", "partitions", Limits::MAX_PARTITIONS.into()),
             self.number("Copies", "replication.factor", self.setup.brokers.into()),
             self.number("Copies that a write needs", "min.insync.replicas", copies.into()),
             self.one_of("Keep records", keep),
-        ]
+        ];
+        // It is a setting of the producers, but people look for it here.
+        let key = (self.setup.topics[self.home].producers > 0).then(|| self.key());
+        key.into_iter().chain(choices).collect()
     }
 
     fn of_consumers(&self) -> Vec<Choice> {
@@ -276,7 +231,7 @@ impl Chooser<'_> {
     }
 
     fn of_database(&self) -> Vec<Choice> {
-        let repeats = [("has its effect again", "off"), ("is recognised and ignored", "on")];
+        let repeats = [("is written twice", "off"), ("is recognised and ignored", "on")];
         vec![
             self.list("A record that comes twice", "sink.dedup", &repeats),
             self.times("A write takes", "processing.ms", &[0, 1, 10, 100]),
@@ -329,70 +284,5 @@ impl Chooser<'_> {
         };
         let options = vec![timeout(45_000, 3_000), timeout(10_000, 3_000), timeout(6_000, 2_000)];
         (self.value("group.protocol") == "classic").then(|| self.one_of("A crash is noticed after", options))
-    }
-
-    /// The value at this moment, after the actions of the person.
-    fn value(&self, name: &str) -> String {
-        let Some(setting) = Setting::find(name) else {
-            return String::new();
-        };
-        let names = self.setup.names(setting.scope());
-        let of = (setting.scope() != Scope::Run).then(|| names[self.home].to_owned());
-        self.run.value_of(&ScopedSetting { setting, of })
-    }
-
-    fn number(&self, label: &'static str, setting: &'static str, most: u64) -> Choice {
-        let value = self.value(setting).parse().unwrap_or(0);
-        Choice {
-            label,
-            setting,
-            control: ChoiceControl::Number { value, most },
-        }
-    }
-
-    fn times(&self, label: &'static str, setting: &'static str, millis: &[u64]) -> Choice {
-        let entry = |ms: &u64| {
-            (
-                if *ms == 0 { "0 s".to_owned() } else { delay(ms * 1_000) },
-                ms.to_string(),
-            )
-        };
-        self.list(label, setting, &millis.iter().map(entry).collect::<Vec<_>>())
-    }
-
-    fn list(
-        &self,
-        label: &'static str,
-        setting: &'static str,
-        entries: &[(impl AsRef<str>, impl AsRef<str>)],
-    ) -> Choice {
-        let options = entries.iter();
-        let options = options.map(|(label, value)| option(label.as_ref(), &[(setting, value.as_ref())]));
-        self.one_of(label, options.collect())
-    }
-
-    fn one_of(&self, label: &'static str, mut options: Vec<ChoiceOption>) -> Choice {
-        let setting = options[0].values[0].0;
-        let is_current = |option: &ChoiceOption| option.values.iter().all(|(name, value)| self.value(name) == *value);
-        let current = options.iter().position(is_current).unwrap_or_else(|| {
-            let value = self.value(setting);
-            options.push(option(&value, &[(setting, &value)]));
-            options.len() - 1
-        });
-        Choice {
-            label,
-            setting,
-            control: ChoiceControl::List { options, current },
-        }
-    }
-}
-
-fn option(label: &str, values: &[(&'static str, &str)]) -> ChoiceOption {
-    ChoiceOption {
-        label: label.to_owned(),
-        values: values
-            .iter()
-            .map(|(name, value)| (*name, (*value).to_owned()))
-            .collect(),
     }
 }

@@ -5,14 +5,16 @@
 //!
 //! **Invariant:** the engine's own checks decide what can be played. The board only adds what a kind of part is for.
 
+mod choice;
 mod choices;
 mod connection;
 mod edit;
+mod notes;
 mod settings;
 #[cfg(test)]
 mod tests;
 
-pub use choices::{Choice, ChoiceControl, ChoiceOption};
+pub use choice::{Choice, ChoiceControl, ChoiceOption};
 pub use connection::{Connection, Direction, Offer};
 pub use edit::{ChosenValues, Edit};
 pub use partitura_engine::setup::PartKind;

@@ -226,6 +226,22 @@ fn each_option_of_each_choice_is_a_value_of_its_setting() {
     }
 }
 
+#[test]
+fn a_choice_says_what_follows_from_it() {
+    let orders =
+        "consumers w, clicks > w, w > billing, w consumers 3, billing sink.dedup on, w failure.policy in-place";
+    let plan = build(open("ad-clicks"), orders).unwrap();
+    let run = Run::open(plan.clone()).unwrap();
+    let notes = |name| {
+        let choices = run.choices(Some(&id(&plan, name))).into_iter();
+        choices.map(|choice| choice.note).collect::<String>()
+    };
+    assert!(notes("w").starts_with("Each handles 250 a second. They share 1 partition, so 2 have no work."));
+    assert!(notes("w").contains("given up after 36 s. Its consumer does nothing else"));
+    assert!(notes("billing").ends_with("handles 250 a second, not 333 a second."));
+    assert_eq!(notes("clicks"), "One ad stays in one partition, and in order.");
+}
+
 /// An edit of that plan, from random numbers.
 fn drawn_edit(plan: &Plan, kind: u8, [first, second, third]: [Index; 3]) -> Option<Edit> {
     let board = plan.board().unwrap();

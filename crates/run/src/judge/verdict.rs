@@ -182,7 +182,7 @@ fn on_runs(challenge: &Challenge, findings: &[(&TroubleOutcome, &Finding)], want
         Some((_, report)) => {
             let share = match (failed_runs, wanted) {
                 (_, 1) => String::new(),
-                (failed, _) => format!(" ({failed} of {})", counted(runs as u64, "run")),
+                (failed, _) => format!(" (in {failed} of {})", counted(runs as u64, "run")),
             };
             let rest = format!("{}{share}: {}.", allowed(report), report.cause);
             (DemandState::Failed, figure(challenge, report), rest)
