@@ -35,7 +35,9 @@ test("a pipeline with retries is built in the map, carries records, and is in th
 
   await page.keyboard.press("Escape");
   await press(page, "play");
-  await expect(page).toHaveURL(/more\.groups=shipper:2.*app\/failure\.policy=retry-topics.*shipper\/sink\.name=parcels/);
+  await expect(page).toHaveURL(
+    /more\.groups=shipper:2.*app\/failure\.policy=retry-topics.*shipper\/sink\.name=parcels/,
+  );
   await page.reload();
   await visit(page, page.url());
   await expect(id(page, "part-sink of shipper")).toBeVisible();
@@ -77,7 +79,10 @@ test("the keyboard alone adds a part, connects it, and returns to where it was",
   await id(page, "add-consumers").press("Enter");
   await arrive(page);
   await expect(id(page, "part-name")).toBeFocused();
-  for (const keys of [["Tab", "Tab", "Enter"], ["Tab", "Tab", "Tab", "Enter"]]) {
+  for (const keys of [
+    ["Tab", "Tab", "Enter"],
+    ["Tab", "Tab", "Tab", "Enter"],
+  ]) {
     for (const key of keys) await page.keyboard.press(key);
     await arrive(page);
     await expect(card(page)).toBeFocused();

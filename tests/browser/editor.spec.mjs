@@ -145,7 +145,10 @@ test("a click on a part of the picture marks it, in each view that has parts", a
   ]) {
     await show(view);
     await press(page, "Mark a part");
-    await page.locator(`[data-mark="${part}"]`).first().click({ position: { x: 5, y: 5 } });
+    await page
+      .locator(`[data-mark="${part}"]`)
+      .first()
+      .click({ position: { x: 5, y: 5 } });
     await expect(field(page, `Label of ${part}`)).toBeFocused();
     await page.keyboard.type(`in ${view}`);
     await expect(labels.filter({ hasText: `in ${view}` }).first()).toBeAttached();

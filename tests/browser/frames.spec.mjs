@@ -78,7 +78,10 @@ for (const { name, scene, turns, calls, elements } of [
   });
 }
 
-test("a map with twelve topics calls the browser no more often than the flow at its limits", async ({ page, context }) => {
+test("a map with twelve topics calls the browser no more often than the flow at its limits", async ({
+  page,
+  context,
+}) => {
   const flow = await playCounted(page, `./${flowAtLimits}`);
   const map = await playCounted(await context.newPage(), `./${twelveTopics}`);
   const sum = (costs, name) => costs.reduce((sum, cost) => sum + cost[name], 0);

@@ -92,7 +92,13 @@ impl Playing {
                 match (check_nodes(&command, &design.setup), &command) {
                     (Ok(()), _) => self.act(command),
                     // A design without Connect is spared its crash.
-                    (Err(_), Command::Process { node, .. }) if matches!(node, NodeId::System(_)) => {}
+                    (
+                        Err(_),
+                        Command::Process {
+                            node: NodeId::System(_),
+                            ..
+                        },
+                    ) => {}
                     (Err(problem), _) => return Err(problem.message),
                 }
             }
