@@ -12,7 +12,7 @@ use web_sys::js_sys::{Array, Error, JsString, Promise};
 use web_sys::{
     CanvasRenderingContext2d, DataTransfer, Element, HtmlCanvasElement, HtmlElement, MediaQueryList, Storage,
 };
-use yew::{Callback, MouseEvent, TargetCast};
+use yew::{Callback, MouseEvent, NodeRef, TargetCast};
 
 /// The wall clock, in milliseconds since the page was opened.
 pub fn now_ms() -> f64 {
@@ -209,5 +209,14 @@ pub fn theme_values() -> impl Fn(&str, &str) -> String {
         let value = style.as_ref().and_then(|style| style.get_property_value(name).ok());
         let value = value.as_deref().map_or("", str::trim);
         if value.is_empty() { otherwise } else { value }.to_owned()
+    }
+}
+
+/// Scrolls no further than is needed to show the element. Nothing moves if it is in view.
+pub fn bring_into_view(node: &NodeRef) {
+    if let Some(element) = node.cast::<Element>() {
+        let options = web_sys::ScrollIntoViewOptions::new();
+        options.set_block(web_sys::ScrollLogicalPosition::Nearest);
+        element.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }

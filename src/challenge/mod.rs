@@ -7,6 +7,7 @@ mod watched;
 
 pub use watched::WatchedFigure;
 
+use crate::browser::bring_into_view;
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
@@ -71,7 +72,12 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         DemandTest::Played { .. } => None,
     });
     let budget = budget.unwrap_or_default();
-    let test = button("strong", "test-design").on(on_test);
+    // On a phone the demands are below the board, and only the button is in view.
+    let demands_place = body.clone();
+    let test = button("strong", "test-design").on(on_test.reform(move |event| {
+        bring_into_view(&demands_place);
+        event
+    }));
     html! {
         <aside class="panel left challenge" aria-label="The challenge" data-testid="challenge">
             <div class="challenge-body" ref={body} tabindex="0" role="group" aria-label="Task and demands">

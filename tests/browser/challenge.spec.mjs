@@ -3,7 +3,7 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { add, choose, connect, openCard, press } from "./board.mjs";
-import { arrive, expect, expectAccessibleEverywhere, id, playFast, playUntil, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessibleEverywhere, id, phone, playFast, playUntil, test, visit } from "./support.mjs";
 
 const file = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
@@ -89,4 +89,12 @@ test("the file of a design opens on its challenge, whose workload cannot be chan
   await press(page, "part-settings");
   await page.keyboard.type("processing.ms");
   await expect(id(page, "settings")).toContainText("the challenge gives it");
+});
+
+test("on a phone, the test brings the demands into view", async ({ page }) => {
+  await page.setViewportSize(phone);
+  await visit(page, "./#v1;scenario=ad-clicks");
+  await expect(id(page, "demand-1")).not.toBeInViewport();
+  await testDesign(page);
+  await expect(id(page, "demand-1")).toBeInViewport({ ratio: 1 });
 });

@@ -2,14 +2,13 @@
 
 use super::parts::{Folded, run_link, section, steps};
 use super::store::{ClusterStore, SectionProps, SharedReport};
-use crate::browser::save;
+use crate::browser::{bring_into_view, save};
 use crate::components::button::button;
 use crate::components::form::{NumberField, SelectField, note, warning};
 use crate::worker::{JobWorker, spawn_until_dropped};
 use gloo::timers::callback::Timeout;
 use partitura_advisor::question::{Answer, Experiment, Question, topic_link};
 use partitura_advisor::{Report, compose_file};
-use web_sys::Element;
 use yew::prelude::*;
 use yewdux::use_dispatch;
 
@@ -155,10 +154,8 @@ pub fn Played(
     use_effect_with(
         (place.clone(), question.clone(), answer.is_some()),
         |(place, question, _)| {
-            if let Some(place) = place.cast::<Element>().filter(|_| question.is_some()) {
-                let options = web_sys::ScrollIntoViewOptions::new();
-                options.set_block(web_sys::ScrollLogicalPosition::Nearest);
-                place.scroll_into_view_with_scroll_into_view_options(&options);
+            if question.is_some() {
+                bring_into_view(place);
             }
         },
     );
