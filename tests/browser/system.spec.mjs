@@ -10,10 +10,8 @@ const PIPELINE = `${RUN};more.topics=payments;events/rate=20;app/output.topic=pa
 const words = (page, part) => page.getByTestId(`part-${part}`).getAttribute("aria-label");
 const says = (page, part, text) => (expect) => expect(id(page, `part-${part}`)).toHaveAttribute("aria-label", text);
 
-async function choose(page, part, entry) {
-  await id(page, `part-${part}`).click({ position: { x: 14, y: 14 } });
-  await page.getByRole("menuitem", { name: entry }).click();
-}
+const click = (page, part, button = "left") => id(page, `part-${part}`).click({ button, position: { x: 14, y: 14 } });
+const choose = (page, entry) => page.getByRole("menuitem", { name: entry }).click();
 
 test("a person follows a record, and it stops in front of a group that is down", async ({ page }) => {
   await open(page, `${PIPELINE};at=6;@5=crash:c4;@5=crash:c5`);
@@ -26,7 +24,9 @@ test("a person follows a record, and it stops in front of a group that is down",
 
 test("a person kills the service between its writes, and a row has no event", async ({ page }) => {
   await open(page, `${RUN};service.topic=events;service.rate=5;service.writes=database-first;at=6`);
-  await choose(page, "service", /Kill between its writes/);
+  await click(page, "service");
+  await id(page, "part-faults").click();
+  await choose(page, /Kill between its writes/);
   await expect(page).toHaveURL(/=crash-between/);
   await playFast(page);
   await playUntil(page, says(page, "db", /1 without an event/));
@@ -37,7 +37,8 @@ test("the menu of the database and a button lead to the scene of the outbox, and
   page,
 }) => {
   await open(page, `${RUN};service.topic=events;service.rate=5;service.writes=outbox;at=6`);
-  await choose(page, "db", /Look inside/);
+  await click(page, "db", "right");
+  await choose(page, /Look inside/);
   await expect(id(page, "outbox")).toBeVisible();
   await id(page, "view-back").click();
   await id(page, "open-outbox").click();
@@ -47,8 +48,10 @@ test("the menu of the database and a button lead to the scene of the outbox, and
 test("a person loses a region, and fails over to the other one", async ({ page }) => {
   const regions = "more.topics=west.events;app/group.topics=events,west.events;mirror.topic=events";
   await open(page, `${RUN};${regions};events/rate=20;at=8`);
-  await choose(page, "east", /Lose the region/);
-  await choose(page, "west", /Fail over/);
+  await click(page, "east");
+  await choose(page, /Lose the region/);
+  await click(page, "west");
+  await choose(page, /Fail over/);
   await playFast(page);
   await playUntil(page, says(page, "west app", /[1-9]\d* processed/));
   expect(await words(page, "east")).toContain("down");

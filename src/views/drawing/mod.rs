@@ -14,7 +14,7 @@ use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
-use partitura_scene::brokers::geometry::{Point, Rect};
+use partitura_scene::brokers::geometry::Rect;
 use partitura_scene::drawing::{Drawing, DrawingRequest, PICTURES, Picture};
 use partitura_scene::flow::{FlowTarget, FlowThing};
 use std::rc::Rc;
@@ -139,9 +139,10 @@ fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
 
 /// A click in a part of the board opens its card, which also leads to the menu of the thing that was clicked.
 fn choose_on_board(context: &RunContext, choice: Choice, places: Vec<(PartId, Rect)>) {
-    let is_inside = |(_, rect): &(PartId, Rect)| {
-        let is_in = |Point { x, y }| (rect.x..=rect.right()).contains(&x) && (rect.y..=rect.bottom()).contains(&y);
-        choice.centre.is_some_and(is_in)
+    // Most of the thing must lie in the part. A region, which surrounds parts, is none of them.
+    let is_inside = |(_, part): &(PartId, Rect)| {
+        let is_in = |thing: Rect| 2.0 * thing.overlap_area(part) > thing.w * thing.h;
+        choice.rect.is_some_and(is_in)
     };
     let is_plain = !choice.is_menu && !matches!(choice.target, FlowTarget::Record(_));
     let Some((part, _)) = places.into_iter().find(is_inside).filter(|_| is_plain) else {

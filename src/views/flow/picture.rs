@@ -92,7 +92,7 @@ fn Heads(props: &HeadsProps) -> Html {
             Some(((destination, about), on_choice)) => {
                 let open = on_choice.reform(move |_| Choice {
                     target: FlowTarget::Elsewhere(destination.clone()),
-                    centre: None,
+                    rect: None,
                     at: (0.0, 0.0),
                     is_menu: false,
                 });

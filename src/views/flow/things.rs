@@ -2,7 +2,7 @@
 
 use crate::components::svg::px;
 use partitura_scene::brokers::focus::FocusStep;
-use partitura_scene::brokers::geometry::Point;
+use partitura_scene::brokers::geometry::Rect;
 use partitura_scene::flow::{FlowTarget, FlowThing, next_thing};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -13,8 +13,8 @@ use yew::prelude::*;
 #[derive(Clone)]
 pub struct Choice {
     pub target: FlowTarget,
-    /// The middle of the thing, if it is in the picture.
-    pub centre: Option<Point>,
+    /// The place of the thing, if it is in the picture.
+    pub rect: Option<Rect>,
     /// Where a menu would open, in the window.
     pub at: (f64, f64),
     /// Whether it was the other button of the mouse, or the menu key.
@@ -74,7 +74,7 @@ pub fn Things(props: &ThingsProps) -> Html {
                 .unwrap_or((beside.left() + 12.0, beside.bottom()));
             on_choice.emit(Choice {
                 target: thing.target.clone(),
-                centre: Some(thing.rect.centre()),
+                rect: Some(thing.rect),
                 at,
                 is_menu,
             });
