@@ -17,7 +17,8 @@ const ROUNDS = 3;
 
 /** Measures the 95th percentile of the script time per frame while the run plays, in milliseconds. */
 async function frameTime(page) {
-  await page.getByTestId("clock").filter({ hasText: "00:03.000" }).waitFor();
+  const [, start] = page.url().match(/;at=([\d.]+)/);
+  await page.getByTestId("clock").filter({ hasText: start }).waitFor();
   await page.keyboard.press("Space");
   // The page keeps the times of the last ten seconds. After twelve, the frames that brought the run to its start are
   // gone.

@@ -238,12 +238,12 @@ test.describe("retries", () => {
 
 test.describe("the limits", () => {
   test("the worst lane is shown, and all other partitions and consumers are summed up", async ({ page }) => {
-    await openFlow(page, `${LIMITS};at=6;@4=crash:c48`);
+    await openFlow(page, `${LIMITS};at=8;@6=crash:c49`);
     const shown = (await lanes(page).count()) - 1;
     await expectWords(id(page, "lane-rest"), new RegExp(`^${128 - shown} other partitions`));
-    await expectWords(id(page, "consumer-48"), /crashed/);
+    await expectWords(id(page, "consumer-49"), /crashed/);
     await expect(id(page, "consumer-rest")).toBeVisible();
-    expect(await value(id(page, "lane-85"))).toBeGreaterThan(await value(id(page, "lane-rest")));
+    expect(await value(id(page, "lane-87"))).toBeGreaterThan(await value(id(page, "lane-rest")));
     for (const thing of await things(page, "").all()) await expect(thing).toBeInViewport({ ratio: 0.99 });
   });
 

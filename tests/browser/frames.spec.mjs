@@ -78,7 +78,7 @@ for (const { name, scene, turns, calls, elements } of [
   });
 }
 
-test("a map with twelve topics calls the browser no more often than the flow at its limits", async ({
+test("a map with twelve topics gives the browser no more work than the flow at its limits", async ({
   page,
   context,
 }) => {
@@ -87,8 +87,7 @@ test("a map with twelve topics calls the browser no more often than the flow at 
   const sum = (costs, name) => costs.reduce((sum, cost) => sum + cost[name], 0);
   expect(most(map, "records"), "records in flight").toBeGreaterThan(24);
   expect(sum(map, "calls")).toBeLessThanOrEqual(sum(flow, "calls"));
-  // Each of its 36 cards has figures of its own, so more of its elements change.
-  expect(sum(map, "elements")).toBeLessThanOrEqual(400);
+  expect(sum(map, "elements")).toBeLessThanOrEqual(sum(flow, "elements"));
 });
 
 test("a frame computes the styles of what has changed, and not those of the whole page", async ({ page, browser }) => {

@@ -29,8 +29,8 @@ export const hotKey = "#v1;scenario=celebrity-ad;at=12";
 /** The most brokers, partitions and consumers that a run can have. */
 export const limits = "#v1;scenario=empty-cluster;brokers=12;partitions=128;consumers=64;rate=5000;at=5";
 
-/** The flow of that run. */
-export const flowAtLimits = `${limits.replace("at=5", "at=3.000")};room=flow`;
+/** The flow of that run, once its rates are steady. All partitions get records: its six keys would reach only six. */
+export const flowAtLimits = `${limits.replace("at=5", "at=8.000")};key=none;partitioner.class=round-robin;room=flow`;
 
 /** The map of the most topics that a run can have, each with ten partitions and a group, and as many records. */
 export const twelveTopics = (() => {
@@ -38,5 +38,5 @@ export const twelveTopics = (() => {
   const groups = topics.map((topic) => `${topic}-readers:5`).join(",");
   const reads = topics.map((topic) => `${topic}-readers/group.topics=${topic}`).join(";");
   const cluster = "#v1;scenario=empty-cluster;brokers=12;partitions=10;rate=417;consumers=5";
-  return `${cluster};more.topics=${topics};more.groups=${groups};${reads};at=3.000;room=system`;
+  return `${cluster};more.topics=${topics};more.groups=${groups};${reads};at=8.000;room=system`;
 })();
