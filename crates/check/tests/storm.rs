@@ -92,6 +92,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/truncated-with-records-in-hand.toml"),
         // A log was truncated and written again, and the check still used the gaps of the old one: a false alarm.
         include_str!("storms/gaps-of-a-log-that-is-gone.toml"),
+        // A slow consumer was removed and a new one started. In the other brokers, the new one was slow, too.
+        include_str!("storms/a-new-consumer-in-the-place-of-a-slow-one.toml"),
         // Two groups committed the same offset, and one commit was attributed to the other group: a false alarm.
         include_str!("storms/a-commit-of-another-group.toml"),
         // Retries with one record per batch took longer than a minute, which is correct behaviour.

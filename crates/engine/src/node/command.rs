@@ -14,6 +14,8 @@ pub enum ConsumerFault {
     Start,
     /// Its process ends.
     Crash,
+    /// Its process ends for good. A later consumer in its place is another one.
+    Retire,
     /// Its process is frozen, or continues.
     Freeze(bool),
     /// Its application hangs, or continues.

@@ -124,6 +124,10 @@ impl OtherBroker {
             ConsumerFault::Start if consumer.is_up() => (consumer.frozen_us, consumer.is_stalled) = (None, false),
             ConsumerFault::Start => *consumer = OtherConsumer::new(consumer.processing_us, Connection::Wanted(now)),
             ConsumerFault::Crash => self.kill(place, now),
+            ConsumerFault::Retire => {
+                consumer.processing_us = usual_us;
+                self.kill(place, now);
+            }
             ConsumerFault::Freeze(is_frozen) => consumer.frozen_us = is_frozen.then_some(now),
             ConsumerFault::Stall(is_stalled) => consumer.is_stalled = is_stalled,
             ConsumerFault::Slow(time_us) => consumer.processing_us = time_us.unwrap_or(usual_us),
