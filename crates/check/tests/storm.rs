@@ -94,6 +94,9 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/gaps-of-a-log-that-is-gone.toml"),
         // A slow consumer was removed and a new one started. In the other brokers, the new one was slow, too.
         include_str!("storms/a-new-consumer-in-the-place-of-a-slow-one.toml"),
+        // A restarted leader refused the retry of a batch that was stored, but not committed yet. The producer sent it
+        // again in a new epoch, as in Kafka: a false alarm.
+        include_str!("storms/refused-before-it-was-committed.toml"),
         // Two groups committed the same offset, and one commit was attributed to the other group: a false alarm.
         include_str!("storms/a-commit-of-another-group.toml"),
         // Retries with one record per batch took longer than a minute, which is correct behaviour.

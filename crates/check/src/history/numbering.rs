@@ -49,8 +49,9 @@ struct Known {
     /// The offset of its last committed batch.
     last_offset: Offset,
     unchecked: bool,
-    /// Whether a forgotten batch was refused in this epoch.
-    refused: bool,
+    /// The offsets of the forgotten batches that were refused. Each excuses the first epoch that begins after it. The
+    /// refusal can come before the batch is committed.
+    refused: BTreeSet<Offset>,
     /// Whether a stored batch was refused as too old. Those after it can be sent again in any later epoch, because each
     /// further refusal begins one.
     was_too_old: bool,
@@ -104,9 +105,10 @@ impl Numbering {
                 let refuser = response.map(|response| BrokerId(response.node.number()));
                 let batch = (event.node, ordinal);
                 if let Some((refuser, history)) = refuser.zip(partitions.get(&partition))
-                    && self.has_forgotten((refuser, partition), batch, history, world)
+                    && let Some(offset) = self.forgotten((refuser, partition), batch, history, world)
                 {
-                    self.producers.entry((partition, event.node)).or_default().refused = true;
+                    let known = self.producers.entry((partition, event.node)).or_default();
+                    known.refused.insert(offset);
                 }
             }
             Fact::RecordsFailed {
@@ -128,14 +130,15 @@ impl Numbering {
         }
     }
 
-    /// Whether a replica has stored the producer's batch with that ordinal, and cannot recognize it any more.
-    fn has_forgotten(
+    /// The offset at which a replica has stored the producer's batch with that ordinal, if it cannot recognize the
+    /// batch any more.
+    fn forgotten(
         &self,
         (broker, partition): (BrokerId, PartitionId),
         (producer, ordinal): (NodeId, u32),
         history: &PartitionHistory,
         world: &World,
-    ) -> bool {
+    ) -> Option<Offset> {
         // The replica's own batches after the committed ones count too.
         let replica = world.broker_of(broker).and_then(|broker| broker.replica(partition));
         let uncommitted = replica
@@ -143,16 +146,16 @@ impl Numbering {
             .flat_map(|replica| replica.log.entries_from(history.committed_end()));
         let all = history.committed().iter().chain(uncommitted);
         let own: Vec<&LogEntry> = all.filter(|entry| entry.batch.producer == producer).collect();
-        let Some(place) = own.iter().rposition(|entry| entry.batch.ordinal == ordinal) else {
-            return false;
-        };
+        let place = own.iter().rposition(|entry| entry.batch.ordinal == ordinal)?;
         let (offset, later) = (own[place].base_offset, &own[place + 1..]);
         let since = |offsets: &BTreeMap<_, Offset>| offsets.get(&(broker, partition)).copied().unwrap_or(0);
         let is_replaced = |next: &&LogEntry| {
             next.base_offset < since(&self.loaded_at)
                 || history.script.log.cleanup.compact && history.may_have_removed(offset, world.now())
         };
-        later.len() >= BATCHES_KEPT || offset < since(&self.restarted_at) || later.first().is_some_and(is_replaced)
+        let is_forgotten =
+            later.len() >= BATCHES_KEPT || offset < since(&self.restarted_at) || later.first().is_some_and(is_replaced);
+        is_forgotten.then_some(offset)
     }
 
     /// Notes a committed batch.
@@ -179,10 +182,11 @@ impl Numbering {
         if known.numbers == numbers {
             known.unchecked |= is_unknown;
         } else {
-            may_repeat = known.unchecked || known.refused || known.was_too_old;
+            let later = known.refused.split_off(&entry.base_offset);
+            may_repeat = known.unchecked || !known.refused.is_empty() || known.was_too_old;
             known.unchecked =
                 sequence.base != 0 && (is_unknown || known.numbers.is_none_or(|(id, _)| id != sequence.producer_id));
-            (known.numbers, known.refused) = (numbers, false);
+            (known.numbers, known.refused) = (numbers, later);
         }
         match (known.unchecked, may_repeat) {
             (true, _) => Follows::Unchecked,
