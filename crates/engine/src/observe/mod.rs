@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** observing changes nothing. A run is the same whether or not it is watched.
 
+mod configs;
 mod drain;
 mod flights;
 mod group_reads;
@@ -18,6 +19,7 @@ mod system_figures;
 mod transactions;
 mod view;
 
+pub use configs::{ConfigSources, DescribedConfig};
 pub use drain::{Drain, Drains, NeverWhy};
 pub use group_reads::GroupReads;
 pub use health::TopicHealth;

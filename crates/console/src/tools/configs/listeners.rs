@@ -1,10 +1,10 @@
 //! The dynamic configs of brokers for security and for single listeners (`DynamicBrokerConfig`, KIP-226). Security is
 //! not simulated, so they are only stored, and most of them without their value: an action is in the link.
 
-use super::values::Config;
 use crate::call::Call;
 use crate::hash_order::joined;
 use crate::thrown::Thrown;
+use partitura_engine::observe::DescribedConfig;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::ConfigDefinition;
 
@@ -123,7 +123,7 @@ pub(super) fn check_level(id: &str, changes: &Fields) -> Result<(), Thrown> {
 }
 
 /// Those of these configs that a broker has. Without an id, the defaults of the cluster.
-pub(super) fn stored(call: &Call, id: &str) -> Vec<Config> {
+pub(super) fn stored(call: &Call, id: &str) -> Vec<DescribedConfig> {
     let source = if id.is_empty() {
         "DYNAMIC_DEFAULT_BROKER_CONFIG"
     } else {
@@ -140,7 +140,7 @@ pub(super) fn stored(call: &Call, id: &str) -> Vec<Config> {
                 definition.default.to_owned(),
             ));
         }
-        Some(Config {
+        Some(DescribedConfig {
             name: name.to_owned(),
             value,
             synonyms,

@@ -1,139 +1,25 @@
-//! The value of each config, and where it comes from (`ConfigHelper.describeConfigs`).
+//! The configs of a topic, a group or a broker, from the broker that the tool asks.
 
 use crate::call::Call;
-use partitura_engine::log::LogConfig;
-use partitura_engine::wire::{ALL_BROKERS, ConfigDefinition};
+use partitura_engine::observe::{ConfigSources, DescribedConfig};
 
-const DEFAULT: &str = "DEFAULT_CONFIG";
-
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Config {
-    pub(crate) name: String,
-    pub(crate) value: String,
-    /// Source, name and value of each config that could give the value. The first one does.
-    pub(super) synonyms: Vec<(&'static str, String, String)>,
-}
-
-impl Config {
-    pub(crate) fn is_default(&self) -> bool {
-        self.source() == DEFAULT
-    }
-
-    pub(super) fn source(&self) -> &'static str {
-        self.synonyms.first().map_or(DEFAULT, |(source, ..)| source)
-    }
-
-    fn new(name: &str, default: &str, synonyms: Vec<(&'static str, String, String)>) -> Self {
-        let value = synonyms.first().map_or(default, |(_, _, value)| value).to_owned();
-        let name = name.to_owned();
-        Self { name, value, synonyms }
-    }
-}
-
-/// What the brokers have for a config. `broker` is the id of the one that answers.
-fn of_brokers(call: &Call, definition: &ConfigDefinition, broker: &str) -> Vec<(&'static str, String, String)> {
-    let (name, configs, setup) = (definition.synonym(), &call.image().configs, call.world().setup());
-    let (mut of_cluster, mut fixed) = (configs.get(ALL_BROKERS, &name).map(str::to_owned), None);
-    let sharing = &setup.broker.sharing;
-    match &*name {
-        // With ELR the controller writes the value of its own file as the cluster's (KIP-966).
-        "min.insync.replicas" => of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string())),
-        "unclean.leader.election.enable" => fixed = Some(setup.controller.unclean_leader_election.to_string()),
-        "message.max.bytes" => fixed = Some(setup.broker.message_max_bytes.to_string()),
-        "group.share.delivery.count.limit" => fixed = Some(sharing.delivery_count_limit.to_string()),
-        "group.share.record.lock.duration.ms" => fixed = Some((sharing.record_lock_duration_us / 1_000).to_string()),
-        _ => {}
-    }
-    let sources = [
-        (
-            "DYNAMIC_BROKER_CONFIG",
-            configs
-                .get(&format!("brokers/{broker}"), &name)
-                .map(str::to_owned)
-                .filter(|_| !broker.is_empty()),
-        ),
-        ("DYNAMIC_DEFAULT_BROKER_CONFIG", of_cluster),
-        (
-            "STATIC_BROKER_CONFIG",
-            fixed.filter(|value| value != definition.default),
-        ),
-        (
-            DEFAULT,
-            definition.has_broker_default().then(|| definition.default.to_owned()),
-        ),
-    ];
-    sources
-        .into_iter()
-        .filter_map(|(source, value)| Some((source, name.clone(), value?)))
-        .collect()
-}
-
-/// The value that a topic has for itself. The scenario and the page set values without their text.
-fn own_value(call: &Call, topic: &str, name: &str) -> Option<String> {
-    let (_, state) = call.image().topic(topic)?;
-    let text = call.image().configs.get(&format!("topics/{topic}"), name);
-    let segment_bytes = call.world().setup().broker.groups.offsets_topic_segment_bytes;
-    let value_in = |log: &LogConfig| log.text(name);
-    match (topic, name) {
-        (_, "min.insync.replicas") if text.is_none_or(|text| text.len() < 3) => {
-            state.min_insync_replicas.map(|n| n.to_string())
-        }
-        ("__transaction_state", "unclean.leader.election.enable") => Some(state.unclean.unwrap_or(false).to_string()),
-        (_, "unclean.leader.election.enable") => state.unclean.map(|is_on| is_on.to_string()),
-        ("__consumer_offsets" | "__transaction_state", "cleanup.policy") => Some("compact".to_owned()),
-        ("__consumer_offsets" | "__transaction_state", "segment.bytes") => Some(segment_bytes.to_string()),
-        ("__consumer_offsets", "compression.type") => Some("producer".to_owned()),
-        ("__transaction_state", "compression.type") => Some("uncompressed".to_owned()),
-        _ => {
-            let (mut as_set, simulated) = (LogConfig::default(), state.log.as_deref().and_then(value_in));
-            as_set.set_text(name, text);
-            simulated
-                .filter(|value| Some(value) != value_in(&as_set).as_ref())
-                .or(text.map(str::to_owned))
-        }
+fn sources<'a>(call: &'a Call) -> ConfigSources<'a> {
+    ConfigSources {
+        image: call.image(),
+        setup: call.world().setup(),
     }
 }
 
 /// All configs of a topic, in the order in which a broker returns them.
-pub(crate) fn topic_configs(call: &Call, topic: &str) -> Vec<Config> {
-    let broker = call.id(call.broker).to_string();
-    let config = |definition: ConfigDefinition| {
-        let own = own_value(call, topic, definition.name)
-            .map(|value| ("DYNAMIC_TOPIC_CONFIG", definition.name.to_owned(), value));
-        Config::new(
-            definition.name,
-            definition.default,
-            own.into_iter().chain(of_brokers(call, &definition, &broker)).collect(),
-        )
-    };
-    ConfigDefinition::of_topics().map(config).collect()
+pub(crate) fn topic_configs(call: &Call, topic: &str) -> Vec<DescribedConfig> {
+    sources(call).of_topic(topic, &call.id(call.broker).to_string())
 }
 
-pub(super) fn group_configs(call: &Call, group: &str) -> Vec<Config> {
-    let config = |definition: ConfigDefinition| {
-        let own = call.image().configs.get(&format!("groups/{group}"), definition.name);
-        let own = own.map(|value| ("DYNAMIC_GROUP_CONFIG", definition.name.to_owned(), value.to_owned()));
-        Config::new(
-            definition.name,
-            definition.default,
-            own.into_iter().chain(of_brokers(call, &definition, "")).collect(),
-        )
-    };
-    ConfigDefinition::of_groups().map(config).collect()
+pub(super) fn group_configs(call: &Call, group: &str) -> Vec<DescribedConfig> {
+    sources(call).of_group(group)
 }
 
 /// The configs of a broker that can be changed. Without an id, the defaults of the cluster.
-pub(super) fn broker_configs(call: &Call, broker: &str) -> Vec<Config> {
-    let config = |definition: ConfigDefinition| {
-        let (name, mut synonyms) = (definition.synonym(), of_brokers(call, &definition, broker));
-        let mut config = Config::new(&name, "null", synonyms.clone());
-        if let Some(start @ ("log.retention" | "log.roll")) = name.strip_suffix(".ms") {
-            synonyms.push((DEFAULT, format!("{start}.hours"), "168".to_owned()));
-        }
-        synonyms.truncate(if broker.is_empty() { 1 } else { synonyms.len() });
-        config.synonyms = synonyms;
-        config
-    };
-    let of_listeners = super::listeners::stored(call, broker);
-    ConfigDefinition::of_brokers().map(config).chain(of_listeners).collect()
+pub(super) fn broker_configs(call: &Call, broker: &str) -> Vec<DescribedConfig> {
+    [sources(call).of_broker(broker), super::listeners::stored(call, broker)].concat()
 }

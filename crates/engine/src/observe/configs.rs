@@ -1,0 +1,159 @@
+//! The value of each config, and where it comes from (`ConfigHelper.describeConfigs`).
+
+use crate::log::LogConfig;
+use crate::setup::Setup;
+use crate::wire::{ALL_BROKERS, ConfigDefinition, MetadataImage};
+
+const DEFAULT: &str = "DEFAULT_CONFIG";
+
+/// A config as DescribeConfigs shows it.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DescribedConfig {
+    /// Kafka's name.
+    pub name: String,
+    /// Its value; `null` for a config of a broker that has none.
+    pub value: String,
+    /// Source, name and value of each config that could give the value. The first one does.
+    pub synonyms: Vec<(&'static str, String, String)>,
+}
+
+impl DescribedConfig {
+    /// Whether the value is Kafka's default.
+    pub fn is_default(&self) -> bool {
+        self.source() == DEFAULT
+    }
+
+    /// The name of its `ConfigSource`, such as `DYNAMIC_TOPIC_CONFIG`.
+    pub fn source(&self) -> &'static str {
+        self.synonyms.first().map_or(DEFAULT, |(source, ..)| source)
+    }
+
+    fn new(name: &str, default: &str, synonyms: Vec<(&'static str, String, String)>) -> Self {
+        let value = synonyms.first().map_or(default, |(_, _, value)| value).to_owned();
+        let name = name.to_owned();
+        Self { name, value, synonyms }
+    }
+}
+
+/// Where a broker finds the values of configs.
+#[derive(Debug, Clone, Copy)]
+pub struct ConfigSources<'a> {
+    /// The broker's metadata, with the dynamic configs.
+    pub image: &'a MetadataImage,
+    /// It stands for the broker's file.
+    pub setup: &'a Setup,
+}
+
+impl ConfigSources<'_> {
+    /// What the brokers have for a config. `broker` is the id of the one that answers.
+    fn of_brokers(self, definition: &ConfigDefinition, broker: &str) -> Vec<(&'static str, String, String)> {
+        let (name, configs, setup) = (definition.synonym(), &self.image.configs, self.setup);
+        let (mut of_cluster, mut fixed) = (configs.get(ALL_BROKERS, &name).map(str::to_owned), None);
+        let sharing = &setup.broker.sharing;
+        match &*name {
+            // With ELR the controller writes the value of its own file as the cluster's (KIP-966).
+            "min.insync.replicas" => of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string())),
+            "unclean.leader.election.enable" => fixed = Some(setup.controller.unclean_leader_election.to_string()),
+            "message.max.bytes" => fixed = Some(setup.broker.message_max_bytes.to_string()),
+            "group.share.delivery.count.limit" => fixed = Some(sharing.delivery_count_limit.to_string()),
+            "group.share.record.lock.duration.ms" => {
+                fixed = Some((sharing.record_lock_duration_us / 1_000).to_string())
+            }
+            _ => {}
+        }
+        let sources = [
+            (
+                "DYNAMIC_BROKER_CONFIG",
+                configs
+                    .get(&format!("brokers/{broker}"), &name)
+                    .map(str::to_owned)
+                    .filter(|_| !broker.is_empty()),
+            ),
+            ("DYNAMIC_DEFAULT_BROKER_CONFIG", of_cluster),
+            (
+                "STATIC_BROKER_CONFIG",
+                fixed.filter(|value| value != definition.default),
+            ),
+            (
+                DEFAULT,
+                definition.has_broker_default().then(|| definition.default.to_owned()),
+            ),
+        ];
+        sources
+            .into_iter()
+            .filter_map(|(source, value)| Some((source, name.clone(), value?)))
+            .collect()
+    }
+
+    /// The value that a topic has for itself. The scenario and the page set values without their text.
+    fn own_value(self, topic: &str, name: &str) -> Option<String> {
+        let (_, state) = self.image.topic(topic)?;
+        let text = self.image.configs.get(&format!("topics/{topic}"), name);
+        let segment_bytes = self.setup.broker.groups.offsets_topic_segment_bytes;
+        let value_in = |log: &LogConfig| log.text(name);
+        match (topic, name) {
+            (_, "min.insync.replicas") if text.is_none_or(|text| text.len() < 3) => {
+                state.min_insync_replicas.map(|n| n.to_string())
+            }
+            ("__transaction_state", "unclean.leader.election.enable") => {
+                Some(state.unclean.unwrap_or(false).to_string())
+            }
+            (_, "unclean.leader.election.enable") => state.unclean.map(|is_on| is_on.to_string()),
+            ("__consumer_offsets" | "__transaction_state", "cleanup.policy") => Some("compact".to_owned()),
+            ("__consumer_offsets" | "__transaction_state", "segment.bytes") => Some(segment_bytes.to_string()),
+            ("__consumer_offsets", "compression.type") => Some("producer".to_owned()),
+            ("__transaction_state", "compression.type") => Some("uncompressed".to_owned()),
+            _ => {
+                let (mut as_set, simulated) = (LogConfig::default(), state.log.as_deref().and_then(value_in));
+                as_set.set_text(name, text);
+                simulated
+                    .filter(|value| Some(value) != value_in(&as_set).as_ref())
+                    .or(text.map(str::to_owned))
+            }
+        }
+    }
+
+    /// All configs of a topic, in the order in which the broker with that id returns them.
+    pub fn of_topic(self, topic: &str, broker: &str) -> Vec<DescribedConfig> {
+        let config = |definition: ConfigDefinition| {
+            let own = self
+                .own_value(topic, definition.name)
+                .map(|value| ("DYNAMIC_TOPIC_CONFIG", definition.name.to_owned(), value));
+            DescribedConfig::new(
+                definition.name,
+                definition.default,
+                own.into_iter().chain(self.of_brokers(&definition, broker)).collect(),
+            )
+        };
+        ConfigDefinition::of_topics().map(config).collect()
+    }
+
+    /// All configs of a group.
+    pub fn of_group(self, group: &str) -> Vec<DescribedConfig> {
+        let config = |definition: ConfigDefinition| {
+            let own = self.image.configs.get(&format!("groups/{group}"), definition.name);
+            let own = own.map(|value| ("DYNAMIC_GROUP_CONFIG", definition.name.to_owned(), value.to_owned()));
+            DescribedConfig::new(
+                definition.name,
+                definition.default,
+                own.into_iter().chain(self.of_brokers(&definition, "")).collect(),
+            )
+        };
+        ConfigDefinition::of_groups().map(config).collect()
+    }
+
+    /// The configs of a broker that can be changed. Without an id, the defaults of the cluster.
+    pub fn of_broker(self, broker: &str) -> Vec<DescribedConfig> {
+        let config = |definition: ConfigDefinition| {
+            let (name, mut synonyms) = (definition.synonym(), self.of_brokers(&definition, broker));
+            let mut config = DescribedConfig::new(&name, "null", synonyms.clone());
+            if let Some(start @ ("log.retention" | "log.roll")) = name.strip_suffix(".ms") {
+                synonyms.push((DEFAULT, format!("{start}.hours"), "168".to_owned()));
+            }
+            synonyms.truncate(if broker.is_empty() { 1 } else { synonyms.len() });
+            config.synonyms = synonyms;
+            config
+        };
+        ConfigDefinition::of_brokers().map(config).collect()
+    }
+}
