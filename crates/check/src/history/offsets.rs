@@ -30,7 +30,7 @@ impl GroupOffsets {
         for (group, partition, offset) in offsets_in(entry) {
             let latest = self.latest.entry((group.clone(), partition)).or_default();
             if latest.0 <= entry.base_offset {
-                *latest = (entry.base_offset, offset);
+                *latest = (entry.base_offset, offset.clone());
                 self.committed
                     .extend(offset.map(|committed| (group.clone(), partition, committed.offset)));
             }
@@ -39,13 +39,13 @@ impl GroupOffsets {
 
     /// The offset that a group has now.
     pub(crate) fn of(&self, group: &GroupId, partition: PartitionId) -> Option<OffsetAndMetadata> {
-        self.latest.get(&(group.clone(), partition))?.1
+        self.latest.get(&(group.clone(), partition))?.1.clone()
     }
 
     /// Each group and partition that ever had an offset, with its offset now.
     pub(crate) fn all(&self) -> impl Iterator<Item = (&GroupId, PartitionId, Option<OffsetAndMetadata>)> {
         let all = self.latest.iter();
-        all.map(|((group, partition), (_, offset))| (group, *partition, *offset))
+        all.map(|((group, partition), (_, offset))| (group, *partition, offset.clone()))
     }
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn offsets_in(entry: &LogEntry) -> impl Iterator<Item = (&GroupId, Pa
             partition,
             offset,
             ..
-        } => Some((group, *partition, Some(*offset))),
+        } => Some((group, *partition, Some(offset.clone()))),
         CoordinatorRecord::OffsetTombstone { group, partition } => Some((group, *partition, None)),
         _ => None,
     })

@@ -35,7 +35,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                 .coordinator()
                 .group(group)
                 .and_then(|own| own.offset_and_metadata(partition));
-            if loaded != committed && !later.contains(&(group, partition, loaded)) {
+            if loaded != committed && !later.contains(&(group, partition, loaded.clone())) {
                 return Err(Broken::new(format!(
                     "{} has loaded the offset {loaded:?} of {group} for {}, and {committed:?} is committed",
                     change.broker,

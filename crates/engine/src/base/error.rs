@@ -170,6 +170,10 @@ errors! {
     NoReassignmentInProgress = 85, "NO_REASSIGNMENT_IN_PROGRESS", false, false;
     /// Offsets cannot be deleted while a member reads their topic.
     GroupSubscribedToTopic = 86, "GROUP_SUBSCRIBED_TO_TOPIC", false, false;
+    /// The name of the topic is invalid, or no client may write the topic.
+    InvalidTopicException = 17, "INVALID_TOPIC_EXCEPTION", false, false;
+    /// The `group.id` is empty.
+    InvalidGroupId = 24, "INVALID_GROUP_ID", false, false;
 }
 
 impl fmt::Display for ErrorCode {

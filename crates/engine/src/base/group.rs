@@ -2,6 +2,7 @@
 
 use super::named::named;
 use crate::base::{LeaderEpoch, Offset, PartitionId, TopicId};
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// A member id. The coordinator generates it (KIP-394); before that it is empty.
@@ -10,27 +11,52 @@ pub type MemberId = Arc<str>;
 /// A static member's `group.instance.id`, which stays the same over restarts (KIP-345).
 pub type InstanceId = Arc<str>;
 
-/// A consumer's place in a partition, as it is committed (Kafka's `OffsetAndMetadata`, without its free text).
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+/// The protocol type of consumers. Kafka Connect and other users of groups have types of their own.
+pub const CONSUMER_PROTOCOL_TYPE: &str = "consumer";
+
+/// A consumer's place in a partition, as it is committed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OffsetAndMetadata {
     /// The next offset to read.
     pub offset: Offset,
     /// The leader epoch of the record before it, if the consumer knows it. With it, the next reader notices a truncated
     /// log (KIP-320).
     pub leader_epoch: Option<LeaderEpoch>,
+    /// A free text of the consumer. Simulated consumers have none.
+    pub metadata: Option<Arc<str>>,
+}
+
+impl OffsetAndMetadata {
+    /// `offset.metadata.max.bytes`.
+    const MAX_METADATA_BYTES: usize = 4_096;
+
+    /// An offset without a text.
+    pub fn new(offset: Offset, leader_epoch: Option<LeaderEpoch>) -> Self {
+        Self {
+            offset,
+            leader_epoch,
+            metadata: None,
+        }
+    }
+
+    /// Whether a coordinator refuses it with `OFFSET_METADATA_TOO_LARGE`. The other offsets of the commit are stored.
+    pub fn is_too_large(&self) -> bool {
+        self.metadata
+            .as_ref()
+            .is_some_and(|text| text.len() > Self::MAX_METADATA_BYTES)
+    }
 }
 
 impl From<Offset> for OffsetAndMetadata {
     /// An offset without an epoch.
     fn from(offset: Offset) -> Self {
-        let leader_epoch = None;
-        Self { offset, leader_epoch }
+        Self::new(offset, None)
     }
 }
 
 /// A member's metadata for the leader (`ConsumerProtocolSubscription`, version 3). `owned` and `generation` also
 /// replace the user data of Kafka's sticky assignor.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subscription {
     /// The subscribed topics.
     pub topics: Arc<[TopicId]>,
@@ -38,6 +64,9 @@ pub struct Subscription {
     pub owned: Arc<[PartitionId]>,
     /// The generation in which the member got them; `None` stands for Kafka's -1.
     pub generation: Option<u32>,
+    /// The bytes of a real client, which the leader gets unchanged. The fields above are read from them, if the
+    /// protocol type is `consumer`.
+    pub bytes: Option<Arc<[u8]>>,
 }
 
 impl Subscription {
@@ -47,13 +76,30 @@ impl Subscription {
             topics: topics.into(),
             owned: [].into(),
             generation: None,
+            bytes: None,
         }
+    }
+}
+
+/// The part of the leader's assignment for one member (`ConsumerProtocolAssignment`).
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Assignment {
+    /// The partitions, ascending.
+    pub partitions: Arc<[PartitionId]>,
+    /// The bytes of a real leader, as in [`Subscription::bytes`].
+    pub bytes: Option<Arc<[u8]>>,
+}
+
+impl From<Arc<[PartitionId]>> for Assignment {
+    fn from(partitions: Arc<[PartitionId]>) -> Self {
+        let bytes = None;
+        Self { partitions, bytes }
     }
 }
 
 named! {
     /// The assignors of the coordinator (`group.consumer.assignors`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
     pub enum ServerAssignor {
         /// Balanced over all topics, with few moves.
         #[default]

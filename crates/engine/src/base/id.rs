@@ -1,6 +1,7 @@
 //! Identifiers of nodes, topics and partitions, and other basic types.
 
 use super::{BrokerIds, System};
+use serde::{Deserialize, Serialize};
 use std::cmp::Ordering;
 use std::fmt;
 use std::sync::Arc;
@@ -37,11 +38,11 @@ pub type Sequence = u32;
 pub type GroupId = Arc<str>;
 
 /// A broker, by its place from 1. That is its `node.id`, unless the run has [other ids](super::BrokerIds).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct BrokerId(pub u8);
 
 /// A topic, numbered in order of creation. Replaces Kafka's topic id (KIP-516).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct TopicId(pub u16);
 
 impl TopicId {
@@ -52,7 +53,7 @@ impl TopicId {
 }
 
 /// One partition of one topic.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct PartitionId {
     /// The topic.
     pub topic: TopicId,

@@ -27,6 +27,10 @@ impl Limits {
     pub const MAX_PARTITIONS: u16 = 128;
     /// The most partitions of a cluster, beyond which the console creates no more.
     pub const MAX_ALL_PARTITIONS: u64 = 600;
+    /// The most partitions of a cluster, beyond which real clients can create no more. The picture shows fewer.
+    pub const MAX_CLUSTER_PARTITIONS: usize = 4_000;
+    /// The most topics that real clients can create in a run, with the deleted ones. Their ids must fit into 16 bits.
+    pub const MAX_TOPICS_EVER: u16 = 60_000;
     /// The most consumer groups. Those of retry topics and dead-letter topics do not count.
     pub const MAX_GROUPS: usize = 24;
     /// The most consumers of these groups together.

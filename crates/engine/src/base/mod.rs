@@ -29,7 +29,10 @@ pub use config::Scope;
 pub(crate) use config::config;
 pub use dictionary::{Dictionary, KeyId, ValueId};
 pub use error::ErrorCode;
-pub use group::{InstanceId, MemberId, MemberState, OffsetAndMetadata, ServerAssignor, Subscription};
+pub use group::{
+    Assignment, CONSUMER_PROTOCOL_TYPE, InstanceId, MemberId, MemberState, OffsetAndMetadata, ServerAssignor,
+    Subscription,
+};
 pub use grown::grown;
 pub use id::{
     BrokerEpoch, BrokerId, BrokerList, BrokerSet, EventId, GroupId, LeaderEpoch, Micros, NodeId, Offset, PartitionId,

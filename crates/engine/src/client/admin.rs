@@ -150,7 +150,7 @@ impl AdminClient {
                     return self.retry(ctx);
                 }
                 for one in &listed.partitions {
-                    self.offsets.insert(one.partition, one.base_offset);
+                    self.offsets.insert(one.partition, one.offset);
                 }
             }
             ResponseBody::OffsetCommit(answer) => self.on_result(answer.error, ctx),
@@ -255,12 +255,8 @@ impl AdminClient {
         }
         for (leader, partitions) in &missing {
             if self.requests.can_ask(*leader, Api::ListOffsets, ctx.now()) {
-                let partitions = partitions.clone();
-                let body = RequestBody::ListOffsets(ListOffsetsRequest {
-                    isolation: crate::wire::IsolationLevel::ReadUncommitted,
-                    spec,
-                    partitions,
-                });
+                let isolation = crate::wire::IsolationLevel::ReadUncommitted;
+                let body = RequestBody::ListOffsets(ListOffsetsRequest::new(spec, isolation, partitions));
                 self.requests.send(*leader, self.round, body, ctx);
             }
         }

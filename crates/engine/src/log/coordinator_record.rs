@@ -5,8 +5,8 @@
 
 use super::TransactionMetadata;
 use crate::base::{
-    GroupId, InstanceId, MemberId, MemberState, Micros, NodeId, OffsetAndMetadata, PartitionId, ServerAssignor,
-    Subscription, TopicId,
+    Assignment, GroupId, InstanceId, MemberId, MemberState, Micros, NodeId, OffsetAndMetadata, PartitionId,
+    ServerAssignor, Subscription, TopicId,
 };
 use std::sync::Arc;
 
@@ -194,6 +194,8 @@ pub struct GroupMetadata {
     pub group: GroupId,
     /// The generation.
     pub generation: u32,
+    /// The protocol type of its members.
+    pub protocol_type: Arc<str>,
     /// The assignor of the generation.
     pub protocol: Option<Arc<str>>,
     /// The member that computed the assignment.
@@ -218,5 +220,5 @@ pub struct MemberMetadata {
     /// The subscription under the chosen assignor.
     pub subscription: Subscription,
     /// The assigned partitions.
-    pub assignment: Arc<[PartitionId]>,
+    pub assignment: Assignment,
 }

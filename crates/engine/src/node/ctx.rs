@@ -166,6 +166,17 @@ impl<'w> Ctx<'w> {
         self.cause = cause;
     }
 
+    /// Runs `act` with a context whose events, messages and timers are thrown away.
+    pub fn without_effects<T>(&mut self, act: impl FnOnce(&mut Ctx) -> T) -> T {
+        act(&mut Ctx {
+            random: &mut self.random.clone(),
+            outbox: &mut Outbox::default(),
+            trace: &mut Trace::new(1),
+            share_states: &mut ShareStates::default(),
+            ..*self
+        })
+    }
+
     /// Whether this bug is built in.
     pub fn has_bug(&self, bug: Bug) -> bool {
         self.bug == Some(bug)

@@ -141,6 +141,15 @@ pub struct InitProducerIdResponse {
     pub epoch: ProducerEpoch,
 }
 
+/// The response to ApiVersions: the features of the cluster that clients act on (KIP-584).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Features {
+    /// The metadata offset that the broker has applied. A client keeps the features with the highest one.
+    pub epoch: Offset,
+    /// `transaction.version`.
+    pub transaction_version: u8,
+}
+
 /// An administrator's request to the controller, as sent by `kafka-leader-election`, `kafka-topics --alter`,
 /// `kafka-reassign-partitions` or `kafka-configs --alter`.
 #[derive(Debug, Clone, PartialEq, Eq)]

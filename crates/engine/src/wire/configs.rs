@@ -1,6 +1,6 @@
 //! Dynamic configs: the texts that `kafka-configs` sets and shows (KIP-226, KIP-339).
 
-use super::{ConfigDefinition, QuotaType, TopicState};
+use super::{AdminRequest, ConfigDefinition, QuotaType, TopicState};
 use crate::log::LogConfig;
 use std::sync::Arc;
 
@@ -24,6 +24,13 @@ impl ConfigEntry {
         let id = self.resource.strip_prefix("clients/")?;
         let quota = QuotaType::ALL.into_iter().find(|quota| *quota.name() == *self.name)?;
         Some((quota, id.replace("%2F", "/")))
+    }
+
+    /// The request that makes the brokers follow it, if this is the default quota of all clients.
+    pub(crate) fn default_quota(&self) -> Option<AdminRequest> {
+        let (quota, _) = self.client_quota().filter(|(_, id)| id.is_empty())?;
+        let bytes_per_s = self.bytes_per_s().unwrap_or(0);
+        Some(AdminRequest::AlterClientQuotas { quota, bytes_per_s })
     }
 
     /// The value as a quota: a whole number above 0, which Kafka's tools also write as `1024.0` or `1.5E7`.
@@ -54,6 +61,12 @@ impl Configs {
     /// All entries.
     pub fn all(&self) -> &[ConfigEntry] {
         &self.0
+    }
+
+    /// Whether there are at most [`Configs::MOST`] with those that these entries set.
+    pub(crate) fn has_room_for(&self, entries: &[ConfigEntry]) -> bool {
+        let added = entries.iter().filter(|entry| entry.value.is_some()).count();
+        added == 0 || self.0.len() + added <= Self::MOST
     }
 
     /// The names and values of a resource, by name.

@@ -2,6 +2,7 @@
 //! response carries its assignment.
 
 use crate::base::{ErrorCode, GroupId, MemberId, Micros, PartitionId, ServerAssignor, TopicId};
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The member epoch of a joining member.
@@ -13,7 +14,7 @@ pub const STATIC_LEAVE_EPOCH: i32 = -2;
 
 /// A member's heartbeat (`ConsumerGroupHeartbeatRequest.json`). Optional fields are set only if they have changed, when
 /// the member joins, and after an error.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct ConsumerGroupHeartbeatRequest {
     /// The group.
     pub group: GroupId,

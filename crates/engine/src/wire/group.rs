@@ -1,8 +1,10 @@
 //! The classic group protocol: JoinGroup, SyncGroup, Heartbeat, LeaveGroup, OffsetCommit and OffsetFetch.
 
 use crate::base::{
-    BrokerId, ErrorCode, GroupId, InstanceId, MemberId, Micros, OffsetAndMetadata, PartitionId, Subscription,
+    Assignment, BrokerId, ErrorCode, GroupId, InstanceId, MemberId, Micros, OffsetAndMetadata, PartitionId,
+    Subscription,
 };
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The response to FindCoordinator.
@@ -15,7 +17,7 @@ pub struct FindCoordinatorResponse {
 }
 
 /// JoinGroup: a member enters the next generation.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct JoinGroupRequest {
     /// The group.
     pub group: GroupId,
@@ -31,11 +33,15 @@ pub struct JoinGroupRequest {
     pub protocols: Arc<[GroupProtocol]>,
     /// The `client.id`, which becomes part of the member id.
     pub client_id: Arc<str>,
+    /// The kind of group, such as [`CONSUMER_PROTOCOL_TYPE`](crate::base::CONSUMER_PROTOCOL_TYPE). All members must have the same.
+    pub protocol_type: Arc<str>,
+    /// Whether the client knows `MEMBER_ID_REQUIRED`, which came with version 4 of the request (KIP-394).
+    pub requires_known_member_id: bool,
 }
 
 /// An assignor that a member supports, with its metadata for the leader (`JoinGroupRequestProtocol`). The coordinator
 /// only checks whether the metadata has changed.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GroupProtocol {
     /// The assignor's name, such as `range`.
     pub name: Arc<str>,
@@ -74,16 +80,16 @@ pub struct JoinedMember {
 }
 
 /// The partitions of one member.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct MemberAssignment {
     /// The member id.
     pub member: MemberId,
-    /// The partitions, ascending.
-    pub partitions: Arc<[PartitionId]>,
+    /// Its part.
+    pub assignment: Assignment,
 }
 
 /// SyncGroup: the leader sends the assignment, and every member requests its own part.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct SyncGroupRequest {
     /// The group.
     pub group: GroupId,
@@ -102,12 +108,12 @@ pub struct SyncGroupRequest {
 pub struct SyncGroupResponse {
     /// The error, if there is no assignment.
     pub error: ErrorCode,
-    /// The receiver's partitions, ascending.
-    pub partitions: Arc<[PartitionId]>,
+    /// The receiver's part.
+    pub assignment: Assignment,
 }
 
 /// Heartbeat: extends the session. Its response tells the member about a rebalance.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct HeartbeatRequest {
     /// The group.
     pub group: GroupId,
@@ -120,7 +126,7 @@ pub struct HeartbeatRequest {
 }
 
 /// LeaveGroup: leaves without waiting for the session timeout.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct LeaveGroupRequest {
     /// The group.
     pub group: GroupId,
@@ -131,7 +137,7 @@ pub struct LeaveGroupRequest {
 }
 
 /// OffsetCommit: stores offsets, each the *next* one to read.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OffsetCommitRequest {
     /// The group.
     pub group: GroupId,

@@ -10,9 +10,8 @@ use super::group::{
     FindCoordinatorResponse, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest,
     OffsetCommitRequest, OffsetCommitResponse, OffsetFetchResponse, SyncGroupRequest, SyncGroupResponse,
 };
-use super::produce_fetch::{
-    FetchRequest, FetchResponse, ListOffsetsRequest, ListOffsetsResponse, ProduceRequest, ProduceResponse,
-};
+use super::offsets::{EpochAnswer, EpochQuery, ListOffsetsRequest, ListOffsetsResponse};
+use super::produce_fetch::{FetchRequest, FetchResponse, ProduceRequest, ProduceResponse};
 use super::quorum::{
     FetchMetadataRequest, FetchMetadataResponse, QuorumEpochRequest, QuorumEpochResponse, VoteRequest, VoteResponse,
 };
@@ -21,8 +20,10 @@ use super::transaction::{
     AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, TransactionResponse,
     TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
 };
-use super::{Credentials, MetadataImage, ProducedPartition, WorkMessage};
-use crate::base::{ErrorCode, GroupId, Micros};
+use super::{
+    AdminRefusal, Credentials, Envelope, Features, GroupDescription, MetadataImage, ProducedPartition, WorkMessage,
+};
+use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId};
 use std::sync::Arc;
 
 macro_rules! apis {
@@ -55,6 +56,7 @@ macro_rules! apis {
                     Api::FetchMetadataLog => return "Fetch __cluster_metadata",
                     Api::FindTransactionCoordinator => return "FindCoordinator",
                     Api::InitTransactions => return "InitProducerId",
+                    Api::TopicMetadata => return "Metadata",
                     _ => {}
                 }
                 match self { $(Api::$api => stringify!($api),)* }
@@ -123,7 +125,18 @@ apis! {
     /// Stands for the handshakes of TLS and SASL. Only a failed one is sent, as the response to the first request.
     SaslAuthenticate => Credentials;
     /// Deletes a group's offsets of these partitions (KIP-496).
-    OffsetDelete(Box<(GroupId, Vec<crate::base::PartitionId>)>) => ErrorCode;
+    OffsetDelete(Box<(GroupId, Vec<PartitionId>)>) => ErrorCode;
+    ApiVersions => Features;
+    /// Metadata that allows the broker to create these topics.
+    TopicMetadata(Arc<[Arc<str>]>) => Arc<MetadataImage>;
+    OffsetForLeaderEpoch(Vec<EpochQuery>) => Vec<EpochAnswer>;
+    /// Deletes the records of one partition before an offset, or before its high watermark.
+    DeleteRecords((PartitionId, Option<Offset>)) => Result<Offset, ErrorCode>;
+    ListGroups => Vec<GroupDescription>;
+    /// Describes one group of either protocol.
+    DescribeGroups(GroupId) => Result<Box<GroupDescription>, ErrorCode>;
+    /// A request for the controller, which a broker forwards.
+    Envelope(Box<Envelope>) => Result<(), AdminRefusal>;
 }
 
 /// `socket.connection.setup.timeout.ms`: how long a client waits until a connection opens.
@@ -216,7 +229,18 @@ impl ResponseBody {
             ResponseBody::ConsumerGroupHeartbeat(r) => r.error,
             ResponseBody::ShareFetch(r) => first_error(r.partitions.iter().map(|p| p.error)),
             ResponseBody::ShareGroupHeartbeat(r) => r.error,
-            ResponseBody::Metadata(_) | ResponseBody::Vote(_) | ResponseBody::SaslAuthenticate(_) => ErrorCode::None,
+            ResponseBody::OffsetForLeaderEpoch(r) => first_error(r.iter().filter_map(|end| end.err())),
+            ResponseBody::DeleteRecords(Err(e)) | ResponseBody::DescribeGroups(Err(e)) => *e,
+            ResponseBody::Envelope(Err(refusal)) => refusal.error,
+            ResponseBody::DeleteRecords(Ok(_))
+            | ResponseBody::DescribeGroups(Ok(_))
+            | ResponseBody::Envelope(Ok(()))
+            | ResponseBody::ApiVersions(_)
+            | ResponseBody::ListGroups(_)
+            | ResponseBody::TopicMetadata(_)
+            | ResponseBody::Metadata(_)
+            | ResponseBody::Vote(_)
+            | ResponseBody::SaslAuthenticate(_) => ErrorCode::None,
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The protocol: requests, responses and errors with Kafka's names, and the identifiers in them.
 
+mod admin;
 mod cluster;
 mod config_check;
 mod config_definition;
@@ -7,8 +8,10 @@ mod configs;
 mod consumer_group;
 mod credentials;
 mod group;
+mod group_description;
 mod message;
 mod metadata;
+mod offsets;
 mod produce_fetch;
 mod quorum;
 mod schema;
@@ -19,11 +22,12 @@ mod transaction;
 mod wire_size;
 mod work;
 
+pub use admin::{AdminRefusal, ConfigChange, CreatableTopic, Envelope, ForwardedRequest};
 pub use cluster::{
     AdminRequest, AllocateProducerIdsRequest, AllocateProducerIdsResponse, AlterPartition, AlterPartitionRequest,
     AlterPartitionResponse, AlteredPartition, BrokerHeartbeatRequest, BrokerHeartbeatResponse,
-    BrokerRegistrationRequest, BrokerRegistrationResponse, InitProducerIdResponse, LogChange, NewTopic, QuorumRole,
-    QuotaType,
+    BrokerRegistrationRequest, BrokerRegistrationResponse, Features, InitProducerIdResponse, LogChange, NewTopic,
+    QuorumRole, QuotaType,
 };
 pub(crate) use config_check::check_configs;
 pub use config_check::{check_topic_config, check_topic_configs_together, is_quota_of};
@@ -38,14 +42,17 @@ pub use group::{
     LeaveGroupRequest, MemberAssignment, OffsetCommitRequest, OffsetCommitResponse, OffsetFetchResponse,
     SyncGroupRequest, SyncGroupResponse,
 };
+pub use group_description::{GroupDescription, MemberDescription};
 pub use message::{Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody, Response, ResponseBody};
 pub use metadata::{
     BrokerState, LeaderRecovery, MetadataImage, MetadataRecord, PartitionState, TopicState, effective_min_isr,
 };
+pub use offsets::{
+    EpochAnswer, EpochQuery, ListOffsetsPartition, ListOffsetsRequest, ListOffsetsResponse, ListedOffset,
+};
 pub use produce_fetch::{
-    Acks, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, IsolationLevel,
-    ListOffsetsRequest, ListOffsetsResponse, OffsetSpec, ProduceRequest, ProduceResponse, ProducedPartition, ResetTo,
-    SeekTo, ServedBy, UNKNOWN_OFFSET,
+    Acks, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, IsolationLevel, OffsetSpec,
+    ProduceRequest, ProduceResponse, ProducedPartition, ResetTo, SeekTo, ServedBy, UNKNOWN_OFFSET,
 };
 pub use quorum::{
     FetchMetadataRequest, FetchMetadataResponse, MetadataEntry, QuorumEpochRequest, QuorumEpochResponse, VoteRequest,
@@ -59,7 +66,7 @@ pub use share::{
 };
 pub(crate) use share_config::share_settings;
 pub use share_config::{AcquireMode, ShareConfig};
-pub use topic_name::check_topic_name;
+pub use topic_name::{check_new_topic, check_topic_name};
 pub use transaction::{
     AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, TransactionResponse,
     Transactional, TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,

@@ -4,11 +4,12 @@ use super::Transactional;
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId};
 use crate::log::EpochEnd;
 use crate::log::{AbortedTransaction, Batch, LogEntry, Timestamp};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use std::sync::Arc;
 
 /// Which acknowledgements a producer waits for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum Acks {
     /// `acks=0`: none. There is no response.
     None,
@@ -30,7 +31,7 @@ impl Acks {
 }
 
 /// `isolation.level`: how far a consumer reads.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum IsolationLevel {
     /// Up to the high watermark, including open and aborted transactions.
     #[default]
@@ -78,7 +79,7 @@ pub struct ProducedPartition {
 }
 
 /// A fetch by a consumer or a follower. Kafka only pulls records; it never pushes them.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct FetchRequest {
     /// The follower; `None` for a consumer.
     pub replica: Option<FetchingReplica>,
@@ -97,7 +98,7 @@ pub struct FetchRequest {
 }
 
 /// A follower with its broker epoch, so that a leader does not count a restarted follower as in sync (KIP-903).
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FetchingReplica {
     /// The follower's `node.id`.
     pub broker: BrokerId,
@@ -106,14 +107,14 @@ pub struct FetchingReplica {
 }
 
 /// One partition of a [`FetchRequest`].
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub struct FetchPartition {
     /// The partition.
     pub partition: PartitionId,
     /// The first requested offset. A follower has everything before it.
     pub fetch_offset: Offset,
-    /// The sender's latest known leader epoch (KIP-320).
-    pub current_leader_epoch: LeaderEpoch,
+    /// The sender's latest known leader epoch (KIP-320). Some real clients send none.
+    pub current_leader_epoch: Option<LeaderEpoch>,
     /// Epoch of the record before the fetch offset, if the sender knows it (KIP-595).
     pub last_fetched_epoch: Option<LeaderEpoch>,
     /// A follower's log start offset; 0 for a consumer.
@@ -176,7 +177,7 @@ pub enum ServedBy {
 }
 
 /// The offset that ListOffsets asks for.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum OffsetSpec {
     /// The log start offset.
     Earliest,
@@ -220,22 +221,4 @@ pub enum SeekTo {
         /// The next offset to read.
         offset: Offset,
     },
-}
-
-/// ListOffsets, for `auto.offset.reset`.
-#[derive(Debug, Clone)]
-pub struct ListOffsetsRequest {
-    /// The requested offset.
-    pub spec: OffsetSpec,
-    /// How far the client reads.
-    pub isolation: IsolationLevel,
-    /// The requested partitions.
-    pub partitions: Vec<PartitionId>,
-}
-
-/// The response to a [`ListOffsetsRequest`]. `base_offset` is the requested offset.
-#[derive(Debug, Clone)]
-pub struct ListOffsetsResponse {
-    /// One entry per requested partition.
-    pub partitions: Vec<ProducedPartition>,
 }

@@ -1,6 +1,33 @@
 //! The rules for the name of a topic (`org.apache.kafka.common.internals.Topic`).
 
-/// Checks the name of a new topic.
+use super::{AdminRefusal, MetadataImage};
+use crate::base::ErrorCode;
+
+/// Checks whether a cluster can get a topic with this name (`ReplicationControlManager.validateNewTopicNames`).
+///
+/// # Errors
+/// Kafka's error and message for an invalid name, for a topic that exists, and for one whose name differs only in `.`
+/// and `_`.
+pub fn check_new_topic(name: &str, image: &MetadataImage) -> Result<(), AdminRefusal> {
+    if name == "__cluster_metadata" {
+        let message = "Creation of internal topic __cluster_metadata is prohibited.";
+        return Err(AdminRefusal::new(ErrorCode::InvalidRequest, message));
+    }
+    let invalid = |message| AdminRefusal::new(ErrorCode::InvalidTopicException, message);
+    check_topic_name(name).map_err(|why| invalid(format!("Topic name is invalid: {why}")))?;
+    let unified = |byte| if byte == b'.' { b'_' } else { byte };
+    let mut names = image.topics.values().map(|topic| &*topic.name);
+    match names.find(|other| other.bytes().map(unified).eq(name.bytes().map(unified))) {
+        Some(same) if same == name => {
+            let message = format!("Topic '{name}' already exists.");
+            Err(AdminRefusal::new(ErrorCode::TopicAlreadyExists, message))
+        }
+        Some(other) => Err(invalid(format!("Topic '{name}' collides with existing topic: {other}"))),
+        None => Ok(()),
+    }
+}
+
+/// Checks the name of a topic.
 ///
 /// # Errors
 /// The reason, as it follows `Topic name is invalid: ` in Kafka's message.

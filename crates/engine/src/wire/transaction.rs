@@ -3,13 +3,14 @@
 use super::OffsetCommitRequest;
 use crate::base::{ErrorCode, GroupId, Micros, PartitionId, ProducerEpoch, ProducerId};
 use crate::log::{BatchSequence, Marker};
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// A producer's `transactional.id`.
 pub type TransactionalId = Arc<str>;
 
 /// The sender of a transactional request.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Transactional {
     /// `transactional.id`.
     pub id: TransactionalId,
@@ -34,7 +35,7 @@ impl Transactional {
 }
 
 /// InitProducerId with a transactional id. It fences every earlier producer with that id.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct InitTransactionsRequest {
     /// `transactional.id`.
     pub id: TransactionalId,
@@ -70,7 +71,7 @@ impl TransactionResponse {
 }
 
 /// AddPartitionsToTxn, from a leader or from a producer before `transaction.version` 2.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct AddPartitionsRequest {
     /// The producer.
     pub producer: Transactional,
@@ -81,7 +82,7 @@ pub struct AddPartitionsRequest {
 }
 
 /// AddOffsetsToTxn: adds a group's partition of `__consumer_offsets`, before `transaction.version` 2.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct AddOffsetsRequest {
     /// The producer.
     pub producer: Transactional,
@@ -90,7 +91,7 @@ pub struct AddOffsetsRequest {
 }
 
 /// EndTxn.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct EndTransactionRequest {
     /// The producer.
     pub producer: Transactional,
@@ -110,7 +111,7 @@ pub struct WriteMarkersRequest {
 }
 
 /// TxnOffsetCommit: offsets that count only if the transaction commits.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct TransactionalCommitRequest {
     /// The producer.
     pub producer: Transactional,

@@ -70,13 +70,15 @@ fn request_bytes(body: &RequestBody) -> u32 {
             let said = |p: &SharePartitionRequest| ELEMENT + elements(p.acknowledgements.len(), 20);
             NAMED + r.partitions.iter().map(said).sum::<u32>()
         }
-        RequestBody::ShareGroupHeartbeat(_) => NAMED,
+        RequestBody::OffsetForLeaderEpoch(r) => elements(r.len(), ELEMENT),
+        RequestBody::TopicMetadata(r) => elements(r.len(), NAMED),
+        RequestBody::ShareGroupHeartbeat(_) | RequestBody::DescribeGroups(_) | RequestBody::Envelope(_) => NAMED,
         RequestBody::OffsetCommit(r) => NAMED + elements(r.offsets.len(), ELEMENT),
         RequestBody::SyncGroup(r) => {
             NAMED
                 + r.assignments
                     .iter()
-                    .map(|a| NAMED + elements(a.partitions.len(), 4))
+                    .map(|a| NAMED + elements(a.assignment.partitions.len(), 4))
                     .sum::<u32>()
         }
         RequestBody::JoinGroup(r) => r.protocols.iter().map(|p| named_bytes(&p.metadata)).sum(),
@@ -102,6 +104,9 @@ fn request_bytes(body: &RequestBody) -> u32 {
             NAMED + elements(topics, 16) + elements(owned, 4)
         }
         RequestBody::Metadata
+        | RequestBody::ApiVersions
+        | RequestBody::ListGroups
+        | RequestBody::DeleteRecords(_)
         | RequestBody::BrokerHeartbeat(_)
         | RequestBody::FetchMetadataLog(_)
         | RequestBody::InitProducerId
@@ -124,11 +129,15 @@ fn response_bytes(body: &ResponseBody) -> u32 {
         }
         ResponseBody::ShareGroupHeartbeat(r) => ELEMENT + elements(r.assignment.len(), 4),
         ResponseBody::ListOffsets(r) => elements(r.partitions.len(), ELEMENT),
-        ResponseBody::Metadata(image) => {
+        ResponseBody::OffsetForLeaderEpoch(r) => elements(r.len(), ELEMENT),
+        ResponseBody::ListGroups(r) => elements(r.len(), NAMED),
+        ResponseBody::DescribeGroups(r) => NAMED + r.as_ref().map_or(0, |group| elements(group.members.len(), NAMED)),
+        ResponseBody::ApiVersions(_) | ResponseBody::DeleteRecords(_) | ResponseBody::Envelope(_) => NAMED,
+        ResponseBody::Metadata(image) | ResponseBody::TopicMetadata(image) => {
             elements(image.brokers.len() + image.topics.len(), NAMED) + elements(image.partitions.len(), ELEMENT)
         }
         ResponseBody::JoinGroup(r) => NAMED + r.members.iter().map(|m| named_bytes(&m.metadata)).sum::<u32>(),
-        ResponseBody::SyncGroup(r) => elements(r.partitions.len(), 4),
+        ResponseBody::SyncGroup(r) => elements(r.assignment.partitions.len(), 4),
         ResponseBody::OffsetFetch(r) => elements(r.offsets.len(), ELEMENT),
         ResponseBody::ConsumerGroupHeartbeat(r) => {
             NAMED + elements(r.assignment.as_ref().map_or(0, |assigned| assigned.len()), 4)

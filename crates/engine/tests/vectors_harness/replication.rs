@@ -219,7 +219,7 @@ impl Cluster {
                     wanted.fetch_offset,
                     wanted.last_fetched_epoch,
                 );
-                let expected = (*current_leader_epoch, *fetch_offset, *last_fetched_epoch);
+                let expected = (Some(*current_leader_epoch), *fetch_offset, *last_fetched_epoch);
                 if asked != expected {
                     return Some(json!({ "asked": format!("{asked:?} instead of {expected:?}") }));
                 }
@@ -352,7 +352,7 @@ impl Cluster {
         FetchPartition {
             partition: PARTITION,
             fetch_offset: replica.log().end(),
-            current_leader_epoch: replica.leader_epoch(),
+            current_leader_epoch: Some(replica.leader_epoch()),
             last_fetched_epoch: replica.log().latest_epoch(),
             max_bytes: u32::MAX,
             log_start: 0,

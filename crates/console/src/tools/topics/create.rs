@@ -8,7 +8,7 @@ use crate::tools::configs::{check_together, check_topic_config, note_if_not_simu
 use crate::tools::json::operation;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::check_topic_name;
+use partitura_engine::wire::check_new_topic;
 
 pub(super) fn create(call: &mut Call) -> Outcome {
     let name = call.options.text("topic")?;
@@ -37,35 +37,18 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         )
         .into());
     }
-    if name == "__cluster_metadata" {
-        return Err(Thrown::api(
-            "InvalidRequest",
-            "Creation of internal topic __cluster_metadata is prohibited.",
-        )
-        .into());
-    }
     if partitions.is_some_and(|partitions| partitions > 10_000) {
         return Err(Thrown::api("PolicyViolation", "Excessively large number of partitions per request.").into());
     }
     check_together(&configs)?;
-    check_topic_name(&name).map_err(|why| Thrown::api("InvalidTopic", &format!("Topic name is invalid: {why}")))?;
-    match call
-        .topics()
-        .iter()
-        .find(|other| other.replace('.', "_") == name.replace('.', "_"))
-    {
-        Some(same) if *same == name && call.options.has("if-not-exists") => return Ok(()),
-        Some(same) if *same == name => {
-            return Err(Thrown::api("TopicExists", &format!("Topic '{name}' already exists.")).into());
-        }
-        Some(other) => {
-            return Err(Thrown::api(
-                "InvalidTopic",
-                &format!("Topic '{name}' collides with existing topic: {other}"),
-            )
-            .into());
-        }
-        None => {}
+    if let Err(refusal) = check_new_topic(&name, call.image()) {
+        let exception = match refusal.error {
+            ErrorCode::TopicAlreadyExists if call.options.has("if-not-exists") => return Ok(()),
+            ErrorCode::TopicAlreadyExists => "TopicExists",
+            ErrorCode::InvalidRequest => "InvalidRequest",
+            _ => "InvalidTopic",
+        };
+        return Err(Thrown::api(exception, &refusal.message.unwrap_or_default()).into());
     }
     let mut fields = placed(call, &replicas)?;
     for (field, number) in [("partitions", partitions), ("replication.factor", copies)] {

@@ -185,7 +185,7 @@ impl Reader {
             let fetch = FetchPartition {
                 partition,
                 fetch_offset: cursor.position,
-                current_leader_epoch: state.leader_epoch,
+                current_leader_epoch: Some(state.leader_epoch),
                 last_fetched_epoch: cursor.last_epoch,
                 max_bytes: self.max_bytes,
                 log_start: 0,

@@ -8,10 +8,9 @@ use crate::wire::FetchedPartition;
 /// (`SubscriptionState.maybeCompleteValidation`).
 #[inline]
 pub(crate) fn divergent_offset(fetched: &FetchedPartition) -> Option<OffsetAndMetadata> {
-    fetched.diverging.map(|end| OffsetAndMetadata {
-        offset: end.end_offset.min(fetched.fetch_offset),
-        leader_epoch: Some(end.epoch),
-    })
+    fetched
+        .diverging
+        .map(|end| OffsetAndMetadata::new(end.end_offset.min(fetched.fetch_offset), Some(end.epoch)))
 }
 
 /// Whether the leader of `leader_epoch` is older than the record before the client's position. Such a broker cannot

@@ -51,7 +51,7 @@ impl Consumer {
                 partition,
                 self.config
                     .truncation_detection
-                    .committed(OffsetAndMetadata { offset, leader_epoch }),
+                    .committed(OffsetAndMetadata::new(offset, leader_epoch)),
             )
         };
         offsets.into_iter().map(with_epoch).collect()

@@ -232,7 +232,7 @@ impl Fetcher {
                     last_fetched_epoch: owned.last_epoch.filter(|_| says_epoch),
                     partition: owned.id,
                     fetch_offset: owned.position,
-                    current_leader_epoch: owned.leader_epoch,
+                    current_leader_epoch: Some(owned.leader_epoch),
                     max_bytes,
                     log_start: 0,
                     is_idle: false,
@@ -337,7 +337,7 @@ impl Consumer {
             owned.place = PositionState::Reset;
             return;
         }
-        owned.seek_with_epoch(to);
+        owned.seek_with_epoch(to.clone());
         owned.high_watermark = fetched.high_watermark;
         ctx.record(Fact::LogTruncationDetected {
             partition: owned.id,

@@ -98,7 +98,12 @@ impl Owned {
     }
 
     /// Continues to read at an offset. If it has a leader epoch, the next fetch compares that with the leader's log.
-    pub(super) fn seek_with_epoch(&mut self, OffsetAndMetadata { offset, leader_epoch }: OffsetAndMetadata) {
+    pub(super) fn seek_with_epoch(
+        &mut self,
+        OffsetAndMetadata {
+            offset, leader_epoch, ..
+        }: OffsetAndMetadata,
+    ) {
         (self.place, self.was_placed) = (PositionState::Known, true);
         self.reset = None;
         (self.position, self.position_epoch) = (offset, leader_epoch);

@@ -62,8 +62,8 @@ impl Consumer {
             let found = answer.offsets.iter().find(|(id, _)| *id == owned.id);
             owned.committed = found.map(|(_, committed)| committed.offset);
             match found {
-                Some(&(_, committed)) => {
-                    owned.seek_with_epoch(self.config.truncation_detection.committed(committed));
+                Some((_, committed)) => {
+                    owned.seek_with_epoch(self.config.truncation_detection.committed(committed.clone()));
                     ctx.record(Fact::PositionSet {
                         partition: owned.id,
                         offset: committed.offset,
@@ -97,11 +97,8 @@ impl Consumer {
                 .filter(|o| due(o.place, o.retry_at) && (o.leader, o.reset) == (Some(leader), reset))
                 .map(|owned| owned.id)
                 .collect();
-            let list = ListOffsetsRequest {
-                spec: reset.or(spec).unwrap_or(OffsetSpec::Earliest),
-                isolation: self.config.isolation,
-                partitions,
-            };
+            let spec = reset.or(spec).unwrap_or(OffsetSpec::Earliest);
+            let list = ListOffsetsRequest::new(spec, self.config.isolation, &partitions);
             let round = self.membership.round;
             self.requests.send(leader, round, RequestBody::ListOffsets(list), ctx);
         }
@@ -135,12 +132,12 @@ impl Consumer {
             if owned.place != PositionState::Reset {
                 continue;
             }
-            if listed.base_offset == UNKNOWN_OFFSET {
+            if listed.offset == UNKNOWN_OFFSET {
                 // No record is young enough. The client takes that for a lost response (`OffsetFetcher`,
                 // `SubscriptionState.setNextAllowedRetry`), and may miss records until it asks again.
                 self.fetcher.back_off(slot, self.config.request_timeout_us, ctx);
             } else if listed.error == ErrorCode::None {
-                let offset = listed.base_offset;
+                let offset = listed.offset;
                 // Otherwise the application has requested the reset (`seekToEnd`).
                 if owned.reset.is_none() {
                     self.events

@@ -10,7 +10,7 @@ use super::membership::{Held, MemberState};
 use super::owned::Owned;
 use super::tasks;
 use crate::assignor::{MemberSubscription, Strategy};
-use crate::base::{ErrorCode, PartitionId, Subscription, TopicId};
+use crate::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode, PartitionId, Subscription, TopicId};
 use crate::node::{Bug, Ctx};
 use crate::trace::{Fact, FatalError};
 use crate::wire::{
@@ -46,6 +46,8 @@ impl Consumer {
             instance: self.membership.instance.clone(),
             protocols: self.protocols(&topics),
             client_id: self.client_id.clone(),
+            protocol_type: CONSUMER_PROTOCOL_TYPE.into(),
+            requires_known_member_id: true,
         };
         self.ask_coordinator(RequestBody::JoinGroup(Box::new(join)), ctx);
     }
@@ -73,6 +75,7 @@ impl Consumer {
                     _ => owned(),
                 },
                 generation: self.membership.assigned_in,
+                bytes: None,
             },
         };
         self.config.strategies.iter().map(protocol).collect()
@@ -188,7 +191,7 @@ impl Consumer {
             .zip(shares)
             .map(|(member, share)| MemberAssignment {
                 member: member.member.clone(),
-                partitions: share.into_iter().map(partition).collect(),
+                assignment: share.into_iter().map(partition).collect::<Arc<[_]>>().into(),
             })
             .collect()
     }
@@ -215,12 +218,12 @@ impl Consumer {
         }
         self.membership.joined();
         self.coordinator.succeeded();
-        self.membership.assigned = synced.partitions.clone();
+        self.membership.assigned = synced.assignment.partitions.clone();
         self.membership.assigned_in = self.membership.generation;
-        let is_taken_away = |owned: &Owned| !synced.partitions.contains(&owned.id);
+        let is_taken_away = |owned: &Owned| !synced.assignment.partitions.contains(&owned.id);
         self.membership.is_revoking = self.config.has_tasks && self.fetcher.owned.iter().any(is_taken_away);
         if !self.membership.is_revoking {
-            self.take_over(&synced.partitions, ctx);
+            self.take_over(&synced.assignment.partitions, ctx);
         }
     }
 

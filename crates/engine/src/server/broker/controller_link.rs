@@ -11,9 +11,9 @@ mod tests;
 
 use super::Broker;
 use crate::base::{BrokerEpoch, ErrorCode, EventId, Micros, NodeId};
-use crate::node::{Alarm, BrokerTimer, Ctx};
+use crate::node::{Alarm, BrokerTimer, Ctx, ReplyTo};
 use crate::trace::Fact;
-use crate::wire::{Channel, RequestBody, Response, ResponseBody};
+use crate::wire::{Channel, ForwardedRequest, RequestBody, Response, ResponseBody};
 use lifecycle::Lifecycle;
 use observer::Observer;
 use std::sync::Arc;
@@ -100,6 +100,23 @@ impl ControllerLink {
         self.lifecycle.is_shutting_down()
     }
 
+    /// The topics that the broker is creating by itself.
+    pub(super) fn creations(&self) -> impl Iterator<Item = &Arc<str>> {
+        let own = self.asks.0.iter().filter(|ask| ask.client.is_none());
+        own.filter_map(|ask| match &ask.body {
+            RequestBody::Envelope(envelope) if let ForwardedRequest::CreateTopic(topic) = &envelope.request => {
+                Some(&topic.name)
+            }
+            _ => None,
+        })
+    }
+
+    /// Stops forwarding the request of a closed connection.
+    pub(super) fn forget_client(&mut self, node: NodeId, channel: Channel) {
+        let is_its = |client: ReplyTo| (client.node, client.channel) == (node, channel);
+        self.asks.0.retain(|ask| !ask.client.is_some_and(is_its));
+    }
+
     /// Sends a request to a controller, with a timeout of `patience_us`.
     fn request(&mut self, to: NodeId, body: RequestBody, patience_us: Micros, ctx: &mut Ctx) -> InFlight {
         self.correlation = self.correlation.wrapping_add(1);
@@ -128,8 +145,8 @@ impl Broker {
         self.fetch_metadata_log(ctx);
     }
 
-    /// Returns the body of a controller's response. `None` if no request waits for it, or if it is `NOT_CONTROLLER`,
-    /// which leads to a retry.
+    /// Returns the body of a controller's response. `None` if no request waits for it, if it goes to a client, or if it
+    /// is `NOT_CONTROLLER`, which leads to a retry.
     pub(super) fn awaited_from_controller(
         &mut self,
         from: NodeId,
@@ -152,7 +169,11 @@ impl Broker {
             self.ask_again(|ask| ask.is(from, correlation), ctx);
             return None;
         }
-        self.controller.asks.answered(from, correlation).then_some(body)
+        let Some(client) = self.controller.asks.answered(from, correlation)?.client else {
+            return Some(body);
+        };
+        self.answer(client, body, ctx);
+        None
     }
 
     /// A controller closed the connection or is unreachable: its open requests are sent again.
@@ -198,13 +219,15 @@ impl Broker {
     }
 }
 
-/// Open requests. Few: each part of the broker has at most one.
+/// Open requests. Few: each part of the broker has at most one, and so has each connection of a client.
 #[derive(Debug, Clone, Default)]
 struct Asks(Vec<Ask>);
 
 #[derive(Debug, Clone)]
 struct Ask {
     body: RequestBody,
+    /// The client whose request it is.
+    client: Option<ReplyTo>,
     cause: EventId,
     in_flight: Option<InFlight>,
     /// Earliest time to send it.
@@ -212,11 +235,11 @@ struct Ask {
 }
 
 impl Asks {
-    /// Removes the request that this response answers. Returns `false` if there is none.
-    fn answered(&mut self, from: NodeId, correlation: u32) -> bool {
+    /// Removes the request that this response answers.
+    fn answered(&mut self, from: NodeId, correlation: u32) -> Option<Ask> {
         let is_it = |ask: &Ask| ask.in_flight.is_some_and(|request| request.is(from, correlation));
         let place = self.0.iter().position(is_it);
-        place.map(|place| self.0.remove(place)).is_some()
+        place.map(|place| self.0.remove(place))
     }
 
     fn next_deadline(&self) -> Option<Micros> {
@@ -230,8 +253,14 @@ impl Asks {
 impl Broker {
     /// Sends a request to the active controller as soon as one is known, and repeats it until it is answered.
     pub(in crate::server::broker) fn ask_controller(&mut self, body: RequestBody, ctx: &mut Ctx) {
+        self.ask_controller_for(None, body, ctx);
+    }
+
+    /// The same for the request of a client, which gets the response.
+    pub(super) fn ask_controller_for(&mut self, client: Option<ReplyTo>, body: RequestBody, ctx: &mut Ctx) {
         self.controller.asks.0.push(Ask {
             body,
+            client,
             cause: ctx.cause(),
             in_flight: None,
             at: ctx.now(),

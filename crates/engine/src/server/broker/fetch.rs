@@ -4,12 +4,9 @@ use super::Broker;
 use super::purgatory::ParkedFetch;
 use super::replica::Readable;
 use super::replica::Replica;
-use crate::base::{ErrorCode, Micros, Offset, PartitionId};
+use crate::base::{ErrorCode, Offset, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
-use crate::wire::{
-    FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ListOffsetsRequest, ListOffsetsResponse, OffsetSpec,
-    ProducedPartition, ResponseBody, ServedBy, UNKNOWN_OFFSET,
-};
+use crate::wire::{FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ServedBy};
 
 /// The result of a read.
 struct Read {
@@ -214,59 +211,6 @@ impl Broker {
             self.answer_fetch(parked.to, parked.request.replica.is_some(), read.response, ctx);
         }
         self.drain_held(ctx);
-    }
-
-    /// Answers ListOffsets: the start of a log, its high watermark, or the offset for a timestamp.
-    pub(super) fn list_offsets(&mut self, to: ReplyTo, request: &ListOffsetsRequest, ctx: &mut Ctx) {
-        let partitions = request.partitions.iter().map(|partition| {
-            let (error, base_offset) = match self.offset_of(*partition, request, ctx.now()) {
-                Ok(offset) => (ErrorCode::None, offset),
-                Err(error) => (error, 0),
-            };
-            ProducedPartition {
-                partition: *partition,
-                error,
-                base_offset,
-            }
-        });
-        let partitions = partitions.collect();
-        self.answer(to, ResponseBody::ListOffsets(ListOffsetsResponse { partitions }), ctx);
-    }
-
-    fn offset_of(
-        &self,
-        partition: PartitionId,
-        request: &ListOffsetsRequest,
-        now: Micros,
-    ) -> Result<Offset, ErrorCode> {
-        let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
-        replica.list_offset(request.spec, request.isolation, now)
-    }
-}
-
-impl Replica {
-    /// The answer of ListOffsets (`Partition.fetchOffsetForTimestamp`). A timestamp counts only for records that the
-    /// client may read.
-    ///
-    /// # Errors
-    /// `NOT_LEADER_OR_FOLLOWER`, and `OFFSET_NOT_AVAILABLE` at a new leader.
-    pub fn list_offset(&self, spec: OffsetSpec, isolation: IsolationLevel, now: Micros) -> Result<Offset, ErrorCode> {
-        if !self.is_leader() {
-            return Err(ErrorCode::NotLeaderOrFollower);
-        }
-        let end = self.readable_end(isolation);
-        let readable = |found: Option<(Offset, _)>| found.map(|(offset, _)| offset).filter(|offset| *offset < end);
-        let since = |timestamp| readable(self.log.offset_for_timestamp(timestamp));
-        let found = match spec {
-            OffsetSpec::Earliest => Some(self.log.start()),
-            _ if !self.knows_latest_offset() => return Err(ErrorCode::OffsetNotAvailable),
-            OffsetSpec::Latest => Some(end),
-            OffsetSpec::Timestamp(from_us) => since(from_us.cast_signed()).or(Some(end)),
-            OffsetSpec::Since(timestamp) => since(timestamp),
-            OffsetSpec::ByDuration(us) => since(now.cast_signed().saturating_sub_unsigned(us)),
-            OffsetSpec::MaxTimestamp => readable(self.log.offset_of_max_timestamp()),
-        };
-        Ok(found.unwrap_or(UNKNOWN_OFFSET))
     }
 }
 

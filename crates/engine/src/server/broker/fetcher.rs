@@ -136,7 +136,7 @@ impl Broker {
             partitions.push(FetchPartition {
                 partition: asked.partition,
                 fetch_offset: asked.offset,
-                current_leader_epoch: asked.leader_epoch,
+                current_leader_epoch: Some(asked.leader_epoch),
                 last_fetched_epoch: last_fetched_epoch(replica, following, ctx),
                 log_start: replica.log.start(),
                 max_bytes: self.config.replica_fetch_max_bytes,

@@ -168,8 +168,13 @@ impl Broker {
 
     /// DeleteRecords: moves the log start offset, at most to the high watermark (KIP-107,
     /// `Partition.deleteRecordsOnLeader`). The segments go at the next check of retention.
-    pub(super) fn delete_records(&mut self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
-        let moved = self.leader_of(partition).and_then(|replica| {
+    pub(super) fn move_log_start(
+        &mut self,
+        partition: PartitionId,
+        before: Offset,
+        ctx: &mut Ctx,
+    ) -> Result<Offset, ErrorCode> {
+        let to = self.leader_of(partition).and_then(|replica| {
             if before > replica.high_watermark {
                 return Err(ErrorCode::OffsetOutOfRange);
             } else if !replica.log.config().cleanup.delete && replica.log.config().cleanup.compact {
@@ -186,12 +191,17 @@ impl Broker {
             }
             replica.log.delete_records_before(before);
             Ok(replica.log.start())
-        });
-        match moved {
-            Ok(to) => ctx.record_as_cause(Fact::LogStartMoved { partition, to }),
-            Err(error) => ctx.record(Fact::AdminRefused { error }),
-        };
+        })?;
+        ctx.record_as_cause(Fact::LogStartMoved { partition, to });
         self.complete_fetches(partition, ctx);
+        Ok(to)
+    }
+
+    /// The same for a command, which has no connection. A refusal is an event.
+    pub(super) fn delete_records(&mut self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
+        if let Err(error) = self.move_log_start(partition, before, ctx) {
+            ctx.record(Fact::AdminRefused { error });
+        }
         self.drain_held(ctx);
     }
 }

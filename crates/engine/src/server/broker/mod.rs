@@ -18,6 +18,7 @@ macro_rules! surroundings {
     };
 }
 
+mod admin;
 mod alter_partition;
 mod config;
 mod connections;
@@ -34,6 +35,7 @@ mod lifecycle;
 mod log_manager;
 mod markers;
 mod metadata;
+mod offsets;
 mod peers;
 mod produce;
 mod producer_ids;
@@ -258,6 +260,12 @@ impl Broker {
                 let image = self.image.clone();
                 self.answer(to, ResponseBody::Metadata(image), ctx);
             }
+            RequestBody::TopicMetadata(names) => self.metadata_of_topics(to, &names, ctx),
+            RequestBody::ApiVersions => self.api_versions(to, ctx),
+            RequestBody::OffsetForLeaderEpoch(queries) => self.offsets_for_leader_epochs(to, &queries, ctx),
+            RequestBody::DeleteRecords(before) => self.delete_records_for(to, before, ctx),
+            RequestBody::ListGroups => self.list_groups(to, ctx),
+            RequestBody::Envelope(envelope) => self.forward(Some(to), envelope, ctx),
             RequestBody::FindCoordinator(group) => self.find_coordinator(to, &group, ctx),
             RequestBody::JoinGroup(_)
             | RequestBody::SyncGroup(_)
@@ -268,6 +276,7 @@ impl Broker {
             | RequestBody::ConsumerGroupHeartbeat(_)
             | RequestBody::ShareGroupHeartbeat(_)
             | RequestBody::OffsetDelete(_)
+            | RequestBody::DescribeGroups(_)
             | RequestBody::DeleteGroups(_) => self.coordinate(CoordinatorEvent::Request(to, body), ctx),
             // Requests for controllers.
             RequestBody::CreateTopics { .. }
@@ -321,6 +330,7 @@ impl Broker {
     /// leader or controller are sent again.
     fn on_disconnect(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
         self.connections.close(from, channel);
+        self.controller.forget_client(from, channel);
         match from {
             NodeId::Broker(leader) if channel == Channel::Data => self.on_leader_lost(BrokerId(leader), ctx),
             NodeId::Broker(peer) => self.on_peer_disconnect(BrokerId(peer), channel, ctx),

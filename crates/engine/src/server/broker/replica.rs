@@ -268,12 +268,7 @@ impl Replica {
         bug: Option<Bug>,
     ) -> Result<Readable, ErrorCode> {
         if bug != Some(Bug::NoFetchFencing) {
-            if wanted.current_leader_epoch < self.leader_epoch {
-                return Err(ErrorCode::FencedLeaderEpoch);
-            }
-            if wanted.current_leader_epoch > self.leader_epoch {
-                return Err(ErrorCode::UnknownLeaderEpoch);
-            }
+            self.check_leader_epoch(wanted.current_leader_epoch)?;
         }
         let Some(leading) = self.leading() else {
             return match self.role {
@@ -303,6 +298,15 @@ impl Replica {
         } else {
             self.high_watermark
         }))
+    }
+
+    /// Fences a request with another leader epoch. One without an epoch passes (`Partition.checkCurrentLeaderEpoch`).
+    pub(super) fn check_leader_epoch(&self, epoch: Option<LeaderEpoch>) -> Result<(), ErrorCode> {
+        match epoch {
+            Some(epoch) if epoch < self.leader_epoch => Err(ErrorCode::FencedLeaderEpoch),
+            Some(epoch) if epoch > self.leader_epoch => Err(ErrorCode::UnknownLeaderEpoch),
+            _ => Ok(()),
+        }
     }
 
     /// Whether the high watermark may be reported as the latest offset. A new leader's may be behind that of the

@@ -12,6 +12,13 @@ use std::sync::Arc;
 impl Controller {
     /// Executes the request, or records why it is refused.
     pub(super) fn admin(&mut self, request: &AdminRequest, ctx: &mut Ctx) {
+        if let Err(error) = self.try_admin(request, ctx) {
+            ctx.record(Fact::AdminRefused { error });
+        }
+    }
+
+    /// Executes the request, or returns why it is refused.
+    pub(super) fn try_admin(&mut self, request: &AdminRequest, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let cause = ctx.cause();
         let done = match request {
             AdminRequest::ElectLeaders { topic, unclean } => self.elect_leaders(topic, *unclean, ctx),
@@ -64,9 +71,7 @@ impl Controller {
             }
         };
         ctx.set_cause(cause);
-        if let Err(error) = done {
-            ctx.record(Fact::AdminRefused { error });
-        }
+        done
     }
 
     pub(super) fn topic_named(&self, name: &str) -> Result<TopicId, ErrorCode> {
@@ -84,7 +89,7 @@ impl Controller {
         self.elect_among(&|id| id.topic == topic, unclean, ctx)
     }
 
-    fn elect_among(
+    pub(super) fn elect_among(
         &mut self,
         is_meant: &dyn Fn(PartitionId) -> bool,
         unclean: bool,

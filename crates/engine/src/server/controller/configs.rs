@@ -5,7 +5,7 @@ use crate::base::{ErrorCode, TopicId};
 use crate::log::LogConfig;
 use crate::node::Ctx;
 use crate::trace::Fact;
-use crate::wire::{ALL_BROKERS, ConfigEntry, Configs, MetadataRecord, check_configs};
+use crate::wire::{ALL_BROKERS, ConfigEntry, MetadataRecord, check_configs};
 
 const MINIMUM: &str = "min.insync.replicas";
 
@@ -14,12 +14,11 @@ impl Controller {
     ///
     /// # Errors
     /// `UNKNOWN_TOPIC_OR_PARTITION`, those of [`check_configs`], or
-    /// `POLICY_VIOLATION` beyond [`Configs::MOST`].
+    /// `POLICY_VIOLATION` beyond [`Configs::MOST`](crate::wire::Configs::MOST).
     pub(super) fn alter_dynamic_configs(&mut self, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let entries = &check_configs(entries)?;
         let Some(first) = entries.first() else { return Ok(()) };
-        let added = entries.iter().filter(|entry| entry.value.is_some()).count();
-        if added > 0 && self.image.configs.all().len() + added > Configs::MOST {
+        if !self.image.configs.has_room_for(entries) {
             return Err(ErrorCode::PolicyViolation);
         }
         let minimum = entries.iter().rfind(|entry| *entry.name == *MINIMUM);

@@ -158,6 +158,7 @@ pub(super) fn not_controller(api: Api) -> Option<ResponseBody> {
             len: 0,
         }),
         Api::CreateTopics => ResponseBody::CreateTopics(error),
+        Api::Envelope => ResponseBody::Envelope(Err(error.into())),
         _ => return None,
     };
     Some(body)

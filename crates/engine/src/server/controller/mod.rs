@@ -9,6 +9,7 @@ mod alter_partition;
 mod brokers;
 mod config;
 mod configs;
+mod forwarded;
 pub mod java_random;
 mod metadata_log;
 pub mod partition_change;
@@ -154,6 +155,7 @@ impl Controller {
             RequestBody::BrokerHeartbeat(request) => self.heartbeat(to, request, ctx),
             RequestBody::AlterPartition(request) => self.alter_partition(to, &request, ctx),
             RequestBody::AllocateProducerIds(request) => self.allocate_producer_ids(to, request, ctx),
+            RequestBody::Envelope(envelope) => self.on_envelope(to, &envelope, ctx),
             RequestBody::CreateTopics {
                 name,
                 partitions,

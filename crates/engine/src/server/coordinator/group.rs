@@ -5,7 +5,8 @@ use super::rebalance::JoinPhase;
 use super::runtime::Turn;
 use super::session::Session;
 use crate::base::{
-    EventId, GroupId, InstanceId, MemberId, Micros, NodeId, Offset, OffsetAndMetadata, PartitionId, ShortMap, TopicId,
+    Assignment, EventId, GroupId, InstanceId, MemberId, Micros, NodeId, Offset, OffsetAndMetadata, PartitionId,
+    ShortMap, TopicId,
 };
 use crate::node::ReplyTo;
 use crate::trace::{Fact, GroupStateName};
@@ -24,6 +25,8 @@ pub struct Group {
     /// The event of the last state change: the cause of heartbeat errors that follow from it.
     pub(super) state_event: EventId,
     pub(super) generation: u32,
+    /// The protocol type of its last members; empty before the first.
+    pub(super) protocol_type: Arc<str>,
     /// The assignor of this generation; `None` without members.
     pub(super) protocol: Option<Arc<str>>,
     /// Number of the member that computes the assignment.
@@ -65,7 +68,7 @@ pub(super) struct Member {
     pub(super) rebalance_timeout_us: Micros,
     /// Supported assignors, by preference.
     pub(super) protocols: Arc<[GroupProtocol]>,
-    pub(super) assignment: Arc<[PartitionId]>,
+    pub(super) assignment: Assignment,
     /// The pending JoinGroup, until the join phase ends.
     pub(super) join: Option<ReplyTo>,
     /// The pending SyncGroup, until the leader's assignment is stored.
@@ -95,6 +98,7 @@ impl Group {
             previous_state: GroupStateName::Empty,
             state_event: 0,
             generation: 0,
+            protocol_type: Arc::default(),
             protocol: None,
             leader: None,
             members: Vec::new(),
@@ -141,7 +145,7 @@ impl Group {
         let classic = self.members.iter();
         let consumer_protocol = self.consumer_protocol.iter().flat_map(|group| group.members());
         classic
-            .map(|member| (member.node, &member.id, member.assignment.clone()))
+            .map(|member| (member.node, &member.id, member.assignment.partitions.clone()))
             .chain(consumer_protocol.map(|member| (member.node, &member.id, member.partitions())))
     }
 
@@ -200,12 +204,12 @@ impl Group {
 
     /// The committed offset: the next one to read.
     pub fn committed(&self, partition: PartitionId) -> Option<Offset> {
-        Some(self.offset_and_metadata(partition)?.offset)
+        Some(self.offsets.get(&partition)?.offset)
     }
 
     /// The committed offset with its leader epoch.
     pub fn offset_and_metadata(&self, partition: PartitionId) -> Option<OffsetAndMetadata> {
-        self.offsets.get(&partition).copied()
+        self.offsets.get(&partition).cloned()
     }
 
     /// All committed offsets, by partition.

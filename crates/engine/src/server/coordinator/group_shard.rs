@@ -46,6 +46,10 @@ impl Shard for GroupShard {
 
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
         let Some((id, creates)) = group_of(&body) else { return };
+        // Only offsets can have an empty group id, for the sake of old clients (`GroupCoordinatorService`).
+        if id.is_empty() && matches!(body, RequestBody::JoinGroup(_) | RequestBody::ConsumerGroupHeartbeat(_)) {
+            return turn.reply(reply_to, self.refusal(&body, ErrorCode::InvalidGroupId));
+        }
         let place = self.all.iter().position(|group| group.id == *id);
         let may_create = creates && self.all.len() < MAX_GROUPS;
         let Some(place) = place.or_else(|| may_create.then(|| self.create(id, partition))) else {
@@ -55,6 +59,7 @@ impl Shard for GroupShard {
                 RequestBody::OffsetCommit(_) | RequestBody::TxnOffsetCommit(_) => ErrorCode::IllegalGeneration,
                 RequestBody::ConsumerGroupHeartbeat(_)
                 | RequestBody::DeleteGroups(_)
+                | RequestBody::DescribeGroups(_)
                 | RequestBody::OffsetDelete(_) => ErrorCode::GroupIdNotFound,
                 _ => ErrorCode::UnknownMemberId,
             };
@@ -70,6 +75,10 @@ impl Shard for GroupShard {
             RequestBody::TxnOffsetCommit(request) => group.commit_in_transaction(reply_to, *request, turn),
             RequestBody::OffsetFetch(_) => group.fetch_offsets(reply_to, turn),
             RequestBody::OffsetDelete(request) => group.delete_offsets(reply_to, &request.1, turn),
+            RequestBody::DescribeGroups(_) => {
+                let description = Box::new(group.describe());
+                group.reply_when_committed(reply_to, ResponseBody::DescribeGroups(Ok(description)), turn);
+            }
             RequestBody::DeleteGroups(_) => self.delete(place, reply_to, turn),
             RequestBody::ConsumerGroupHeartbeat(request) => {
                 self.learn_topics(turn.image);
@@ -243,7 +252,7 @@ impl GroupShard {
     /// Assigns these partitions to every member of every classic group, for tests of the invariants.
     pub(crate) fn doctor_assignments(&mut self, partitions: &[PartitionId]) {
         for member in self.all.iter_mut().flat_map(|group| &mut group.members) {
-            member.assignment = partitions.into();
+            member.assignment.partitions = partitions.into();
         }
     }
 
@@ -268,7 +277,9 @@ fn group_of(body: &RequestBody) -> Option<(&GroupId, bool)> {
         RequestBody::OffsetDelete(request) => (&request.0, false),
         RequestBody::Heartbeat(request) => (&request.group, false),
         RequestBody::LeaveGroup(request) => (&request.group, false),
-        RequestBody::OffsetFetch(group) | RequestBody::DeleteGroups(group) => (group, false),
+        RequestBody::OffsetFetch(group) | RequestBody::DeleteGroups(group) | RequestBody::DescribeGroups(group) => {
+            (group, false)
+        }
         RequestBody::ConsumerGroupHeartbeat(request) => (&request.group, request.member_epoch == JOIN_EPOCH),
         _ => return None,
     })

@@ -4,7 +4,7 @@ use super::group::{Group, Member, PendingMember};
 use super::responses::join_error;
 use super::runtime::Turn;
 use super::session::{NEW_MEMBER_JOIN_TIMEOUT_US, Session};
-use crate::base::{ErrorCode, MemberId, Random};
+use crate::base::{Assignment, ErrorCode, MemberId, Random};
 use crate::node::ReplyTo;
 use crate::trace::GroupStateName;
 use crate::wire::{Api, JoinGroupRequest, JoinGroupResponse, ResponseBody};
@@ -22,7 +22,7 @@ impl Group {
                 self.remove(number);
             }
             turn.reply(reply_to, join_error(ErrorCode::GroupMaxSizeReached, "".into()));
-        } else if !self.supports(&request.protocols) {
+        } else if !self.supports(&request) {
             turn.reply(
                 reply_to,
                 join_error(ErrorCode::InconsistentGroupProtocol, request.member),
@@ -47,12 +47,16 @@ impl Group {
     }
 
     /// A dynamic member gets an id and must join again with it. A static member is accepted at once, because a retry is
-    /// recognized by its instance id.
+    /// recognized by its instance id. So is an old client, which does not know the second step.
     fn join_without_id(&mut self, reply_to: ReplyTo, request: JoinGroupRequest, turn: &mut Turn) {
-        let Some(instance) = &request.instance else {
+        if request.instance.is_none() && request.requires_known_member_id {
             return self.hand_out_id(reply_to, &request, turn);
-        };
-        if let Some(number) = self.static_member(instance).map(|member| member.number) {
+        }
+        let known = request
+            .instance
+            .as_ref()
+            .and_then(|instance| self.static_member(instance));
+        if let Some(number) = known.map(|member| member.number) {
             return self.come_back(number, reply_to, request, turn);
         }
         self.last_member += 1;
@@ -111,6 +115,7 @@ impl Group {
         if self.state == GroupStateName::PreparingRebalance && self.previous_state == GroupStateName::Empty {
             self.new_member_added = true;
         }
+        self.protocol_type = request.protocol_type;
         let mut member = Member {
             number: pending.number,
             id: pending.id,
@@ -119,7 +124,7 @@ impl Group {
             session_timeout_us: request.session_timeout_us,
             rebalance_timeout_us: request.rebalance_timeout_us,
             protocols: request.protocols,
-            assignment: [].into(),
+            assignment: Assignment::default(),
             join: Some(reply_to),
             sync: None,
             is_new: true,

@@ -89,12 +89,15 @@ fn replay_record<'a>(
             at_us,
         } => {
             let Some(producer_id) = transaction else {
-                return found.entry(group).or_default().commit(*partition, *offset, *at_us);
+                return found
+                    .entry(group)
+                    .or_default()
+                    .commit(*partition, offset.clone(), *at_us);
             };
             let pending = PendingOffset {
                 producer_id,
                 partition: *partition,
-                offset: Some(*offset),
+                offset: Some(offset.clone()),
                 decision: None,
             };
             found.entry(group).or_default().pending_offsets.push((pending, *at_us));
@@ -132,7 +135,7 @@ impl Group {
         }
         let Some(metadata) = found.metadata else { return };
         (self.generation, self.state_since_us) = (metadata.generation, turn.ctx.now());
-        self.protocol = metadata.protocol.clone();
+        (self.protocol_type, self.protocol) = (metadata.protocol_type.clone(), metadata.protocol.clone());
         for stored in &metadata.members {
             self.last_member += 1;
             let mut member = Member {

@@ -16,6 +16,7 @@
 
 mod config;
 mod consumer_protocol;
+mod describe;
 mod expiration;
 mod group;
 mod group_shard;

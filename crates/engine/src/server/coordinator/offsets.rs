@@ -29,7 +29,7 @@ impl Group {
             return turn.reply(reply_to, commit_answer(ErrorCode::None));
         }
         let bytes = self.offset_record_bytes();
-        let record = |&(partition, offset): &(PartitionId, OffsetAndMetadata)| {
+        let record = |(partition, offset): (PartitionId, OffsetAndMetadata)| {
             let group = self.id.clone();
             let record = CoordinatorRecord::Offset {
                 group,
@@ -39,7 +39,7 @@ impl Group {
             };
             (record, bytes)
         };
-        let records = request.offsets.iter().map(record).collect();
+        let records = request.offsets.iter().cloned().map(record).collect();
         let response = Some((reply_to, commit_answer(ErrorCode::None)));
         self.store(records, Stored::Offsets(request.offsets), response, turn);
     }
@@ -107,8 +107,8 @@ impl Group {
 
     pub(super) fn apply_offsets(&mut self, offsets: &[(PartitionId, OffsetAndMetadata)], turn: &mut Turn) {
         let group = turn.ctx.dictionary().find_key(&self.id);
-        for &(partition, offset) in offsets {
-            self.offsets.insert(partition, offset);
+        for &(partition, ref offset) in offsets {
+            self.offsets.insert(partition, offset.clone());
             self.committed_at.insert(partition, turn.ctx.now());
             turn.ctx.record(Fact::OffsetCommitted {
                 group,

@@ -10,7 +10,7 @@ use crate::node::{Bug, ReplyTo};
 use crate::wire::{ResponseBody, TransactionalCommitRequest};
 
 /// An offset whose transaction has not ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct PendingOffset {
     pub(super) producer_id: ProducerId,
     pub(super) partition: PartitionId,
@@ -44,7 +44,7 @@ impl Group {
             self.pending_offsets.push(PendingOffset {
                 producer_id,
                 partition,
-                offset: Some(offset),
+                offset: Some(offset.clone()),
                 decision: None,
             });
             let record = CoordinatorRecord::Offset {

@@ -6,7 +6,7 @@ use super::partition_for::java_hash;
 use super::runtime::Turn;
 use crate::base::Subscription;
 use crate::trace::Fact;
-use crate::wire::GroupProtocol;
+use crate::wire::JoinGroupRequest;
 use std::sync::Arc;
 
 impl Group {
@@ -51,11 +51,14 @@ impl Group {
         best.map(|(_, name)| name.clone())
     }
 
-    /// Whether a member with these protocols may join: at least one is supported by all members
+    /// Whether a member may join: it has the protocol type of the others, and all support one of its protocols
     /// (`ClassicGroup.supportsProtocols`).
-    pub(super) fn supports(&self, protocols: &[GroupProtocol]) -> bool {
-        !protocols.is_empty()
-            && (self.members.is_empty() || protocols.iter().any(|protocol| self.is_known_to_all(&protocol.name)))
+    pub(super) fn supports(&self, request: &JoinGroupRequest) -> bool {
+        let mut protocols = request.protocols.iter();
+        if self.members.is_empty() {
+            return !request.protocol_type.is_empty() && protocols.len() > 0;
+        }
+        request.protocol_type == self.protocol_type && protocols.any(|protocol| self.is_known_to_all(&protocol.name))
     }
 
     fn is_known_to_all(&self, name: &str) -> bool {

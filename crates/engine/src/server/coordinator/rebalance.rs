@@ -4,7 +4,7 @@ use super::group::Group;
 use super::records::Stored;
 use super::responses::sync_error;
 use super::runtime::Turn;
-use crate::base::{ErrorCode, Micros};
+use crate::base::{Assignment, ErrorCode, Micros};
 use crate::node::{Bug, CoordinatorTimer};
 use crate::trace::{Fact, GroupStateName};
 
@@ -146,7 +146,7 @@ impl Group {
     /// Clears all assignments and answers pending SyncGroups with the error (`resetAndPropagateAssignmentWithError`).
     pub(super) fn drop_assignments(&mut self, error: ErrorCode, turn: &mut Turn) {
         for member in &mut self.members {
-            member.assignment = [].into();
+            member.assignment = Assignment::default();
             if let Some(reply_to) = member.sync.take() {
                 member.extend_session(self.number, turn.ctx);
                 turn.reply(reply_to, sync_error(error));

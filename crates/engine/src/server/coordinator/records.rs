@@ -39,7 +39,7 @@ impl Group {
     /// The group's metadata record with these assignments, and its size.
     pub(super) fn metadata_record(&self, assignments: &[MemberAssignment]) -> (CoordinatorRecord, u32) {
         let leader = self.leader().map(|leader| leader.id.clone());
-        let partitions: usize = assignments.iter().map(|own| own.partitions.len()).sum();
+        let partitions: usize = assignments.iter().map(|own| own.assignment.partitions.len()).sum();
         let mut bytes = GROUP + length(&self.id) + leader.as_deref().map_or(0, length);
         bytes += u32::try_from(partitions).unwrap_or(u32::MAX).saturating_mul(PARTITION);
         let members = self.members.iter().filter_map(|member| {
@@ -52,12 +52,13 @@ impl Group {
                 session_timeout_us: member.session_timeout_us,
                 rebalance_timeout_us: member.rebalance_timeout_us,
                 subscription: member.metadata(self.protocol.as_deref()?)?.clone(),
-                assignment: own.map_or_else(|| [].into(), |own| own.partitions.clone()),
+                assignment: own.map(|own| own.assignment.clone()).unwrap_or_default(),
             })
         });
         let metadata = GroupMetadata {
             group: self.id.clone(),
             generation: self.generation,
+            protocol_type: self.protocol_type.clone(),
             protocol: self.protocol.clone(),
             members: members.collect(),
             leader,

@@ -1,7 +1,7 @@
 //! Responses to group requests.
 
 use super::Group;
-use crate::base::{ErrorCode, MemberId};
+use crate::base::{Assignment, ErrorCode, MemberId};
 use crate::wire::{
     Api, ConsumerGroupHeartbeatResponse, JoinGroupResponse, OffsetCommitResponse, OffsetFetchResponse, ResponseBody,
     SyncGroupResponse, TransactionResponse,
@@ -22,7 +22,7 @@ pub(super) fn join_error(error: ErrorCode, member: MemberId) -> ResponseBody {
 pub(super) fn sync_error(error: ErrorCode) -> ResponseBody {
     ResponseBody::SyncGroup(SyncGroupResponse {
         error,
-        partitions: [].into(),
+        assignment: Assignment::default(),
     })
 }
 
@@ -36,7 +36,7 @@ pub(super) fn offsets_answer(group: Option<&Group>) -> ResponseBody {
         offsets: group
             .into_iter()
             .flat_map(|group| group.offsets.iter())
-            .map(|(id, offset)| (*id, *offset))
+            .map(|(id, offset)| (*id, offset.clone()))
             .collect(),
         unstable: group.map(Group::unstable_partitions).unwrap_or_default(),
     })
@@ -60,6 +60,7 @@ pub(super) fn error_response(api: Api, error: ErrorCode) -> ResponseBody {
         Api::ConsumerGroupHeartbeat => heartbeat_error(error),
         Api::OffsetDelete => ResponseBody::OffsetDelete(error),
         Api::DeleteGroups => ResponseBody::DeleteGroups(error),
+        Api::DescribeGroups => ResponseBody::DescribeGroups(Err(error)),
         Api::InitTransactions => ResponseBody::InitTransactions(TransactionResponse::refused(error)),
         Api::EndTxn => ResponseBody::EndTxn(TransactionResponse::refused(error)),
         Api::AddPartitionsToTxn => ResponseBody::AddPartitionsToTxn(error),

@@ -123,7 +123,7 @@ impl Group {
             .iter()
             .map(|member| MemberAssignment {
                 member: member.id.clone(),
-                partitions: member.assignment.clone(),
+                assignment: member.assignment.clone(),
             })
             .collect();
         let record = self.metadata_record(&assignments);

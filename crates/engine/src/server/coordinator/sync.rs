@@ -4,11 +4,10 @@ use super::group::Group;
 use super::records::Stored;
 use super::responses::{as_group_error, sync_error};
 use super::runtime::Turn;
-use crate::base::{ErrorCode, PartitionId};
+use crate::base::{Assignment, ErrorCode};
 use crate::node::ReplyTo;
 use crate::trace::GroupStateName;
 use crate::wire::{Api, MemberAssignment, ResponseBody, SyncGroupRequest, SyncGroupResponse};
-use std::sync::Arc;
 
 impl Group {
     /// `GroupMetadataManager.classicGroupSyncToClassicGroup`.
@@ -42,8 +41,7 @@ impl Group {
             }
             GroupStateName::Stable => {
                 member.owes_sync = false;
-                let partitions = member.assignment.clone();
-                turn.reply(reply_to, assigned(partitions));
+                turn.reply(reply_to, assigned(member.assignment.clone()));
             }
         }
     }
@@ -78,7 +76,7 @@ impl Group {
         for member in &mut self.members {
             // The leader may have assigned nothing to a member.
             let own = assignments.iter().find(|assignment| assignment.member == member.id);
-            member.assignment = own.map_or_else(|| [].into(), |assignment| assignment.partitions.clone());
+            member.assignment = own.map(|own| own.assignment.clone()).unwrap_or_default();
             if let Some(reply_to) = member.sync.take() {
                 member.extend_session(self.number, turn.ctx);
                 turn.reply(reply_to, assigned(member.assignment.clone()));
@@ -97,9 +95,9 @@ impl Group {
     }
 }
 
-fn assigned(partitions: Arc<[PartitionId]>) -> ResponseBody {
+fn assigned(assignment: Assignment) -> ResponseBody {
     ResponseBody::SyncGroup(SyncGroupResponse {
         error: ErrorCode::None,
-        partitions,
+        assignment,
     })
 }

@@ -112,10 +112,7 @@ impl World {
                 let (group, config) = (group.into(), config.into());
                 Some(AdminRequest::ShareGroupConfig { group, config })
             }
-            ("clients", "") => Some(AdminRequest::AlterClientQuotas {
-                quota: entry.client_quota()?.0,
-                bytes_per_s: entry.bytes_per_s().unwrap_or(0),
-            }),
+            ("clients", "") => entry.default_quota(),
             _ => None,
         }
     }

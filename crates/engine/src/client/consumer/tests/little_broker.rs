@@ -7,8 +7,9 @@ use crate::node::{Ctx, Outbox, ReplyTo, Timer};
 use crate::server::coordinator::tests::harness::{coordinator, image_with};
 use crate::server::coordinator::{CoordinatorEffect, CoordinatorEvent, GroupCoordinatorConfig};
 use crate::wire::{
-    Channel, FetchPartition, FetchResponse, FetchedPartition, FindCoordinatorResponse, ListOffsetsResponse, Message,
-    OffsetSpec, PartitionState, ProducedPartition, Request, RequestBody, Response, ResponseBody,
+    Channel, FetchPartition, FetchResponse, FetchedPartition, FindCoordinatorResponse, ListOffsetsPartition,
+    ListOffsetsResponse, ListedOffset, Message, OffsetSpec, PartitionState, Request, RequestBody, Response,
+    ResponseBody,
 };
 use std::sync::Arc;
 
@@ -32,14 +33,12 @@ impl LittleWorld {
                 coordinator: Some(self.coordinating),
             }),
             RequestBody::ListOffsets(list) => {
-                let end = |id| match list.spec {
-                    OffsetSpec::Earliest => self.logs[&id].start(),
-                    _ => self.logs[&id].end(),
-                };
-                let listed = |id: &PartitionId| ProducedPartition {
-                    partition: *id,
-                    error: self.check_leader(broker, *id),
-                    base_offset: end(*id),
+                let listed = |&ListOffsetsPartition { partition, spec, .. }: &_| ListedOffset {
+                    offset: match spec {
+                        OffsetSpec::Earliest => self.logs[&partition].start(),
+                        _ => self.logs[&partition].end(),
+                    },
+                    ..ListedOffset::refused(partition, self.check_leader(broker, partition))
                 };
                 ResponseBody::ListOffsets(ListOffsetsResponse {
                     partitions: list.partitions.iter().map(listed).collect(),
@@ -114,7 +113,7 @@ impl LittleWorld {
         let log = &self.logs[&id];
         let mut error = self.check_leader(broker, id);
         let epoch = self.image.partitions[&id].leader_epoch;
-        if error == ErrorCode::None && ask.current_leader_epoch < epoch {
+        if error == ErrorCode::None && ask.current_leader_epoch < Some(epoch) {
             error = ErrorCode::FencedLeaderEpoch;
         }
         let diverging = ask

@@ -71,6 +71,8 @@ fn a_static_member_ends_when_another_process_joins_with_its_instance_id() {
         group: "readers".into(),
         member: "".into(),
         instance: Some("worker-1".into()),
+        protocol_type: crate::base::CONSUMER_PROTOCOL_TYPE.into(),
+        requires_known_member_id: true,
         session_timeout_us: 45 * SECOND,
         rebalance_timeout_us: 300 * SECOND,
         protocols: [GroupProtocol {

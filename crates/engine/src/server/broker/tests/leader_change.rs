@@ -95,7 +95,7 @@ fn a_parked_fetch_is_released_when_the_leader_changes() {
             partitions: vec![FetchPartition {
                 partition: PARTITION,
                 fetch_offset: 0,
-                current_leader_epoch: 0,
+                current_leader_epoch: Some(0),
                 last_fetched_epoch: None,
                 max_bytes: 1000,
                 log_start: 0,

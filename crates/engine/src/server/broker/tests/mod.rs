@@ -63,7 +63,7 @@ fn wanted(replica: &Replica) -> FetchPartition {
     FetchPartition {
         partition: PARTITION,
         fetch_offset: replica.log().end(),
-        current_leader_epoch: replica.leader_epoch(),
+        current_leader_epoch: Some(replica.leader_epoch()),
         last_fetched_epoch: replica.log().latest_epoch(),
         max_bytes: u32::MAX,
         log_start: 0,

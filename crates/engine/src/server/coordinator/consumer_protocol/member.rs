@@ -21,7 +21,7 @@ pub(in crate::server::coordinator) struct ConsumerGroupMember {
     pub(in crate::server::coordinator) node: NodeId,
     pub(super) rebalance_timeout_us: Micros,
     /// Ascending.
-    pub(super) subscription: Arc<[TopicId]>,
+    pub(in crate::server::coordinator) subscription: Arc<[TopicId]>,
     pub(super) assignor: Option<ServerAssignor>,
     /// The member epoch: the target epoch that it has reached. [`crate::wire::STATIC_LEAVE_EPOCH`] while a static
     /// member is away.

@@ -198,7 +198,7 @@ impl Harness {
             .iter()
             .map(|(member, indexes)| MemberAssignment {
                 member: (*member).clone(),
-                partitions: partitions(indexes).into(),
+                assignment: std::sync::Arc::<[_]>::from(partitions(indexes)).into(),
             })
             .collect();
         let sync = SyncGroupRequest {
@@ -291,9 +291,12 @@ impl Harness {
 
     pub(super) fn synced(&mut self, number: u32) -> Vec<u16> {
         match self.answer(number) {
-            ResponseBody::SyncGroup(synced) if synced.error == ErrorCode::None => {
-                synced.partitions.iter().map(|partition| partition.index).collect()
-            }
+            ResponseBody::SyncGroup(synced) if synced.error == ErrorCode::None => synced
+                .assignment
+                .partitions
+                .iter()
+                .map(|partition| partition.index)
+                .collect(),
             other => panic!("not an assignment: {other:?}"),
         }
     }
@@ -393,6 +396,8 @@ pub(super) fn join_request(client: u8, member: &MemberId) -> JoinGroupRequest {
         instance: None,
         protocols: [protocol("range", Subscription::to([TOPIC]))].into(),
         client_id: format!("c{client}").into(),
+        protocol_type: crate::base::CONSUMER_PROTOCOL_TYPE.into(),
+        requires_known_member_id: true,
     }
 }
 

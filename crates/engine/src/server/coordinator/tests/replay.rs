@@ -189,6 +189,8 @@ impl Replay {
                     .map(|name| protocol(text(name), Subscription::to([TOPIC])))
                     .collect(),
                 client_id: "client".into(),
+                protocol_type: crate::base::CONSUMER_PROTOCOL_TYPE.into(),
+                requires_known_member_id: true,
             })),
             "SyncGroup" => {
                 let assignments = list(&event["assignment_for"])
@@ -196,7 +198,7 @@ impl Replay {
                     .zip(1..)
                     .map(|(name, index)| MemberAssignment {
                         member: self.id(name),
-                        partitions: [TopicId(0).partition_at(index)].into(),
+                        assignment: std::sync::Arc::<[_]>::from([TopicId(0).partition_at(index)]).into(),
                     })
                     .collect();
                 RequestBody::SyncGroup(SyncGroupRequest {
@@ -283,6 +285,7 @@ impl Replay {
             }
             Some(ResponseBody::SyncGroup(got)) if got.error == ErrorCode::None => {
                 let number = got
+                    .assignment
                     .partitions
                     .first()
                     .map_or_else(String::new, |own| format!("#{}", own.index));

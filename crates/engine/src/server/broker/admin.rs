@@ -1,0 +1,89 @@
+//! Requests of administrators. The broker answers those about its own groups and logs, and forwards the others to the
+//! active controller (KIP-590, `ForwardingManager`).
+
+use super::Broker;
+use crate::base::{ErrorCode, Offset, PartitionId};
+use crate::node::{Ctx, ReplyTo};
+use crate::server::coordinator::{Group, is_internal_topic};
+use crate::wire::{CreatableTopic, Envelope, Features, ForwardedRequest, RequestBody, ResponseBody, check_new_topic};
+use std::sync::Arc;
+
+/// The most topics that a broker creates by itself at a time. A client asks again for the others.
+const MOST_CREATIONS: usize = 100;
+
+impl Broker {
+    /// Answers ApiVersions with the cluster's features (KIP-584).
+    pub(super) fn api_versions(&mut self, to: ReplyTo, ctx: &mut Ctx) {
+        let at_start = self.config.groups.transactions.version;
+        let features = Features {
+            epoch: self.image.offset,
+            transaction_version: self.image.transaction_version.unwrap_or(at_start),
+        };
+        self.answer(to, ResponseBody::ApiVersions(features), ctx);
+    }
+
+    /// Answers Metadata, and has the missing topics created if `auto.create.topics.enable` allows it. The response does
+    /// not wait for them (`AutoTopicCreationManager`).
+    pub(super) fn metadata_of_topics(&mut self, to: ReplyTo, names: &[Arc<str>], ctx: &mut Ctx) {
+        for name in names {
+            let is_wanted = self.config.auto_create_topics && !is_internal_topic(name);
+            if !is_wanted || self.image.topic(name).is_some() || check_new_topic(name, &self.image).is_err() {
+                continue;
+            }
+            let creations = || self.controller.creations();
+            if creations().count() < MOST_CREATIONS && creations().all(|other| other != name) {
+                let topic = CreatableTopic {
+                    name: name.clone(),
+                    ..CreatableTopic::default()
+                };
+                let envelope = Envelope {
+                    request: ForwardedRequest::CreateTopic(topic),
+                    validate_only: false,
+                };
+                self.forward(None, Box::new(envelope), ctx);
+            }
+        }
+        self.answer(to, ResponseBody::TopicMetadata(self.image.clone()), ctx);
+    }
+
+    /// Sends a request to the active controller, whose response goes to `client`.
+    pub(super) fn forward(&mut self, client: Option<ReplyTo>, mut envelope: Box<Envelope>, ctx: &mut Ctx) {
+        // Kafka's controller has these defaults in its own file.
+        if let ForwardedRequest::CreateTopic(topic) = &mut envelope.request
+            && topic.replicas.is_empty()
+        {
+            topic.partitions.get_or_insert(self.config.num_partitions);
+            topic
+                .replication_factor
+                .get_or_insert(self.config.default_replication_factor);
+        }
+        self.ask_controller_for(client, RequestBody::Envelope(envelope), ctx);
+    }
+
+    /// Answers ListGroups with the groups that this broker coordinates.
+    pub(super) fn list_groups(&mut self, to: ReplyTo, ctx: &mut Ctx) {
+        let groups = self.coordinator.groups().map(Group::describe).collect();
+        self.answer(to, ResponseBody::ListGroups(groups), ctx);
+    }
+
+    /// Answers DeleteRecords with the new log start offset. Without an offset, all committed records go.
+    pub(super) fn delete_records_for(
+        &mut self,
+        to: ReplyTo,
+        (partition, before): (PartitionId, Option<Offset>),
+        ctx: &mut Ctx,
+    ) {
+        let start = match self.leader_of(partition).map(|replica| replica.high_watermark) {
+            _ if self.is_internal(partition) => Err(ErrorCode::InvalidTopicException),
+            Ok(committed) => self.move_log_start(partition, before.unwrap_or(committed), ctx),
+            Err(error) => Err(error),
+        };
+        self.answer(to, ResponseBody::DeleteRecords(start), ctx);
+    }
+
+    /// Whether the partition belongs to one of Kafka's own topics, which no client may write.
+    pub(super) fn is_internal(&self, partition: PartitionId) -> bool {
+        let topic = self.image.topics.get(&partition.topic);
+        topic.is_some_and(|topic| is_internal_topic(&topic.name))
+    }
+}

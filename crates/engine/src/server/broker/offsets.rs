@@ -1,0 +1,92 @@
+//! ListOffsets and OffsetForLeaderEpoch.
+
+use super::{Broker, Replica};
+use crate::base::{ErrorCode, LeaderEpoch, Micros, Offset, PartitionId};
+use crate::node::{Ctx, ReplyTo};
+use crate::wire::{
+    EpochQuery, IsolationLevel, ListOffsetsPartition, ListOffsetsRequest, ListOffsetsResponse, ListedOffset,
+    OffsetSpec, ResponseBody, UNKNOWN_OFFSET,
+};
+
+impl Broker {
+    /// Answers ListOffsets: the start of a log, its high watermark, or the offset for a timestamp.
+    pub(super) fn list_offsets(&mut self, to: ReplyTo, request: &ListOffsetsRequest, ctx: &mut Ctx) {
+        let listed = |wanted: &ListOffsetsPartition| {
+            self.leader_in_epoch(wanted.partition, wanted.current_leader_epoch)
+                .and_then(|replica| replica.listed(wanted, request.isolation, ctx.now()))
+                .unwrap_or_else(|error| ListedOffset::refused(wanted.partition, error))
+        };
+        let partitions = request.partitions.iter().map(listed).collect();
+        self.answer(to, ResponseBody::ListOffsets(ListOffsetsResponse { partitions }), ctx);
+    }
+
+    /// Answers OffsetForLeaderEpoch (`Partition.lastOffsetForLeaderEpoch`).
+    pub(super) fn offsets_for_leader_epochs(&mut self, to: ReplyTo, queries: &[EpochQuery], ctx: &mut Ctx) {
+        let end = |query: &EpochQuery| {
+            let replica = self.leader_in_epoch(query.partition, query.current_leader_epoch)?;
+            Ok(query.leader_epoch.and_then(|epoch| replica.log.end_offset_for(epoch)))
+        };
+        let ends = queries.iter().map(end).collect();
+        self.answer(to, ResponseBody::OffsetForLeaderEpoch(ends), ctx);
+    }
+
+    fn leader_in_epoch(&self, partition: PartitionId, epoch: Option<LeaderEpoch>) -> Result<&Replica, ErrorCode> {
+        let replica = self.replicas.get(partition).ok_or_else(|| self.not_here(partition))?;
+        replica.check_leader_epoch(epoch)?;
+        replica
+            .is_leader()
+            .then_some(replica)
+            .ok_or(ErrorCode::NotLeaderOrFollower)
+    }
+}
+
+impl Replica {
+    fn listed(
+        &self,
+        wanted: &ListOffsetsPartition,
+        isolation: IsolationLevel,
+        now: Micros,
+    ) -> Result<ListedOffset, ErrorCode> {
+        let offset = self.list_offset(wanted.spec, isolation, now)?;
+        let entry = self.log.entries_from(offset).next();
+        let by_time = entry.filter(|_| !matches!(wanted.spec, OffsetSpec::Earliest | OffsetSpec::Latest));
+        Ok(ListedOffset {
+            partition: wanted.partition,
+            error: ErrorCode::None,
+            offset,
+            timestamp: by_time.map(|entry| match entry.record_at(offset) {
+                Some((place, _)) => entry.batch.timestamp_at(place),
+                None => entry.batch.max_timestamp(),
+            }),
+            leader_epoch: match entry {
+                _ if offset == UNKNOWN_OFFSET => None,
+                Some(entry) if wanted.spec != OffsetSpec::Latest => Some(entry.leader_epoch),
+                _ => Some(self.leader_epoch),
+            },
+        })
+    }
+
+    /// The answer of ListOffsets (`Partition.fetchOffsetForTimestamp`). A timestamp counts only for records that the
+    /// client may read.
+    ///
+    /// # Errors
+    /// `NOT_LEADER_OR_FOLLOWER`, and `OFFSET_NOT_AVAILABLE` at a new leader.
+    pub fn list_offset(&self, spec: OffsetSpec, isolation: IsolationLevel, now: Micros) -> Result<Offset, ErrorCode> {
+        if !self.is_leader() {
+            return Err(ErrorCode::NotLeaderOrFollower);
+        }
+        let end = self.readable_end(isolation);
+        let readable = |found: Option<(Offset, _)>| found.map(|(offset, _)| offset).filter(|offset| *offset < end);
+        let since = |timestamp| readable(self.log.offset_for_timestamp(timestamp));
+        let found = match spec {
+            OffsetSpec::Earliest => Some(self.log.start()),
+            _ if !self.knows_latest_offset() => return Err(ErrorCode::OffsetNotAvailable),
+            OffsetSpec::Latest => Some(end),
+            OffsetSpec::Timestamp(from_us) => since(from_us.cast_signed()).or(Some(end)),
+            OffsetSpec::Since(timestamp) => since(timestamp),
+            OffsetSpec::ByDuration(us) => since(now.cast_signed().saturating_sub_unsigned(us)),
+            OffsetSpec::MaxTimestamp => readable(self.log.offset_of_max_timestamp()),
+        };
+        Ok(found.unwrap_or(UNKNOWN_OFFSET))
+    }
+}

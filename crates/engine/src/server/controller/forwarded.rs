@@ -1,0 +1,198 @@
+//! The requests of administrators that brokers have forwarded (KIP-590, `ControllerApis`).
+
+use super::Controller;
+use crate::base::{ErrorCode, Limits};
+use crate::node::{Ctx, NewTopic, ReplyTo};
+use crate::server::coordinator::is_internal_topic;
+use crate::wire::{
+    AdminRefusal, AdminRequest, ConfigChange, ConfigDefinition, ConfigEntry, Configs, CreatableTopic, Envelope,
+    ForwardedRequest, ResponseBody, check_configs, check_new_topic, check_topic_config,
+};
+use std::sync::Arc;
+
+impl Controller {
+    /// Carries out a change, and responds once it is committed.
+    pub(super) fn on_envelope(&mut self, to: ReplyTo, envelope: &Envelope, ctx: &mut Ctx) {
+        let cause = ctx.cause();
+        let result = if envelope.validate_only {
+            ctx.without_effects(|ctx| self.clone().carry_out(&envelope.request, ctx))
+        } else {
+            self.carry_out(&envelope.request, ctx)
+        };
+        ctx.set_cause(cause);
+        self.answer_when_committed(to, ResponseBody::Envelope(result), ctx);
+    }
+
+    fn carry_out(&mut self, request: &ForwardedRequest, ctx: &mut Ctx) -> Result<(), AdminRefusal> {
+        let request = match request {
+            ForwardedRequest::CreateTopic(topic) => return self.create_for_client(topic, ctx),
+            ForwardedRequest::DeleteTopic(name) => {
+                check_not_internal(name)?;
+                self.forget_wanted(name);
+                AdminRequest::DeleteTopic(name.clone())
+            }
+            ForwardedRequest::CreatePartitions { topic, count, replicas } => {
+                check_not_internal(topic)?;
+                let before = self.image.topic(topic).map_or(*count, |(_, state)| state.partitions);
+                self.check_room(count.saturating_sub(before).into())?;
+                AdminRequest::CreatePartitions {
+                    topic: topic.clone(),
+                    count: *count,
+                    replicas: replicas.clone(),
+                }
+            }
+            ForwardedRequest::AlterConfigs {
+                resource,
+                changes,
+                replaces_all,
+            } => return self.alter_for_client(resource, changes, *replaces_all, ctx),
+            ForwardedRequest::ElectLeader { partition, .. } | ForwardedRequest::Reassign { partition, .. }
+                if !self.image.partitions.contains_key(partition) =>
+            {
+                return Err(ErrorCode::UnknownTopicOrPartition.into());
+            }
+            ForwardedRequest::ElectLeader { partition, unclean } => {
+                return Ok(self.elect_among(&|id| id == *partition, *unclean, ctx)?);
+            }
+            ForwardedRequest::Reassign { partition, replicas } => {
+                match (replicas, self.image.topics.get(&partition.topic)) {
+                    (Some(replicas), Some(topic)) => AdminRequest::Reassign {
+                        topic: topic.name.clone(),
+                        partition: partition.index,
+                        replicas: replicas.clone(),
+                    },
+                    _ => AdminRequest::CancelReassignment(*partition),
+                }
+            }
+        };
+        Ok(self.try_admin(&request, ctx)?)
+    }
+
+    /// Creates the topic with its configs, or nothing (`ReplicationControlManager.createTopics`).
+    fn create_for_client(&mut self, topic: &CreatableTopic, ctx: &mut Ctx) -> Result<(), AdminRefusal> {
+        check_new_topic(&topic.name, &self.image)?;
+        check_not_internal(&topic.name)?;
+        if !topic.replicas.is_empty() && (topic.partitions.is_some() || topic.replication_factor.is_some()) {
+            let message = "With a manual partition assignment, partitions and replication factor must be -1.";
+            return Err(AdminRefusal::new(ErrorCode::InvalidRequest, message));
+        }
+        if topic.replicas.iter().any(|list| list.len() != topic.replicas[0].len()) {
+            return Err(ErrorCode::InvalidReplicaAssignment.into());
+        }
+        let configs = topic.config_entries();
+        self.check_entries(&configs)?;
+        let partitions = topic.partitions.map_or(topic.replicas.len(), usize::from);
+        self.check_room(partitions)?;
+        let new = NewTopic {
+            name: topic.name.clone(),
+            partitions: partitions as u16,
+            replication_factor: topic.replication_factor.unwrap_or(0),
+            replicas: topic.replicas.clone(),
+            ..NewTopic::default()
+        };
+        match self.create_topic(&new, ctx) {
+            ErrorCode::None => Ok(self.alter_dynamic_configs(&configs, ctx)?),
+            error @ ErrorCode::InvalidReplicationFactor => {
+                let (copies, brokers) = (new.replication_factor, self.image.brokers.len());
+                let message = format!("Unable to replicate the partition {copies} time(s) on {brokers} broker(s).");
+                Err(AdminRefusal::new(error, message))
+            }
+            error => Err(error.into()),
+        }
+    }
+
+    fn alter_for_client(
+        &mut self,
+        resource: &Arc<str>,
+        changes: &[(Arc<str>, ConfigChange)],
+        replaces_all: bool,
+        ctx: &mut Ctx,
+    ) -> Result<(), AdminRefusal> {
+        let entry = |name: &str, value| ConfigEntry {
+            resource: resource.clone(),
+            name: name.into(),
+            value,
+        };
+        let mut entries = Vec::new();
+        for (name, _) in self.image.configs.of(resource).filter(|_| replaces_all) {
+            if changes.iter().all(|(changed, _)| **changed != *name) {
+                entries.push(entry(name, None));
+            }
+        }
+        for (name, change) in changes {
+            entries.push(entry(name, self.changed_value(resource, name, change)?));
+        }
+        self.check_entries(&entries)?;
+        self.alter_dynamic_configs(&entries, ctx)?;
+        for entry in &entries {
+            if let Some(request) = entry.default_quota() {
+                self.try_admin(&request, ctx)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The value after a change (`ConfigurationControlManager.incrementalAlterConfigResource`).
+    fn changed_value(
+        &self,
+        resource: &str,
+        name: &str,
+        change: &ConfigChange,
+    ) -> Result<Option<Arc<str>>, AdminRefusal> {
+        let (items, adds) = match change {
+            ConfigChange::Set(value) => return Ok(Some(value.clone())),
+            ConfigChange::Delete => return Ok(None),
+            ConfigChange::Append(items) => (items, true),
+            ConfigChange::Subtract(items) => (items, false),
+        };
+        let list = ConfigDefinition::of_topics()
+            .find(|definition| definition.kind == "LIST" && (definition.name == name || definition.synonym() == name))
+            .ok_or_else(|| AdminRefusal::new(ErrorCode::InvalidConfig, format!("{name} is not a list.")))?;
+        let before = self.image.configs.get(resource, name).unwrap_or(list.default);
+        let mut all: Vec<&str> = before.split_terminator(',').collect();
+        for item in items.split(',').map(str::trim) {
+            match all.iter().position(|known| *known == item) {
+                None if adds => all.push(item),
+                Some(place) if !adds => _ = all.remove(place),
+                _ => {}
+            }
+        }
+        Ok(Some(all.join(",").into()))
+    }
+
+    /// The checks of [`Controller::alter_dynamic_configs`], with Kafka's message for a config of a topic.
+    fn check_entries(&self, entries: &[ConfigEntry]) -> Result<(), AdminRefusal> {
+        for entry in entries.iter().filter(|entry| entry.resource.starts_with("topics/")) {
+            if let Some(Err(message)) = entry.value.as_ref().map(|value| check_topic_config(&entry.name, value)) {
+                return Err(AdminRefusal::new(ErrorCode::InvalidConfig, message));
+            }
+        }
+        check_configs(entries)?;
+        if self.image.configs.has_room_for(entries) {
+            return Ok(());
+        }
+        let message = format!("Partitura stores at most {} configs.", Configs::MOST);
+        Err(AdminRefusal::new(ErrorCode::PolicyViolation, message))
+    }
+
+    fn check_room(&self, more_partitions: usize) -> Result<(), AdminRefusal> {
+        let most = Limits::MAX_CLUSTER_PARTITIONS;
+        let message = if self.image.partitions.len() + more_partitions > most {
+            format!("A cluster of Partitura can have {most} partitions.")
+        } else if self.image.next_topic_id >= Limits::MAX_TOPICS_EVER {
+            format!("A run of Partitura can create {} topics.", Limits::MAX_TOPICS_EVER)
+        } else {
+            return Ok(());
+        };
+        Err(AdminRefusal::new(ErrorCode::PolicyViolation, message))
+    }
+}
+
+/// Kafka lets an administrator do this, and then loses its groups or transactions.
+fn check_not_internal(topic: &str) -> Result<(), AdminRefusal> {
+    if is_internal_topic(topic) {
+        let message = format!("In Partitura, only the brokers create and change {topic}.");
+        return Err(AdminRefusal::new(ErrorCode::PolicyViolation, message));
+    }
+    Ok(())
+}

@@ -1,0 +1,89 @@
+//! ListOffsets and OffsetForLeaderEpoch: the requests for places in a log.
+
+use super::{IsolationLevel, OffsetSpec};
+use crate::base::{ErrorCode, LeaderEpoch, Offset, PartitionId};
+use crate::log::{EpochEnd, Timestamp};
+use serde::{Deserialize, Serialize};
+
+/// ListOffsets: the start of a log, its end, or the offset of a time.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ListOffsetsRequest {
+    /// How far the client reads.
+    pub isolation: IsolationLevel,
+    /// The requested partitions.
+    pub partitions: Vec<ListOffsetsPartition>,
+}
+
+impl ListOffsetsRequest {
+    /// A request for the same offset of each partition, without leader epochs.
+    pub fn new(spec: OffsetSpec, isolation: IsolationLevel, partitions: &[PartitionId]) -> Self {
+        let wanted = |partition: &PartitionId| ListOffsetsPartition {
+            partition: *partition,
+            spec,
+            current_leader_epoch: None,
+        };
+        let partitions = partitions.iter().map(wanted).collect();
+        Self { isolation, partitions }
+    }
+}
+
+/// One partition of a [`ListOffsetsRequest`].
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct ListOffsetsPartition {
+    /// The partition.
+    pub partition: PartitionId,
+    /// The requested offset.
+    pub spec: OffsetSpec,
+    /// The sender's latest known leader epoch (KIP-320).
+    pub current_leader_epoch: Option<LeaderEpoch>,
+}
+
+/// The response to a [`ListOffsetsRequest`].
+#[derive(Debug, Clone)]
+pub struct ListOffsetsResponse {
+    /// One entry per requested partition, in their order.
+    pub partitions: Vec<ListedOffset>,
+}
+
+/// One partition of a [`ListOffsetsResponse`].
+#[derive(Debug, Clone, Copy)]
+pub struct ListedOffset {
+    /// The partition.
+    pub partition: PartitionId,
+    /// The error, if there is one.
+    pub error: ErrorCode,
+    /// The requested offset, or [`UNKNOWN_OFFSET`](super::UNKNOWN_OFFSET). 0 with an error.
+    pub offset: Offset,
+    /// The timestamp of the record there, if it was found by a timestamp.
+    pub timestamp: Option<Timestamp>,
+    /// The leader epoch of that offset.
+    pub leader_epoch: Option<LeaderEpoch>,
+}
+
+impl ListedOffset {
+    /// An entry with only an error.
+    pub fn refused(partition: PartitionId, error: ErrorCode) -> Self {
+        Self {
+            partition,
+            error,
+            offset: 0,
+            timestamp: None,
+            leader_epoch: None,
+        }
+    }
+}
+
+/// One partition of OffsetForLeaderEpoch. A consumer asks where the epoch of its position ends, to learn whether the
+/// log was truncated before that position (KIP-320).
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub struct EpochQuery {
+    /// The partition.
+    pub partition: PartitionId,
+    /// The sender's latest known leader epoch.
+    pub current_leader_epoch: Option<LeaderEpoch>,
+    /// The epoch whose end is requested.
+    pub leader_epoch: Option<LeaderEpoch>,
+}
+
+/// The answer to an [`EpochQuery`]. `None` if the leader knows no end of that epoch.
+pub type EpochAnswer = Result<Option<EpochEnd>, ErrorCode>;
