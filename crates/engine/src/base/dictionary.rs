@@ -57,23 +57,31 @@ pub struct Dictionary {
     spread: Vec<Option<KeyId>>,
     /// By subject with a source in its name: the subject without that source.
     before_source: Vec<Option<KeyId>>,
+    /// The `client.id` of each real client, by its number from 1.
+    clients: Vec<Arc<str>>,
 }
 
 impl Dictionary {
     /// The most keys, and the most values. Further ones get `None`.
     pub const LIMIT: usize = 1_000_000;
 
+    /// The subject of the real records without a key.
+    pub const NO_KEY: &str = "(no key)";
+    /// The key and the subject of the real records whose key has come too late for a place of its own.
+    pub const OTHER_KEYS: &str = "(other keys)";
+
     /// Finds or adds a key. Returns `None` at the limit.
     pub fn key(&mut self, text: &str) -> Option<KeyId> {
-        if let Some(id) = self.by_key.get(text) {
-            return Some(*id);
-        }
+        let bytes = u32::try_from(text.len()).unwrap_or(u32::MAX);
+        self.find_key(text)
+            .or_else(|| self.key_of_bytes(text, bytes, murmur2(text.as_bytes())))
+    }
+
+    /// Adds a new key with that length and that murmur2 hash. Its text may only stand for its bytes.
+    pub(crate) fn key_of_bytes(&mut self, text: &str, bytes: u32, hash: i32) -> Option<KeyId> {
         let id = KeyId(next_id(self.keys.len())?);
         let text: Arc<str> = text.into();
-        self.keys.push(Key {
-            bytes: u32::try_from(text.len()).unwrap_or(u32::MAX),
-            hash: murmur2(text.as_bytes()),
-        });
+        self.keys.push(Key { bytes, hash });
         self.key_texts.push(text.clone());
         self.by_key.insert(text, id);
         Some(id)
@@ -172,6 +180,27 @@ impl Dictionary {
     pub fn key_at(&self, index: usize) -> Option<KeyId> {
         let number = u32::try_from(index + 1).ok().filter(|_| index < self.keys.len())?;
         NonZeroU32::new(number).map(KeyId)
+    }
+
+    /// The number of the real client with that `client.id`, from 1. All after the first 254 share the last number.
+    pub(crate) fn client(this: &mut Arc<Self>, client_id: &str) -> u8 {
+        let id = match this.clients.iter().any(|known| **known == *client_id) {
+            false if this.clients.len() >= 254 => "(other clients)",
+            _ => client_id,
+        };
+        let place = this.clients.iter().position(|known| **known == *id).unwrap_or_else(|| {
+            Arc::make_mut(this).clients.push(id.into());
+            this.clients.len() - 1
+        });
+        place as u8 + 1
+    }
+
+    /// The `client.id` of the real client with that number. It can be empty.
+    ///
+    /// # Panics
+    /// If there is no such client.
+    pub fn client_id(&self, number: u8) -> &Arc<str> {
+        &self.clients[usize::from(number) - 1]
     }
 
     /// Number of keys.

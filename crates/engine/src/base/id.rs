@@ -101,6 +101,8 @@ pub enum NodeId {
     ShareConsumer(u8),
     /// A system around Kafka.
     System(System),
+    /// A real client: all connections with one `client.id`. The [`Dictionary`](super::Dictionary) has that id.
+    External(u8),
 }
 
 impl NodeId {
@@ -115,7 +117,8 @@ impl NodeId {
             | NodeId::Consumer(n)
             | NodeId::Relay(n)
             | NodeId::Worker(n)
-            | NodeId::ShareConsumer(n) => n,
+            | NodeId::ShareConsumer(n)
+            | NodeId::External(n) => n,
         }
     }
 }
@@ -134,6 +137,7 @@ impl NodeId {
             NodeId::Worker(_) => 7,
             NodeId::ShareConsumer(_) => 8,
             NodeId::System(_) => 9,
+            NodeId::External(_) => 10,
         };
         kind << 8 | u16::from(self.number())
     }
@@ -240,6 +244,7 @@ impl fmt::Display for NodeId {
             NodeId::Worker(n) => write!(f, "w{n}"),
             NodeId::ShareConsumer(n) => write!(f, "s{n}"),
             NodeId::System(system) => f.write_str(system.name()),
+            NodeId::External(n) => write!(f, "app{n}"),
         }
     }
 }

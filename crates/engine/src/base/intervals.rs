@@ -63,6 +63,12 @@ impl Intervals {
         self.stretches.splice(from..to, [added]);
     }
 
+    /// Removes the numbers from `end` on.
+    pub fn truncate(&mut self, end: u32) {
+        self.stretches = self.common(&(0..end)).collect();
+        self.count = self.iter().map(|stretch| u64::from(stretch.end - stretch.start)).sum();
+    }
+
     /// The parts of `within` that are in this set, ascending.
     pub fn common<'a>(&'a self, within: &'a Range<u32>) -> impl Iterator<Item = Range<u32>> + 'a {
         let from = self.stretches.partition_point(|stretch| stretch.end <= within.start);

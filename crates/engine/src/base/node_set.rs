@@ -14,7 +14,7 @@ pub(crate) struct NodeKind {
 }
 
 /// A set of nodes, such as `b1,b3`, or `p` for all producers. Consumers above 64 share one bit. A consumer's
-/// relay always belongs to the same sets.
+/// relay always belongs to the same sets. All real clients share one bit, too: `app`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct NodeSet([u64; 2]);
 
@@ -29,10 +29,11 @@ impl NodeSet {
 #[rustfmt::skip]
     pub(crate) const KINDS: &[NodeKind] = &[
         NodeKind { prefix: "ctrl", node: NodeId::Controller, most: 7 },
-        NodeKind { prefix: "b", node: NodeId::Broker, most: 16 },
+        NodeKind { prefix: "b", node: NodeId::Broker, most: 15 },
         NodeKind { prefix: "p", node: NodeId::Producer, most: 24 },
         NodeKind { prefix: "c", node: NodeId::Consumer, most: 65 },
         NodeKind { prefix: "s", node: NodeId::ShareConsumer, most: 16 },
+        NodeKind { prefix: "app", node: NodeId::External, most: 1 },
     ];
 
     /// A set with one node. Empty for the user, the work queue, its workers and the systems, which cannot be cut off.
@@ -43,7 +44,8 @@ impl NodeSet {
             NodeId::User | NodeId::Queue | NodeId::Worker(_) | NodeId::System(_) => [0, 0],
             NodeId::Controller(n) => [bit(n, 7), 0],
             NodeId::Consumer(65..) | NodeId::Relay(65..) => [1 << 7, 0],
-            NodeId::Broker(n) => [bit(n, 16) << 8, 0],
+            NodeId::Broker(n) => [bit(n, 15) << 8, 0],
+            NodeId::External(_) => [1 << 23, 0],
             NodeId::Producer(n) => [bit(n, 24) << 24, 0],
             NodeId::ShareConsumer(n) => [bit(n, 16) << 48, 0],
             NodeId::Consumer(n) | NodeId::Relay(n) => [0, bit(n, 64)],

@@ -1,8 +1,9 @@
 //! Batches: Kafka stores, sends and replicates records only in batches.
 
 use super::size::{NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, record_bytes};
-use super::{BatchFormat, Codec, Content, CoordinatorRecord, Marker, Record, RetryHeaders, Timestamp};
+use super::{BatchFormat, Codec, Content, CoordinatorRecord, Marker, Payload, Record, RetryHeaders, Timestamp};
 use crate::base::{Dictionary, Micros, NodeId, ProducerEpoch, ProducerId, Sequence};
+use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// An immutable batch of records. The replicas of a partition, the retries of a producer and the clones of
@@ -40,13 +41,15 @@ pub(super) struct Extras {
     offset_deltas: Vec<u32>,
     /// The largest timestamp, if it does not follow from the records: `LogAppendTime`, or all records are gone.
     timestamp: Option<Timestamp>,
+    is_log_append_time: bool,
     is_control: bool,
     marker: Option<Marker>,
     delete_horizon: Option<Timestamp>,
+    pub(super) payload: Option<Rc<Payload>>,
 }
 
 /// The producer id and sequence number of a batch (KIP-98).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct BatchSequence {
     /// The producer id.
     pub producer_id: ProducerId,
@@ -107,6 +110,18 @@ impl Batch {
     #[inline]
     pub fn headers(&self) -> &[RetryHeaders] {
         self.extras.as_ref().map_or(&[], |extras| &extras.headers)
+    }
+
+    /// The bytes behind it, if a real client has written it.
+    #[inline]
+    pub fn payload(&self) -> Option<&Payload> {
+        self.extras.as_ref()?.payload.as_deref()
+    }
+
+    /// The time of the append, if its topic has `LogAppendTime` and it has records.
+    pub fn log_append_time(&self) -> Option<Timestamp> {
+        self.extras.as_ref().filter(|extras| extras.is_log_append_time)?;
+        (!self.is_empty()).then(|| self.max_timestamp())
     }
 
     /// Number of records.
@@ -230,7 +245,8 @@ impl Batch {
     /// A copy whose records all have the time of the append.
     pub(super) fn appended_at(&self, now: Timestamp) -> Rc<Self> {
         let mut batch = self.clone();
-        batch.extras.get_or_insert_default().timestamp = Some(now);
+        let extras = batch.extras.get_or_insert_default();
+        (extras.timestamp, extras.is_log_append_time) = (Some(now), true);
         Rc::new(batch)
     }
 
@@ -248,6 +264,8 @@ impl Batch {
             is_control: self.is_control(),
             marker: self.marker().filter(|_| has_marker),
             delete_horizon,
+            is_log_append_time: self.log_append_time().is_some(),
+            payload: self.extras.as_ref().and_then(|extras| extras.payload.clone()),
             ..Extras::default()
         };
         let first = places

@@ -2,7 +2,7 @@
 
 use super::Timestamp;
 
-/// The start of every run: 2026-12-17 18:00 UTC, in ms since 1970.
+/// The start of every run without real clients: 2026-12-17 18:00 UTC, in ms since 1970.
 pub const START_MS: i64 = 1_797_530_400_000;
 /// Later times count as this one, so that the difference of two timestamps cannot overflow. It is in the year 128,725.
 const LATEST_MS: i64 = 4_000_000_000_000_000;
@@ -10,7 +10,13 @@ const LATEST_MS: i64 = 4_000_000_000_000_000;
 /// The timestamp of a time in ms since 1970.
 #[must_use]
 pub fn timestamp_from_millis(millis: i64) -> Timestamp {
-    (millis.clamp(-LATEST_MS, LATEST_MS) - START_MS) * 1_000
+    timestamp_since(START_MS, millis)
+}
+
+/// The same in a run that has started at `start_ms`.
+#[must_use]
+pub fn timestamp_since(start_ms: i64, millis: i64) -> Timestamp {
+    (millis.clamp(-LATEST_MS, LATEST_MS) - start_ms.clamp(0, 10 * START_MS)) * 1_000
 }
 
 /// A timestamp in ms since 1970.

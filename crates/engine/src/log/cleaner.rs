@@ -150,11 +150,19 @@ impl Log {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Key {
     Text(KeyId),
+    /// A real key that the dictionary does not have.
+    Hash(u128),
     Coordinator(CoordinatorKey),
 }
 
 impl Key {
     fn from_record(batch: &Batch, place: usize) -> Option<Self> {
+        if let Some(hash) = batch
+            .payload()
+            .and_then(|payload| payload.other_key(batch.offset_delta(place)))
+        {
+            return Some(Self::Hash(hash));
+        }
         match batch.coordinator_records().get(place) {
             Some(record) => Some(Self::Coordinator(record.key())),
             None => batch.records()[place].key.map(Self::Text),
@@ -213,7 +221,7 @@ impl Pass<'_> {
         };
         let wider = match &key {
             Key::Coordinator(key) => key.wider(),
-            Key::Text(_) => Vec::new(),
+            Key::Text(_) | Key::Hash(_) => Vec::new(),
         };
         !is_replaced(&key) && !wider.into_iter().any(|key| is_replaced(&Key::Coordinator(key)))
     }

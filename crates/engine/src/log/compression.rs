@@ -2,10 +2,11 @@
 
 use super::size::RECORD_BATCH_OVERHEAD;
 use crate::base::named;
+use serde::{Deserialize, Serialize};
 
 named! {
     /// `compression.type` of a producer, each codec at its default level.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
     pub enum Codec {
         /// No compression.
         #[default]

@@ -115,6 +115,14 @@ config! {
         pub network: NetworkConfig = NetworkConfig::default(),
         /// The scenario's actions, with their times.
         pub commands: Vec<(Micros, Command)> = Vec::new(),
+        /// From when the times of the script count. With first-write, they count from the first record of a real
+        /// client, however long its program takes to start. That is for partitura serve.
+        #[setting(1990, "script.start", Run, Choice(&["run", "first-write"]))]
+        pub script_waits_for_write: bool = false,
+        /// Whether real clients can connect.
+        pub serves_clients: bool = false,
+        /// The moment 0 of the run, in ms since 1970. The timestamps of real clients depend on it.
+        pub start_ms: i64 = crate::log::START_MS,
         /// Bounds of the run's growth.
         pub limits: Limits = Limits::default(),
     }

@@ -18,7 +18,8 @@ pub(crate) fn parse_node(text: &str) -> Option<NodeId> {
     let workers = ("w", NodeId::Worker as fn(u8) -> NodeId, WorkQueueConfig::MAX_WORKERS);
     kinds.chain([workers]).find_map(|(prefix, node, most)| {
         let number = text.strip_prefix(prefix)?;
-        let is_plain = number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
+        // Real clients can only be named all together.
+        let is_plain = prefix != "app" && number.bytes().all(|b| b.is_ascii_digit()) && !number.starts_with('0');
         let number: u8 = number.parse().ok()?;
         // A consumer that replaces another one gets a new number.
         (is_plain && (number <= most || prefix == "c")).then(|| node(number))
@@ -68,7 +69,7 @@ mod tests {
             assert_eq!(parse_node_set(text).unwrap().to_string(), text);
         }
         assert_eq!(parse_node_set(" p , b1").unwrap().to_string(), "b1,p");
-        assert_eq!(parse_node_set("ctrl,b,p,c,s"), Ok(NodeSet::ALL));
+        assert_eq!(parse_node_set("ctrl,b,p,c,s,app"), Ok(NodeSet::ALL));
     }
 
     #[test]

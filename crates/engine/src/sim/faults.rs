@@ -257,6 +257,7 @@ impl World {
         for (peer, channel) in self.network.close(node) {
             self.close_connection(node, peer, channel, died);
         }
+        self.close_external_sockets(node, None, died);
     }
 
     fn close_connection(&mut self, from: NodeId, to: NodeId, channel: Channel, cause: EventId) {
@@ -292,7 +293,9 @@ impl World {
                 self.network.never_heard(from, to, channel);
             }
             (Reach::Refused(died), Message::Request(request)) => {
-                if self.network.refuse(from, to, request.channel) {
+                if let Channel::Socket(socket) = request.channel {
+                    self.close_external_sockets(to, Some(socket), died);
+                } else if self.network.refuse(from, to, request.channel) {
                     self.close_connection(to, from, request.channel, died);
                 }
             }
@@ -325,8 +328,15 @@ impl World {
 
     /// Hands an input to a node, and first updates the world's records of connections and heartbeats.
     pub(super) fn hand_over(&mut self, to: NodeId, input: Input, cause: EventId) {
+        if let NodeId::External(_) = to {
+            if let Input::Message { message, .. } = input {
+                self.deliver_to_external(message, cause);
+            }
+            return;
+        }
         if let Input::Message { from, message } = &input {
             match (message, to) {
+                (Message::Request(_), _) if message.socket().is_some_and(|id| self.is_socket_closed(id)) => return,
                 (Message::Disconnect(channel), _) => self.network.heard(*from, to, *channel),
                 (Message::Request(request), NodeId::Controller(controller)) => {
                     let is_sign_of_life = matches!(

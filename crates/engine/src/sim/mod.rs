@@ -7,6 +7,7 @@ mod apps;
 mod authority;
 mod control;
 mod doctor;
+mod external;
 mod faults;
 mod focus;
 mod inspect;
@@ -26,6 +27,7 @@ pub use apps::regions::Mirrored;
 pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
 pub use control::not_done::NotDone;
 pub use control::share_by_hand::ShareGroupDescription;
+pub use external::{ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport};
 pub use focus::{Focus, Selection};
 pub use network::CutView;
 pub use processes::ProcessState;
@@ -45,6 +47,7 @@ use accounts::availability::Availability;
 use apps::regions::Crossing;
 use apps::source::Source;
 use control::not_done::NotDoneSoFar;
+use external::Externals;
 use network::link::Parcel;
 use network::{Network, Way};
 use nodes::{Node, Nodes};
@@ -80,8 +83,10 @@ pub struct World {
     retired: Vec<u8>,
     /// Brokers that are unregistered as soon as they have stopped, each with the event of that command.
     leaving: Vec<(crate::base::BrokerId, EventId)>,
-    /// Whether the scenario's remaining actions are left out.
-    is_script_held: bool,
+    /// The moment from which the scenario's remaining actions are left out.
+    script_held_us: Option<Micros>,
+    /// The moment from which the times of the script count; `None` while it waits for a write.
+    script_start_us: Option<Micros>,
     /// Whether the producers have stopped at the record limit.
     is_stopped: bool,
     /// By topic.
@@ -94,6 +99,7 @@ pub struct World {
     disks: Vec<Option<u64>>,
     /// Time of the last heartbeat or registration, by controller and then by broker.
     heard: Vec<Vec<Option<Micros>>>,
+    externals: Box<Externals>,
     /// The second region, with `mirror.topic`.
     west: Option<Box<World>>,
     /// Messages that have left for the other region since its last round.
@@ -196,7 +202,7 @@ impl World {
                 Reach::Waits => self.wait(node, Input::Start, cause),
                 Reach::Void | Reach::Refused(_) => {}
             },
-            Due::Command(_) if self.is_script_held => {}
+            Due::Command(_) if self.script_held_us.is_some() => {}
             Due::Command(command) => self.execute(&command),
             Due::Rate(topic) => self.follow_rate(topic),
             Due::Round(System::Monitor) => self.scrape(),
@@ -346,7 +352,12 @@ impl World {
         }
         match from {
             NodeId::Producer(_) => self.enforce_record_limit(),
-            NodeId::Broker(_) => self.account_for_leaders(),
+            NodeId::Broker(_) => {
+                self.account_for_leaders();
+                if self.has_external_clients() {
+                    self.account_for_externals();
+                }
+            }
             NodeId::Controller(_) => {
                 self.learn_topics();
                 self.account_for_metadata();
@@ -382,6 +393,9 @@ impl World {
 
     #[inline(never)]
     fn post_messages(&mut self, from: NodeId) {
+        if self.has_external_clients() {
+            self.filter_for_externals(from);
+        }
         for (to, message, bytes, cause) in self.outbox.messages.drain(..) {
             let parcel = Parcel {
                 from,

@@ -70,6 +70,7 @@ impl Nodes {
                 let (_, node, random) = self.systems.iter_mut().find(|(id, ..)| *id == system)?;
                 Some((Node::System(node), random))
             }
+            NodeId::External(_) => None,
             NodeId::Queue => {
                 let (node, random) = &mut self.work.as_mut()?.queue;
                 Some((Node::Queue(node), random))

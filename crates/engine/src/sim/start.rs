@@ -10,7 +10,7 @@ use super::processes::Processes;
 use super::queue::{Due, Queue};
 use super::{Nodes, World};
 use crate::apps::application::Role;
-use crate::base::{BrokerId, Dictionary, NodeId, NodeSet, Random};
+use crate::base::{BrokerId, Dictionary, Micros, NodeId, NodeSet, Random};
 use crate::client::admin::AdminClient;
 use crate::client::consumer::ConsumerConfig;
 use crate::client::producer::Producer;
@@ -58,7 +58,8 @@ impl World {
             members: Vec::new(),
             retired: Vec::new(),
             leaving: Vec::new(),
-            is_script_held: false,
+            script_held_us: None,
+            script_start_us: None,
             is_stopped: false,
             audits: vec![Audit::default(); setup.topics.len()],
             touched: NodeSet::default(),
@@ -66,6 +67,7 @@ impl World {
             last_image: None,
             disks: vec![None; setup.brokers.into()],
             heard: vec![vec![None; setup.brokers.into()]; setup.controllers.into()],
+            externals: Box::default(),
             west: None,
             crossing: Vec::new(),
             alerts: Vec::new(),
@@ -111,8 +113,29 @@ impl World {
             self.queue.push(at, Due::Start { node, cause: 0 });
         }
         self.start_systems();
-        for (at, command) in &setup.commands {
-            self.schedule(*at, command.clone());
+        if !setup.script_waits_for_write {
+            self.schedule_script();
+        }
+    }
+
+    /// The moment from which the times of the scenario's actions count; `None` while they wait for the first write of
+    /// a real client.
+    #[must_use]
+    pub fn script_start_us(&self) -> Option<Micros> {
+        self.script_start_us
+    }
+
+    /// The moment up to which the script has been played: now, or when its rest was left out.
+    #[must_use]
+    pub fn script_end_us(&self) -> Micros {
+        self.script_held_us.unwrap_or(self.now)
+    }
+
+    /// Schedules the scenario's actions. Their times count from now.
+    pub(super) fn schedule_script(&mut self) {
+        self.script_start_us = Some(self.now);
+        for (after_us, command) in self.setup.clone().commands.iter().cloned() {
+            self.schedule(self.now + after_us, command);
         }
     }
 }

@@ -205,7 +205,7 @@ impl Accounts {
         if let Some(writes) = self.writes_of(batch.producer) {
             let ordinals = batch.ordinal.saturating_add(deltas.start)..batch.ordinal.saturating_add(deltas.end);
             writes.ledger.expire(batch.producer, partition.index, ordinals);
-        } else if let Some(topic) = self.topic_with(partition.topic) {
+        } else if let Some(topic) = self.topic_with(partition.topic).filter(|_| batch.payload().is_none()) {
             for record in batch.records_at(deltas) {
                 self.writes[topic]
                     .identities

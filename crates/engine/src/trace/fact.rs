@@ -256,6 +256,12 @@ facts! {
     3 Disconnected { from: NodeId } =>
         trace "closes its connection to {from}",
         page "closed its connection to {from}",
+    /// Broker: has stored a write of a real client, but the connection broke before the answer arrived.
+    234 AnswerLost { client: NodeId } is MILESTONE =>
+        trace "its answer to {client} is lost",
+        page "stored the records of {client}, but the connection broke before the answer arrived",
+        settings &["enable.idempotence"],
+        mark Trouble "answer lost",
     /// The other side closed a connection, or it could not be made.
     4 ConnectionLost { with: NodeId } =>
         trace "lost its connection to {with}",

@@ -31,7 +31,8 @@ mod writes;
 pub use causes::Causes;
 pub use command::Region;
 pub use command::{
-    ActionForm, AdminCall, Command, CommandFact, CommandTexts, Fields, KeyFact, ProcessFault, RackFault, Resource,
+    ActionForm, AdminCall, Command, CommandFact, CommandTexts, Fields, KeyFact, LeaderFault, ProcessFault, RackFault,
+    Resource,
 };
 pub(crate) use command::{Argument, Parts};
 pub use counters::Counters;

@@ -21,7 +21,8 @@ use super::transaction::{
     TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
 };
 use super::{
-    AdminRefusal, Credentials, Envelope, Features, GroupDescription, MetadataImage, ProducedPartition, WorkMessage,
+    AdminRefusal, Credentials, Envelope, Features, GroupDescription, MetadataImage, ProducedPartition, SocketId,
+    WorkMessage,
 };
 use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId};
 use std::sync::Arc;
@@ -155,6 +156,8 @@ pub enum Channel {
     Markers,
     /// A reader without a group, in a process that has another client, too.
     Reader,
+    /// A connection of a real client. It is never opened again.
+    Socket(SocketId),
 }
 
 /// A message from one node to another.
@@ -168,6 +171,22 @@ pub enum Message {
     Disconnect(Channel),
     /// A message that is not of Kafka's protocol.
     Work(WorkMessage),
+}
+
+impl Message {
+    /// The connection that carries it, if that belongs to a real client.
+    pub fn socket(&self) -> Option<SocketId> {
+        match self {
+            Message::Request(Request { channel, .. })
+            | Message::Response(Response { channel, .. })
+            | Message::Disconnect(channel)
+                if let Channel::Socket(socket) = channel =>
+            {
+                Some(*socket)
+            }
+            _ => None,
+        }
+    }
 }
 
 /// A request.

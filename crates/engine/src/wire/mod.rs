@@ -7,6 +7,7 @@ mod config_definition;
 mod configs;
 mod consumer_group;
 mod credentials;
+mod external;
 mod group;
 mod group_description;
 mod message;
@@ -37,6 +38,7 @@ pub use consumer_group::{
     ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
 };
 pub use credentials::Credentials;
+pub use external::{ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, SocketId};
 pub use group::{
     FindCoordinatorResponse, GroupProtocol, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, JoinedMember,
     LeaveGroupRequest, MemberAssignment, OffsetCommitRequest, OffsetCommitResponse, OffsetFetchResponse,

@@ -19,6 +19,7 @@ pub fn node(node: NodeId) -> String {
         NodeId::User => return "the scenario".to_owned(),
         NodeId::Controller(n) => ("controller", n),
         NodeId::Broker(n) => ("broker", n),
+        NodeId::External(n) => ("real client", n),
         NodeId::Producer(n) => ("producer", n),
         NodeId::Consumer(n) => ("consumer", n),
         NodeId::Relay(n) => ("the producer of consumer", n),

@@ -21,14 +21,15 @@ config! {
         /// Largest batch that a broker accepts, in bytes. Larger batches need more memory on brokers and consumers.
         #[setting(70, "message.max.bytes", Cluster, number(1_000, 100_000_000))]
         pub message_max_bytes: u32 = 1_048_588,
-        /// Number of partitions of a topic that is created in the console without --partitions.
+        /// Number of partitions of a topic that is created on first use, or without --partitions.
         #[setting(72, "num.partitions", Cluster, number(1, Limits::MAX_PARTITIONS as u64))]
         pub num_partitions: u16 = 1,
-        /// Number of copies of a topic that is created in the console without --replication-factor. With 1, such a
+        /// Number of copies of a topic that is created on first use, or without --replication-factor. With 1, such a
         /// topic is offline when its broker fails.
         #[setting(74, "default.replication.factor", Cluster, number(1, Limits::MAX_BROKERS as u64))]
         pub default_replication_factor: u8 = 1,
-        /// Whether a console client creates a topic that does not exist. Then a typing error makes a new topic.
+        /// Whether a console client or a real one creates a topic that does not exist. Then a typing error makes a new
+        /// topic.
         #[setting(76, "auto.create.topics.enable", Cluster, Switch)]
         pub auto_create_topics: bool = true,
         /// How long a leader holds a follower's empty fetch. Longer saves requests, but an idle follower learns the

@@ -29,7 +29,8 @@ pub(super) struct Connections {
 struct State {
     connection: u32,
     muted: bool,
-    /// Bounded by the client's in-flight limit: a client that gives up its requests closes the connection.
+    /// Bounded by the client's in-flight limit: a client that gives up its requests closes the connection. For a
+    /// real client, the gateway has such a limit.
     waiting: VecDeque<Held>,
 }
 
@@ -108,6 +109,9 @@ impl Connections {
             connection,
             ..State::default()
         };
+        if let Channel::Socket(_) = channel {
+            self.channels.remove(&(with, channel));
+        }
     }
 
     /// The next held request that may be handled now.

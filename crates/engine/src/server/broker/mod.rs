@@ -335,6 +335,7 @@ impl Broker {
             NodeId::Broker(leader) if channel == Channel::Data => self.on_leader_lost(BrokerId(leader), ctx),
             NodeId::Broker(peer) => self.on_peer_disconnect(BrokerId(peer), channel, ctx),
             NodeId::Controller(_) => self.on_controller_disconnect(from, ctx),
+            NodeId::External(_) => self.quotas.forget_socket(from, channel),
             NodeId::ShareConsumer(_) => self.on_share_disconnect(from, channel, ctx),
             _ => {}
         }

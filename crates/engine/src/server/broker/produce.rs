@@ -85,6 +85,9 @@ impl Broker {
         record_errors: &mut Vec<(PartitionId, u32)>,
         ctx: &Ctx,
     ) -> Result<Rc<Batch>, ErrorCode> {
+        if batch.payload().is_some() && self.is_internal(partition) {
+            return Err(ErrorCode::InvalidTopicException);
+        }
         self.check_min_isr(partition, acks)?;
         let (max_bytes, now) = (self.config.message_max_bytes, ctx.now());
         let config = self.leader_of(partition)?.log.config();

@@ -33,6 +33,11 @@ enum QuotaEntity {
 }
 
 impl Quotas {
+    /// Forgets the `client.id` of a real client's connection that is closed.
+    pub(super) fn forget_socket(&mut self, client: NodeId, channel: Channel) {
+        self.client_ids.remove(&(client, channel));
+    }
+
     fn client_id(&self, client: ReplyTo) -> Option<&Arc<str>> {
         self.client_ids.get(&(client.node, client.channel))
     }

@@ -30,7 +30,7 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
         }
     }
     no_higher_than(command, "is none of", BrokerIds::PLAIN, |node| match node {
-        NodeId::User | NodeId::Queue => 0,
+        NodeId::User | NodeId::Queue | NodeId::External(_) => 0,
         NodeId::System(_) => u8::MAX,
         NodeId::Worker(_) => WorkQueueConfig::MAX_WORKERS,
         NodeId::ShareConsumer(_) => Limits::MAX_SHARE_CONSUMERS,
@@ -158,7 +158,7 @@ pub fn check_nodes(command: &Command, setup: &Setup) -> Result<(), SetupProblem>
     check_rack(command, setup)?;
     let have = |node: NodeId| match node {
         NodeId::System(_) => u8::MAX,
-        NodeId::User | NodeId::Queue => 0,
+        NodeId::User | NodeId::Queue | NodeId::External(_) => 0,
         NodeId::Worker(_) => setup.work_queue.workers,
         NodeId::ShareConsumer(_) => setup.share_consumer_count(),
         NodeId::Controller(_) => setup.controllers,
@@ -233,6 +233,7 @@ fn numbered(node: NodeId, n: u8) -> NodeId {
     match node {
         NodeId::User | NodeId::Queue | NodeId::System(_) => node,
         NodeId::Worker(_) => NodeId::Worker(n),
+        NodeId::External(_) => NodeId::External(n),
         NodeId::ShareConsumer(_) => NodeId::ShareConsumer(n),
         NodeId::Controller(_) => NodeId::Controller(n),
         NodeId::Broker(_) => NodeId::Broker(n),

@@ -41,7 +41,7 @@ pub(crate) struct Speaker {
     pub(crate) broker: BrokerId,
     /// The epoch in which the replica leads, or else the epoch of its last record. Within an epoch, a log only grows.
     epoch: LeaderEpoch,
-    leads: bool,
+    pub(crate) leads: bool,
 }
 
 impl Audit {
@@ -132,7 +132,11 @@ impl Shelf {
             (self.read_to, self.rewrites) = (0, log.rewrites());
             self.speaker = Some(speaker);
         }
-        for entry in log.entries_from(self.read_to) {
+        // Real clients have a ledger of their own.
+        for entry in log
+            .entries_from(self.read_to)
+            .filter(|entry| entry.batch.payload().is_none())
+        {
             let NodeId::Producer(number) = entry.batch.producer else {
                 for record in entry.batch.records() {
                     self.relayed.insert(record.subject, record.sequence);

@@ -33,7 +33,8 @@ impl World {
             log: like.log.clone(),
             when_brokers: self.cluster_brokers().count() as u8,
         };
-        let mut wanted: Vec<NewTopic> = setup.topics.iter().map(|topic| new(&topic.name, topic)).collect();
+        let own = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
+        let mut wanted: Vec<NewTopic> = own.map(|topic| new(&topic.name, topic)).collect();
         for (group, own) in setup.groups.iter().enumerate() {
             for role in own.side_roles() {
                 let like = &setup.topics[setup.topics_of(group)[0]];

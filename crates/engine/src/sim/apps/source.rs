@@ -162,7 +162,7 @@ impl World {
 
     /// Leaves out the rest of the scenario's script. A running burst still ends at its time.
     pub(crate) fn hold_script(&mut self) {
-        self.is_script_held = true;
+        self.script_held_us.get_or_insert(self.now);
         for source in &mut self.sources {
             source.bursts.retain(|burst| burst.from_us <= self.now);
         }

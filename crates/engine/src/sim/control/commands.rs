@@ -126,6 +126,9 @@ impl World {
                 };
             }
             Command::Rack { rack, fault } => return self.fault_rack(rack, (*fault).into(), command, cause),
+            Command::Leader(fault) => return self.fault_leader(*fault, command),
+            Command::Recover => return self.recover(command),
+            Command::LoseAnswer => return self.lose_answer(command),
             Command::AddBroker(rack) => return self.add_broker(rack.as_deref(), command, cause),
             Command::RemoveBroker(broker) => return self.remove_broker(*broker, command, cause),
             Command::ReassignTopic(to) => return self.reassign_topics(Some(&topic_name), to, command, cause),

@@ -94,8 +94,19 @@ pub(crate) struct Channels(u8);
 impl Channels {
     const ALL: [Channel; 4] = [Channel::Data, Channel::Coordinator, Channel::Markers, Channel::Reader];
 
+    /// `None` for the connection of a real client. The world itself keeps track of those.
+    fn place(channel: Channel) -> Option<usize> {
+        match channel {
+            Channel::Data => Some(0),
+            Channel::Coordinator => Some(1),
+            Channel::Markers => Some(2),
+            Channel::Reader => Some(3),
+            Channel::Socket(_) => None,
+        }
+    }
+
     fn bit(channel: Channel) -> u8 {
-        1 << channel as u8
+        Self::place(channel).map_or(0, |place| 1 << place)
     }
 
     pub(crate) fn contains(self, channel: Channel) -> bool {
@@ -151,14 +162,16 @@ impl Link {
 
     /// Records that the other side closed a connection: the sender's responses on it are dropped.
     pub(crate) fn closed(&mut self, channel: Channel) {
-        let closed = &mut self.closed[channel as usize];
-        *closed = closed.saturating_add(1);
+        if let Some(place) = Channels::place(channel) {
+            self.closed[place] = self.closed[place].saturating_add(1);
+        }
     }
 
     /// Records that the sender has noticed a closed connection, or never will.
     pub(crate) fn know_closed(&mut self, channel: Channel) {
-        let closed = &mut self.closed[channel as usize];
-        *closed = closed.saturating_sub(1);
+        if let Some(place) = Channels::place(channel) {
+            self.closed[place] = self.closed[place].saturating_sub(1);
+        }
     }
 
     /// Clears the state of a dead sender: its next life knows none of the connections.
@@ -170,7 +183,7 @@ impl Link {
 
     /// Returns whether the other side has closed the connection on which the sender responds.
     pub(crate) fn is_closed(&self, channel: Channel) -> bool {
-        self.closed[channel as usize] > 0
+        Channels::place(channel).is_some_and(|place| self.closed[place] > 0)
     }
 
     pub(crate) fn is_cut(&self) -> bool {

@@ -324,6 +324,21 @@ pub enum ProcessFault {
     PowerCut,
 }
 
+/// What happens to the leader that a real client writes to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum LeaderFault {
+    /// It is killed.
+    Crash,
+    /// It ends in order.
+    Stop,
+    /// It stands still, with open connections.
+    Pause,
+    /// It is killed, and its logs are deleted.
+    LoseDisk,
+    /// Clients still reach it, but other brokers and the controllers do not.
+    Isolate,
+}
+
 /// What happens to all brokers of a rack.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum RackFault {

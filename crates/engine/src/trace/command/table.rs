@@ -1,8 +1,8 @@
 //! The table of commands, and the code generated from it. [`super`] explains the format of an entry.
 
 use super::{
-    ActionForm, AdminCall, Argument, Arguments, CommandTexts, Fields, Kept, KeyFact, Limit, ProcessFault, RackFault,
-    Region, Resource,
+    ActionForm, AdminCall, Argument, Arguments, CommandTexts, Fields, Kept, KeyFact, LeaderFault, Limit, ProcessFault,
+    RackFault, Region, Resource,
 };
 use crate::apps::application::{CallName, MigrationStep, Poison};
 use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};
@@ -347,7 +347,7 @@ commands! {
         | { from, to, both_ways: true } [from, to]
             file "cut:{from}:{to}" "cut:b1,b2:b3,p"
                 "stops all messages between the two lists of nodes; `b`, `p`, `c` and `ctrl` are all nodes of a kind, \
-                `all` is every other node"
+                `app` is all real clients, `all` is every other node"
             button "Cut from the network" "Drops all its traffic. It keeps running."
             trace "cut {from} ↔ {to}" page "cut the network between {from} and {to}" fault "cut the network"
         | { from, to, both_ways: false } [from, to]
@@ -446,6 +446,42 @@ commands! {
             trace "let {broker} fall behind in partition {partition}"
             page "let {broker} fall behind in P{partition}"
             mark "P{partition} out of sync";
+
+    /// A fault of the leader of the partition that a real client has written last. The command for that broker follows.
+    97 Leader(fault: LeaderFault)
+        | (LeaderFault::Crash) []
+            file "leader:crash" "leader:crash"
+                "kills the leader of the partition that a real client has written last, or else of the first one; also \
+                with `stop`, `pause` and `lose-disk`, and `isolate` cuts it off from all brokers and controllers"
+            trace "crash the leader" page "chose the leader, to crash it"
+        | (LeaderFault::Stop) []
+            file "leader:stop"
+            trace "stop the leader" page "chose the leader, to stop it"
+        | (LeaderFault::Pause) []
+            file "leader:pause"
+            trace "pause the leader" page "chose the leader, to pause it"
+        | (LeaderFault::LoseDisk) []
+            file "leader:lose-disk"
+            trace "lose the disk of the leader" page "chose the leader, to destroy its disk"
+        | (LeaderFault::Isolate) []
+            file "leader:isolate"
+            trace "isolate the leader" page "chose the leader, to cut it off";
+
+    /// Ends the faults of brokers, controllers and the network. A command for each of them follows.
+    98 Recover
+        | {} []
+            file "recover" "recover"
+                "heals the network, and starts or resumes each broker and controller that is down or paused"
+            trace "recover" page "ended all faults";
+
+    /// Loses the next acknowledgement for each real client.
+    99 LoseAnswer
+        | {} []
+            file "lose-answer" "lose-answer"
+                "closes the connection of each real client that writes, after its next batch is stored and before the \
+                answer reaches it"
+            button "Lose an answer" "The next write of a real client is stored, but its connection breaks."
+            trace "lose the next answer" page "made the next answer to a write get lost" fault "lose an answer";
 
     /// Lets all followers copy again that [`Command::FallBehind`] has stopped.
     49 CatchUp

@@ -1,0 +1,255 @@
+//! The batches of real clients. Their bytes stay outside of the engine, which gets keys, sizes and timestamps.
+
+use super::batch::Extras;
+use super::{Batch, BatchSequence, Codec, Content, Record, Timestamp};
+use crate::base::murmur2::murmur2;
+use crate::base::{KeyId, Micros, NodeId, ValueId};
+use serde::{Deserialize, Serialize};
+use std::fmt::Write as _;
+use std::rc::Rc;
+use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed, xxh3_128};
+
+/// Names the bytes of a batch. The engine only hands it back.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PayloadId(pub u64);
+
+/// A batch of a real client, without its values and headers.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalBatch {
+    /// Its bytes.
+    pub payload: PayloadId,
+    /// The numbers of an idempotent producer.
+    pub sequence: Option<BatchSequence>,
+    /// Whether it belongs to a transaction.
+    pub is_transactional: bool,
+    /// Its compression.
+    pub codec: Codec,
+    /// Its size as it was sent, in bytes.
+    pub size_bytes: u32,
+    /// Its size without compression.
+    pub plain_bytes: u32,
+    /// The time that its records count from, in ms since 1970.
+    pub base_timestamp_ms: i64,
+    /// The records, in order. There is at least one.
+    pub records: Vec<ExternalRecord>,
+}
+
+/// A record of an [`ExternalBatch`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExternalRecord {
+    key: Option<ExternalKey>,
+    /// `None` for a tombstone.
+    value_bytes: Option<u32>,
+    timestamp_delta_ms: i64,
+    /// A hash of key and value.
+    fingerprint: u64,
+}
+
+impl ExternalRecord {
+    /// A record with this key and this value, either of which can be null.
+    pub fn new(key: Option<&[u8]>, value: Option<&[u8]>, timestamp_delta_ms: i64) -> Self {
+        let of_key = key.map_or(0, xxh3_64);
+        Self {
+            key: key.map(ExternalKey::new),
+            value_bytes: value.map(length),
+            timestamp_delta_ms,
+            fingerprint: value.map_or(of_key, |value| xxh3_64_with_seed(value, of_key)),
+        }
+    }
+}
+
+/// The key of a real record.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct ExternalKey {
+    /// Different keys have different texts.
+    pub(crate) text: Box<str>,
+    pub(crate) bytes: u32,
+    pub(crate) murmur2: i32,
+}
+
+impl ExternalKey {
+    /// A longer key is shown by its start and its hash.
+    const LONGEST_BYTES: usize = 100;
+
+    /// A key that is no plain text is written in hexadecimal, behind `0x`.
+    fn new(key: &[u8]) -> Self {
+        let is_plain = |text: &&str| !text.starts_with("0x") && !text.contains(char::is_control);
+        let mut text = match str::from_utf8(key).ok().filter(is_plain) {
+            Some(text) => text[..text.floor_char_boundary(Self::LONGEST_BYTES)].to_owned(),
+            None => key
+                .iter()
+                .take(Self::LONGEST_BYTES)
+                .fold("0x".to_owned(), |mut text, byte| {
+                    _ = write!(text, "{byte:02x}");
+                    text
+                }),
+        };
+        if key.len() > Self::LONGEST_BYTES {
+            _ = write!(text, "…{:032x}", xxh3_128(key));
+        }
+        Self {
+            text: text.into(),
+            bytes: length(key),
+            murmur2: murmur2(key),
+        }
+    }
+}
+
+fn length(bytes: &[u8]) -> u32 {
+    u32::try_from(bytes.len()).unwrap_or(u32::MAX)
+}
+
+/// What a [`Batch`] keeps of a real one. Its lists are in the order before compaction.
+#[derive(Debug)]
+pub struct Payload {
+    /// Its bytes.
+    pub id: PayloadId,
+    /// Tells the batch from all others, except from its retries by an idempotent producer.
+    pub(crate) digest: u64,
+    /// Whether it came with `acks=0`.
+    pub(crate) is_unacknowledged: bool,
+    pub(crate) fingerprints: Box<[u64]>,
+    /// The hashes of the keys for which the dictionary had no room, and 0 for the others. Empty if it had room for all.
+    /// Kafka's cleaner knows keys only by such a hash, too (`SkimpyOffsetMap`).
+    other_keys: Box<[u128]>,
+}
+
+impl Payload {
+    /// The hash of a record's key, if the dictionary does not have that key.
+    pub(super) fn other_key(&self, offset_delta: u32) -> Option<u128> {
+        let hash = self.other_keys.get(offset_delta as usize);
+        hash.copied().filter(|hash| *hash != 0)
+    }
+}
+
+/// The names that a world gives a real record.
+pub(crate) struct RecordIdentity {
+    /// Its key, or what stands for a key that the dictionary lacks, or for none.
+    pub(crate) subject: KeyId,
+    pub(crate) sequence: u32,
+    pub(crate) is_other_key: bool,
+}
+
+/// How a real batch has arrived.
+#[derive(Clone, Copy)]
+pub(crate) struct Arrival {
+    pub(crate) client: NodeId,
+    pub(crate) now: Micros,
+    /// The start of the run, in ms since 1970.
+    pub(crate) start_ms: i64,
+    pub(crate) is_unacknowledged: bool,
+}
+
+impl ExternalBatch {
+    /// The batch as brokers know it.
+    pub(crate) fn to_batch(
+        &self,
+        arrival: Arrival,
+        mut identify: impl FnMut(Option<&ExternalKey>) -> RecordIdentity,
+    ) -> Rc<Batch> {
+        let timestamps = self.timestamps(arrival);
+        let sent_us = times_of_sending(&timestamps, arrival.now);
+        let (first_us, last_us) = sent_us.unwrap_or((arrival.now, arrival.now));
+        let (mut records, mut other_keys) = (Vec::with_capacity(self.records.len()), Vec::new());
+        for (record, timestamp) in self.records.iter().zip(&timestamps) {
+            let identity = identify(record.key.as_ref());
+            if let Some(key) = record.key.as_ref().filter(|_| identity.is_other_key) {
+                other_keys.resize(self.records.len(), 0);
+                other_keys[records.len()] = xxh3_128(key.text.as_bytes());
+            }
+            records.push(Record {
+                key: record.key.as_ref().map(|_| identity.subject),
+                subject: identity.subject,
+                sequence: identity.sequence,
+                value: record.value_bytes.is_none().then_some(ValueId::NULL),
+                value_bytes: record.value_bytes.unwrap_or(0),
+                timestamp_delta_us: sent_us.map_or(0, |_| (timestamp.cast_unsigned() - first_us) as u32),
+            });
+        }
+        let payload = Payload {
+            id: self.payload,
+            digest: self.digest(),
+            is_unacknowledged: arrival.is_unacknowledged,
+            fingerprints: self.records.iter().map(|record| record.fingerprint).collect(),
+            other_keys: other_keys.into(),
+        };
+        let mut extras = Box::<Extras>::default();
+        extras.payload = Some(Rc::new(payload));
+        if sent_us.is_none() {
+            extras.timestamps = timestamps;
+        }
+        Rc::new(Batch {
+            producer: arrival.client,
+            ordinal: 0,
+            sequence: self.sequence,
+            base_timestamp_us: first_us,
+            max_timestamp_us: last_us,
+            offsets: records.len() as u32,
+            records: records.into(),
+            size_bytes: self.size_bytes,
+            plain_bytes: self.plain_bytes,
+            codec: self.codec,
+            content: Content::default(),
+            is_transactional: self.is_transactional,
+            extras: Some(extras),
+        })
+    }
+
+    /// A broker knows a retry only by its numbers, so only they count. Its timestamps may be new.
+    fn digest(&self) -> u64 {
+        let Some(sequence) = self.sequence else {
+            return self.payload.0;
+        };
+        let numbers = [
+            sequence.producer_id,
+            sequence.epoch.into(),
+            sequence.base.into(),
+            self.records.len() as u64,
+        ];
+        xxh3_64(numbers.map(u64::to_le_bytes).as_flattened())
+    }
+
+    /// A record without a timestamp counts as written now. Kafka goes by the time of its file then.
+    fn timestamps(&self, arrival: Arrival) -> Vec<Timestamp> {
+        let timestamp = |record: &ExternalRecord| match self.base_timestamp_ms.saturating_add(record.timestamp_delta_ms)
+        {
+            -1 => arrival.now.cast_signed(),
+            millis => super::calendar::timestamp_since(arrival.start_ms, millis),
+        };
+        self.records.iter().map(timestamp).collect()
+    }
+}
+
+/// The earliest and the latest timestamp, if they can be times of `send()` in this run. That is usual, and then the
+/// records need no room for timestamps of their own.
+fn times_of_sending(timestamps: &[Timestamp], now: Micros) -> Option<(Micros, Micros)> {
+    let first = Micros::try_from(*timestamps.iter().min()?).ok()?;
+    let last = timestamps.iter().max()?.cast_unsigned();
+    (last <= now && last - first <= u32::MAX.into()).then_some((first, last))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn text(key: &[u8]) -> String {
+        ExternalKey::new(key).text.into()
+    }
+
+    #[test]
+    fn different_keys_have_different_texts() {
+        assert_eq!([text(b"ad-1"), text(b""), text(&[0, 255])], ["ad-1", "", "0x00ff"]);
+        assert_eq!(text(b"0x00ff"), "0x307830306666");
+        let long = |last: &str| text(format!("{}{last}", "ü".repeat(80)).as_bytes());
+        assert_ne!(long("a"), long("b"));
+        assert!(long("a").len() < 140);
+    }
+
+    #[test]
+    fn a_fingerprint_tells_null_from_empty() {
+        let parts: [Option<&[u8]>; 3] = [None, Some(b""), Some(b"a")];
+        let all = parts.map(|key| parts.map(|value| ExternalRecord::new(key, value, 0).fingerprint));
+        let distinct: std::collections::BTreeSet<&u64> = all.as_flattened().iter().collect();
+        assert_eq!(distinct.len(), 9);
+    }
+}

@@ -1,0 +1,162 @@
+//! The messages of brokers to real clients.
+
+use super::{Externals, OpenWrite};
+use crate::base::{ErrorCode, EventId, Micros, NodeId};
+use crate::sim::World;
+use crate::trace::Fact;
+use crate::wire::{Channel, ExternalOutput, FetchResponse, Message, ProduceResponse, Response, ResponseBody, SocketId};
+
+/// A client that has waited this long for a response may send the records again.
+const OVERDUE_US: Micros = 1_000_000;
+
+impl World {
+    /// Looks at the messages that a broker is about to send. A closed connection carries none, and an answer that is to
+    /// be lost closes its connection instead.
+    pub(in crate::sim) fn filter_for_externals(&mut self, broker: NodeId) {
+        let (externals, trace, now) = (&mut *self.externals, &mut self.trace, self.now);
+        self.outbox.messages.retain_mut(|(to, message, _, cause)| {
+            let Some(id) = message.socket() else { return true };
+            let Some(socket) = externals.sockets.get(&id).filter(|socket| !socket.is_closed) else {
+                return false;
+            };
+            if is_acknowledgement(message) && externals.takes_answer(socket.client) {
+                *cause = trace.record(now, broker, *cause, Fact::AnswerLost { client: *to });
+                *message = Message::Disconnect(Channel::Socket(id));
+            }
+            if let (Message::Disconnect(_), Some(socket)) = (message, externals.sockets.get_mut(&id)) {
+                socket.is_closed = true;
+            }
+            true
+        });
+    }
+
+    /// Closes the connections of real clients to a broker that has died; with `only`, just that one.
+    pub(in crate::sim) fn close_external_sockets(&mut self, broker: NodeId, only: Option<SocketId>, died: EventId) {
+        let mut closed = Vec::new();
+        for (id, socket) in &mut self.externals.sockets {
+            if NodeId::from(socket.broker) == broker && !socket.is_closed && only.is_none_or(|only| only == *id) {
+                socket.is_closed = true;
+                closed.push((*id, NodeId::External(socket.client)));
+            }
+        }
+        for (id, client) in closed {
+            self.post_external(broker, client, Message::Disconnect(Channel::Socket(id)), died);
+        }
+    }
+
+    /// Whether a broker has closed the connection, so that it reads no more requests from it.
+    pub(in crate::sim) fn is_socket_closed(&self, id: SocketId) -> bool {
+        self.externals.sockets.get(&id).is_some_and(|socket| socket.is_closed)
+    }
+
+    /// Handles a message that has reached a real client.
+    pub(in crate::sim) fn deliver_to_external(&mut self, message: Message, cause: EventId) {
+        let Some((id, socket)) = message
+            .socket()
+            .and_then(|id| Some((id, self.externals.sockets.get_mut(&id)?)))
+        else {
+            return;
+        };
+        let client = socket.client;
+        let output = if let Message::Response(Response { correlation, body, .. }) = message {
+            match &body {
+                ResponseBody::Produce(response) => {
+                    if let Some(write) = socket.writes.pop_front_if(|write| write.correlation == correlation) {
+                        self.on_produced((id, client), &write, response, cause);
+                    }
+                }
+                ResponseBody::Fetch(response) => self.externals.on_fetched(client, response),
+                _ => {}
+            }
+            ExternalOutput::Response(id, body)
+        } else {
+            let stalls = &mut self.externals.clients[usize::from(client) - 1].stalls;
+            for (partition, at_us) in socket.acknowledged_us.iter() {
+                stalls.cut_off(*partition, *at_us, self.now);
+            }
+            ExternalOutput::Closed(id)
+        };
+        if let Some(kept) = &mut self.externals.output {
+            kept.push(output);
+        }
+    }
+
+    fn on_produced(
+        &mut self,
+        (id, number): (SocketId, u8),
+        write: &OpenWrite,
+        response: &ProduceResponse,
+        cause: EventId,
+    ) {
+        for ((partition, batch), result) in write.batches.iter().zip(&response.partitions) {
+            let (partition, base_offset) = (*partition, result.base_offset);
+            if result.error != ErrorCode::None {
+                self.externals.recent.unconfirmed(partition.topic, batch);
+                if !result.error.is_retriable() {
+                    self.externals.client(number).stalls.given_up(partition);
+                }
+                continue;
+            }
+            let fact = Fact::BatchAcknowledged {
+                partition,
+                base_offset,
+                records: batch.len(),
+                ordinal: 0,
+            };
+            let event = self.trace.record(self.now, NodeId::External(number), cause, fact);
+            let is_new = self.with_ledger(partition, |ledger, _, log| {
+                ledger.acknowledge(base_offset, batch, event, log.map(|(log, _)| log))
+            });
+            let client = self.externals.client(number);
+            client.acknowledged += if is_new { u64::from(batch.len()) } else { 0 };
+            client.stalls.acknowledged(partition, write.sent_us, self.now);
+            if let Some(socket) = self.externals.sockets.get_mut(&id) {
+                socket.acknowledged_us.insert(partition, self.now);
+            }
+        }
+    }
+}
+
+impl Externals {
+    fn on_fetched(&mut self, client: u8, response: &FetchResponse) {
+        for fetched in &response.partitions {
+            let Some(last) = fetched.entries.last() else { continue };
+            let ledger = self.ledgers.entry(fetched.partition).or_default();
+            ledger.fetched(fetched.fetch_offset..last.end_offset());
+            let records = fetched.entries.iter().map(|entry| {
+                let skipped = entry.place_of(fetched.fetch_offset);
+                entry.batch.records().len().saturating_sub(skipped) as u64
+            });
+            self.client(client).fetched += records.sum::<u64>();
+        }
+    }
+
+    /// Notes the writes of a client that have waited so long that its new write may repeat them.
+    pub(super) fn note_overdue_writes(&mut self, client: u8, now: Micros) {
+        let sockets = self.sockets.values_mut().filter(|socket| socket.client == client);
+        for socket in sockets {
+            let old = socket
+                .writes
+                .iter_mut()
+                .take_while(|write| write.sent_us + OVERDUE_US <= now);
+            for write in old.filter(|write| !write.is_overdue) {
+                write.is_overdue = true;
+                for (partition, batch) in &write.batches {
+                    self.recent.unconfirmed(partition.topic, batch);
+                }
+            }
+        }
+    }
+}
+
+/// Whether the message tells a producer that a batch is stored.
+fn is_acknowledgement(message: &Message) -> bool {
+    let Message::Response(Response {
+        body: ResponseBody::Produce(response),
+        ..
+    }) = message
+    else {
+        return false;
+    };
+    response.partitions.iter().any(|result| result.error == ErrorCode::None)
+}

@@ -1,0 +1,264 @@
+//! What became of the records of real clients: their acknowledgements, compared with the log of each partition.
+//!
+//! The ledger follows the events, and not the calls of a reader. So it is the same however a run is played.
+
+use super::repeats::RecentRecords;
+use super::report::ExternalFigures;
+use crate::base::{EventId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
+use crate::log::{Batch, Log};
+use crate::sim::World;
+use crate::trace::Fact;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::rc::Rc;
+
+/// The real records of one partition.
+#[derive(Debug, Clone, Default)]
+pub(super) struct PartitionLedger {
+    /// By base offset and digest, because two leaders can acknowledge the same offset. A batch leaves when retention
+    /// or compaction has removed it.
+    acknowledged: BTreeMap<(Offset, u64), Acknowledged>,
+    /// The sums that need no set.
+    figures: ExternalFigures,
+    /// The offsets of the committed records, without those of aborted transactions.
+    stored: Intervals,
+    /// Those of them that came with `acks=0`.
+    stored_unacknowledged: Intervals,
+    /// The offsets that were sent to a real consumer.
+    fetched: Intervals,
+    /// The records that were stored before, each with its client.
+    again: BTreeMap<Offset, NodeId>,
+    /// The end of what `stored` has, and the leader epoch of the last batch there.
+    read_to: (Offset, Option<LeaderEpoch>),
+}
+
+/// A batch that a client was told to be stored.
+#[derive(Debug, Clone)]
+pub(super) struct Acknowledged {
+    pub(super) batch: Rc<Batch>,
+    /// The acknowledgement.
+    pub(super) event: EventId,
+    /// The event after which the authoritative log has lacked it; `None` while it is there.
+    pub(super) lost_by: Option<EventId>,
+}
+
+/// Whether a log has a batch.
+enum Presence<'a> {
+    There(&'a Rc<Batch>),
+    /// Retention or compaction has removed what was at that offset.
+    Removed,
+    Missing,
+}
+
+fn presence(log: &Log, (base_offset, digest): (Offset, u64)) -> Presence<'_> {
+    let entry = log.entries_from(base_offset).next();
+    match entry.filter(|entry| entry.base_offset <= base_offset) {
+        Some(entry) if entry.base_offset == base_offset && digest_of(&entry.batch) == Some(digest) => {
+            Presence::There(&entry.batch)
+        }
+        None if base_offset < log.end() && log.may_have_removed(base_offset) => Presence::Removed,
+        _ => Presence::Missing,
+    }
+}
+
+fn digest_of(batch: &Batch) -> Option<u64> {
+    batch.payload().map(|payload| payload.digest)
+}
+
+/// No partition of a run gets four billion records: the limit of its payloads comes first.
+fn narrow(offsets: Range<Offset>) -> Range<u32> {
+    let narrow = |offset| u32::try_from(offset).unwrap_or(u32::MAX);
+    narrow(offsets.start)..narrow(offsets.end)
+}
+
+impl PartitionLedger {
+    pub(super) fn sent_unacknowledged(&mut self, batch: &Batch) {
+        self.figures.sent_without_acks += u64::from(batch.len());
+    }
+
+    pub(super) fn fetched(&mut self, offsets: Range<Offset>) {
+        self.fetched.add(narrow(offsets));
+    }
+
+    /// Notes an acknowledgement. Returns `false` if the batch had one before.
+    pub(super) fn acknowledge(&mut self, offset: Offset, batch: &Rc<Batch>, event: EventId, log: Option<&Log>) -> bool {
+        let key = (offset, digest_of(batch).unwrap_or(0));
+        if self.acknowledged.contains_key(&key) {
+            return false;
+        }
+        // A former leader can still acknowledge, until it learns of its successor.
+        let is_lost = log.is_some_and(|log| matches!(presence(log, key), Presence::Missing));
+        let (batch, records) = (batch.clone(), u64::from(batch.len()));
+        self.figures.acknowledged += records;
+        self.figures.lost += if is_lost { records } else { 0 };
+        let lost_by = is_lost.then_some(event);
+        self.acknowledged.insert(key, Acknowledged { batch, event, lost_by });
+        true
+    }
+
+    /// Looks for each acknowledged batch in the log, after an event that may have changed which log counts.
+    fn compare(&mut self, log: &Log, event: EventId) {
+        self.acknowledged.retain(|key, own| {
+            match presence(log, *key) {
+                // After compaction the log has a smaller copy, so the original can go.
+                Presence::There(batch) => (own.batch, own.lost_by) = (batch.clone(), None),
+                Presence::Removed => return own.lost_by.is_some(),
+                Presence::Missing => _ = own.lost_by.get_or_insert(event),
+            }
+            true
+        });
+        self.figures.lost = self.lost().map(|(_, own)| u64::from(own.batch.len())).sum();
+    }
+
+    /// Reads the leader's log up to its last stable offset.
+    fn read(&mut self, partition: PartitionId, (log, high_watermark): (&Log, Offset), recent: &mut RecentRecords) {
+        let (from, epoch) = self.read_to;
+        let shared = epoch.and_then(|epoch| log.end_offset_for(epoch));
+        let shared = shared.map_or(log.end(), |end| end.end_offset.max(log.start()).min(log.end()));
+        if shared < from {
+            self.truncate(
+                shared,
+                log.entries_between(shared.saturating_sub(1), shared)
+                    .last()
+                    .map(|last| last.leader_epoch),
+            );
+            recent.truncate(partition, shared);
+        }
+        for entry in log.entries_between(self.read_to.0, log.last_stable(high_watermark)) {
+            self.read_to = (entry.end_offset(), Some(entry.leader_epoch));
+            let Some(payload) = entry.batch.payload().filter(|_| !log.is_aborted(entry)) else {
+                continue;
+            };
+            let offsets = narrow(entry.base_offset..entry.end_offset());
+            if payload.is_unacknowledged {
+                self.stored_unacknowledged.add(offsets.clone());
+            }
+            self.stored.add(offsets);
+            let again = recent.store(partition, entry).into_iter();
+            self.again.extend(again.map(|offset| (offset, entry.batch.producer)));
+        }
+    }
+
+    /// Forgets what was read from an offset on, because the new leader has other records there.
+    fn truncate(&mut self, to: Offset, epoch: Option<LeaderEpoch>) {
+        for set in [&mut self.stored, &mut self.stored_unacknowledged, &mut self.fetched] {
+            set.truncate(narrow(0..to).end);
+        }
+        self.again.split_off(&to);
+        self.read_to = (to, epoch);
+    }
+
+    pub(super) fn figures(&self) -> ExternalFigures {
+        let never_fetched = self.stored.without(&self.fetched);
+        ExternalFigures {
+            stored_again: self.again.len() as u64,
+            never_fetched: never_fetched
+                .map(|offsets| u64::from(offsets.end - offsets.start))
+                .sum(),
+            missing_without_acks: (self.figures.sent_without_acks).saturating_sub(self.stored_unacknowledged.count()),
+            ..self.figures
+        }
+    }
+
+    /// The lost batches, each with its base offset.
+    pub(super) fn lost(&self) -> impl Iterator<Item = (Offset, &Acknowledged)> {
+        let all = self.acknowledged.iter().map(|((offset, _), own)| (*offset, own));
+        all.filter(|(_, own)| own.lost_by.is_some())
+    }
+
+    pub(super) fn again(&self) -> impl Iterator<Item = (Offset, NodeId)> {
+        self.again.iter().map(|(offset, client)| (*offset, *client))
+    }
+
+    pub(super) fn is_acknowledged(&self, base_offset: Offset, batch: &Batch) -> bool {
+        digest_of(batch).is_some_and(|digest| self.acknowledged.contains_key(&(base_offset, digest)))
+    }
+}
+
+impl World {
+    /// Calls `act` with the ledger of a partition and its authoritative log. The log has a high watermark if it is that
+    /// of a leader.
+    pub(super) fn with_ledger<T>(
+        &mut self,
+        partition: PartitionId,
+        act: impl FnOnce(&mut PartitionLedger, &mut RecentRecords, Option<(&Log, Option<Offset>)>) -> T,
+    ) -> T {
+        let mut ledger = std::mem::take(self.externals.ledgers.entry(partition).or_default());
+        let mut recent = std::mem::take(&mut self.externals.recent);
+        let empty;
+        let log = match self
+            .image()
+            .partitions
+            .get(&partition)
+            .map(|state| self.speaker(partition, state))
+        {
+            Some(Some((speaker, log))) => {
+                let leader = self.leader_replica(partition).filter(|_| speaker.leads);
+                Some((log, leader.map(|replica| replica.high_watermark)))
+            }
+            // All its disks are lost.
+            Some(None) => {
+                empty = Log::default();
+                Some((&empty, None))
+            }
+            None => None,
+        };
+        let result = act(&mut ledger, &mut recent, log);
+        self.externals.ledgers.insert(partition, ledger);
+        self.externals.recent = recent;
+        result
+    }
+
+    /// Brings the ledgers up to date with the events since the last call.
+    pub(in crate::sim) fn account_for_externals(&mut self) {
+        let (mut grown, mut changed) = (BTreeSet::new(), BTreeMap::new());
+        for event in self.trace.since(self.externals.absorbed) {
+            match event.fact {
+                Fact::HighWatermarkMoved { partition, .. } => _ = grown.insert(partition),
+                Fact::BecameLeader { partition, .. }
+                | Fact::LeaderLost { partition, .. }
+                | Fact::UnflushedLost { partition, .. }
+                | Fact::SegmentsDeleted {
+                    partition,
+                    as_leader: true,
+                    ..
+                }
+                | Fact::LogCleaned {
+                    partition,
+                    as_leader: true,
+                    ..
+                } => _ = changed.insert(partition, event.id),
+                Fact::DiskLost => changed.extend(self.externals.ledgers.keys().map(|id| (*id, event.id))),
+                _ => {}
+            }
+        }
+        self.externals.absorbed = self.trace.count();
+        let deleted = usize::from(self.image().next_topic_id) - self.image().topics.len();
+        if std::mem::replace(&mut self.externals.deleted_topics, deleted) != deleted {
+            self.forget_deleted_topics();
+        }
+        grown.extend(changed.keys());
+        grown.retain(|partition| self.externals.ledgers.contains_key(partition));
+        for partition in grown {
+            self.with_ledger(partition, |ledger, recent, log| {
+                let Some((log, high_watermark)) = log else { return };
+                if let Some(event) = changed.get(&partition) {
+                    ledger.compare(log, *event);
+                }
+                if let Some(high_watermark) = high_watermark {
+                    ledger.read(partition, (log, high_watermark), recent);
+                }
+            });
+        }
+    }
+
+    /// Lets go of the records of deleted topics. What was lost before stays in the report.
+    fn forget_deleted_topics(&mut self) {
+        let mut ledgers = std::mem::take(&mut self.externals.ledgers);
+        let image = self.image();
+        for (_, ledger) in ledgers.iter_mut().filter(|(id, _)| image.is_deleted(id.topic)) {
+            ledger.acknowledged.retain(|_, own| own.lost_by.is_some());
+        }
+        self.externals.ledgers = ledgers;
+    }
+}

@@ -1,0 +1,261 @@
+//! Real clients. Each `client.id` is a node, and each of its connections a channel. Their messages cross the simulated
+//! links, so delays and cuts apply, and the brokers treat them like any other.
+//!
+//! **Invariant:** the world knows of a real client only what it has sent, and what has reached it.
+
+mod delivery;
+mod faults;
+mod ledger;
+mod names;
+mod repeats;
+mod report;
+mod stalls;
+#[cfg(test)]
+mod tests;
+
+pub use report::{ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport};
+
+use super::World;
+use super::network::Network;
+use super::network::link::Parcel;
+use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, PartitionId, ShortMap};
+use crate::log::{Arrival, Batch};
+use crate::trace::{Fact, Sent};
+use crate::wire::{
+    Acks, Channel, Credentials, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, Message,
+    ProduceRequest, Request, RequestBody, SocketId,
+};
+use ledger::PartitionLedger;
+use names::RecordNames;
+use repeats::RecentRecords;
+use stalls::Stalls;
+use std::collections::{BTreeMap, VecDeque};
+use std::rc::Rc;
+use std::sync::Arc;
+
+/// The real clients of a world, and what became of their records.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Externals {
+    /// By number, from 1. The dictionary has their ids.
+    clients: Vec<Client>,
+    sockets: BTreeMap<SocketId, Socket>,
+    names: RecordNames,
+    ledgers: BTreeMap<PartitionId, PartitionLedger>,
+    recent: RecentRecords,
+    /// The last event that the ledgers have seen.
+    absorbed: EventId,
+    /// Number of the deleted topics that the ledgers know of.
+    deleted_topics: usize,
+    /// The partition of the last write.
+    last_written: Option<PartitionId>,
+    /// Whether the next client that gets an acknowledgement loses it.
+    next_loses_answer: bool,
+    /// `None` until [`World::take_output`] is called, because nothing takes the output of a replay.
+    output: Option<Vec<ExternalOutput>>,
+}
+
+/// All connections with one `client.id`.
+#[derive(Debug, Clone, Default)]
+struct Client {
+    /// Records in its requests, with those that it has sent again.
+    sent: u64,
+    acknowledged: u64,
+    fetched: u64,
+    stalls: Stalls,
+    loses_answer: bool,
+}
+
+/// An open connection.
+#[derive(Debug, Clone)]
+struct Socket {
+    client: u8,
+    broker: BrokerId,
+    correlation: u32,
+    /// The broker has closed it. Nothing gets through after that.
+    is_closed: bool,
+    /// The writes without a response, the oldest first.
+    writes: VecDeque<OpenWrite>,
+    /// The time of the last acknowledgement for each partition.
+    acknowledged_us: ShortMap<PartitionId, Micros>,
+}
+
+#[derive(Debug, Clone)]
+struct OpenWrite {
+    correlation: u32,
+    sent_us: Micros,
+    batches: Vec<(PartitionId, Rc<Batch>)>,
+    /// Whether its client may have given up on it.
+    is_overdue: bool,
+}
+
+impl Externals {
+    fn client(&mut self, number: u8) -> &mut Client {
+        &mut self.clients[usize::from(number) - 1]
+    }
+}
+
+impl World {
+    /// Hands over what a real client has done. It comes after everything else in this microsecond, so a replay must
+    /// call [`World::run_until`] with this moment first. An input for a connection that is not open is ignored.
+    pub fn inject(&mut self, input: &ExternalInput) {
+        match input {
+            ExternalInput::Open {
+                socket,
+                broker,
+                client_id,
+            } => self.open_socket(*socket, *broker, client_id),
+            ExternalInput::Request(socket, request) => self.send_request(*socket, request),
+            ExternalInput::Close(socket) => self.close_socket(*socket),
+        }
+    }
+
+    /// What has reached real clients since the last call, in order. The world keeps that from the first call on.
+    pub fn take_output(&mut self) -> Vec<ExternalOutput> {
+        std::mem::take(self.externals.output.get_or_insert_default())
+    }
+
+    /// Whether a real client has ever connected.
+    #[must_use]
+    pub fn has_external_clients(&self) -> bool {
+        !self.externals.clients.is_empty()
+    }
+
+    fn open_socket(&mut self, id: SocketId, broker: BrokerId, client_id: &str) {
+        let client = Dictionary::client(&mut self.dictionary, client_id);
+        if usize::from(client) > self.externals.clients.len() {
+            self.externals.clients.push(Client::default());
+        }
+        let socket = Socket {
+            client,
+            broker,
+            correlation: 0,
+            is_closed: false,
+            writes: VecDeque::new(),
+            acknowledged_us: ShortMap::new(),
+        };
+        self.externals.sockets.entry(id).or_insert(socket);
+    }
+
+    fn send_request(&mut self, id: SocketId, request: &ExternalRequest) {
+        let Some(socket) = self.externals.sockets.get_mut(&id) else {
+            return;
+        };
+        socket.correlation = socket.correlation.wrapping_add(1);
+        let (client, broker, correlation) = (socket.client, socket.broker, socket.correlation);
+        if let Some(group) = request.new_group() {
+            self.externals.names.learn_group(group, &mut self.dictionary);
+        }
+        let before = self.trace.count();
+        let body = request.to_body(|produce| self.produce_request(client, produce));
+        if let RequestBody::Produce(produce) = &body {
+            self.note_write(id, produce);
+        }
+        let message = Message::Request(Request {
+            correlation,
+            channel: Channel::Socket(id),
+            credentials: Credentials::Valid,
+            client_id: Some(Arc::clone(self.dictionary.client_id(client))),
+            body,
+        });
+        // The cause of a write is its last record.
+        let cause = Some(self.trace.count()).filter(|last| *last > before).unwrap_or(0);
+        let (from, to) = (NodeId::External(client), broker.into());
+        let sent = Sent::from_message(to, &message, message.wire_bytes());
+        let cause = self.trace.record(self.now, from, cause, Fact::Sent(sent));
+        self.post_external(from, to, message, cause);
+    }
+
+    /// Makes the batches of a write, and records an event for each record.
+    fn produce_request(&mut self, client: u8, produce: &ExternalProduce) -> ProduceRequest {
+        let arrival = Arrival {
+            client: NodeId::External(client),
+            now: self.now,
+            start_ms: self.setup.start_ms,
+            is_unacknowledged: produce.acks == Acks::None,
+        };
+        let mut batches = Vec::with_capacity(produce.batches.len());
+        for &(partition, ref external) in &produce.batches {
+            let (names, dictionary) = (&mut self.externals.names, &mut self.dictionary);
+            let batch = external.to_batch(arrival, |key| names.identify(partition.topic, key, dictionary));
+            for record in batch.records() {
+                let fact = Fact::RecordSent {
+                    partition,
+                    key: record.key,
+                    subject: record.subject,
+                    sequence: record.sequence,
+                };
+                self.trace.record(self.now, arrival.client, 0, fact);
+            }
+            batches.push((partition, batch));
+        }
+        ProduceRequest {
+            acks: produce.acks,
+            timeout_us: produce.timeout_us,
+            transaction: produce.transaction.clone(),
+            batches,
+        }
+    }
+
+    fn note_write(&mut self, id: SocketId, produce: &ProduceRequest) {
+        let exists = |(partition, _): &&(PartitionId, Rc<Batch>)| self.image().partitions.contains_key(partition);
+        let known: Vec<_> = produce.batches.iter().filter(exists).collect();
+        let (externals, now) = (&mut *self.externals, self.now);
+        let Some(socket) = externals.sockets.get_mut(&id) else {
+            return;
+        };
+        let number = socket.client;
+        if produce.acks != Acks::None {
+            socket.writes.push_back(OpenWrite {
+                correlation: socket.correlation,
+                sent_us: now,
+                batches: produce.batches.clone(),
+                is_overdue: false,
+            });
+        }
+        externals.note_overdue_writes(number, now);
+        let is_first = externals.last_written.is_none() && !known.is_empty();
+        for (partition, batch) in known {
+            externals.last_written = Some(*partition);
+            externals.client(number).sent += u64::from(batch.len());
+            let ledger = externals.ledgers.entry(*partition).or_default();
+            if produce.acks == Acks::None {
+                ledger.sent_unacknowledged(batch);
+            } else {
+                externals.client(number).stalls.sent(*partition, now);
+            }
+        }
+        if is_first && self.setup.script_waits_for_write {
+            self.schedule_script();
+        }
+    }
+
+    fn close_socket(&mut self, id: SocketId) {
+        let Some(socket) = self.externals.sockets.remove(&id) else {
+            return;
+        };
+        for (partition, batch) in socket.writes.iter().flat_map(|write| &write.batches) {
+            self.externals.recent.unconfirmed(partition.topic, batch);
+        }
+        let (from, to) = (NodeId::External(socket.client), socket.broker.into());
+        let fact = match socket.is_closed {
+            true => Fact::ConnectionLost { with: to },
+            false => Fact::Disconnected { from: to },
+        };
+        let cause = self.trace.record(self.now, from, 0, fact);
+        // The broker forgets the connection then, also if it has closed it first.
+        self.post_external(from, to, Message::Disconnect(Channel::Socket(id)), cause);
+    }
+
+    fn post_external(&mut self, from: NodeId, to: NodeId, message: Message, cause: EventId) {
+        let bytes = message.wire_bytes();
+        let parcel = Parcel {
+            from,
+            to,
+            message,
+            cause,
+            sent: self.now,
+            life: self.processes.life(to),
+        };
+        super::post(&mut self.network, &mut self.queue, parcel, bytes, Network::hold);
+    }
+}

@@ -1,0 +1,232 @@
+//! The verdict on real clients: what the brokers know, and the applications cannot.
+
+use super::ledger::PartitionLedger;
+use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
+use crate::log::{Batch, LogEntry, PayloadId};
+use crate::sim::World;
+use serde::Serialize;
+use std::collections::BTreeMap;
+use std::ops::AddAssign;
+
+/// Numbers of records of real clients.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+pub struct ExternalFigures {
+    /// Their acknowledgement has reached the client.
+    pub acknowledged: u64,
+    /// Acknowledged, and not in the leader's log. While there is no leader, the most advanced replica counts. What
+    /// retention, compaction or an administrator has removed is not lost.
+    pub lost: u64,
+    /// Committed, although an earlier batch has the same record.
+    pub stored_again: u64,
+    /// Committed, and never sent to a real consumer. Aborted records do not count.
+    pub never_fetched: u64,
+    /// Sent with `acks=0`. The client takes them as stored.
+    pub sent_without_acks: u64,
+    /// Those of them that are not committed.
+    pub missing_without_acks: u64,
+}
+
+impl AddAssign for ExternalFigures {
+    fn add_assign(&mut self, more: Self) {
+        self.acknowledged += more.acknowledged;
+        self.lost += more.lost;
+        self.stored_again += more.stored_again;
+        self.never_fetched += more.never_fetched;
+        self.sent_without_acks += more.sent_without_acks;
+        self.missing_without_acks += more.missing_without_acks;
+    }
+}
+
+/// What became of all records of real clients.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+pub struct ExternalReport {
+    /// The sums over all topics.
+    #[serde(flatten)]
+    pub figures: ExternalFigures,
+    /// The topics that real clients have written or read, by name. A topic that was created again counts once.
+    pub topics: Vec<ExternalTopicReport>,
+    /// The clients that have written or read records, in the order of their first connection.
+    pub clients: Vec<ExternalClientReport>,
+    /// The first [`ExternalReport::LISTED`] lost records, by partition and offset.
+    pub lost_records: Vec<ExternalRecordReport>,
+    /// The same for the records that were stored again.
+    pub records_stored_again: Vec<ExternalRecordReport>,
+}
+
+impl ExternalReport {
+    /// The most records in a list.
+    pub const LISTED: usize = 100;
+}
+
+/// One topic of an [`ExternalReport`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ExternalTopicReport {
+    /// Its name.
+    pub topic: String,
+    /// The sums over its partitions.
+    #[serde(flatten)]
+    pub figures: ExternalFigures,
+}
+
+/// One client of an [`ExternalReport`]: all connections with one `client.id`.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ExternalClientReport {
+    /// Its node.
+    #[serde(skip)]
+    pub node: NodeId,
+    /// Its `client.id`.
+    pub client_id: String,
+    /// Records in its requests, with those that it has sent again.
+    pub sent: u64,
+    /// As in [`ExternalFigures`].
+    pub acknowledged: u64,
+    /// As in [`ExternalFigures`].
+    pub lost: u64,
+    /// As in [`ExternalFigures`].
+    pub stored_again: u64,
+    /// Records that brokers have sent to it. A record that it has fetched twice counts twice.
+    pub fetched: u64,
+    /// The longest time in which it could not write to a partition, until it could again, in ms.
+    pub longest_stall_ms: u64,
+    /// The age of its oldest write after which that partition has acknowledged nothing, in ms. It still waits, or it
+    /// has given up.
+    pub unanswered_for_ms: Option<u64>,
+}
+
+/// One record of an [`ExternalReport`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct ExternalRecordReport {
+    /// The name of its topic.
+    pub topic: String,
+    /// The number of its partition.
+    pub partition: u16,
+    /// Its offset. For a lost record, that in its acknowledgement.
+    pub offset: Offset,
+    /// The text of its key. `None` without a key, and if the log no longer has the record.
+    pub key: Option<String>,
+    /// The `client.id` of its producer.
+    pub client_id: String,
+    /// The bytes of its batch, and its place there.
+    #[serde(skip)]
+    pub payload: Option<(PayloadId, u32)>,
+    /// Its subject, and its number within the subject.
+    #[serde(skip)]
+    pub identity: Option<(KeyId, u32)>,
+    /// For a lost record, its acknowledgement, and the event after which it was missing.
+    #[serde(skip)]
+    pub events: Option<(EventId, EventId)>,
+}
+
+impl World {
+    /// The figures of one partition. This is cheap enough for each frame.
+    #[must_use]
+    pub fn external_figures(&self, partition: PartitionId) -> ExternalFigures {
+        let ledger = self.externals.ledgers.get(&partition);
+        ledger.map(PartitionLedger::figures).unwrap_or_default()
+    }
+
+    /// Whether a real client was told that this entry is stored.
+    #[must_use]
+    pub fn is_acknowledged_externally(&self, partition: PartitionId, entry: &LogEntry) -> bool {
+        let ledger = self.externals.ledgers.get(&partition);
+        ledger.is_some_and(|ledger| ledger.is_acknowledged(entry.base_offset, &entry.batch))
+    }
+
+    /// The verdict at this moment.
+    #[must_use]
+    pub fn external_report(&self) -> ExternalReport {
+        let mut report = ExternalReport {
+            clients: self.client_reports(),
+            ..ExternalReport::default()
+        };
+        let mut topics: BTreeMap<&str, ExternalFigures> = BTreeMap::new();
+        for (partition, ledger) in &self.externals.ledgers {
+            let figures = ledger.figures();
+            report.figures += figures;
+            *topics.entry(self.names().topic(partition.topic)).or_default() += figures;
+            if figures.lost > 0 {
+                self.add_lost(*partition, ledger, &mut report);
+            }
+            self.add_repeated(*partition, ledger, &mut report);
+        }
+        report.topics.extend(topics.into_iter().map(|(name, figures)| {
+            let topic = name.to_owned();
+            ExternalTopicReport { topic, figures }
+        }));
+        report.clients.retain(|client| client.sent > 0 || client.fetched > 0);
+        report
+    }
+
+    fn client_reports(&self) -> Vec<ExternalClientReport> {
+        let millis = |us: Micros| us / 1_000;
+        // After the end of a run, the cluster gets more time. No client waits then.
+        let heard_until_us = if self.externals.sockets.is_empty() {
+            self.script_end_us()
+        } else {
+            self.now
+        };
+        let clients = self.externals.clients.iter().zip(1..=u8::MAX);
+        let reports = clients.map(|(client, number)| ExternalClientReport {
+            node: NodeId::External(number),
+            client_id: self.dictionary.client_id(number).to_string(),
+            sent: client.sent,
+            acknowledged: client.acknowledged,
+            lost: 0,
+            stored_again: 0,
+            fetched: client.fetched,
+            longest_stall_ms: millis(client.stalls.longest_us()),
+            unanswered_for_ms: client
+                .stalls
+                .waiting_since()
+                .map(|since| millis(heard_until_us.saturating_sub(since))),
+        });
+        reports.collect()
+    }
+
+    fn add_lost(&self, partition: PartitionId, ledger: &PartitionLedger, report: &mut ExternalReport) {
+        for (base_offset, own) in ledger.lost() {
+            let (batch, client) = (&own.batch, own.batch.producer);
+            report.clients[usize::from(client.number()) - 1].lost += u64::from(batch.len());
+            for place in (0..batch.records().len()).take(ExternalReport::LISTED - report.lost_records.len()) {
+                let offset = base_offset + u64::from(batch.offset_delta(place));
+                report.lost_records.push(ExternalRecordReport {
+                    events: own.lost_by.map(|lost_by| (own.event, lost_by)),
+                    ..self.record_report((partition, offset), client, Some((batch, place)))
+                });
+            }
+        }
+    }
+
+    fn add_repeated(&self, partition: PartitionId, ledger: &PartitionLedger, report: &mut ExternalReport) {
+        let state = self.image().partitions.get(&partition);
+        let log = state.and_then(|state| self.speaker(partition, state));
+        for (offset, client) in ledger.again() {
+            report.clients[usize::from(client.number()) - 1].stored_again += 1;
+            if report.records_stored_again.len() < ExternalReport::LISTED {
+                let entry = log.and_then(|(_, log)| log.entries_from(offset).next());
+                let found = entry.and_then(|entry| Some((&*entry.batch, entry.record_at(offset)?.0)));
+                let record = self.record_report((partition, offset), client, found);
+                report.records_stored_again.push(record);
+            }
+        }
+    }
+
+    fn record_report(
+        &self,
+        (partition, offset): (PartitionId, Offset),
+        client: NodeId,
+        found: Option<(&Batch, usize)>,
+    ) -> ExternalRecordReport {
+        let record = found.map(|(batch, place)| batch.records()[place]);
+        ExternalRecordReport {
+            topic: self.names().topic(partition.topic).to_owned(),
+            partition: partition.index,
+            offset,
+            key: record.and_then(|record| Some(self.dictionary.key_text(record.key?).to_string())),
+            client_id: self.dictionary.client_id(client.number()).to_string(),
+            payload: found.and_then(|(batch, place)| Some((batch.payload()?.id, batch.offset_delta(place)))),
+            identity: record.map(|record| (record.subject, record.sequence)),
+            events: None,
+        }
+    }
+}

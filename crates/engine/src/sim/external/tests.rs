@@ -1,0 +1,1 @@
+//! Real clients, played by hand.
