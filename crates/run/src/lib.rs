@@ -7,6 +7,7 @@
 //! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and
 //!   times.
 //! - The [`board`] is a plan as parts that a person can connect, and the [`judge`] tests it against a challenge.
+//! - A [`journal`] has the inputs of a run with real clients.
 //! - A [`handout`] gives a run to a class, and a [`job`] is a run without a picture, for the page's worker.
 //!
 //! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.
@@ -28,6 +29,7 @@ mod heap;
 pub mod history;
 pub mod intent;
 pub mod job;
+pub mod journal;
 pub mod judge;
 mod keyframes;
 pub mod lag;

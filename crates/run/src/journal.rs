@@ -1,0 +1,238 @@
+//! The journal of a run with real clients: its scenario, and each input with its moment. It replays to the same trace.
+//!
+//! A journal has the keys of the records, but neither their values nor their headers. The file begins with
+//! [`JournalHeader::MAGIC`]. Frames follow, each a length of four bytes (little-endian) and that many bytes of
+//! [postcard](https://postcard.jamesmunns.com): first the header, then the entries.
+
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{ScopedSetting, apply_all, check_command, check_nodes, parse_action_for, validate};
+use partitura_engine::sim::{Command, World};
+use partitura_engine::wire::ExternalInput;
+use partitura_lesson::Scenario;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+/// What a run with real clients starts from.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JournalHeader {
+    /// The version of Partitura that has written it.
+    pub version: String,
+    /// The text of the scenario's file.
+    pub scenario: String,
+    /// Names and values of the settings that differ from the file.
+    pub settings: Vec<(String, String)>,
+    /// The moment 0 of the run, in ms since 1970.
+    pub start_ms: i64,
+}
+
+impl JournalHeader {
+    /// The first bytes of a journal.
+    pub const MAGIC: &[u8] = b"partitura journal 1\n";
+
+    /// A header of this version of Partitura.
+    pub fn new(scenario: String, settings: Vec<(String, String)>, start_ms: i64) -> Self {
+        Self {
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            scenario,
+            settings,
+            start_ms,
+        }
+    }
+
+    /// The scenario with the changed settings, open for real clients.
+    ///
+    /// # Errors
+    /// The first mistake in the scenario or in a setting.
+    pub fn to_scenario(&self) -> Result<Scenario, String> {
+        let mut scenario = Scenario::parse(&self.scenario)
+            .map_err(|errors| errors.iter().next().map(ToString::to_string).unwrap_or_default())?;
+        let named = |(name, value): &(String, String)| Ok((ScopedSetting::named(name)?, value.clone()));
+        let settings = self.settings.iter().map(named).collect::<Result<Vec<_>, String>>()?;
+        let setup = &mut scenario.setup;
+        apply_all(&settings, setup).map_err(|(_, message)| message)?;
+        settings
+            .iter()
+            .try_for_each(|(setting, _)| setting.check_effect(setup))?;
+        validate(setup).map_err(|problem| problem.message)?;
+        for (_, command) in &setup.commands {
+            check_nodes(command, setup).map_err(|problem| problem.message)?;
+        }
+        (setup.serves_clients, setup.start_ms) = (true, self.start_ms);
+        Ok(scenario)
+    }
+
+    /// The start of its journal.
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let mut bytes = Self::MAGIC.to_vec();
+        write_frame(self, &mut bytes);
+        bytes
+    }
+}
+
+/// An input of the run. It comes after everything else in its microsecond.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct JournalEntry {
+    /// Its virtual time.
+    pub at_us: Micros,
+    /// The input.
+    pub input: JournalInput,
+}
+
+/// What has come from outside of the simulation.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub enum JournalInput {
+    /// What a real client has done.
+    Client(ExternalInput),
+    /// An action, as scenarios write it.
+    Action(String),
+    /// The clients are done, so the rest of the script is left out.
+    End,
+    /// The digest of the trace at that moment. A replay must have the same.
+    Digest(u64),
+}
+
+impl JournalEntry {
+    /// Appends its frame.
+    pub fn write(&self, bytes: &mut Vec<u8>) {
+        write_frame(self, bytes);
+    }
+
+    /// Plays the world up to the entry's moment, and hands it the input.
+    ///
+    /// # Errors
+    /// If the run cannot take the action, or if the digests differ. The world has got no input then.
+    pub fn apply(&self, world: &mut World) -> Result<(), String> {
+        world.run_until(self.at_us);
+        match &self.input {
+            JournalInput::Client(input) => world.inject(input),
+            JournalInput::Action(text) => world.command(&read_action(text, world)?),
+            JournalInput::End => world.command(&Command::HoldScript),
+            JournalInput::Digest(digest) if *digest == world.trace().digest() => {}
+            JournalInput::Digest(digest) => {
+                return Err(format!(
+                    "at {} s the replay has the digest {:016x}, and the journal {digest:016x}: another build of \
+                     Partitura has written it",
+                    self.at_us / 1_000_000,
+                    world.trace().digest()
+                ));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Reads an action for a running world.
+///
+/// # Errors
+/// The mistake in its text, or the node that the run does not have.
+pub fn read_action(text: &str, world: &World) -> Result<Command, String> {
+    let setup = world.setup();
+    let command = parse_action_for(text, &setup.broker_ids, setup.brokers)?;
+    let checked = check_command(&command).and_then(|()| check_nodes(&command, setup));
+    checked.map(|()| command).map_err(|problem| problem.message)
+}
+
+fn write_frame(value: &impl Serialize, bytes: &mut Vec<u8>) {
+    let frame = postcard::to_allocvec(value).expect("invariant a-journal-has-only-plain-data");
+    bytes.extend((frame.len() as u32).to_le_bytes());
+    bytes.extend(frame);
+}
+
+/// Reads a journal that arrives in pieces of any size.
+#[derive(Debug, Default)]
+pub struct JournalReader {
+    unread: Vec<u8>,
+    /// Number of the bytes before `unread`.
+    position: u64,
+    header: Option<JournalHeader>,
+}
+
+impl JournalReader {
+    /// Takes the next bytes, and returns the entries that are complete now.
+    ///
+    /// # Errors
+    /// If the bytes are no journal of this version. The message names the place.
+    pub fn read(&mut self, bytes: &[u8]) -> Result<Vec<JournalEntry>, String> {
+        self.unread.extend_from_slice(bytes);
+        let (mut entries, mut read) = (Vec::new(), 0);
+        if self.header.is_none() {
+            let magic = JournalHeader::MAGIC;
+            if !magic.starts_with(&self.unread[..self.unread.len().min(magic.len())]) {
+                return Err("it is no journal of partitura serve".to_owned());
+            }
+            read = magic.len();
+            let Some(header) = self.frame(&mut read)? else {
+                return Ok(entries);
+            };
+            self.header = Some(header);
+        }
+        while let Some(entry) = self.frame(&mut read)? {
+            entries.push(entry);
+        }
+        self.unread.drain(..read);
+        self.position += read as u64;
+        Ok(entries)
+    }
+
+    /// The frame at `from`, if it is complete. Then `from` is its end.
+    fn frame<T: DeserializeOwned>(&self, from: &mut usize) -> Result<Option<T>, String> {
+        let framed = self.unread.get(*from..).and_then(<[u8]>::split_first_chunk);
+        let Some(frame) = framed.and_then(|(length, rest)| rest.get(..u32::from_le_bytes(*length) as usize)) else {
+            return Ok(None);
+        };
+        let place = self.position + *from as u64;
+        *from += 4 + frame.len();
+        let damaged = |_| format!("the journal is damaged at byte {place}, or is of another version of Partitura");
+        postcard::from_bytes(frame).map(Some).map_err(damaged)
+    }
+
+    /// The header, once it has arrived.
+    pub fn header(&self) -> Option<&JournalHeader> {
+        self.header.as_ref()
+    }
+
+    /// Number of the bytes that it has taken.
+    pub fn bytes(&self) -> u64 {
+        self.position + self.unread.len() as u64
+    }
+
+    /// Whether the bytes so far end with a whole frame.
+    pub fn is_between_frames(&self) -> bool {
+        self.header.is_some() && self.unread.is_empty()
+    }
+}
+
+/// Replays a journal without a picture, piece by piece.
+#[derive(Debug, Default)]
+pub struct Replay {
+    reader: JournalReader,
+    world: Option<World>,
+}
+
+impl Replay {
+    /// Plays the entries in the next bytes.
+    ///
+    /// # Errors
+    /// Those of [`JournalReader::read`], [`JournalHeader::to_scenario`] and [`JournalEntry::apply`].
+    pub fn play(&mut self, bytes: &[u8]) -> Result<(), String> {
+        let entries = self.reader.read(bytes)?;
+        let Some(header) = self.reader.header() else {
+            return Ok(());
+        };
+        let world = match &mut self.world {
+            Some(world) => world,
+            None => self.world.insert(World::new(&header.to_scenario()?.setup)),
+        };
+        entries.iter().try_for_each(|entry| entry.apply(world))
+    }
+
+    /// The world after the last entry.
+    ///
+    /// # Errors
+    /// If the journal ends inside of a frame.
+    pub fn finish(self) -> Result<World, String> {
+        let is_whole = self.reader.is_between_frames();
+        let cut = || format!("the journal is cut off after byte {}", self.reader.position);
+        self.world.filter(|_| is_whole).ok_or_else(cut)
+    }
+}
