@@ -1,0 +1,28 @@
+// Writes ten numbered orders a second to the topic `orders`.
+import { setTimeout as sleep } from "node:timers/promises";
+import { Kafka, logLevel, Partitioners } from "kafkajs";
+
+const { KAFKA_BOOTSTRAP_SERVERS = "localhost:9092", SECONDS = "20", ACKS = "-1" } = process.env;
+const kafka = new Kafka({ clientId: "shop", brokers: KAFKA_BOOTSTRAP_SERVERS.split(","), logLevel: logLevel.NOTHING });
+const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartitioner });
+await producer.connect();
+
+async function send(number) {
+  // Without a timestamp, kafkajs takes a new one for each try. Then no broker can tell that a retry is the same record.
+  const message = { key: `customer-${number % 5}`, value: `order ${number}`, timestamp: String(Date.now()) };
+  try {
+    await producer.send({ topic: "orders", acks: Number(ACKS), messages: [message] });
+    console.log(`sent ${message.value}`);
+  } catch (error) {
+    console.log(`failed ${message.value}: ${error.message}`);
+  }
+}
+
+// As in a web shop, the next order does not wait for the answer to the last one.
+const sends = [];
+for (let number = 1; number <= Number(SECONDS) * 10; number++) {
+  sends.push(send(number));
+  await sleep(100);
+}
+await Promise.all(sends);
+await producer.disconnect();
