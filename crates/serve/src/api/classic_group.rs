@@ -1,0 +1,134 @@
+//! JoinGroup, SyncGroup, Heartbeat and LeaveGroup.
+
+use super::consumer_protocol::{assignment, assignment_bytes, subscription, subscription_bytes};
+use super::context::{micros, shared, text};
+use super::{Call, Context};
+use kafka_protocol::messages::join_group_response::JoinGroupResponseMember;
+use kafka_protocol::messages::leave_group_request::MemberIdentity;
+use kafka_protocol::messages::leave_group_response::MemberResponse;
+use kafka_protocol::messages::{
+    HeartbeatRequest, HeartbeatResponse, JoinGroupRequest, JoinGroupResponse, LeaveGroupRequest, LeaveGroupResponse,
+    SyncGroupRequest, SyncGroupResponse,
+};
+use partitura_engine::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode};
+use partitura_engine::wire::{self, ExternalRequest, GroupProtocol, MemberAssignment};
+
+pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> Call<JoinGroupResponse> {
+    let is_consumer = request.protocol_type == *CONSUMER_PROTOCOL_TYPE;
+    let protocols = request.protocols.iter().map(|protocol| GroupProtocol {
+        name: shared(&protocol.name),
+        metadata: subscription(&protocol.metadata, is_consumer, cx),
+    });
+    let join = wire::JoinGroupRequest {
+        group: shared(&request.group_id),
+        member: shared(&request.member_id),
+        session_timeout_us: micros(request.session_timeout_ms),
+        rebalance_timeout_us: micros(if cx.version == 0 {
+            request.session_timeout_ms
+        } else {
+            request.rebalance_timeout_ms
+        }),
+        instance: request.group_instance_id.as_deref().map(shared),
+        protocols: protocols.collect(),
+        client_id: cx.state.client_id.clone(),
+        protocol_type: shared(&request.protocol_type),
+        requires_known_member_id: cx.version >= 4,
+    };
+    Call::new(
+        [ExternalRequest::JoinGroup(Box::new(join))],
+        move |mut responses, cx| {
+            let joined = next!(responses, JoinGroup);
+            let response = JoinGroupResponse::default()
+                .with_error_code(joined.error as i16)
+                .with_member_id(text(&joined.member));
+            let Some(protocol) = &joined.protocol else {
+                return Ok(response.with_protocol_name((cx.version < 7).then(Default::default)));
+            };
+            let response = response
+                .with_generation_id(joined.generation.cast_signed())
+                .with_protocol_type(Some(request.protocol_type))
+                .with_protocol_name(Some(text(protocol)));
+            // An older static leader cannot skip the assignment, so it must not learn that it leads (KIP-814).
+            if joined.skip_assignment && cx.version < 9 {
+                return Ok(response);
+            }
+            let members = joined.members.iter().map(|member| {
+                JoinGroupResponseMember::default()
+                    .with_member_id(text(&member.member))
+                    .with_group_instance_id(member.instance.as_deref().map(text))
+                    .with_metadata(subscription_bytes(&member.metadata, cx))
+            });
+            Ok(response
+                .with_leader(text(&joined.leader))
+                .with_skip_assignment(joined.skip_assignment)
+                .with_members(members.collect()))
+        },
+    )
+}
+
+pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> Call<SyncGroupResponse> {
+    let assignments = request.assignments.iter().map(|own| MemberAssignment {
+        member: shared(&own.member_id),
+        assignment: assignment(&own.assignment, cx),
+    });
+    let sync = wire::SyncGroupRequest {
+        group: shared(&request.group_id),
+        member: shared(&request.member_id),
+        instance: request.group_instance_id.as_deref().map(shared),
+        generation: request.generation_id.cast_unsigned(),
+        assignments: assignments.collect(),
+    };
+    Call::new([ExternalRequest::SyncGroup(sync)], move |mut responses, cx| {
+        let (synced, response) = (next!(responses, SyncGroup), SyncGroupResponse::default());
+        Ok(match synced.error {
+            ErrorCode::None => response
+                .with_protocol_type(request.protocol_type)
+                .with_protocol_name(request.protocol_name)
+                .with_assignment(assignment_bytes(&synced.assignment, cx)),
+            error => response.with_error_code(error as i16),
+        })
+    })
+}
+
+pub(super) fn heartbeat(request: HeartbeatRequest, _: &mut Context) -> Call<HeartbeatResponse> {
+    let heartbeat = wire::HeartbeatRequest {
+        group: shared(&request.group_id),
+        member: shared(&request.member_id),
+        instance: request.group_instance_id.map(|id| shared(&id)),
+        generation: request.generation_id.cast_unsigned(),
+    };
+    Call::new([ExternalRequest::Heartbeat(heartbeat)], |mut responses, _| {
+        Ok(HeartbeatResponse::default().with_error_code(next!(responses, Heartbeat) as i16))
+    })
+}
+
+pub(super) fn leave(request: LeaveGroupRequest, cx: &mut Context) -> Call<LeaveGroupResponse> {
+    let members = if cx.version < 3 {
+        vec![MemberIdentity::default().with_member_id(request.member_id)]
+    } else {
+        request.members
+    };
+    let leave = |member: &MemberIdentity| {
+        ExternalRequest::LeaveGroup(wire::LeaveGroupRequest {
+            group: shared(&request.group_id),
+            member: shared(&member.member_id),
+            instance: member.group_instance_id.as_deref().map(shared),
+        })
+    };
+    Call::new(Vec::from_iter(members.iter().map(leave)), move |mut responses, cx| {
+        let mut response = LeaveGroupResponse::default();
+        for member in members {
+            let error = next!(responses, LeaveGroup);
+            if cx.version < 3 || error.is_retriable() {
+                return Ok(LeaveGroupResponse::default().with_error_code(error as i16));
+            }
+            response.members.push(
+                MemberResponse::default()
+                    .with_member_id(member.member_id)
+                    .with_group_instance_id(member.group_instance_id)
+                    .with_error_code(error as i16),
+            );
+        }
+        Ok(response)
+    })
+}

@@ -1,0 +1,131 @@
+//! ConsumerGroupHeartbeat (KIP-848).
+
+use super::context::{by_topic, micros, shared, text};
+use super::{Call, Context};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::consumer_group_heartbeat_response::{Assignment, TopicPartitions};
+use kafka_protocol::messages::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse};
+use partitura_engine::base::{ErrorCode, ServerAssignor, TopicId};
+use partitura_engine::server::coordinator::is_internal_topic;
+use partitura_engine::wire::{self, ExternalRequest};
+use regex::{Regex, RegexBuilder};
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+/// The most members on one connection. A client has one.
+const MOST_MEMBERS: usize = 100;
+
+/// The subscriptions of a connection's members, by member id. A member names its topics once, and the coordinator knows
+/// topics by id. So each heartbeat translates the names again, because a topic may have been created since.
+#[derive(Debug, Default)]
+pub(super) struct Subscriptions(BTreeMap<String, Subscribed>);
+
+#[derive(Debug, Default)]
+struct Subscribed {
+    names: BTreeSet<String>,
+    pattern: Option<Regex>,
+    told: Arc<[TopicId]>,
+}
+
+/// The subscribed topics, if the coordinator has to learn them.
+fn subscription(
+    request: &ConsumerGroupHeartbeatRequest,
+    cx: &mut Context,
+) -> Result<Option<Arc<[TopicId]>>, regex::Error> {
+    let (all, member) = (&mut cx.state.subscriptions.0, request.member_id.as_str());
+    let is_said = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
+    if request.member_epoch < 0 || !(is_said || all.contains_key(member)) {
+        all.remove(member);
+        return Ok(None);
+    }
+    if all.len() >= MOST_MEMBERS && !all.contains_key(member) {
+        all.pop_first();
+    }
+    let own = all.entry(member.to_owned()).or_default();
+    if let Some(names) = &request.subscribed_topic_names {
+        own.names = names.iter().map(|name| name.to_string()).collect();
+    }
+    if let Some(pattern) = &request.subscribed_topic_regex {
+        let whole = || {
+            RegexBuilder::new(&format!("^(?:{pattern})$"))
+                .size_limit(1 << 20)
+                .build()
+        };
+        own.pattern = (!pattern.is_empty()).then(whole).transpose()?;
+    }
+    let fits =
+        |name: &str| own.pattern.as_ref().is_some_and(|pattern| pattern.is_match(name)) && !is_internal_topic(name);
+    let topics = cx
+        .world
+        .metadata()
+        .topics
+        .iter()
+        .filter(|(_, topic)| own.names.contains(&*topic.name) || fits(&topic.name));
+    let ids: Arc<[TopicId]> = topics.map(|(id, _)| *id).collect();
+    let has_changed = std::mem::replace(&mut own.told, ids.clone()) != ids;
+    Ok((is_said || has_changed).then_some(ids))
+}
+
+pub(super) fn heartbeat(
+    request: ConsumerGroupHeartbeatRequest,
+    cx: &mut Context,
+) -> Call<ConsumerGroupHeartbeatResponse> {
+    let refused = |error: ResponseError, message: String| {
+        Call::answered(
+            ConsumerGroupHeartbeatResponse::default()
+                .with_error_code(error.code())
+                .with_error_message(Some(message.into())),
+        )
+    };
+    let subscription = match subscription(&request, cx) {
+        Ok(subscription) => subscription,
+        Err(error) => {
+            return refused(
+                ResponseError::InvalidRegularExpression,
+                error.to_string().chars().take(1_000).collect(),
+            );
+        }
+    };
+    let named = |name: &str| ServerAssignor::ALL.into_iter().find(|assignor| assignor.name() == name);
+    let assignor = request.server_assignor.as_deref().map(named);
+    if assignor == Some(None) {
+        return refused(
+            ResponseError::UnsupportedAssignor,
+            "The assignors are uniform and range.".to_owned(),
+        );
+    }
+    let owned = request
+        .topic_partitions
+        .map(|topics| cx.partitions(topics.iter().map(|own| (cx.topic_with(own.topic_id), &own.partitions))));
+    let heartbeat = wire::ConsumerGroupHeartbeatRequest {
+        group: shared(&request.group_id),
+        member: shared(&request.member_id),
+        member_epoch: request.member_epoch,
+        instance_id: request.instance_id.as_deref().map(shared),
+        rebalance_timeout_us: (request.rebalance_timeout_ms >= 0).then(|| micros(request.rebalance_timeout_ms)),
+        subscription,
+        assignor: assignor.flatten(),
+        owned: owned.map(Into::into),
+    };
+    Call::new(
+        [ExternalRequest::ConsumerGroupHeartbeat(Box::new(heartbeat))],
+        |mut responses, cx| {
+            let beat = next!(responses, ConsumerGroupHeartbeat);
+            let assignment = beat.assignment.map(|partitions| {
+                let topics = by_topic(&partitions).into_iter();
+                let topics = topics.map(|(topic, indexes)| {
+                    TopicPartitions::default()
+                        .with_topic_id(cx.uuid(topic))
+                        .with_partitions(indexes)
+                });
+                Assignment::default().with_topic_partitions(topics.collect())
+            });
+            Ok(ConsumerGroupHeartbeatResponse::default()
+                .with_error_code(beat.error as i16)
+                .with_member_id((beat.error == ErrorCode::None).then(|| text(&beat.member)))
+                .with_member_epoch(beat.member_epoch)
+                .with_heartbeat_interval_ms((beat.heartbeat_interval_us / 1_000) as i32)
+                .with_assignment(assignment))
+        },
+    )
+}

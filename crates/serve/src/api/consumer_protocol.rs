@@ -1,0 +1,93 @@
+//! The subscriptions and assignments of a classic group (`ConsumerProtocol`). Real members get each other's bytes
+//! unchanged. The engine reads only what they say about topics and partitions.
+
+use super::Context;
+use super::context::{by_topic, optional, or_minus_one};
+use crate::gateway::guard;
+use bytes::{Buf, Bytes};
+use kafka_protocol::messages::{
+    ConsumerProtocolAssignment, ConsumerProtocolSubscription, consumer_protocol_assignment,
+    consumer_protocol_subscription,
+};
+use kafka_protocol::protocol::{Decodable, Encodable};
+use partitura_engine::base::{Assignment, Subscription};
+
+/// A later version only adds fields at the end.
+const VERSION: i16 = 3;
+
+/// Bytes of another form say nothing.
+fn read<M: Decodable + Default>(bytes: &Bytes) -> M {
+    let mut bytes = bytes.clone();
+    let version = bytes.try_get_i16().ok();
+    version
+        .and_then(|version| guard::decode(&mut bytes, version.min(VERSION), false).ok())
+        .unwrap_or_default()
+}
+
+fn write(message: &impl Encodable) -> Bytes {
+    let mut bytes = VERSION.to_be_bytes().to_vec();
+    message
+        .encode(&mut bytes, VERSION)
+        .map_or_else(|_| Bytes::new(), |()| bytes.into())
+}
+
+pub(super) fn subscription(bytes: &Bytes, is_consumer: bool, cx: &Context) -> Subscription {
+    let said: ConsumerProtocolSubscription = if is_consumer { read(bytes) } else { Default::default() };
+    Subscription {
+        topics: said.topics.iter().filter_map(|name| cx.topic(name)).collect(),
+        owned: cx
+            .partitions(
+                said.owned_partitions
+                    .iter()
+                    .map(|own| (cx.topic(&own.topic), &own.partitions)),
+            )
+            .into(),
+        generation: optional(said.generation_id),
+        bytes: Some(bytes[..].into()),
+    }
+}
+
+pub(super) fn assignment(bytes: &Bytes, cx: &Context) -> Assignment {
+    let said: ConsumerProtocolAssignment = read(bytes);
+    Assignment {
+        partitions: cx
+            .partitions(
+                said.assigned_partitions
+                    .iter()
+                    .map(|own| (cx.topic(&own.topic), &own.partitions)),
+            )
+            .into(),
+        bytes: Some(bytes[..].into()),
+    }
+}
+
+/// A simulated member has no bytes, so they are made for it.
+pub(super) fn subscription_bytes(subscription: &Subscription, cx: &Context) -> Bytes {
+    if let Some(bytes) = &subscription.bytes {
+        return Bytes::copy_from_slice(bytes);
+    }
+    let owned = by_topic(&subscription.owned).into_iter().map(|(topic, indexes)| {
+        consumer_protocol_subscription::TopicPartition::default()
+            .with_topic(cx.topic_name(topic))
+            .with_partitions(indexes)
+    });
+    let topics = subscription.topics.iter().map(|topic| cx.topic_name(*topic).0);
+    write(
+        &ConsumerProtocolSubscription::default()
+            .with_topics(topics.collect())
+            .with_owned_partitions(owned.collect())
+            .with_generation_id(or_minus_one(subscription.generation)),
+    )
+}
+
+pub(super) fn assignment_bytes(assignment: &Assignment, cx: &Context) -> Bytes {
+    if let Some(bytes) = &assignment.bytes {
+        return Bytes::copy_from_slice(bytes);
+    }
+    let assigned = by_topic(&assignment.partitions).into_iter().map(|(topic, indexes)| {
+        consumer_protocol_assignment::TopicPartition::default()
+            .with_topic(cx.topic_name(topic))
+            .with_partitions(indexes)
+    });
+    write(&ConsumerProtocolAssignment::default().with_assigned_partitions(assigned.collect()))
+}

@@ -1,0 +1,184 @@
+//! ListGroups, DescribeGroups, ConsumerGroupDescribe and DeleteGroups.
+
+use super::consumer_protocol::{assignment_bytes, subscription_bytes};
+use super::context::{by_topic, shared, text};
+use super::{Call, Context};
+use kafka_protocol::messages::consumer_group_describe_response as consumer;
+use kafka_protocol::messages::delete_groups_response::DeletableGroupResult;
+use kafka_protocol::messages::describe_groups_response::{DescribedGroup, DescribedGroupMember};
+use kafka_protocol::messages::list_groups_response::ListedGroup;
+use kafka_protocol::messages::{
+    ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse, DeleteGroupsRequest, DeleteGroupsResponse,
+    DescribeGroupsRequest, DescribeGroupsResponse, GroupId, ListGroupsRequest, ListGroupsResponse,
+};
+use kafka_protocol::protocol::StrBytes;
+use partitura_engine::base::{ErrorCode, NodeId, PartitionId};
+use partitura_engine::wire::{ExternalRequest, GroupDescription, MemberDescription};
+
+/// The brokers know no addresses of clients.
+const CLIENT_HOST: &str = "/127.0.0.1";
+
+pub(super) fn list(request: ListGroupsRequest, _: &mut Context) -> Call<ListGroupsResponse> {
+    Call::new([ExternalRequest::ListGroups], move |mut responses, _| {
+        let passes = |filter: &[StrBytes], value: &str| {
+            filter.is_empty() || filter.iter().any(|one| one.eq_ignore_ascii_case(value))
+        };
+        let groups = next!(responses, ListGroups).into_iter().filter_map(|group| {
+            let kind = group.assignment_epoch.map_or("classic", |_| "consumer");
+            (passes(&request.states_filter, group.state) && passes(&request.types_filter, kind)).then(|| {
+                ListedGroup::default()
+                    .with_group_id(text(&group.group).into())
+                    .with_protocol_type(text(&group.protocol_type))
+                    .with_group_state(group.state.into())
+                    .with_group_type(kind.into())
+            })
+        });
+        Ok(ListGroupsResponse::default().with_groups(groups.collect()))
+    })
+}
+
+fn describing(groups: &[GroupId]) -> Vec<ExternalRequest> {
+    groups
+        .iter()
+        .map(|id| ExternalRequest::DescribeGroups(shared(id)))
+        .collect()
+}
+
+/// Each of the two requests finds only the groups of its own protocol.
+fn of_protocol(
+    found: Result<Box<GroupDescription>, ErrorCode>,
+    is_classic: bool,
+) -> Result<Box<GroupDescription>, ErrorCode> {
+    found.and_then(|group| {
+        (group.assignment_epoch.is_none() == is_classic)
+            .then_some(group)
+            .ok_or(ErrorCode::GroupIdNotFound)
+    })
+}
+
+fn client_id(member: &MemberDescription, cx: &Context) -> StrBytes {
+    match member.node {
+        NodeId::External(number) => text(cx.world.dictionary().client_id(number)),
+        simulated => simulated.to_string().into(),
+    }
+}
+
+pub(super) fn describe_classic(request: DescribeGroupsRequest, _: &mut Context) -> Call<DescribeGroupsResponse> {
+    Call::new(describing(&request.groups), move |mut responses, cx| {
+        let mut response = DescribeGroupsResponse::default();
+        for id in request.groups {
+            let message = format!("Group {} not found.", id.as_str());
+            let described = DescribedGroup::default().with_group_id(id);
+            response
+                .groups
+                .push(match of_protocol(next!(responses, DescribeGroups), true) {
+                    Ok(group) => classic(&group, described, cx),
+                    // The error came with version 6 (KIP-1043).
+                    Err(ErrorCode::GroupIdNotFound) if cx.version < 6 => described.with_group_state("Dead".into()),
+                    Err(error @ ErrorCode::GroupIdNotFound) => described
+                        .with_error_code(error as i16)
+                        .with_error_message(Some(message.into())),
+                    Err(error) => described.with_error_code(error as i16),
+                });
+        }
+        Ok(response)
+    })
+}
+
+/// Only a stable group shows its assignor and its assignments.
+fn classic(group: &GroupDescription, mut described: DescribedGroup, cx: &Context) -> DescribedGroup {
+    let assignor = group.assignor.as_deref().filter(|_| group.state == "Stable");
+    for member in &group.members {
+        let mut own = DescribedGroupMember::default()
+            .with_member_id(text(&member.member))
+            .with_group_instance_id(member.instance.as_deref().map(text));
+        if let Some(subscription) = member.subscription.as_ref().filter(|_| assignor.is_some()) {
+            (own.member_metadata, own.member_assignment) = (
+                subscription_bytes(subscription, cx),
+                assignment_bytes(&member.assignment, cx),
+            );
+        }
+        described.members.push(
+            own.with_client_id(client_id(member, cx))
+                .with_client_host(CLIENT_HOST.into()),
+        );
+    }
+    described
+        .with_group_state(group.state.into())
+        .with_protocol_type(text(&group.protocol_type))
+        .with_protocol_data(text(assignor.unwrap_or_default()))
+}
+
+pub(super) fn describe_consumer(
+    request: ConsumerGroupDescribeRequest,
+    _: &mut Context,
+) -> Call<ConsumerGroupDescribeResponse> {
+    Call::new(describing(&request.group_ids), move |mut responses, cx| {
+        let mut response = ConsumerGroupDescribeResponse::default();
+        for id in request.group_ids {
+            let described = consumer::DescribedGroup::default().with_group_id(id);
+            response
+                .groups
+                .push(match of_protocol(next!(responses, DescribeGroups), false) {
+                    Err(error) => described.with_error_code(error as i16),
+                    Ok(group) => described
+                        .with_group_state(group.state.into())
+                        .with_group_epoch(group.generation.cast_signed())
+                        .with_assignment_epoch(group.assignment_epoch.unwrap_or(0))
+                        .with_assignor_name(text(group.assignor.as_deref().unwrap_or_default()))
+                        .with_members(group.members.iter().map(|member| consumer_member(member, cx)).collect()),
+                });
+        }
+        Ok(response)
+    })
+}
+
+fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member {
+    let assignment = |partitions: &[PartitionId]| {
+        let topics = by_topic(partitions).into_iter().map(|(topic, indexes)| {
+            consumer::TopicPartitions::default()
+                .with_topic_id(cx.uuid(topic))
+                .with_topic_name(cx.topic_name(topic))
+                .with_partitions(indexes)
+        });
+        consumer::Assignment::default().with_topic_partitions(topics.collect())
+    };
+    let (epoch, target) = member.target.clone().unwrap_or_default();
+    let topics = member
+        .subscription
+        .iter()
+        .flat_map(|subscription| subscription.topics.iter());
+    consumer::Member::default()
+        .with_member_id(text(&member.member))
+        .with_instance_id(member.instance.as_deref().map(text))
+        .with_member_epoch(epoch)
+        .with_client_id(client_id(member, cx))
+        .with_client_host(CLIENT_HOST.into())
+        .with_subscribed_topic_names(topics.map(|topic| cx.topic_name(*topic)).collect())
+        .with_assignment(assignment(&member.assignment.partitions))
+        .with_target_assignment(assignment(&target))
+        .with_member_type(1)
+}
+
+pub(super) fn delete(request: DeleteGroupsRequest, _: &mut Context) -> Call<DeleteGroupsResponse> {
+    let deletions = Vec::from_iter(
+        request
+            .groups_names
+            .iter()
+            .map(|id| ExternalRequest::DeleteGroups(shared(id))),
+    );
+    Call::new(deletions, move |mut responses, _| {
+        let result = |id| {
+            Ok(DeletableGroupResult::default()
+                .with_group_id(id)
+                .with_error_code(next!(responses, DeleteGroups) as i16))
+        };
+        Ok(DeleteGroupsResponse::default().with_results(
+            request
+                .groups_names
+                .into_iter()
+                .map(result)
+                .collect::<Result<_, String>>()?,
+        ))
+    })
+}

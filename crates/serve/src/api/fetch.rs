@@ -1,0 +1,208 @@
+//! Fetch, ListOffsets and OffsetForLeaderEpoch.
+
+use super::context::{code, micros, optional, or_minus_one, shared};
+use super::{Call, Context};
+use crate::ServeLimits;
+use crate::records::write_entry;
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::fetch_response::{
+    AbortedTransaction, EpochEndOffset, FetchableTopicResponse, PartitionData,
+};
+use kafka_protocol::messages::list_offsets_response::{ListOffsetsPartitionResponse, ListOffsetsTopicResponse};
+use kafka_protocol::messages::offset_for_leader_epoch_response::{self as epochs, OffsetForLeaderTopicResult};
+use kafka_protocol::messages::{
+    FetchRequest, FetchResponse, ListOffsetsRequest, ListOffsetsResponse, OffsetForLeaderEpochRequest,
+    OffsetForLeaderEpochResponse,
+};
+use partitura_engine::base::{ErrorCode, Offset};
+use partitura_engine::log::timestamp_since;
+use partitura_engine::wire::{
+    self, EpochQuery, ExternalRequest, FetchedPartition, IsolationLevel, OffsetSpec, ServedBy,
+};
+
+fn isolation(level: i8) -> IsolationLevel {
+    if level == 1 {
+        IsolationLevel::ReadCommitted
+    } else {
+        IsolationLevel::ReadUncommitted
+    }
+}
+
+/// The broker opens no fetch session, so clients send all their partitions each time (KIP-227).
+pub(super) fn fetch(request: FetchRequest, cx: &mut Context) -> Call<FetchResponse> {
+    if request.session_id != 0 && request.session_epoch > 0 {
+        return Call::answered(FetchResponse::default().with_error_code(ResponseError::FetchSessionIdNotFound.code()));
+    }
+    let (has_ids, bytes) = (cx.version >= 13, |bytes: i32| optional(bytes).unwrap_or(0));
+    let mut partitions = Vec::new();
+    for topic in &request.topics {
+        let id = if has_ids {
+            cx.topic_with(topic.topic_id)
+        } else {
+            cx.topic(&topic.topic)
+        };
+        partitions.extend(topic.partitions.iter().map(|wanted| wire::FetchPartition {
+            partition: cx.partition(id, wanted.partition),
+            // A negative offset is out of range, too.
+            fetch_offset: wanted.fetch_offset.try_into().unwrap_or(Offset::MAX / 2),
+            current_leader_epoch: optional(wanted.current_leader_epoch),
+            last_fetched_epoch: optional(wanted.last_fetched_epoch),
+            log_start: 0,
+            max_bytes: bytes(wanted.partition_max_bytes),
+            is_idle: false,
+        }));
+    }
+    let fetch = wire::FetchRequest {
+        replica: None,
+        rack: Some(shared(&request.rack_id)).filter(|rack| !rack.is_empty()),
+        isolation: isolation(request.isolation_level),
+        max_wait_us: micros(request.max_wait_ms),
+        min_bytes: bytes(request.min_bytes),
+        max_bytes: bytes(request.max_bytes).min(ServeLimits::FETCH_BYTES),
+        partitions,
+    };
+    Call::new([ExternalRequest::Fetch(fetch)], move |mut responses, cx| {
+        let fetched = next!(responses, Fetch);
+        let mut response =
+            FetchResponse::default().with_throttle_time_ms(fetched.throttle_ms.try_into().unwrap_or(i32::MAX));
+        let mut results = fetched.partitions.iter();
+        for topic in request.topics.into_iter().filter(|_| !fetched.partitions.is_empty()) {
+            let is_gone = has_ids
+                && cx
+                    .topic_with(topic.topic_id)
+                    .is_none_or(|id| cx.world.metadata().is_deleted(id));
+            let own = topic.partitions.iter().zip(&mut results);
+            let own = own.map(|(wanted, fetched)| {
+                Ok(partition_data(fetched, is_gone, cx)?.with_partition_index(wanted.partition))
+            });
+            let partitions = own.collect::<Result<_, String>>()?;
+            response.responses.push(
+                FetchableTopicResponse::default()
+                    .with_topic(topic.topic)
+                    .with_topic_id(topic.topic_id)
+                    .with_partitions(partitions),
+            );
+        }
+        Ok(response)
+    })
+}
+
+fn partition_data(fetched: &FetchedPartition, is_gone: bool, cx: &mut Context) -> Result<PartitionData, String> {
+    let mut data = PartitionData::default().with_high_watermark(-1);
+    data.error_code = match fetched.error {
+        ErrorCode::UnknownTopicOrPartition if is_gone => ResponseError::UnknownTopicId.code(),
+        // Reading from a follower came with version 11 (KIP-392).
+        ErrorCode::None | ErrorCode::OffsetOutOfRange if fetched.served_by == ServedBy::Follower && cx.version < 11 => {
+            ErrorCode::NotLeaderOrFollower as i16
+        }
+        error => error as i16,
+    };
+    if data.error_code != 0 {
+        return Ok(data);
+    }
+    let mut records = Vec::new();
+    for entry in &fetched.entries {
+        write_entry(entry, cx.world, &mut cx.storage.payloads, &mut records)?;
+    }
+    if let Some(end) = fetched.diverging {
+        data.diverging_epoch = EpochEndOffset::default()
+            .with_epoch(end.epoch.cast_signed())
+            .with_end_offset(end.end_offset.cast_signed());
+    }
+    if let ServedBy::PreferredReplica(broker) = fetched.served_by {
+        data.preferred_read_replica = cx.node_id(broker);
+    }
+    let aborted = fetched.aborted.iter().map(|aborted| {
+        AbortedTransaction::default()
+            .with_producer_id(aborted.producer_id.cast_signed().into())
+            .with_first_offset(aborted.first_offset.cast_signed())
+    });
+    Ok(data
+        .with_high_watermark(fetched.high_watermark.cast_signed())
+        .with_last_stable_offset(fetched.last_stable.cast_signed())
+        .with_log_start_offset(fetched.log_start.cast_signed())
+        .with_aborted_transactions(Some(aborted.collect()))
+        .with_records(Some(records.into())))
+}
+
+pub(super) fn list_offsets(request: ListOffsetsRequest, cx: &mut Context) -> Call<ListOffsetsResponse> {
+    let mut partitions = Vec::new();
+    for topic in &request.topics {
+        let id = cx.topic(&topic.name);
+        partitions.extend(topic.partitions.iter().map(|wanted| wire::ListOffsetsPartition {
+            partition: cx.partition(id, wanted.partition_index),
+            current_leader_epoch: optional(wanted.current_leader_epoch),
+            spec: match wanted.timestamp {
+                -1 => OffsetSpec::Latest,
+                // -4 is the earliest local offset. No record is in tiered storage, so the others find none.
+                -2 | -4 => OffsetSpec::Earliest,
+                -3 => OffsetSpec::MaxTimestamp,
+                ..0 => OffsetSpec::Since(i64::MAX),
+                millis => OffsetSpec::Since(timestamp_since(cx.world.setup().start_ms, millis)),
+            },
+        }));
+    }
+    let list = wire::ListOffsetsRequest {
+        isolation: isolation(request.isolation_level),
+        partitions,
+    };
+    Call::new([ExternalRequest::ListOffsets(list)], move |mut responses, cx| {
+        let mut results = next!(responses, ListOffsets).partitions.into_iter();
+        let topics = request.topics.into_iter().map(|topic| {
+            let partitions = topic.partitions.iter().zip(&mut results).map(|(wanted, listed)| {
+                ListOffsetsPartitionResponse::default()
+                    .with_partition_index(wanted.partition_index)
+                    .with_error_code(match listed.error {
+                        ErrorCode::OffsetNotAvailable if cx.version < 5 => ErrorCode::LeaderNotAvailable as i16,
+                        error => error as i16,
+                    })
+                    .with_offset(if listed.error == ErrorCode::None {
+                        listed.offset.cast_signed()
+                    } else {
+                        -1
+                    })
+                    .with_timestamp(cx.millis(listed.timestamp))
+                    .with_leader_epoch(or_minus_one(listed.leader_epoch.filter(|_| cx.version >= 4)))
+            });
+            ListOffsetsTopicResponse::default()
+                .with_partitions(partitions.collect())
+                .with_name(topic.name)
+        });
+        Ok(ListOffsetsResponse::default().with_topics(topics.collect()))
+    })
+}
+
+pub(super) fn offset_for_leader_epoch(
+    request: OffsetForLeaderEpochRequest,
+    cx: &mut Context,
+) -> Call<OffsetForLeaderEpochResponse> {
+    let mut queries = Vec::new();
+    for topic in &request.topics {
+        let id = cx.topic(&topic.topic);
+        queries.extend(topic.partitions.iter().map(|wanted| EpochQuery {
+            partition: cx.partition(id, wanted.partition),
+            current_leader_epoch: optional(wanted.current_leader_epoch),
+            leader_epoch: optional(wanted.leader_epoch),
+        }));
+    }
+    Call::new(
+        [ExternalRequest::OffsetForLeaderEpoch(queries)],
+        move |mut responses, _| {
+            let mut results = next!(responses, OffsetForLeaderEpoch).into_iter();
+            let topics = request.topics.into_iter().map(|topic| {
+                let partitions = topic.partitions.iter().zip(&mut results).map(|(wanted, answer)| {
+                    let end = answer.ok().flatten();
+                    epochs::EpochEndOffset::default()
+                        .with_partition(wanted.partition)
+                        .with_error_code(code(&answer))
+                        .with_leader_epoch(or_minus_one(end.map(|end| end.epoch)))
+                        .with_end_offset(end.map_or(-1, |end| end.end_offset.cast_signed()))
+                });
+                OffsetForLeaderTopicResult::default()
+                    .with_partitions(partitions.collect())
+                    .with_topic(topic.topic)
+            });
+            Ok(OffsetForLeaderEpochResponse::default().with_topics(topics.collect()))
+        },
+    )
+}

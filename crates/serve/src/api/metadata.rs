@@ -1,0 +1,240 @@
+//! Metadata, DescribeCluster, DescribeTopicPartitions and FindCoordinator.
+
+use super::context::{shared, text};
+use super::{Call, Context};
+use base64::Engine as _;
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::describe_cluster_response::DescribeClusterBroker;
+use kafka_protocol::messages::describe_topic_partitions_response::{
+    DescribeTopicPartitionsResponsePartition, DescribeTopicPartitionsResponseTopic,
+};
+use kafka_protocol::messages::find_coordinator_response::Coordinator;
+use kafka_protocol::messages::metadata_request::MetadataRequestTopic;
+use kafka_protocol::messages::metadata_response::{
+    MetadataResponseBroker, MetadataResponsePartition, MetadataResponseTopic,
+};
+use kafka_protocol::messages::{
+    self, DescribeClusterRequest, DescribeClusterResponse, DescribeTopicPartitionsRequest,
+    DescribeTopicPartitionsResponse, FindCoordinatorRequest, FindCoordinatorResponse, MetadataRequest,
+    MetadataResponse, TopicName,
+};
+use kafka_protocol::protocol::StrBytes;
+use partitura_engine::base::{BrokerId, ErrorCode, TopicId};
+use partitura_engine::server::coordinator::is_internal_topic;
+use partitura_engine::wire::{ExternalRequest, MetadataImage, PartitionState, ResponseBody, check_topic_name};
+use std::collections::BTreeSet;
+
+pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<MetadataResponse> {
+    // In version 0, an empty list asks for all topics.
+    let mut wanted = request.topics.filter(|topics| cx.version > 0 || !topics.is_empty());
+    let mut seen = BTreeSet::new();
+    wanted
+        .iter_mut()
+        .for_each(|topics| topics.retain(|topic| seen.insert((topic.name.clone(), topic.topic_id))));
+    let named = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
+    let missing = named.filter(|name| request.allow_auto_topic_creation && cx.topic(name).is_none());
+    let asked = ExternalRequest::TopicMetadata(missing.map(|name| shared(name)).collect());
+    Call::new([asked], move |mut responses, cx| {
+        let image = next!(responses, TopicMetadata);
+        let broker = |id: BrokerId| {
+            let rack = image.brokers.get(&id).and_then(|state| state.rack.as_deref()).map(text);
+            MetadataResponseBroker::default()
+                .with_node_id(cx.node_id(id))
+                .with_host(cx.host())
+                .with_port(cx.port(id))
+                .with_rack(rack)
+        };
+        let topics = match wanted {
+            None => image.topics.keys().map(|id| known_topic(*id, &image, cx)).collect(),
+            Some(topics) => topics
+                .into_iter()
+                .map(|topic| wanted_topic(topic, &image, cx))
+                .collect(),
+        };
+        Ok(MetadataResponse::default()
+            .with_brokers(unfenced(&image).map(broker).collect())
+            .with_cluster_id(Some(cluster_id(cx)))
+            .with_controller_id(controller_id(&image, cx))
+            .with_topics(topics))
+    })
+}
+
+fn unfenced(image: &MetadataImage) -> impl Iterator<Item = BrokerId> {
+    image
+        .brokers
+        .iter()
+        .filter(|(_, state)| !state.fenced)
+        .map(|(id, _)| *id)
+}
+
+/// Clients cannot reach a KRaft controller, so they get a broker that forwards to it. Kafka picks any.
+fn controller_id(image: &MetadataImage, cx: &Context) -> messages::BrokerId {
+    let broker = unfenced(image).min_by_key(|id| *id != cx.state.endpoint.broker);
+    broker.map_or((-1).into(), |id| cx.node_id(id))
+}
+
+fn cluster_id(cx: &Context) -> StrBytes {
+    base64::engine::general_purpose::URL_SAFE_NO_PAD
+        .encode(cx.uuid(TopicId(u16::MAX)))
+        .into()
+}
+
+fn missing_topic(name: &str) -> i16 {
+    check_topic_name(name).map_or(ErrorCode::InvalidTopicException, |()| {
+        ErrorCode::UnknownTopicOrPartition
+    }) as i16
+}
+
+fn wanted_topic(wanted: MetadataRequestTopic, image: &MetadataImage, cx: &Context) -> MetadataResponseTopic {
+    let missing = MetadataResponseTopic::default();
+    if !wanted.topic_id.is_nil() {
+        return match cx
+            .topic_with(wanted.topic_id)
+            .filter(|id| image.topics.contains_key(id))
+        {
+            Some(id) => known_topic(id, image, cx),
+            None => missing
+                .with_topic_id(wanted.topic_id)
+                .with_name((cx.version < 12).then(TopicName::default))
+                .with_error_code(ResponseError::UnknownTopicId.code()),
+        };
+    }
+    let name = wanted.name.unwrap_or_default();
+    match image.topic(&name) {
+        Some((id, _)) => known_topic(id, image, cx),
+        None => missing.with_error_code(missing_topic(&name)).with_name(Some(name)),
+    }
+}
+
+fn partition(index: u16, state: &PartitionState, image: &MetadataImage, cx: &Context) -> MetadataResponsePartition {
+    let is_offline = |id: &BrokerId| image.brokers.get(id).is_none_or(|state| state.fenced);
+    let offline: Vec<BrokerId> = state.replicas.iter().copied().filter(is_offline).collect();
+    let leader = state.leader.filter(|id| !is_offline(id));
+    MetadataResponsePartition::default()
+        .with_partition_index(index.into())
+        .with_error_code(leader.map_or(ErrorCode::LeaderNotAvailable as i16, |_| 0))
+        .with_leader_id(leader.map_or((-1).into(), |id| cx.node_id(id)))
+        .with_leader_epoch(state.leader_epoch.cast_signed())
+        .with_replica_nodes(cx.node_ids(&state.replicas))
+        .with_isr_nodes(cx.node_ids(&state.isr))
+        .with_offline_replicas(cx.node_ids(&offline))
+}
+
+fn known_topic(id: TopicId, image: &MetadataImage, cx: &Context) -> MetadataResponseTopic {
+    let name = image.topics.get(&id).map_or("", |topic| &topic.name);
+    MetadataResponseTopic::default()
+        .with_name(Some(text(name).into()))
+        .with_topic_id(cx.uuid(id))
+        .with_is_internal(is_internal_topic(name))
+        .with_partitions(
+            image
+                .partitions_of(id)
+                .map(|(id, state)| partition(id.index, state, image, cx))
+                .collect(),
+        )
+}
+
+/// All partitions come in one response, so it never has a cursor.
+pub(super) fn describe_topic_partitions(
+    request: DescribeTopicPartitionsRequest,
+    _: &mut Context,
+) -> Call<DescribeTopicPartitionsResponse> {
+    Call::from_image(move |image, cx| {
+        let mut names: BTreeSet<&str> = request.topics.iter().map(|topic| topic.name.as_str()).collect();
+        if names.is_empty() {
+            names.extend(image.topics.values().map(|topic| &*topic.name));
+        }
+        let topic = |name: &str| {
+            let topic = DescribeTopicPartitionsResponseTopic::default().with_name(Some(text(name).into()));
+            let Some((id, _)) = image.topic(name) else {
+                return topic.with_error_code(missing_topic(name));
+            };
+            let partitions = image.partitions_of(id).map(|(id, state)| {
+                let plain = partition(id.index, state, image, cx);
+                DescribeTopicPartitionsResponsePartition::default()
+                    .with_partition_index(plain.partition_index)
+                    .with_leader_id(plain.leader_id)
+                    .with_leader_epoch(plain.leader_epoch)
+                    .with_replica_nodes(plain.replica_nodes)
+                    .with_isr_nodes(plain.isr_nodes)
+                    .with_offline_replicas(plain.offline_replicas)
+                    .with_eligible_leader_replicas(Some(cx.node_ids(&state.elr)))
+                    .with_last_known_elr(Some(cx.node_ids(state.last_known_leader.as_slice())))
+            });
+            topic
+                .with_topic_id(cx.uuid(id))
+                .with_is_internal(is_internal_topic(name))
+                .with_partitions(partitions.collect())
+        };
+        DescribeTopicPartitionsResponse::default().with_topics(names.into_iter().map(topic).collect())
+    })
+}
+
+pub(super) fn describe_cluster(request: DescribeClusterRequest, _: &mut Context) -> Call<DescribeClusterResponse> {
+    Call::from_image(move |image, cx| {
+        if request.endpoint_type != 1 {
+            return DescribeClusterResponse::default().with_error_code(ResponseError::MismatchedEndpointType.code());
+        }
+        let listed = image
+            .brokers
+            .iter()
+            .filter(|(_, state)| !state.fenced || request.include_fenced_brokers);
+        let brokers = listed.map(|(id, state)| {
+            let broker = DescribeClusterBroker::default()
+                .with_broker_id(cx.node_id(*id))
+                .with_host(cx.host())
+                .with_port(cx.port(*id));
+            broker
+                .with_rack(state.rack.as_deref().map(text))
+                .with_is_fenced(state.fenced)
+        });
+        DescribeClusterResponse::default()
+            .with_cluster_id(cluster_id(cx))
+            .with_controller_id(controller_id(image, cx))
+            .with_brokers(brokers.collect())
+    })
+}
+
+pub(super) fn find_coordinator(request: FindCoordinatorRequest, cx: &mut Context) -> Call<FindCoordinatorResponse> {
+    let keys = if cx.version < 4 {
+        vec![request.key]
+    } else {
+        request.coordinator_keys
+    };
+    let ask = |key: &StrBytes| match request.key_type {
+        0 => Some(ExternalRequest::FindCoordinator(shared(key))),
+        1 => Some(ExternalRequest::FindTransactionCoordinator(shared(key))),
+        _ => None,
+    };
+    Call::new(Vec::from_iter(keys.iter().filter_map(ask)), move |mut responses, cx| {
+        let mut all = keys.into_iter().map(|key| {
+            let (error, broker) = match responses.next() {
+                Some(ResponseBody::FindCoordinator(found) | ResponseBody::FindTransactionCoordinator(found)) => {
+                    (found.error, found.coordinator)
+                }
+                _ => (ErrorCode::InvalidRequest, None),
+            };
+            let coordinator = Coordinator::default()
+                .with_key(key)
+                .with_error_code(error as i16)
+                .with_error_message(None);
+            match broker {
+                Some(id) => coordinator
+                    .with_node_id(cx.node_id(id))
+                    .with_host(cx.host())
+                    .with_port(cx.port(id)),
+                None => coordinator.with_node_id((-1).into()).with_port(-1),
+            }
+        });
+        let response = FindCoordinatorResponse::default().with_error_message(None);
+        if cx.version >= 4 {
+            return Ok(response.with_coordinators(all.collect()));
+        }
+        let only = all.next().unwrap_or_default();
+        Ok(response
+            .with_error_code(only.error_code)
+            .with_node_id(only.node_id)
+            .with_host(only.host)
+            .with_port(only.port))
+    })
+}

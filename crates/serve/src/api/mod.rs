@@ -1,0 +1,238 @@
+//! Translates each request of Kafka's protocol into requests for a simulated broker, and their responses back.
+
+/// Takes the next response of the broker, which must be of that kind.
+macro_rules! next {
+    ($responses:ident, $api:ident) => {
+        match $responses.next() {
+            Some(partitura_engine::wire::ResponseBody::$api(response)) => response,
+            _ => return Err(concat!("the broker has sent no ", stringify!($api), " response").to_owned()),
+        }
+    };
+}
+
+mod classic_group;
+mod configs;
+mod consumer_group;
+mod consumer_protocol;
+mod context;
+mod describe_groups;
+mod fetch;
+mod metadata;
+mod offsets;
+mod produce;
+mod topics;
+mod transactions;
+
+pub(crate) use context::{ConnectionState, Context};
+
+use crate::ServeLimits;
+use crate::gateway::guard;
+use bytes::{Buf, Bytes};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
+use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse, RequestHeader, ResponseHeader};
+use kafka_protocol::protocol::{Encodable, HeaderVersion, Request};
+use partitura_engine::wire::{ExternalRequest, MetadataImage, ResponseBody};
+use std::ops::RangeInclusive;
+
+/// The broker's responses to the requests of one call, in their order.
+pub(crate) type Responses = std::vec::IntoIter<ResponseBody>;
+/// Makes the response for the client. By default that is its frame.
+pub(crate) type Answer<R = Bytes> = Box<dyn FnOnce(Responses, &mut Context) -> Result<R, String>>;
+
+/// A request of a client, as requests for its broker.
+pub(crate) struct Call<R = Bytes> {
+    pub(crate) requests: Vec<ExternalRequest>,
+    pub(crate) answer: Answer<R>,
+    /// The reason to close the connection after the requests, for a write that has no response to carry its error.
+    pub(crate) then_close: Option<String>,
+}
+
+impl<R> Call<R> {
+    fn new(
+        requests: impl IntoIterator<Item = ExternalRequest>,
+        answer: impl FnOnce(Responses, &mut Context) -> Result<R, String> + 'static,
+    ) -> Self {
+        let mut requests = Vec::from_iter(requests);
+        // Even an answer that needs no broker waits for it, so a silent broker is silent.
+        if requests.is_empty() {
+            requests.push(ExternalRequest::ApiVersions);
+        }
+        Self {
+            requests,
+            answer: Box::new(answer),
+            then_close: None,
+        }
+    }
+
+    /// A call whose response is known already.
+    fn answered(response: R) -> Self
+    where
+        R: 'static,
+    {
+        Self::new([], |_, _| Ok(response))
+    }
+
+    /// A call that the broker's metadata answers.
+    fn from_image(answer: impl FnOnce(&MetadataImage, &Context) -> R + 'static) -> Self {
+        Self::new([ExternalRequest::Metadata], |mut responses, cx| {
+            let image = next!(responses, Metadata);
+            Ok(answer(&image, cx))
+        })
+    }
+}
+
+macro_rules! apis {
+    ($($key:ident $versions:expr => $translate:path,)*) => {
+        /// The requests that the server takes, with their versions.
+        pub fn offered_versions() -> Vec<(ApiKey, RangeInclusive<i16>)> {
+            vec![$((ApiKey::$key, $versions),)*]
+        }
+
+        fn dispatch(key: ApiKey, body: Bytes, correlation_id: i32, cx: &mut Context) -> Option<Result<Call, String>> {
+            match key {
+                $(ApiKey::$key if $versions.contains(&cx.version) => Some(framed($translate, body, correlation_id, cx)),)*
+                _ => None,
+            }
+        }
+    };
+}
+
+apis! {
+    Produce 3..=13 => produce::produce,
+    Fetch 4..=18 => fetch::fetch,
+    ListOffsets 1..=10 => fetch::list_offsets,
+    Metadata 0..=13 => metadata::metadata,
+    OffsetCommit 2..=9 => offsets::commit,
+    OffsetFetch 1..=9 => offsets::fetch,
+    FindCoordinator 0..=6 => metadata::find_coordinator,
+    JoinGroup 0..=9 => classic_group::join,
+    Heartbeat 0..=4 => classic_group::heartbeat,
+    LeaveGroup 0..=5 => classic_group::leave,
+    SyncGroup 0..=5 => classic_group::sync,
+    DescribeGroups 0..=6 => describe_groups::describe_classic,
+    ListGroups 0..=5 => describe_groups::list,
+    ApiVersions 0..=4 => api_versions,
+    CreateTopics 2..=7 => topics::create,
+    DeleteTopics 1..=6 => topics::delete,
+    DeleteRecords 0..=2 => topics::delete_records,
+    InitProducerId 0..=5 => transactions::init_producer_id,
+    OffsetForLeaderEpoch 2..=4 => fetch::offset_for_leader_epoch,
+    AddPartitionsToTxn 0..=3 => transactions::add_partitions,
+    AddOffsetsToTxn 0..=4 => transactions::add_offsets,
+    EndTxn 0..=5 => transactions::end,
+    TxnOffsetCommit 0..=5 => transactions::commit_offsets,
+    DescribeConfigs 1..=4 => configs::describe,
+    AlterConfigs 0..=2 => configs::alter,
+    CreatePartitions 0..=3 => topics::create_partitions,
+    DeleteGroups 0..=2 => describe_groups::delete,
+    ElectLeaders 0..=2 => topics::elect_leaders,
+    IncrementalAlterConfigs 0..=1 => configs::alter_incrementally,
+    AlterPartitionReassignments 0..=0 => topics::reassign,
+    ListPartitionReassignments 0..=0 => topics::list_reassignments,
+    OffsetDelete 0..=0 => offsets::delete,
+    DescribeCluster 0..=2 => metadata::describe_cluster,
+    ConsumerGroupHeartbeat 1..=1 => consumer_group::heartbeat,
+    ConsumerGroupDescribe 0..=1 => describe_groups::describe_consumer,
+    DescribeTopicPartitions 0..=0 => metadata::describe_topic_partitions,
+}
+
+/// Translates a frame without its size.
+///
+/// # Errors
+/// Why the frame is no request that the server takes.
+pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Call, String> {
+    let mut start = frame.get(..8).ok_or("the request is shorter than a header")?;
+    let (number, version, correlation_id) = (start.get_i16(), start.get_i16(), start.get_i32());
+    let key = ApiKey::try_from(number).map_err(|()| format!("Kafka has no request with the key {number}"))?;
+    let header_version = key.request_header_version(version);
+    let header: RequestHeader = guard::decode(&mut frame, header_version, header_version >= 2)
+        .map_err(|why| format!("the header of {key:?} is damaged: {why}"))?;
+    cx.state.note_client_id(header.client_id.as_deref());
+    cx.version = version;
+    match dispatch(key, frame, correlation_id, cx) {
+        Some(call) => call.map_err(|why| format!("{key:?} version {version} is refused: {why}")),
+        // A newer client learns the versions from this answer, and asks again (KIP-511).
+        None if key == ApiKey::ApiVersions => {
+            let response = versions().with_error_code(ResponseError::UnsupportedVersion.code());
+            Ok(Call::answered(frame_of(&response, correlation_id, 0)?))
+        }
+        None => Err(format!("Partitura does not offer {key:?} version {version}")),
+    }
+}
+
+fn framed<Q: Request<Response: 'static>>(
+    translate: fn(Q, &mut Context) -> Call<Q::Response>,
+    mut body: Bytes,
+    correlation_id: i32,
+    cx: &mut Context,
+) -> Result<Call, String> {
+    let version = cx.version;
+    let request = guard::decode(&mut body, version, Q::header_version(version) >= 2)?;
+    let Call {
+        requests,
+        answer,
+        then_close,
+    } = translate(request, cx);
+    if requests.len() > ServeLimits::PARTS_OF_REQUEST {
+        return Err(format!("it has more than {} parts", ServeLimits::PARTS_OF_REQUEST));
+    }
+    let answer = Box::new(move |responses, cx: &mut Context| {
+        cx.version = version;
+        frame_of(&answer(responses, cx)?, correlation_id, version)
+    });
+    Ok(Call {
+        requests,
+        answer,
+        then_close,
+    })
+}
+
+fn frame_of<R: Encodable + HeaderVersion>(response: &R, correlation_id: i32, version: i16) -> Result<Bytes, String> {
+    let mut frame = vec![0; 4];
+    let header = ResponseHeader::default().with_correlation_id(correlation_id);
+    let encoded = header.encode(&mut frame, R::header_version(version));
+    encoded
+        .and_then(|()| response.encode(&mut frame, version))
+        .map_err(|error| format!("{error:#}"))?;
+    let size = frame.len() as u32 - 4;
+    frame[..4].copy_from_slice(&size.to_be_bytes());
+    Ok(frame.into())
+}
+
+fn versions() -> ApiVersionsResponse {
+    let range = |(key, versions): (ApiKey, RangeInclusive<i16>)| {
+        // Older librdkafka compresses only for a broker that names Produce version 0.
+        let least = if key == ApiKey::Produce { 0 } else { *versions.start() };
+        ApiVersion::default()
+            .with_api_key(key as i16)
+            .with_min_version(least)
+            .with_max_version(*versions.end())
+    };
+    ApiVersionsResponse::default().with_api_keys(offered_versions().into_iter().map(range).collect())
+}
+
+fn api_versions(_: ApiVersionsRequest, _: &mut Context) -> Call<ApiVersionsResponse> {
+    Call::new([ExternalRequest::ApiVersions], |mut responses, cx| {
+        let (features, mut response) = (next!(responses, ApiVersions), versions());
+        response.finalized_features_epoch = features.epoch.cast_signed();
+        for (name, level, most) in [
+            ("group.version", 1, 1),
+            ("transaction.version", features.transaction_version.into(), 2),
+        ] {
+            let finalized = FinalizedFeatureKey::default().with_name(name.into());
+            response
+                .finalized_features
+                .push(finalized.with_min_version_level(level).with_max_version_level(level));
+            // Before version 4, a client cannot read a range that begins at 0.
+            if cx.version >= 4 {
+                response.supported_features.push(
+                    SupportedFeatureKey::default()
+                        .with_name(name.into())
+                        .with_max_version(most),
+                );
+            }
+        }
+        Ok(response)
+    })
+}

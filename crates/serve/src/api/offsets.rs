@@ -1,0 +1,222 @@
+//! OffsetCommit, OffsetFetch and OffsetDelete.
+
+use super::context::{UNKNOWN, by_topic, optional, or_minus_one, shared, text};
+use super::{Call, Context};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::offset_commit_response::{OffsetCommitResponsePartition, OffsetCommitResponseTopic};
+use kafka_protocol::messages::offset_delete_response::{OffsetDeleteResponsePartition, OffsetDeleteResponseTopic};
+use kafka_protocol::messages::offset_fetch_response::{
+    OffsetFetchResponseGroup, OffsetFetchResponsePartition, OffsetFetchResponsePartitions, OffsetFetchResponseTopic,
+    OffsetFetchResponseTopics,
+};
+use kafka_protocol::messages::{
+    GroupId, OffsetCommitRequest, OffsetCommitResponse, OffsetDeleteRequest, OffsetDeleteResponse, OffsetFetchRequest,
+    OffsetFetchResponse, TopicName,
+};
+use partitura_engine::base::{ErrorCode, OffsetAndMetadata, PartitionId};
+use partitura_engine::wire::{self, ExternalRequest};
+
+/// The offsets of a commit that get to the coordinator.
+#[derive(Default)]
+pub(super) struct Committing(pub(super) Vec<(PartitionId, OffsetAndMetadata)>);
+
+impl Committing {
+    /// Adds an offset and returns 0, or returns the error of its partition.
+    pub(super) fn add(&mut self, partition: PartitionId, offset: i64, epoch: i32, metadata: Option<&str>) -> i16 {
+        let committed = OffsetAndMetadata {
+            offset: offset.cast_unsigned(),
+            leader_epoch: optional(epoch),
+            metadata: metadata.filter(|text| !text.is_empty()).map(shared),
+        };
+        if partition == UNKNOWN {
+            return ErrorCode::UnknownTopicOrPartition as i16;
+        } else if committed.is_too_large() {
+            return ResponseError::OffsetMetadataTooLarge.code();
+        }
+        self.0.push((partition, committed));
+        0
+    }
+}
+
+pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<OffsetCommitResponse> {
+    let (mut response, mut offsets) = (OffsetCommitResponse::default(), Committing::default());
+    for topic in request.topics {
+        let id = cx.topic(&topic.name);
+        let partitions = topic.partitions.iter().map(|own| {
+            let error = offsets.add(
+                cx.partition(id, own.partition_index),
+                own.committed_offset,
+                own.committed_leader_epoch,
+                own.committed_metadata.as_deref(),
+            );
+            OffsetCommitResponsePartition::default()
+                .with_partition_index(own.partition_index)
+                .with_error_code(error)
+        });
+        response.topics.push(
+            OffsetCommitResponseTopic::default()
+                .with_partitions(partitions.collect())
+                .with_name(topic.name),
+        );
+    }
+    let commit = wire::OffsetCommitRequest {
+        group: shared(&request.group_id),
+        member: shared(&request.member_id),
+        instance: request.group_instance_id.as_deref().map(shared),
+        generation: optional(request.generation_id_or_member_epoch),
+        offsets: offsets.0,
+    };
+    Call::new([ExternalRequest::OffsetCommit(commit)], move |mut responses, _| {
+        let error = next!(responses, OffsetCommit).error as i16;
+        let all = response.topics.iter_mut().flat_map(|topic| &mut topic.partitions);
+        all.filter(|own| own.error_code == 0)
+            .for_each(|own| own.error_code = error);
+        Ok(response)
+    })
+}
+
+/// The requested partitions by topic; `None` for all that have an offset.
+type Wanted = Option<Vec<(TopicName, Vec<i32>)>>;
+
+pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Call<OffsetFetchResponse> {
+    let groups: Vec<(GroupId, Wanted)> = if cx.version < 8 {
+        vec![(
+            request.group_id,
+            request
+                .topics
+                .map(|all| all.into_iter().map(|own| (own.name, own.partition_indexes)).collect()),
+        )]
+    } else {
+        let groups = request.groups.into_iter();
+        groups
+            .map(|group| {
+                (
+                    group.group_id,
+                    group
+                        .topics
+                        .map(|all| all.into_iter().map(|own| (own.name, own.partition_indexes)).collect()),
+                )
+            })
+            .collect()
+    };
+    let requests = Vec::from_iter(groups.iter().map(|(id, _)| ExternalRequest::OffsetFetch(shared(id))));
+    Call::new(requests, move |mut responses, cx| {
+        let mut response = OffsetFetchResponse::default();
+        for (id, wanted) in groups {
+            let mut found = next!(responses, OffsetFetch);
+            found.unstable.retain(|_| request.require_stable);
+            // Version 1 has errors only for partitions.
+            let has_topics = found.error == ErrorCode::None || cx.version < 2;
+            let topics = if has_topics {
+                offsets_of(&found, wanted, cx)
+            } else {
+                Vec::new()
+            };
+            if cx.version < 8 {
+                return Ok(response
+                    .with_error_code(found.error as i16)
+                    .with_topics(topics.into_iter().map(in_old_form).collect()));
+            }
+            response.groups.push(
+                OffsetFetchResponseGroup::default()
+                    .with_group_id(id)
+                    .with_error_code(found.error as i16)
+                    .with_topics(topics),
+            );
+        }
+        Ok(response)
+    })
+}
+
+fn offsets_of(found: &wire::OffsetFetchResponse, wanted: Wanted, cx: &Context) -> Vec<OffsetFetchResponseTopics> {
+    let wanted = wanted.unwrap_or_else(|| {
+        let committed: Vec<PartitionId> = found.offsets.iter().map(|(id, _)| *id).collect();
+        let existing = by_topic(&committed)
+            .into_iter()
+            .filter(|(topic, _)| !cx.world.metadata().is_deleted(*topic));
+        existing
+            .map(|(topic, indexes)| (cx.topic_name(topic), indexes))
+            .collect()
+    });
+    let topic = |(name, indexes): (TopicName, Vec<i32>)| {
+        let topic = cx.topic(&name);
+        let partitions = indexes.into_iter().map(|index| {
+            let (id, result) = (
+                cx.partition(topic, index),
+                OffsetFetchResponsePartitions::default()
+                    .with_partition_index(index)
+                    .with_committed_offset(-1),
+            );
+            match found.offsets.iter().find(|(own, _)| *own == id) {
+                _ if found.unstable.contains(&id) => result.with_error_code(ErrorCode::UnstableOffsetCommit as i16),
+                None => result.with_error_code(found.error as i16),
+                Some((_, own)) => result
+                    .with_committed_offset(own.offset.cast_signed())
+                    .with_committed_leader_epoch(or_minus_one(own.leader_epoch))
+                    .with_metadata(Some(text(own.metadata.as_deref().unwrap_or_default()))),
+            }
+        });
+        OffsetFetchResponseTopics::default()
+            .with_partitions(partitions.collect())
+            .with_name(name)
+    };
+    wanted.into_iter().map(topic).collect()
+}
+
+fn in_old_form(topic: OffsetFetchResponseTopics) -> OffsetFetchResponseTopic {
+    let partitions = topic.partitions.into_iter().map(|own| {
+        OffsetFetchResponsePartition::default()
+            .with_partition_index(own.partition_index)
+            .with_committed_offset(own.committed_offset)
+            .with_committed_leader_epoch(own.committed_leader_epoch)
+            .with_metadata(own.metadata)
+            .with_error_code(own.error_code)
+    });
+    OffsetFetchResponseTopic::default()
+        .with_name(topic.name)
+        .with_partitions(partitions.collect())
+}
+
+/// Each topic is a request of its own, because a member may read one and not the other.
+pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Call<OffsetDeleteResponse> {
+    let ids: Vec<Vec<PartitionId>> = request
+        .topics
+        .iter()
+        .map(|topic| {
+            topic
+                .partitions
+                .iter()
+                .map(|own| cx.partition(cx.topic(&topic.name), own.partition_index))
+                .collect()
+        })
+        .collect();
+    let deletions = Vec::from_iter(
+        ids.iter()
+            .map(|ids| ExternalRequest::OffsetDelete(Box::new((shared(&request.group_id), ids.clone())))),
+    );
+    Call::new(deletions, move |mut responses, _| {
+        let mut response = OffsetDeleteResponse::default();
+        for (topic, ids) in request.topics.into_iter().zip(ids) {
+            let error = next!(responses, OffsetDelete);
+            if !matches!(error, ErrorCode::None | ErrorCode::GroupSubscribedToTopic) {
+                return Ok(OffsetDeleteResponse::default().with_error_code(error as i16));
+            }
+            let partitions = topic.partitions.iter().zip(ids).map(|(own, id)| {
+                let error = if id == UNKNOWN {
+                    ErrorCode::UnknownTopicOrPartition
+                } else {
+                    error
+                };
+                OffsetDeleteResponsePartition::default()
+                    .with_partition_index(own.partition_index)
+                    .with_error_code(error as i16)
+            });
+            response.topics.push(
+                OffsetDeleteResponseTopic::default()
+                    .with_partitions(partitions.collect())
+                    .with_name(topic.name),
+            );
+        }
+        Ok(response)
+    })
+}

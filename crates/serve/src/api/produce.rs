@@ -1,0 +1,155 @@
+//! Produce.
+
+use super::context::{UNKNOWN, micros, shared};
+use super::{Call, Context};
+use crate::records::{BatchRefusal, Unpacking};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::produce_response::{
+    BatchIndexAndErrorMessage, PartitionProduceResponse, TopicProduceResponse,
+};
+use kafka_protocol::messages::{ProduceRequest, ProduceResponse};
+use partitura_engine::base::{ErrorCode, PartitionId};
+use partitura_engine::log::ExternalBatch;
+use partitura_engine::wire::{Acks, ExternalProduce, ExternalRequest, ProducedPartition, Transactional};
+
+/// From this version on, a request has topic ids instead of names.
+const WITH_TOPIC_IDS: i16 = 13;
+
+pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> Call<ProduceResponse> {
+    let acks = match request.acks {
+        0 => Some(Acks::None),
+        1 => Some(Acks::Leader),
+        -1 => Some(Acks::All),
+        _ => None,
+    };
+    let mut produce = ExternalProduce {
+        acks: acks.unwrap_or(Acks::Leader),
+        timeout_us: micros(request.timeout_ms),
+        transaction: None,
+        batches: Vec::new(),
+    };
+    let (mut response, mut unpacking, mut refused) = (ProduceResponse::default(), Unpacking::default(), None);
+    let transactional_id = request.transactional_id.as_ref().map(|id| id.as_str());
+    for topic in &request.topic_data {
+        let has_id = cx.version >= WITH_TOPIC_IDS;
+        let id = if has_id {
+            cx.topic_with(topic.topic_id)
+        } else {
+            cx.topic(&topic.name)
+        };
+        // The response must not keep the bytes of the request alive.
+        let mut results = TopicProduceResponse::default()
+            .with_name(super::context::text(&topic.name).into())
+            .with_topic_id(topic.topic_id);
+        for data in &topic.partition_data {
+            let (partition, bytes) = (
+                cx.partition(id, data.index),
+                data.records.as_deref().unwrap_or_default(),
+            );
+            let admitted = match acks {
+                None => Err(BatchRefusal::new(
+                    ResponseError::InvalidRequiredAcks,
+                    "acks must be 0, 1 or all.",
+                )),
+                _ if has_id && id.is_none_or(|id| cx.world.metadata().is_deleted(id)) => Err(BatchRefusal::new(
+                    ResponseError::UnknownTopicId,
+                    "There is no topic with this id.",
+                )),
+                _ if partition == UNKNOWN => Err(BatchRefusal::new(
+                    ResponseError::UnknownTopicOrPartition,
+                    "There is no such topic or partition.",
+                )),
+                _ => unpacking
+                    .read(bytes)
+                    .and_then(|batch| add(&mut produce, (partition, batch, bytes), transactional_id, cx)),
+            };
+            let mut result = PartitionProduceResponse::default()
+                .with_index(data.index)
+                .with_base_offset(-1);
+            if let Err(BatchRefusal { error, message }) = admitted {
+                (result.error_code, result.error_message) = (error.code(), Some(message.clone().into()));
+                refused = Some(message);
+            }
+            results.partition_responses.push(result);
+        }
+        response.responses.push(results);
+    }
+    let mut call = Call::new([ExternalRequest::Produce(produce)], move |mut responses, cx| {
+        let produced = next!(responses, Produce);
+        let all = response
+            .responses
+            .iter_mut()
+            .flat_map(|topic| &mut topic.partition_responses);
+        for (result, own) in all.filter(|result| result.error_code == 0).zip(&produced.partitions) {
+            fill(result, own, cx);
+            let places = produced
+                .record_errors
+                .iter()
+                .filter(|(partition, _)| *partition == own.partition);
+            result.record_errors = places
+                .map(|(_, place)| BatchIndexAndErrorMessage::default().with_batch_index(place.cast_signed()))
+                .collect();
+        }
+        Ok(response.with_throttle_time_ms(produced.throttle_ms.try_into().unwrap_or(i32::MAX)))
+    });
+    call.then_close = refused
+        .filter(|_| acks == Some(Acks::None))
+        .map(|why| format!("a write with acks=0 has failed: {why}"));
+    call
+}
+
+/// Stores the bytes of a batch, and adds it to the request.
+fn add(
+    produce: &mut ExternalProduce,
+    (partition, mut batch, bytes): (PartitionId, ExternalBatch, &[u8]),
+    transactional_id: Option<&str>,
+    cx: &mut Context,
+) -> Result<(), BatchRefusal> {
+    let transaction = match (batch.sequence.filter(|_| batch.is_transactional), transactional_id) {
+        (None, _) => None,
+        (Some(_), None) => {
+            return Err(BatchRefusal::new(
+                ResponseError::TransactionalIdAuthorizationFailed,
+                "A transactional batch needs a transactional id.",
+            ));
+        }
+        // Version 12 is for clients that speak `transaction.version` 2 (KIP-890).
+        (Some(sequence), Some(id)) => Some(Box::new(Transactional {
+            id: shared(id),
+            producer_id: sequence.producer_id,
+            epoch: sequence.epoch,
+            bumps_epoch: cx.version >= 12,
+        })),
+    };
+    if produce.batches.iter().any(|(other, _)| *other == partition) {
+        return Err(BatchRefusal::new(
+            ResponseError::InvalidRecord,
+            "A write can have one batch for each partition.",
+        ));
+    }
+    if !produce.batches.is_empty() && produce.transaction != transaction {
+        return Err(BatchRefusal::new(
+            ResponseError::InvalidRecord,
+            "All batches of a write must belong to the same transaction.",
+        ));
+    }
+    batch.payload = cx.storage.store(bytes, batch.records.len())?;
+    produce.transaction = transaction;
+    produce.batches.push((partition, batch));
+    Ok(())
+}
+
+fn fill(result: &mut PartitionProduceResponse, own: &ProducedPartition, cx: &Context) {
+    result.error_code = super::transactions::code_in(own.error, cx.version >= 11, true);
+    let replica = cx
+        .world
+        .broker_of(cx.state.endpoint.broker)
+        .and_then(|broker| broker.replica(own.partition));
+    let log = replica.map(|replica| replica.log());
+    result.log_start_offset = log.map_or(-1, |log| log.start().cast_signed());
+    if own.error == ErrorCode::None {
+        let entry = log.and_then(|log| log.entries_from(own.base_offset).next());
+        result.base_offset = own.base_offset.cast_signed();
+        result.log_append_time_ms = cx.millis(entry.and_then(|entry| entry.batch.log_append_time()));
+    }
+}

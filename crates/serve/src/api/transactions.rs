@@ -1,0 +1,226 @@
+//! InitProducerId, AddPartitionsToTxn, AddOffsetsToTxn, TxnOffsetCommit and EndTxn.
+
+use super::context::{UNKNOWN, micros, optional, shared};
+use super::offsets::Committing;
+use super::{Call, Context};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::add_partitions_to_txn_response::{
+    AddPartitionsToTxnPartitionResult, AddPartitionsToTxnTopicResult,
+};
+use kafka_protocol::messages::txn_offset_commit_response::{
+    TxnOffsetCommitResponsePartition, TxnOffsetCommitResponseTopic,
+};
+use kafka_protocol::messages::{
+    AddOffsetsToTxnRequest, AddOffsetsToTxnResponse, AddPartitionsToTxnRequest, AddPartitionsToTxnResponse,
+    EndTxnRequest, EndTxnResponse, InitProducerIdRequest, InitProducerIdResponse, ProducerId, TxnOffsetCommitRequest,
+    TxnOffsetCommitResponse,
+};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::wire::{self, ExternalRequest, Transactional};
+
+/// From this version on, EndTxn and TxnOffsetCommit are those of `transaction.version` 2 (KIP-890).
+const BUMPS_EPOCH: i16 = 5;
+
+/// An error as a client gets it that does not know `TRANSACTION_ABORTABLE`, or `PRODUCER_FENCED`.
+pub(super) fn code_in(error: ErrorCode, knows_abortable: bool, knows_fenced: bool) -> i16 {
+    (match error {
+        ErrorCode::TransactionAbortable if !knows_abortable => ErrorCode::InvalidTxnState,
+        ErrorCode::ProducerFenced if !knows_fenced => ErrorCode::InvalidProducerEpoch,
+        error => error,
+    }) as i16
+}
+
+fn producer(id: &str, producer_id: ProducerId, epoch: i16, bumps_epoch: bool) -> Transactional {
+    Transactional {
+        id: shared(id),
+        producer_id: producer_id.0.cast_unsigned(),
+        epoch: epoch.cast_unsigned(),
+        bumps_epoch,
+    }
+}
+
+/// The producer id and the epoch, or -1 for both after an error.
+fn numbers(error: ErrorCode, producer_id: u64, epoch: u16) -> (ProducerId, i16) {
+    if error == ErrorCode::None {
+        (producer_id.cast_signed().into(), epoch.cast_signed())
+    } else {
+        ((-1).into(), -1)
+    }
+}
+
+pub(super) fn init_producer_id(request: InitProducerIdRequest, _: &mut Context) -> Call<InitProducerIdResponse> {
+    let answer = |error, producer_id, epoch, cx: &Context| {
+        let (producer_id, epoch) = numbers(error, producer_id, epoch);
+        InitProducerIdResponse::default()
+            .with_error_code(code_in(error, cx.version >= 5, cx.version >= 4))
+            .with_producer_id(producer_id)
+            .with_producer_epoch(epoch)
+    };
+    let Some(id) = request.transactional_id else {
+        return Call::new([ExternalRequest::InitProducerId], move |mut responses, cx| {
+            let given = next!(responses, InitProducerId);
+            Ok(answer(given.error, given.producer_id, given.epoch, cx))
+        });
+    };
+    let current = request
+        .producer_id
+        .0
+        .try_into()
+        .ok()
+        .zip(request.producer_epoch.try_into().ok());
+    let init = wire::InitTransactionsRequest {
+        id: shared(&id),
+        timeout_us: micros(request.transaction_timeout_ms),
+        current,
+    };
+    Call::new([ExternalRequest::InitTransactions(init)], move |mut responses, cx| {
+        let given = next!(responses, InitTransactions);
+        Ok(answer(given.error, given.producer_id, given.epoch, cx))
+    })
+}
+
+/// If one partition is unknown, none is added.
+pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Context) -> Call<AddPartitionsToTxnResponse> {
+    let topics = request.v3_and_below_topics;
+    let partitions = Vec::from_iter(topics.iter().flat_map(|topic| {
+        topic
+            .partitions
+            .iter()
+            .map(|index| cx.partition(cx.topic(&topic.name), *index))
+    }));
+    let producer = producer(
+        &request.v3_and_below_transactional_id,
+        request.v3_and_below_producer_id,
+        request.v3_and_below_producer_epoch,
+        false,
+    );
+    let are_known = !partitions.contains(&UNKNOWN);
+    let add = wire::AddPartitionsRequest {
+        producer,
+        partitions: partitions.clone(),
+        verify_only: false,
+    };
+    Call::new(
+        are_known.then_some(ExternalRequest::AddPartitionsToTxn(add)),
+        move |mut responses, cx| {
+            let error = if are_known {
+                code_in(next!(responses, AddPartitionsToTxn), false, cx.version >= 2)
+            } else {
+                ResponseError::OperationNotAttempted.code()
+            };
+            let mut ids = partitions.into_iter();
+            let topics = topics.into_iter().map(|topic| {
+                let results = topic.partitions.iter().zip(&mut ids).map(|(index, id)| {
+                    let error = if id == UNKNOWN {
+                        ErrorCode::UnknownTopicOrPartition as i16
+                    } else {
+                        error
+                    };
+                    AddPartitionsToTxnPartitionResult::default()
+                        .with_partition_index(*index)
+                        .with_partition_error_code(error)
+                });
+                AddPartitionsToTxnTopicResult::default()
+                    .with_results_by_partition(results.collect())
+                    .with_name(topic.name)
+            });
+            Ok(AddPartitionsToTxnResponse::default().with_results_by_topic_v3_and_below(topics.collect()))
+        },
+    )
+}
+
+pub(super) fn add_offsets(request: AddOffsetsToTxnRequest, _: &mut Context) -> Call<AddOffsetsToTxnResponse> {
+    let AddOffsetsToTxnRequest {
+        transactional_id,
+        producer_id,
+        producer_epoch,
+        group_id,
+        ..
+    } = request;
+    let add = wire::AddOffsetsRequest {
+        producer: producer(&transactional_id, producer_id, producer_epoch, false),
+        group: shared(&group_id),
+    };
+    Call::new([ExternalRequest::AddOffsetsToTxn(add)], |mut responses, cx| {
+        Ok(AddOffsetsToTxnResponse::default().with_error_code(code_in(
+            next!(responses, AddOffsetsToTxn),
+            cx.version >= 4,
+            cx.version >= 2,
+        )))
+    })
+}
+
+pub(super) fn commit_offsets(request: TxnOffsetCommitRequest, cx: &mut Context) -> Call<TxnOffsetCommitResponse> {
+    let (mut response, mut offsets) = (TxnOffsetCommitResponse::default(), Committing::default());
+    for topic in request.topics {
+        let id = cx.topic(&topic.name);
+        let partitions = topic.partitions.iter().map(|own| {
+            let error = offsets.add(
+                cx.partition(id, own.partition_index),
+                own.committed_offset,
+                own.committed_leader_epoch,
+                own.committed_metadata.as_deref(),
+            );
+            TxnOffsetCommitResponsePartition::default()
+                .with_partition_index(own.partition_index)
+                .with_error_code(error)
+        });
+        response.topics.push(
+            TxnOffsetCommitResponseTopic::default()
+                .with_partitions(partitions.collect())
+                .with_name(topic.name),
+        );
+    }
+    let commit = wire::TransactionalCommitRequest {
+        producer: producer(
+            &request.transactional_id,
+            request.producer_id,
+            request.producer_epoch,
+            cx.version >= BUMPS_EPOCH,
+        ),
+        commit: wire::OffsetCommitRequest {
+            group: shared(&request.group_id),
+            member: shared(&request.member_id),
+            instance: request.group_instance_id.as_deref().map(shared),
+            generation: optional(request.generation_id),
+            offsets: offsets.0,
+        },
+    };
+    Call::new(
+        [ExternalRequest::TxnOffsetCommit(Box::new(commit))],
+        move |mut responses, cx| {
+            let error = code_in(next!(responses, TxnOffsetCommit), cx.version >= 4, false);
+            let all = response.topics.iter_mut().flat_map(|topic| &mut topic.partitions);
+            all.filter(|own| own.error_code == 0)
+                .for_each(|own| own.error_code = error);
+            Ok(response)
+        },
+    )
+}
+
+pub(super) fn end(request: EndTxnRequest, cx: &mut Context) -> Call<EndTxnResponse> {
+    let EndTxnRequest {
+        transactional_id,
+        producer_id,
+        producer_epoch,
+        committed,
+        ..
+    } = request;
+    let end = wire::EndTransactionRequest {
+        producer: producer(
+            &transactional_id,
+            producer_id,
+            producer_epoch,
+            cx.version >= BUMPS_EPOCH,
+        ),
+        commit: committed,
+    };
+    Call::new([ExternalRequest::EndTxn(end)], |mut responses, cx| {
+        let ended = next!(responses, EndTxn);
+        let (producer_id, epoch) = numbers(ended.error, ended.producer_id, ended.epoch);
+        Ok(EndTxnResponse::default()
+            .with_error_code(code_in(ended.error, cx.version >= 4, cx.version >= 2))
+            .with_producer_id(producer_id)
+            .with_producer_epoch(epoch))
+    })
+}

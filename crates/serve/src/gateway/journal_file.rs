@@ -1,0 +1,76 @@
+//! The journal of a server, in a file.
+
+use partitura_run::journal::{JournalEntry, JournalHeader};
+use std::fs::File;
+use std::io::{self, Read, Seek, SeekFrom, Write};
+
+/// Entries are written in pieces of about this size.
+const BUFFER_BYTES: usize = 64 << 10;
+
+/// Appends entries, and reads the bytes back for the page.
+#[derive(Debug)]
+pub(crate) struct JournalFile {
+    file: File,
+    written: u64,
+    buffer: Vec<u8>,
+    /// Why it records no more.
+    ended: Option<String>,
+}
+
+impl JournalFile {
+    pub(super) fn new(file: File, header: &JournalHeader) -> Self {
+        Self {
+            file,
+            written: 0,
+            buffer: header.to_bytes(),
+            ended: None,
+        }
+    }
+
+    pub(crate) fn bytes(&self) -> u64 {
+        self.written + self.buffer.len() as u64
+    }
+
+    pub(crate) fn ended(&self) -> Option<&str> {
+        self.ended.as_deref()
+    }
+
+    /// Records no more entries. Those so far can still be replayed.
+    pub(super) fn end(&mut self, why: String) {
+        self.flush();
+        self.ended.get_or_insert(why);
+    }
+
+    pub(super) fn append(&mut self, entry: &JournalEntry) {
+        if self.ended.is_none() {
+            entry.write(&mut self.buffer);
+        }
+        if self.buffer.len() >= BUFFER_BYTES {
+            self.flush();
+        }
+    }
+
+    pub(super) fn flush(&mut self) {
+        let buffer = std::mem::take(&mut self.buffer);
+        let end = self.file.seek(SeekFrom::Start(self.written));
+        match end.and_then(|_| self.file.write_all(&buffer)) {
+            Ok(()) => self.written += buffer.len() as u64,
+            Err(error) => {
+                _ = self
+                    .ended
+                    .get_or_insert(format!("the journal cannot be written: {error}"))
+            }
+        }
+    }
+
+    /// At most `most_bytes` from a position on.
+    pub(crate) fn read(&mut self, from: u64, most_bytes: u64) -> io::Result<Vec<u8>> {
+        self.flush();
+        let (from, mut bytes) = (from.min(self.written), Vec::new());
+        self.file.seek(SeekFrom::Start(from))?;
+        (&self.file)
+            .take(most_bytes.min(self.written - from))
+            .read_to_end(&mut bytes)?;
+        Ok(bytes)
+    }
+}

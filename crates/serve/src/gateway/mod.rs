@@ -1,0 +1,319 @@
+//! The gateway: frames of Kafka's protocol in, frames out, and a world between them. It writes the journal.
+//!
+//! **Invariant:** everything that changes the world goes through [`Gateway::record`], so the journal has it.
+
+mod connection;
+pub(crate) mod guard;
+mod journal_file;
+mod storage;
+
+pub use connection::Endpoint;
+pub(crate) use storage::Storage;
+
+use crate::api::{self, Context};
+use crate::records::Payloads;
+use crate::{ServeLimits, ServeVerdict};
+use bytes::Bytes;
+use connection::{Connection, OpenCall};
+use journal_file::JournalFile;
+use partitura_engine::base::Micros;
+use partitura_engine::sim::World;
+use partitura_engine::wire::{ExternalInput, ExternalOutput, ResponseBody, SocketId};
+use partitura_run::journal::{JournalEntry, JournalHeader, JournalInput, read_action};
+use std::collections::BTreeMap;
+use std::fs::File;
+
+/// The time between two digests in the journal.
+const DIGEST_INTERVAL_US: Micros = 1_000_000;
+/// The longest time that a cluster gets to start.
+const LONGEST_START_US: Micros = 60_000_000;
+
+/// What the caller of a [`Gateway`] has to do with a connection. Each request leads to one of these, in order.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Outgoing {
+    /// Send these bytes: a response, with its size in front.
+    Response(Bytes),
+    /// The request has no response.
+    Nothing,
+    /// Close it, after the responses before. There is a reason if the client has caused that.
+    Close(Option<String>),
+}
+
+/// Why an action was not done.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ActionError {
+    /// Its text has a mistake, or it names a node that does not exist.
+    Invalid(String),
+    /// It is refused or has no effect now, such as the start of a broker that runs.
+    NotNow(String),
+}
+
+/// A simulated cluster behind Kafka's protocol. It has no socket and no clock: its caller brings frames and time.
+#[derive(Debug)]
+pub struct Gateway {
+    world: World,
+    pub(crate) storage: Storage,
+    connections: BTreeMap<SocketId, Connection>,
+    outgoing: Vec<(SocketId, Outgoing)>,
+    next_digest_us: Micros,
+}
+
+impl Gateway {
+    /// Starts a cluster, and plays it until it is ready. `now_ms` is the time since 1970 that belongs to that moment.
+    ///
+    /// # Errors
+    /// A mistake in the scenario or in a setting, or a temporary file that cannot be made.
+    pub fn new(
+        (scenario, settings): (String, Vec<(String, String)>),
+        now_ms: i64,
+        journal: Option<File>,
+        limits: ServeLimits,
+    ) -> Result<Self, String> {
+        // The date is a part of the setup, and depends on how long the start takes. That takes a trial run.
+        let mut header = JournalHeader::new(scenario, settings, now_ms);
+        let mut setup = header.to_scenario()?.setup;
+        let ready_us = time_to_start(World::new(&setup));
+        header.start_ms -= (ready_us / 1_000).cast_signed();
+        setup.start_ms = header.start_ms;
+        let no_file = |error| {
+            format!(
+                "a temporary file cannot be made in {}: {error}",
+                std::env::temp_dir().display()
+            )
+        };
+        let journal = journal.map_or_else(tempfile::tempfile, Ok).map_err(no_file)?;
+        let mut gateway = Self {
+            world: World::new(&setup),
+            storage: Storage {
+                payloads: Payloads::new().map_err(no_file)?,
+                journal: JournalFile::new(journal, &header),
+                limits,
+                memory_bytes: 0,
+                refused_records: 0,
+                refusal: None,
+            },
+            connections: BTreeMap::new(),
+            outgoing: Vec::new(),
+            next_digest_us: 0,
+        };
+        gateway.world.take_output();
+        gateway.advance_to(ready_us);
+        Ok(gateway)
+    }
+
+    /// The simulated cluster.
+    pub fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// Plays the cluster up to a moment of virtual time.
+    pub fn advance_to(&mut self, moment_us: Micros) {
+        self.world.run_until(moment_us);
+        if self.world.now() >= self.next_digest_us {
+            self.next_digest_us = self.world.now() + DIGEST_INTERVAL_US;
+            self.record_digest();
+        }
+        self.answer();
+    }
+
+    /// Plays the events up to a moment, and stays at the last of them.
+    pub fn play_events_until(&mut self, moment_us: Micros) {
+        while self.world.next_event_at().is_some_and(|at| at <= moment_us) {
+            self.world.step();
+        }
+        self.advance_to(self.world.now());
+    }
+
+    /// Takes a new connection.
+    pub fn connect(&mut self, socket: SocketId, endpoint: Endpoint) {
+        self.connections.insert(socket, Connection::new(endpoint));
+    }
+
+    /// Takes a request, without its size in front. A request that cannot be read closes its connection.
+    pub fn receive(&mut self, socket: SocketId, frame: Bytes) {
+        let Some(connection) = self.connections.get_mut(&socket) else {
+            return;
+        };
+        let mut context = Context::new(&self.world, &mut self.storage, &mut connection.state);
+        let translated = match api::translate(frame, &mut context) {
+            Ok(translated) => translated,
+            Err(why) => return self.close(socket, Some(why)),
+        };
+        let (broker, client_id) = (connection.state.endpoint.broker, connection.state.client_id.clone());
+        let is_first = !std::mem::replace(&mut connection.is_in_world, true);
+        let awaited = translated
+            .requests
+            .iter()
+            .filter(|request| request.gets_response())
+            .count();
+        match awaited {
+            0 => self.outgoing.push((socket, Outgoing::Nothing)),
+            _ => connection.calls.push_back(OpenCall::new(awaited, translated.answer)),
+        }
+        if is_first {
+            self.inject(ExternalInput::Open {
+                socket,
+                broker,
+                client_id,
+            });
+        }
+        for request in translated.requests {
+            self.inject(ExternalInput::Request(socket, request));
+        }
+        if let Some(why) = translated.then_close {
+            self.close(socket, Some(why));
+        }
+    }
+
+    /// Closes a connection, or learns that its client has closed it.
+    pub fn close(&mut self, socket: SocketId, why: Option<String>) {
+        let Some(connection) = self.connections.remove(&socket) else {
+            return;
+        };
+        self.outgoing.push((socket, Outgoing::Close(why)));
+        if connection.is_in_world {
+            self.inject(ExternalInput::Close(socket));
+        }
+    }
+
+    /// Closes the connections to a broker that have sent no request yet. The world closes the others when it dies.
+    pub fn close_unused(&mut self, broker: partitura_engine::base::BrokerId) {
+        let unused = self
+            .connections
+            .iter()
+            .filter(|(_, own)| !own.is_in_world && own.state.endpoint.broker == broker);
+        for socket in unused.map(|(socket, _)| *socket).collect::<Vec<_>>() {
+            self.close(socket, None);
+        }
+    }
+
+    /// What has to be done with the connections, in order.
+    pub fn take_outgoing(&mut self) -> Vec<(SocketId, Outgoing)> {
+        std::mem::take(&mut self.outgoing)
+    }
+
+    /// Does an action now, such as `crash:b2`.
+    ///
+    /// # Errors
+    /// If it is not done.
+    pub fn act(&mut self, action: &str) -> Result<(), ActionError> {
+        read_action(action, &self.world).map_err(ActionError::Invalid)?;
+        let not_done = |world: &World| world.refused_requests() + world.actions_without_effect();
+        self.world.run_until(self.world.now());
+        let before = not_done(&self.world);
+        self.record(JournalInput::Action(action.to_owned()));
+        match self.world.last_not_done().filter(|_| not_done(&self.world) > before) {
+            Some(last) => Err(ActionError::NotNow(last.why.to_owned())),
+            None => Ok(()),
+        }
+    }
+
+    /// Reports the resident memory of the process, in bytes.
+    pub fn set_memory(&mut self, bytes: u64) {
+        self.storage.memory_bytes = bytes;
+    }
+
+    /// Why the last write was refused at a limit; `None` if it was not.
+    pub fn refusal(&self) -> Option<&str> {
+        self.storage.refusal.as_deref()
+    }
+
+    /// The bytes of the journal from a position on, at most `most_bytes`.
+    ///
+    /// # Errors
+    /// If its file cannot be read.
+    pub fn journal(&mut self, from: u64, most_bytes: u64) -> std::io::Result<Vec<u8>> {
+        self.storage.journal.read(from, most_bytes)
+    }
+
+    /// The verdict at this moment.
+    pub fn verdict(&self) -> ServeVerdict {
+        ServeVerdict {
+            refused_at_limit: self.storage.refused_records,
+            ..ServeVerdict::from_world(&self.world)
+        }
+    }
+
+    /// Ends the run, and returns its last verdict. A record is only lost once another broker leads, so the cluster
+    /// first gets the time for its elections. That takes no real time.
+    pub fn finish(&mut self) -> ServeVerdict {
+        while let Some((&socket, _)) = self.connections.first_key_value() {
+            self.close(socket, None);
+        }
+        self.record(JournalInput::End);
+        let session_us = self.world.setup().controller.broker_session_timeout_us;
+        self.world.run_until(self.world.now() + 2 * session_us + 10_000_000);
+        self.record_digest();
+        self.storage.journal.flush();
+        self.verdict()
+    }
+
+    fn inject(&mut self, input: ExternalInput) {
+        self.record(JournalInput::Client(input));
+    }
+
+    fn record_digest(&mut self) {
+        self.record(JournalInput::Digest(self.world.trace().digest()));
+    }
+
+    /// Gives the world an input in the same way as a replay does.
+    fn record(&mut self, input: JournalInput) {
+        let at_us = self.world.now();
+        let entry = JournalEntry { at_us, input };
+        let (journal, most_bytes) = (
+            &mut self.storage.journal,
+            self.storage.limits.journal_bytes.saturating_mul(2),
+        );
+        if entry.apply(&mut self.world).is_ok() {
+            journal.append(&entry);
+        }
+        if journal.bytes() > most_bytes && journal.ended().is_none() {
+            journal.end(format!("the journal has reached {} MB", most_bytes / 1_000_000));
+        }
+    }
+
+    /// Turns what the brokers have sent into frames.
+    fn answer(&mut self) {
+        for output in self.world.take_output() {
+            match output {
+                ExternalOutput::Response(socket, body) => self.on_response(socket, body),
+                ExternalOutput::Closed(socket) => self.close(socket, None),
+            }
+        }
+    }
+
+    fn on_response(&mut self, socket: SocketId, body: ResponseBody) {
+        let Some(connection) = self.connections.get_mut(&socket) else {
+            return;
+        };
+        let Some((answer, responses)) = connection.take_response(body) else {
+            return;
+        };
+        let mut context = Context::new(&self.world, &mut self.storage, &mut connection.state);
+        match answer(responses.into_iter(), &mut context) {
+            Ok(frame) => self.outgoing.push((socket, Outgoing::Response(frame))),
+            Err(why) => self.close(socket, Some(format!("Partitura cannot answer: {why}"))),
+        }
+    }
+}
+
+/// The virtual time after which all brokers know each other and the scenario's topics, in whole ms.
+fn time_to_start(mut world: World) -> Micros {
+    let setup = world.setup().clone();
+    let is_ready = |world: &World| {
+        world.brokers().map(|broker| broker.image()).all(|image| {
+            let mut topics = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
+            image.brokers.values().filter(|state| state.is_active()).count() == usize::from(setup.brokers)
+                && topics.all(|topic| image.topic(&topic.name).is_some())
+        })
+    };
+    // A script that breaks the cluster so early must not be played out of sight.
+    let first_action = setup.commands.iter().map(|(at_us, _)| *at_us).min();
+    let latest_us = first_action
+        .filter(|_| !setup.script_waits_for_write)
+        .unwrap_or(Micros::MAX);
+    while !is_ready(&world) && world.now() + 1_000 < latest_us.min(LONGEST_START_US) {
+        world.run_until(world.now() + 1_000);
+    }
+    world.now()
+}

@@ -1,0 +1,59 @@
+//! Where the writes of real clients go, and when there is no room for them.
+
+use super::journal_file::JournalFile;
+use crate::ServeLimits;
+use crate::records::{BatchRefusal, Payloads};
+use kafka_protocol::ResponseError;
+use partitura_engine::log::PayloadId;
+
+/// The files of a server, and its use of memory.
+#[derive(Debug)]
+pub(crate) struct Storage {
+    pub(crate) payloads: Payloads,
+    pub(crate) journal: JournalFile,
+    pub(crate) limits: ServeLimits,
+    pub(crate) memory_bytes: u64,
+    pub(crate) refused_records: u64,
+    /// Why the last write was refused; `None` if it was not.
+    pub(super) refusal: Option<String>,
+}
+
+impl Storage {
+    /// The limit that is reached, as a sentence.
+    pub(crate) fn reached_limit(&self) -> Option<String> {
+        let limits = [
+            ("memory", "--max-memory", self.memory_bytes, self.limits.memory_bytes),
+            (
+                "file of records",
+                "--max-disk",
+                self.payloads.bytes(),
+                self.limits.payload_bytes,
+            ),
+            (
+                "journal",
+                "--max-journal",
+                self.journal.bytes(),
+                self.limits.journal_bytes,
+            ),
+        ];
+        let (what, option, _, limit) = limits.into_iter().find(|(.., used, limit)| used >= limit)?;
+        let megabytes = limit / 1_000_000;
+        Some(format!(
+            "Partitura refuses writes, because its {what} has reached {megabytes} MB. Start it again, or raise {option}."
+        ))
+    }
+
+    /// Keeps a batch with that many records.
+    pub(crate) fn store(&mut self, batch: &[u8], records: usize) -> Result<PayloadId, BatchRefusal> {
+        let stored = match self.reached_limit() {
+            Some(message) => Err(BatchRefusal::new(ResponseError::PolicyViolation, &message)),
+            None => self.payloads.store(batch).map_err(|error| {
+                let message = format!("Partitura refuses writes, because its file of records cannot grow: {error}.");
+                BatchRefusal::new(ResponseError::KafkaStorageError, &message)
+            }),
+        };
+        self.refusal = stored.as_ref().err().map(|refusal| refusal.message.clone());
+        self.refused_records += if stored.is_err() { records as u64 } else { 0 };
+        stored
+    }
+}

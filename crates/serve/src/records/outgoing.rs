@@ -1,0 +1,131 @@
+//! The bytes of a log entry, for a fetch.
+
+use super::Payloads;
+use super::codec::unpack;
+use super::header::BatchHeader;
+use super::record::{Header, RecordBytes, write_record};
+use crate::ServeLimits;
+use partitura_engine::base::Dictionary;
+use partitura_engine::log::{Batch, LogEntry, PayloadId, Record, Timestamp};
+use partitura_engine::sim::World;
+
+/// Appends the batch of an entry.
+///
+/// # Errors
+/// If the temporary file no longer has what was written to it.
+pub(crate) fn write_entry(
+    entry: &LogEntry,
+    world: &World,
+    payloads: &mut Payloads,
+    out: &mut Vec<u8>,
+) -> Result<(), String> {
+    let millis = |timestamp: Timestamp| world.setup().start_ms + timestamp.div_euclid(1_000);
+    let batch = &*entry.batch;
+    let (mut header, records) = match batch.payload() {
+        Some(payload) => real(batch, payload.id, payloads)?,
+        None => simulated(batch, world.dictionary(), millis),
+    };
+    (header.base_offset, header.leader_epoch) = (entry.base_offset.cast_signed(), entry.leader_epoch.cast_signed());
+    if let Some(appended) = batch.log_append_time() {
+        header.attributes |= BatchHeader::LOG_APPEND_TIME;
+        header.max_timestamp_ms = millis(appended);
+    }
+    header.write(&records, out);
+    Ok(())
+}
+
+/// The bytes that came. After compaction, the records that are left, without compression.
+fn real(batch: &Batch, id: PayloadId, payloads: &mut Payloads) -> Result<(BatchHeader, Vec<u8>), String> {
+    let damaged = || "the temporary file with the batches is damaged".to_owned();
+    let mut stored = payloads.load(id).map_err(|error| format!("{}: {error}", damaged()))?;
+    let (mut header, packed) = BatchHeader::read(&stored).map_err(|_| damaged())?;
+    if batch.len() == batch.offsets() {
+        stored.drain(..BatchHeader::BYTES);
+        return Ok((header, stored));
+    }
+    let codec = header.codec().ok_or_else(damaged)?;
+    let plain = unpack(codec, packed, ServeLimits::UNPACKED_BYTES).map_err(|_| damaged())?;
+    let mut left = (0..batch.records().len())
+        .map(|place| i64::from(batch.offset_delta(place)))
+        .peekable();
+    let kept = RecordBytes::all(&plain).filter(|record| left.next_if_eq(&record.offset_delta).is_some());
+    let kept: Vec<&[u8]> = kept.map(|record| record.whole).collect();
+    (header.attributes, header.records) = (header.attributes & !BatchHeader::CODEC, kept.len() as i32);
+    Ok((header, kept.concat()))
+}
+
+/// A marker, or the batch of a simulated client. A coordinator's records have no bytes, so its batches are empty.
+fn simulated(batch: &Batch, dictionary: &Dictionary, millis: impl Fn(Timestamp) -> i64) -> (BatchHeader, Vec<u8>) {
+    let places = if batch.coordinator_records().is_empty() {
+        batch.records().len()
+    } else {
+        0
+    };
+    let base_timestamp_ms = millis(if places > 0 {
+        batch.create_time_at(0)
+    } else {
+        batch.max_timestamp()
+    });
+    let mut records = Vec::new();
+    for (place, record) in batch.records().iter().enumerate().take(places) {
+        let deltas = (
+            batch.offset_delta(place),
+            millis(batch.create_time_at(place)) - base_timestamp_ms,
+        );
+        let key = record.key.map(|key| dictionary.key_text(key).as_bytes());
+        let value = value_of(record, dictionary);
+        write_record(
+            deltas,
+            (key, value.as_deref().map(str::as_bytes)),
+            &headers_of(record, dictionary),
+            &mut records,
+        );
+    }
+    if let Some(marker) = batch.marker() {
+        // `ControlRecordType` and `EndTransactionMarker`, each in version 0.
+        let key = [0, 0, 0, u8::from(marker.commit)];
+        let value = [&[0, 0][..], &marker.coordinator_epoch.to_be_bytes()].concat();
+        write_record((0, 0), (Some(&key), Some(&value)), &[], &mut records);
+    }
+    let flag = |is_set: bool, attribute: u16| if is_set { attribute } else { 0 };
+    let numbered = batch.sequence.filter(|_| !batch.is_control());
+    let header = BatchHeader {
+        base_offset: 0,
+        leader_epoch: 0,
+        attributes: flag(batch.transaction().is_some(), BatchHeader::TRANSACTIONAL)
+            | flag(batch.is_control(), BatchHeader::CONTROL),
+        last_offset_delta: batch.offsets().cast_signed() - 1,
+        base_timestamp_ms,
+        max_timestamp_ms: millis(batch.max_timestamp()),
+        producer_id: batch.sequence.map_or(-1, |sequence| sequence.producer_id.cast_signed()),
+        producer_epoch: batch.sequence.map_or(-1, |sequence| sequence.epoch.cast_signed()),
+        base_sequence: numbered.map_or(-1, |sequence| sequence.base.cast_signed()),
+        records: places as i32 + i32::from(batch.marker().is_some()),
+    };
+    (header, records)
+}
+
+/// A record of the workload has only a size. It gets JSON that says what it is about, with spaces up to that size.
+fn value_of(record: &Record, dictionary: &Dictionary) -> Option<String> {
+    match record.value {
+        _ if record.is_tombstone() => None,
+        Some(text) => Some(dictionary.value_text(text).to_owned()),
+        None => {
+            let subject = &**dictionary.key_text(record.subject);
+            let json = serde_json::json!({ "subject": subject, "sequence": record.sequence }).to_string();
+            let padding = " ".repeat((record.value_bytes as usize).saturating_sub(json.len()));
+            Some(json + &padding)
+        }
+    }
+}
+
+fn headers_of<'a>(record: &Record, dictionary: &'a Dictionary) -> Vec<Header<'a>> {
+    let lines = record
+        .value
+        .and_then(|value| dictionary.headers(value))
+        .unwrap_or_default();
+    let headers = lines.lines().filter_map(|line| line.split_once(':'));
+    headers
+        .map(|(name, value)| (name.as_bytes(), Some(value.as_bytes())))
+        .collect()
+}

@@ -1,0 +1,145 @@
+//! The loop that keeps the gateway at the time of the wall clock, and connects it with the sockets.
+
+use super::ports::Ports;
+use super::socket::SocketHandle;
+use crate::{Endpoint, Gateway, Outgoing, ServeLimits, ServeVerdict};
+use bytes::Bytes;
+use partitura_engine::base::Micros;
+use partitura_engine::wire::SocketId;
+use std::collections::BTreeMap;
+use std::time::{Duration, SystemTime};
+use tokio::sync::mpsc::Receiver;
+
+/// The cluster handles events this much before their time. A timer of the runtime takes a millisecond at least, and a
+/// write passes several links that are faster than that.
+const LOOKAHEAD_US: Micros = 2_000;
+/// The most virtual time that is played at once, so that the server still answers while it catches up after a sleep.
+const LONGEST_LEAP_US: Micros = 10_000_000;
+/// The time between two looks at the memory. At most ten notices are printed in it.
+const ROUND_US: Micros = 100_000;
+/// How long the server reads on after its end, for the last requests of a command.
+const DRAIN_US: Micros = 200_000;
+
+/// The time since 1970. Clients take their timestamps from it, so the cluster follows it, too.
+pub(super) fn now_us() -> Micros {
+    SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as Micros
+}
+
+/// What the tasks of the server tell the cluster.
+pub(super) enum Order {
+    Connected(SocketId, Endpoint, SocketHandle),
+    Frame(SocketId, Bytes),
+    /// The connection has ended. There is a reason if the client has made a mistake.
+    Ended(SocketId, Option<String>),
+    Call(Box<dyn FnOnce(&mut Gateway, &Ports) + Send>),
+    Stop,
+}
+
+pub(super) struct Cluster {
+    gateway: Gateway,
+    ports: Ports,
+    sockets: BTreeMap<SocketId, SocketHandle>,
+    next_round_us: Micros,
+    notices: u32,
+    told_refusal: Option<String>,
+}
+
+impl Cluster {
+    pub(super) fn new(gateway: Gateway, ports: Ports) -> Self {
+        Self {
+            gateway,
+            ports,
+            sockets: BTreeMap::new(),
+            next_round_us: 0,
+            notices: 0,
+            told_refusal: None,
+        }
+    }
+
+    /// The virtual time that belongs to the wall clock.
+    fn wall_us(&self) -> Micros {
+        now_us().saturating_sub(self.gateway.world().setup().start_ms.cast_unsigned() * 1_000)
+    }
+
+    pub(super) async fn run(mut self, mut inbox: Receiver<Order>) -> ServeVerdict {
+        let mut end_us = None;
+        while end_us.is_none_or(|end_us| self.wall_us() < end_us && !(self.sockets.is_empty() && inbox.is_empty())) {
+            let next_us = self
+                .gateway
+                .world()
+                .next_event_at()
+                .unwrap_or(Micros::MAX)
+                .saturating_sub(LOOKAHEAD_US / 2);
+            let wait = Duration::from_micros(next_us.saturating_sub(self.wall_us()).min(ROUND_US));
+            let order = tokio::time::timeout(wait, inbox.recv()).await.ok().flatten();
+            let target_us = self.wall_us().min(self.gateway.world().now() + LONGEST_LEAP_US);
+            self.gateway.advance_to(target_us);
+            match order {
+                Some(Order::Connected(id, endpoint, handle)) if self.sockets.len() < ServeLimits::CONNECTIONS => {
+                    self.sockets.insert(id, handle);
+                    self.gateway.connect(id, endpoint);
+                }
+                Some(Order::Connected(..)) => self.tell(&format!(
+                    "a connection is refused, because {} are open",
+                    self.sockets.len()
+                )),
+                Some(Order::Frame(id, frame)) => self.gateway.receive(id, frame),
+                Some(Order::Ended(id, why)) => self.gateway.close(id, why),
+                Some(Order::Call(call)) => call(&mut self.gateway, &self.ports),
+                Some(Order::Stop) => end_us = Some(self.wall_us() + DRAIN_US),
+                None => {}
+            }
+            self.gateway.play_events_until(target_us + LOOKAHEAD_US);
+            for notice in self.ports.follow(&mut self.gateway).await {
+                self.tell(&notice);
+            }
+            self.send();
+            self.look_around();
+        }
+        self.gateway.finish()
+    }
+
+    fn send(&mut self) {
+        for (id, outgoing) in self.gateway.take_outgoing() {
+            let Some(handle) = self.sockets.get(&id) else { continue };
+            match outgoing {
+                Outgoing::Nothing => handle.read_on(),
+                Outgoing::Response(frame) => {
+                    if let Err(why) = handle.send(frame) {
+                        self.gateway.close(id, Some(why));
+                    }
+                }
+                Outgoing::Close(why) => {
+                    let peer = handle.peer;
+                    self.sockets.remove(&id);
+                    if let Some(why) = why {
+                        self.tell(&format!("closed the connection of {peer}: {why}"));
+                    }
+                }
+            }
+        }
+    }
+
+    fn look_around(&mut self) {
+        if self.gateway.refusal() != self.told_refusal.as_deref() {
+            self.told_refusal = self.gateway.refusal().map(str::to_owned);
+            self.tell(self.told_refusal.clone().as_deref().unwrap_or("writes are taken again"));
+        }
+        if self.wall_us() >= self.next_round_us {
+            (self.next_round_us, self.notices) = (self.wall_us() + ROUND_US, 0);
+            let used = memory_stats::memory_stats().map_or(0, |stats| stats.physical_mem as u64);
+            self.gateway.set_memory(used);
+            self.ports
+                .set_short_of_memory(used >= self.gateway.storage.limits.memory_bytes);
+        }
+    }
+
+    fn tell(&mut self, notice: &str) {
+        use std::io::Write as _;
+        self.notices += 1;
+        if self.notices <= 10 {
+            // A closed standard error must not end the server.
+            _ = writeln!(std::io::stderr(), "partitura: {notice}");
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! The page and the HTTP API. `docs/reference/serve.md` describes each path.
+
+use super::cluster::Order;
+use super::ports::Ports;
+use super::visitors::Visitors;
+use crate::{ActionError, Gateway};
+use axum::extract::{ConnectInfo, DefaultBodyLimit, Path, Query, Request, State};
+use axum::http::{HeaderMap, HeaderValue, StatusCode};
+use axum::middleware::{self, Next};
+use axum::response::{IntoResponse, Response};
+use axum::routing::{get, post};
+use axum::{Json, Router};
+use partitura_engine::log::PayloadId;
+use serde::Deserialize;
+use serde_json::json;
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::sync::Arc;
+use tokio::sync::{mpsc, oneshot};
+use tower_http::services::ServeDir;
+
+/// The most bytes of the journal in one response.
+const JOURNAL_BYTES: u64 = 1_000_000;
+const NO_PAGE: &str = "The page is not built. Run `cargo xtask build`, or name its folder with --page. The API works.";
+
+struct Api {
+    orders: mpsc::Sender<Order>,
+    visitors: Visitors,
+}
+
+impl Api {
+    /// Runs `call` in the loop of the cluster.
+    async fn ask<R: IntoResponse>(&self, call: impl FnOnce(&mut Gateway, &Ports) -> R + Send + 'static) -> Response {
+        let (reply, answer) = oneshot::channel();
+        let order = Order::Call(Box::new(|gateway, ports| {
+            _ = reply.send(call(gateway, ports).into_response())
+        }));
+        _ = self.orders.send(order).await;
+        answer
+            .await
+            .unwrap_or_else(|_| failure(StatusCode::SERVICE_UNAVAILABLE, "the server ends"))
+    }
+}
+
+fn failure(status: StatusCode, message: &str) -> Response {
+    (status, Json(json!({ "error": message }))).into_response()
+}
+
+pub(super) fn router(orders: mpsc::Sender<Order>, visitors: Visitors, page: Option<PathBuf>) -> Router {
+    let api = Arc::new(Api { orders, visitors });
+    let router = Router::new()
+        .route("/api/actions", post(act))
+        .route("/api/status", get(status))
+        .route("/api/verdict", get(verdict))
+        .route("/api/journal", get(journal))
+        .route("/api/records/{payload}/{place}", get(record))
+        .layer(DefaultBodyLimit::max(64 << 10))
+        .route_layer(middleware::from_fn_with_state(api.clone(), only_own_page))
+        .with_state(api);
+    let router = match page {
+        Some(folder) => router.fallback_service(ServeDir::new(folder)),
+        None => router.fallback(async || (StatusCode::NOT_FOUND, NO_PAGE)),
+    };
+    router.layer(middleware::map_response(async |mut response: Response| {
+        // In a frame, another page could make a person click on a fault.
+        let all = [
+            ("x-frame-options", "DENY"),
+            ("x-content-type-options", "nosniff"),
+            ("cross-origin-resource-policy", "same-origin"),
+            ("cache-control", "no-cache"),
+        ];
+        for (name, value) in all {
+            response.headers_mut().insert(name, HeaderValue::from_static(value));
+        }
+        response
+    }))
+}
+
+async fn only_own_page(State(api): State<Arc<Api>>, request: Request, next: Next) -> Response {
+    match api.visitors.check_page(request.headers()) {
+        Ok(()) => next.run(request).await,
+        Err(why) => failure(StatusCode::FORBIDDEN, why),
+    }
+}
+
+async fn act(
+    State(api): State<Arc<Api>>,
+    ConnectInfo(peer): ConnectInfo<SocketAddr>,
+    headers: HeaderMap,
+    action: String,
+) -> Response {
+    if !api.visitors.may_act(peer.ip(), &headers) {
+        return failure(
+            StatusCode::UNAUTHORIZED,
+            "an action from another machine needs the token that the server has printed",
+        );
+    }
+    let response = api.ask(move |gateway, _| match gateway.act(action.trim()) {
+        Ok(()) => Json(json!({ "done": action.trim() })).into_response(),
+        Err(ActionError::Invalid(why)) => failure(StatusCode::BAD_REQUEST, &why),
+        Err(ActionError::NotNow(why)) => failure(StatusCode::CONFLICT, &why),
+    });
+    let response = response.await;
+    // The ports follow the brokers between two orders. So after one more, the caller finds the port as it should be.
+    api.ask(|_, _| ()).await;
+    response
+}
+
+async fn status(State(api): State<Arc<Api>>) -> Response {
+    api.ask(|gateway, ports| Json(super::status::status(gateway, ports)))
+        .await
+}
+
+async fn verdict(State(api): State<Arc<Api>>) -> Response {
+    api.ask(|gateway, _| Json(gateway.verdict())).await
+}
+
+#[derive(Deserialize)]
+struct Position {
+    #[serde(default)]
+    from: u64,
+}
+
+async fn journal(State(api): State<Arc<Api>>, Query(Position { from }): Query<Position>) -> Response {
+    let answer = move |gateway: &mut Gateway, _: &Ports| {
+        let bytes = match gateway.journal(from, JOURNAL_BYTES) {
+            Ok(bytes) => bytes,
+            Err(error) => {
+                return failure(
+                    StatusCode::INTERNAL_SERVER_ERROR,
+                    &format!("the journal cannot be read: {error}"),
+                );
+            }
+        };
+        let (world, journal, mut headers) = (gateway.world(), &gateway.storage.journal, HeaderMap::new());
+        headers.insert("partitura-run", world.setup().start_ms.into());
+        if let Some(why) = journal.ended().and_then(|why| why.parse().ok()) {
+            headers.insert("partitura-journal-ended", why);
+        } else if from.saturating_add(bytes.len() as u64) >= journal.bytes() {
+            // More inputs can come in this very microsecond.
+            headers.insert("partitura-complete-until-us", world.now().saturating_sub(1).into());
+        }
+        (headers, bytes).into_response()
+    };
+    api.ask(answer).await
+}
+
+async fn record(State(api): State<Arc<Api>>, Path((payload, place)): Path<(u64, u32)>) -> Response {
+    let answer =
+        move |gateway: &mut Gateway, _: &Ports| match gateway.storage.payloads.record(PayloadId(payload), place) {
+            Some(record) => Json(record).into_response(),
+            None => failure(StatusCode::NOT_FOUND, "there is no such record"),
+        };
+    api.ask(answer).await
+}

@@ -1,0 +1,196 @@
+//! One port for each broker. It is open while the broker's process is there, or while its machine is silent.
+
+use super::cluster::Order;
+use super::socket::{self, Shared};
+use crate::{Endpoint, Gateway};
+use partitura_engine::base::BrokerId;
+use partitura_engine::setup::Limits;
+use partitura_engine::sim::ProcessState;
+use std::io;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+use std::time::Duration;
+use tokio::net::{TcpListener, TcpSocket};
+use tokio::sync::mpsc::Sender;
+use tokio::task::JoinHandle;
+
+pub(super) struct Ports {
+    host: IpAddr,
+    advertised: Option<String>,
+    first: u16,
+    /// By broker.
+    ports: Vec<Port>,
+    shared: Arc<Shared>,
+}
+
+enum Port {
+    Open(JoinHandle<()>),
+    Closed,
+    /// Another program has taken it meanwhile.
+    Taken,
+}
+
+fn listen(address: SocketAddr) -> io::Result<TcpListener> {
+    let socket = if address.is_ipv4() {
+        TcpSocket::new_v4()
+    } else {
+        TcpSocket::new_v6()
+    }?;
+    // A broker starts again while its old connections linger. On Windows the option means something else.
+    socket.set_reuseaddr(cfg!(unix))?;
+    socket.bind(address)?;
+    socket.listen(1_024)
+}
+
+impl Ports {
+    /// Opens the ports of that many brokers. With 0 as the first port, it looks for free ones.
+    pub(super) async fn open(
+        (host, advertised): (IpAddr, Option<String>),
+        first: u16,
+        brokers: u8,
+        orders: Sender<Order>,
+    ) -> Result<Self, String> {
+        if first > u16::MAX - u16::from(Limits::MAX_BROKERS) {
+            return Err(format!(
+                "--port {first} leaves no room for the ports of the other brokers"
+            ));
+        }
+        let mut this = Self {
+            host,
+            advertised,
+            first,
+            ports: Vec::new(),
+            shared: Arc::new(Shared::new(orders)),
+        };
+        let mut tries = if first == 0 { 100 } else { 1 };
+        loop {
+            if first == 0 {
+                // Below the ports that systems give to outgoing connections.
+                this.first = 20_000 + (getrandom::u32().unwrap_or(tries) % 600) as u16 * 20;
+            }
+            let bind = |port| {
+                listen((host, port).into()).map_err(|error| {
+                    format!("port {port} of {host} cannot be opened: {error}. Choose others with --port")
+                })
+            };
+            tries -= 1;
+            match (this.first..)
+                .take(brokers.into())
+                .map(bind)
+                .collect::<Result<Vec<_>, _>>()
+            {
+                Ok(listeners) => {
+                    this.ports = listeners
+                        .into_iter()
+                        .zip(1..)
+                        .map(|(listener, n)| this.accept(listener, BrokerId(n)))
+                        .collect();
+                    return Ok(this);
+                }
+                Err(message) if tries == 0 => return Err(message),
+                Err(_) => tokio::task::yield_now().await,
+            }
+        }
+    }
+
+    pub(super) async fn open_for_http(&self, port: Option<u16>) -> Result<TcpListener, String> {
+        let bind = |port| TcpListener::bind((self.host, port));
+        let listener = match (bind(port.unwrap_or(self.first.saturating_add(100))).await, port) {
+            (Err(_), None) => bind(0).await,
+            (listener, _) => listener,
+        };
+        listener
+            .map_err(|error| format!("the port of the page cannot be opened: {error}. Choose another with --http-port"))
+    }
+
+    pub(super) fn port(&self, broker: BrokerId) -> u16 {
+        self.first + u16::from(broker.0) - 1
+    }
+
+    /// A port with the host under which this machine finds it.
+    pub(super) fn address(&self, port: u16) -> String {
+        let own = if self.host.is_unspecified() {
+            Ipv4Addr::LOCALHOST.into()
+        } else {
+            self.host
+        };
+        self.advertised.as_ref().map_or_else(
+            || SocketAddr::new(own, port).to_string(),
+            |host| format!("{host}:{port}"),
+        )
+    }
+
+    pub(super) fn bootstrap(&self, brokers: u8) -> String {
+        Vec::from_iter((1..=brokers).map(|n| self.address(self.port(BrokerId(n))))).join(",")
+    }
+
+    pub(super) fn set_short_of_memory(&self, is_short: bool) {
+        self.shared.is_short_of_memory.store(is_short, Ordering::Relaxed);
+    }
+
+    /// Opens and closes ports as the brokers start and die. Returns the notices for the user.
+    pub(super) async fn follow(&mut self, gateway: &mut Gateway) -> Vec<String> {
+        let mut notices = Vec::new();
+        self.ports
+            .resize_with(gateway.world().brokers().count(), || Port::Closed);
+        for (place, broker) in (0..self.ports.len()).zip((1..).map(BrokerId)) {
+            let world = gateway.world();
+            // A machine without power refuses nothing.
+            let is_there =
+                world.is_there(broker.into()) || world.process_state(broker.into()) == ProcessState::PoweredOff;
+            let port = self.port(broker);
+            self.ports[place] = match (std::mem::replace(&mut self.ports[place], Port::Closed), is_there) {
+                (Port::Open(task), true) => Port::Open(task),
+                (Port::Open(task), false) => {
+                    task.abort();
+                    _ = task.await;
+                    gateway.close_unused(broker);
+                    Port::Closed
+                }
+                (_, false) => Port::Closed,
+                (before, true) => match listen((self.host, port).into()) {
+                    Ok(listener) => self.accept(listener, broker),
+                    Err(error) => {
+                        notices.extend(
+                            matches!(before, Port::Closed).then(|| format!("port {port} cannot be opened: {error}")),
+                        );
+                        Port::Taken
+                    }
+                },
+            };
+        }
+        notices
+    }
+
+    fn accept(&self, listener: TcpListener, broker: BrokerId) -> Port {
+        let (shared, advertised, first_port) = (self.shared.clone(), self.advertised.clone(), self.first);
+        Port::Open(tokio::spawn(async move {
+            loop {
+                match listener
+                    .accept()
+                    .await
+                    .and_then(|(stream, peer)| Ok((stream.local_addr()?, stream, peer)))
+                {
+                    Ok((own, stream, peer)) => {
+                        let host = advertised
+                            .clone()
+                            .unwrap_or_else(|| own.ip().to_canonical().to_string());
+                        tokio::spawn(socket::serve(
+                            stream,
+                            peer,
+                            Endpoint {
+                                broker,
+                                host,
+                                first_port,
+                            },
+                            shared.clone(),
+                        ));
+                    }
+                    // The process has no file descriptor left. The connection waits in the backlog.
+                    Err(_) => tokio::time::sleep(Duration::from_millis(100)).await,
+                }
+            }
+        }))
+    }
+}

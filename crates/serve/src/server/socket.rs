@@ -1,0 +1,129 @@
+//! One TCP connection of a Kafka client: frames in, frames out.
+
+use super::cluster::Order;
+use crate::{Endpoint, ServeLimits};
+use bytes::Bytes;
+use partitura_engine::wire::SocketId;
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicU32, AtomicUsize, Ordering};
+use std::time::Duration;
+use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
+use tokio::net::TcpStream;
+use tokio::net::tcp::{ReadHalf, WriteHalf};
+use tokio::sync::Semaphore;
+use tokio::sync::mpsc::{self, Sender, UnboundedReceiver, UnboundedSender};
+
+/// A request up to this size is read even when the memory is short, so that a client gets Kafka's error for its write.
+const SMALL_REQUEST_BYTES: usize = 2 << 20;
+/// How long a client may take to read one response.
+const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
+
+/// What all connections share.
+pub(super) struct Shared {
+    orders: Sender<Order>,
+    last_id: AtomicU32,
+    pub(super) is_short_of_memory: AtomicBool,
+}
+
+impl Shared {
+    pub(super) fn new(orders: Sender<Order>) -> Self {
+        Self {
+            orders,
+            last_id: AtomicU32::new(0),
+            is_short_of_memory: AtomicBool::new(false),
+        }
+    }
+}
+
+/// The cluster's end of a connection. Dropping it closes the connection, after the responses that were sent.
+pub(super) struct SocketHandle {
+    pub(super) peer: SocketAddr,
+    responses: UnboundedSender<Bytes>,
+    flow: Arc<Flow>,
+}
+
+struct Flow {
+    /// One permit for each request that may still be read.
+    requests: Semaphore,
+    unwritten_bytes: AtomicUsize,
+}
+
+impl SocketHandle {
+    /// A request is done without a response.
+    pub(super) fn read_on(&self) {
+        self.flow.requests.add_permits(1);
+    }
+
+    /// Queues a response, unless too many bytes wait already.
+    pub(super) fn send(&self, frame: Bytes) -> Result<(), String> {
+        if self.flow.unwritten_bytes.fetch_add(frame.len(), Ordering::Relaxed) > ServeLimits::UNREAD_BYTES {
+            return Err("it does not read its responses".to_owned());
+        }
+        _ = self.responses.send(frame);
+        Ok(())
+    }
+}
+
+pub(super) async fn serve(mut stream: TcpStream, peer: SocketAddr, endpoint: Endpoint, shared: Arc<Shared>) {
+    _ = stream.set_nodelay(true);
+    let id = SocketId(shared.last_id.fetch_add(1, Ordering::Relaxed));
+    let flow = Arc::new(Flow {
+        requests: Semaphore::new(ServeLimits::OPEN_REQUESTS),
+        unwritten_bytes: AtomicUsize::new(0),
+    });
+    let (responses, queue) = mpsc::unbounded_channel();
+    _ = shared
+        .orders
+        .send(Order::Connected(
+            id,
+            endpoint,
+            SocketHandle {
+                peer,
+                responses,
+                flow: flow.clone(),
+            },
+        ))
+        .await;
+    let (reading, writing) = stream.split();
+    let why = tokio::select! {
+        why = read(BufReader::new(reading), id, &flow, &shared) => why,
+        () = write(writing, queue, &flow) => None,
+    };
+    drop(stream);
+    _ = shared.orders.send(Order::Ended(id, why)).await;
+}
+
+/// Reads until the connection ends. Returns a reason if the client has made a mistake.
+async fn read(mut stream: BufReader<ReadHalf<'_>>, id: SocketId, flow: &Flow, shared: &Shared) -> Option<String> {
+    loop {
+        flow.requests.acquire().await.ok()?.forget();
+        let size = stream.read_u32().await.ok()? as usize;
+        let most = if shared.is_short_of_memory.load(Ordering::Relaxed) {
+            SMALL_REQUEST_BYTES
+        } else {
+            ServeLimits::REQUEST_BYTES
+        };
+        if size > most {
+            return Some(format!(
+                "it announces a request of {size} bytes, and at most {most} are taken now. This port speaks Kafka's protocol, without TLS"
+            ));
+        }
+        // Memory is taken as the bytes come, not as they are announced.
+        let mut frame = Vec::with_capacity(size.min(64 << 10));
+        if (&mut stream).take(size as u64).read_to_end(&mut frame).await.ok()? < size {
+            return None;
+        }
+        shared.orders.send(Order::Frame(id, frame.into())).await.ok()?;
+    }
+}
+
+async fn write(mut stream: WriteHalf<'_>, mut queue: UnboundedReceiver<Bytes>, flow: &Flow) {
+    while let Some(frame) = queue.recv().await {
+        let Ok(Ok(())) = tokio::time::timeout(WRITE_TIMEOUT, stream.write_all(&frame)).await else {
+            return;
+        };
+        flow.unwritten_bytes.fetch_sub(frame.len(), Ordering::Relaxed);
+        flow.requests.add_permits(1);
+    }
+}

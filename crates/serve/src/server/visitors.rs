@@ -1,0 +1,95 @@
+//! Who may use the HTTP API: programs, and the server's own page. Another web page may not.
+
+use axum::http::{HeaderMap, header};
+use std::net::IpAddr;
+
+/// The names of the server, and the secret for actions from other machines.
+#[derive(Debug)]
+pub(super) struct Visitors {
+    advertised_host: Option<String>,
+    token: String,
+}
+
+impl Visitors {
+    pub(super) fn new(advertised_host: Option<String>) -> Result<Self, String> {
+        let mut secret = [0; 16];
+        getrandom::fill(&mut secret).map_err(|error| format!("the system has no random numbers: {error}"))?;
+        Ok(Self {
+            advertised_host,
+            token: format!("{:032x}", u128::from_le_bytes(secret)),
+        })
+    }
+
+    pub(super) fn token(&self) -> &str {
+        &self.token
+    }
+
+    /// A browser names the page that asks. That page must be ours, under a name that no stranger controls.
+    pub(super) fn check_page(&self, headers: &HeaderMap) -> Result<(), &'static str> {
+        let value = |name| headers.get(name).map(|value| value.to_str().unwrap_or_default());
+        let host = value(header::HOST.as_str()).unwrap_or_default();
+        let name = host
+            .rsplit_once(':')
+            .filter(|(_, port)| port.parse::<u16>().is_ok())
+            .map_or(host, |(name, _)| name);
+        let is_address = name.trim_matches(['[', ']']).parse::<IpAddr>().is_ok();
+        if !is_address && name != "localhost" && Some(name) != self.advertised_host.as_deref() {
+            return Err("this server does not have that host name: use its address, or see --advertise");
+        }
+        let is_own = value(header::ORIGIN.as_str()).is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
+            && value("sec-fetch-site").is_none_or(|site| matches!(site, "same-origin" | "none"));
+        is_own.then_some(()).ok_or("another web page must not use this server")
+    }
+
+    /// In a class, everyone may look. Only the machine itself, and those who have the token, may cause faults.
+    pub(super) fn may_act(&self, peer: IpAddr, headers: &HeaderMap) -> bool {
+        let given = headers
+            .get(header::AUTHORIZATION)
+            .and_then(|value| value.to_str().ok()?.strip_prefix("Bearer "));
+        peer.to_canonical().is_loopback() || given == Some(&self.token)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn headers(all: &[(&'static str, &str)]) -> HeaderMap {
+        all.iter()
+            .map(|(name, value)| (name.parse().unwrap(), value.parse().unwrap()))
+            .collect()
+    }
+
+    #[test]
+    fn only_programs_and_the_own_page_get_in() {
+        let visitors = Visitors::new(Some("teacher".to_owned())).unwrap();
+        let gets_in = |all: &[_]| visitors.check_page(&headers(all)).is_ok();
+        assert!(
+            ["localhost:9192", "127.0.0.1:9192", "[::1]:9192", "teacher"]
+                .iter()
+                .all(|host| gets_in(&[("host", host)]))
+        );
+        assert!(gets_in(&[
+            ("host", "localhost:9192"),
+            ("origin", "http://localhost:9192"),
+            ("sec-fetch-site", "same-origin")
+        ]));
+        assert!(!gets_in(&[("host", "example.org:9192")]));
+        assert!(!gets_in(&[
+            ("host", "localhost:9192"),
+            ("origin", "http://localhost:3000")
+        ]));
+        assert!(!gets_in(&[("host", "localhost:9192"), ("sec-fetch-site", "same-site")]));
+    }
+
+    #[test]
+    fn another_machine_needs_the_token_to_act() {
+        let (visitors, other) = (Visitors::new(None).unwrap(), IpAddr::from([192, 0, 2, 7]));
+        assert!(visitors.may_act([127, 0, 0, 1].into(), &headers(&[])));
+        assert!(!visitors.may_act(other, &headers(&[("authorization", "Bearer wrong")])));
+        assert!(visitors.may_act(
+            other,
+            &headers(&[("authorization", &format!("Bearer {}", visitors.token()))])
+        ));
+    }
+}
