@@ -11,6 +11,7 @@ mod hash;
 mod input;
 mod keys;
 mod run;
+mod serve;
 mod size;
 mod steps;
 mod storm;
@@ -32,6 +33,7 @@ struct Cli {
 #[derive(Debug, Subcommand)]
 enum Command {
     Run(run::Args),
+    Serve(serve::Args),
     Console(console::Args),
     Check(check::Args),
     Challenge(challenge::Args),
@@ -47,6 +49,7 @@ enum Command {
 fn main() -> ExitCode {
     let done = match Cli::parse().command {
         Command::Run(args) => run::run(&args),
+        Command::Serve(args) => serve::serve(&args),
         Command::Console(args) => console::console(&args),
         Command::Check(args) => check::check(&args),
         Command::Challenge(args) => challenge::challenge(&args),

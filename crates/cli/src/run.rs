@@ -33,7 +33,7 @@ use summary::Summary;
                         docs/reference/run.md explains each line, and each field of --json."
 )]
 pub(crate) struct Args {
-    /// The scenario's file, or a link of the page in 'quotes'
+    /// The scenario's file, a link of the page in 'quotes', or a journal of `partitura serve`
     #[arg(value_name = "FILE|LINK")]
     file: PathBuf,
     /// All chance in the run comes from this number, instead of the file's
@@ -72,6 +72,14 @@ fn parse_until(text: &str) -> Result<Micros, String> {
 }
 
 pub(crate) fn run(args: &Args) -> Result<(), Failure> {
+    if crate::serve::is_journal(&args.file) {
+        let has_changes = args.seed.is_some() || !args.set.is_empty() || !args.actions.is_empty();
+        if has_changes || args.until.is_some() || args.trace.is_some() || args.answers {
+            let message = "a journal has only what its clients have sent, so it replays as it is: only --json applies";
+            return Err(Failure::BadInput(message.to_owned()));
+        }
+        return crate::serve::replay(&args.file, args.json);
+    }
     let (mut runs, link) = played::read(&args.file)?;
     let mut summary = play(&mut runs[0], link.as_ref(), args, args.trace.as_deref())?;
     if let Some(right) = runs.get_mut(1) {

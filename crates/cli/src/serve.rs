@@ -1,0 +1,169 @@
+//! `partitura serve`: real clients on the simulated cluster.
+
+mod scenario;
+mod text;
+
+use crate::end::Failure;
+use partitura_run::journal::{JournalHeader, Replay};
+use partitura_serve::{Ready, ServeLimits, ServeOptions, ServeVerdict};
+use std::ffi::OsString;
+use std::fs::File;
+use std::io::{self, Read as _, Write as _};
+use std::net::IpAddr;
+use std::path::{Path, PathBuf};
+
+/// Start brokers that real Kafka clients connect to, and say what became of their records
+///
+/// This is a tool for tests and classes: its data ends with it. It offers no TLS, SASL, share groups or Streams groups.
+/// The exit status is not 0 if the command has failed, or if an acknowledged record was lost.
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "Example: partitura serve failover -- npm test\n\ndocs/reference/serve.md has the HTTP API, the verdict and the limits."
+)]
+pub(crate) struct Args {
+    /// A scenario's file, or one of failover, clean-restart, silent-leader, lost-answer and isolated-leader
+    scenario: Option<PathBuf>,
+    /// Number of brokers; 3, or that of the scenario, if not given
+    #[arg(long, value_name = "N")]
+    brokers: Option<u8>,
+    /// The port of the first broker, and the others get the next ones; 0 looks for free ports
+    #[arg(long, default_value_t = 9092)]
+    port: u16,
+    /// The address to listen on; with 0.0.0.0, everyone on the network can read and write records
+    #[arg(long, default_value = "127.0.0.1")]
+    host: IpAddr,
+    /// The host name that the brokers tell their clients; the address that a client has connected to, if not given
+    #[arg(long, value_name = "HOST")]
+    advertise: Option<String>,
+    /// The port of the page and of the HTTP API; 100 above --port, or any free one, if not given
+    #[arg(long, value_name = "PORT")]
+    http_port: Option<u16>,
+    /// The folder of the built page; the nearest `dist` above this program, if not given
+    #[arg(long, value_name = "DIR")]
+    page: Option<PathBuf>,
+    /// Change a setting, by its name in the file: num.partitions=6; can be given more than once
+    #[arg(long, value_name = "NAME=VALUE")]
+    set: Vec<String>,
+    /// Keep the journal in this file, which `partitura run` replays; it has the keys of the records
+    #[arg(long, value_name = "FILE")]
+    journal: Option<PathBuf>,
+    /// Write the verdict to this file, as JSON
+    #[arg(long, value_name = "FILE")]
+    verdict: Option<PathBuf>,
+    /// Print the verdict as one last line of JSON
+    #[arg(long)]
+    json: bool,
+    /// Refuse writes while the process has this much memory
+    #[arg(long, value_name = "MB", default_value_t = ServeLimits::default().memory_bytes / MB)]
+    max_memory: u64,
+    /// Refuse writes once the temporary file of records has this size
+    #[arg(long, value_name = "MB", default_value_t = ServeLimits::default().payload_bytes / MB)]
+    max_disk: u64,
+    /// Refuse writes once the journal has this size
+    #[arg(long, value_name = "MB", default_value_t = ServeLimits::default().journal_bytes / MB)]
+    max_journal: u64,
+    /// A command to run, with KAFKA_BOOTSTRAP_SERVERS and PARTITURA_URL set; the server ends with it
+    #[arg(last = true)]
+    command: Vec<OsString>,
+}
+
+const MB: u64 = 1_000_000;
+
+pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
+    let scenario = scenario::read(args.scenario.as_deref(), args.brokers, &args.set)?;
+    let page = page(args.page.as_deref())?;
+    let verdict_file = args.verdict.as_deref().map(create).transpose()?;
+    let options = ServeOptions {
+        scenario,
+        host: args.host,
+        advertised_host: args.advertise.clone(),
+        port: args.port,
+        http_port: args.http_port,
+        page,
+        journal: args.journal.as_deref().map(create).transpose()?,
+        limits: ServeLimits {
+            memory_bytes: args.max_memory.saturating_mul(MB),
+            payload_bytes: args.max_disk.saturating_mul(MB),
+            journal_bytes: args.max_journal.saturating_mul(MB),
+        },
+        command: args.command.clone(),
+    };
+    let served = partitura_serve::serve(options, greet).map_err(Failure::BadInput)?;
+    if let Some(file) = verdict_file {
+        serde_json::to_writer_pretty(file, &served.verdict)
+            .map_err(|error| Failure::writing("the file of the verdict", error.into()))?;
+    }
+    let printed = print(&served.verdict, args.json);
+    match served.status.filter(|status| !status.success()) {
+        Some(status) => {
+            eprintln!("partitura: the command has failed ({status})");
+            Err(Failure::Status(
+                status.code().and_then(|code| code.try_into().ok()).unwrap_or(1),
+            ))
+        }
+        None if served.verdict.report.figures.lost > 0 => Err(Failure::NotAsPromised),
+        None => printed,
+    }
+}
+
+fn greet(ready: &Ready) {
+    _ = writeln!(io::stdout(), "ready: bootstrap {} page {}", ready.bootstrap, ready.page);
+    eprintln!(
+        "This is a simulated Kafka for tests and classes. Its data ends with it. For a real one, see partitura export."
+    );
+}
+
+fn create(path: &Path) -> Result<File, Failure> {
+    let file = File::options()
+        .read(true)
+        .write(true)
+        .create(true)
+        .truncate(true)
+        .open(path);
+    file.map_err(|error| Failure::writing(&path.display().to_string(), error))
+}
+
+fn page(given: Option<&Path>) -> Result<Option<PathBuf>, Failure> {
+    let is_page = |folder: &Path| folder.join("index.html").is_file();
+    match given {
+        Some(folder) if is_page(folder) => Ok(Some(folder.to_owned())),
+        Some(folder) => Err(Failure::BadInput(format!(
+            "--page {}: it has no index.html",
+            folder.display()
+        ))),
+        None => Ok(std::env::current_exe().ok().and_then(|program| {
+            let mut folders = program.ancestors().map(|folder| folder.join("dist"));
+            folders.find(|folder| is_page(folder) && folder.join("service-worker.js").is_file())
+        })),
+    }
+}
+
+fn print(verdict: &ServeVerdict, as_json: bool) -> Result<(), Failure> {
+    let text = if as_json {
+        serde_json::to_string(verdict).map_err(|error| Failure::stdout(error.into()))?
+    } else {
+        text::of(verdict)
+    };
+    writeln!(io::stdout(), "{text}").map_err(Failure::stdout)
+}
+
+/// Whether the file begins like a journal.
+pub(crate) fn is_journal(path: &Path) -> bool {
+    let mut start = vec![0; JournalHeader::MAGIC.len()];
+    path.is_file()
+        && File::open(path)
+            .and_then(|mut file| file.read_exact(&mut start))
+            .is_ok()
+        && start == JournalHeader::MAGIC
+}
+
+/// Replays a journal, and prints its verdict.
+pub(crate) fn replay(path: &Path, as_json: bool) -> Result<(), Failure> {
+    let bad = |message: String| Failure::BadInput(format!("{}: {message}", path.display()));
+    let cannot = |error: io::Error| bad(format!("cannot read it: {error}"));
+    let (mut file, mut replay, mut piece) = (File::open(path).map_err(cannot)?, Replay::default(), vec![0; 1 << 20]);
+    while let length @ 1.. = file.read(&mut piece).map_err(cannot)? {
+        replay.play(&piece[..length]).map_err(bad)?;
+    }
+    print(&ServeVerdict::from_world(&replay.finish().map_err(bad)?), as_json)
+}
