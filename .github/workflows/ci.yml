@@ -31,5 +31,5 @@ jobs:
         with:
           path: .tools
           key: tools-${{ runner.os }}-${{ hashFiles('crates/xtask/src/tools.rs') }}
-      # The runner has Node.js and Chrome.
+      # The runner has Node.js, Chrome, Java, Maven, Python and Go.
       - run: bash .ci/run

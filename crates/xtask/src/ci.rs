@@ -14,6 +14,7 @@ pub(crate) fn ci() -> Outcome<bool> {
     parts.run("clippy, native", clippy_native);
     parts.run("clippy, wasm", clippy_wasm);
     test::run_parts(&mut parts);
+    test::clients(&mut parts, &[]);
     Ok(parts.close())
 }
 

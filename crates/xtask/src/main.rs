@@ -35,6 +35,8 @@ cargo xtask serve [--port N] [--release] [--open]
 cargo xtask build    the production build in dist/, with the offline copy and the single file: checked, and weighed
 cargo xtask test [native | page]
                      all tests; or only the native ones, or those of the whole page in Chromium
+cargo xtask test clients [NAME…]
+                     `partitura serve` with Java, Kafka's tools, librdkafka, Go and Spring
 cargo xtask monkey [SEED [ACTIONS | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside
@@ -42,7 +44,7 @@ cargo xtask mutants [COUNT [SAMPLE]]
                      change the simulated Kafka in 60 places, one at a time, and see which changes the storms notice
 cargo xtask picture  make the animated picture of the README from the built page
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
-cargo xtask ci       check the format and the lints, then all tests
+cargo xtask ci       check the format and the lints, then all tests, also those with real clients
 
 Environment:
   CHROMIUM    a browser to use instead of the one on the PATH
@@ -71,6 +73,7 @@ fn main() -> ExitCode {
         ["test"] => test::all(),
         ["test", "native"] => test::only_native(),
         ["test", "page"] => test::only_page(),
+        ["test", "clients", names @ ..] => test::only_clients(names),
         ["monkey", arguments @ ..] => test::monkey(arguments),
         ["bench"] => bench::bench(None).map(|()| true),
         ["bench", other] => bench::bench(Some(other)).map(|()| true),

@@ -4,6 +4,7 @@ use crate::part::Parts;
 use crate::run::{cargo, run, watch};
 use crate::tally::Tally;
 use crate::{Outcome, browser, build, chromium};
+use std::process::Command;
 
 /// All crates but the app, which only the browser tests.
 pub(crate) const NATIVE: [&str; 3] = ["--workspace", "--exclude", "partitura"];
@@ -26,6 +27,13 @@ pub(crate) fn only_native() -> Outcome<bool> {
 pub(crate) fn only_page() -> Outcome<bool> {
     let mut parts = Parts::default();
     page(&mut parts);
+    Ok(parts.close())
+}
+
+/// Runs only the tests of the server with real clients. They need Java, Python and Go, so they are no part of `test`.
+pub(crate) fn only_clients(names: &[&str]) -> Outcome<bool> {
+    let mut parts = Parts::default();
+    clients(&mut parts, names);
     Ok(parts.close())
 }
 
@@ -58,9 +66,27 @@ fn page(parts: &mut Parts) {
         if !built {
             return Err("Not run: the production build has a problem, named above.".into());
         }
-        // Some specs compare the page with the command line. This builds it as the native tests do.
-        let mut cli = cargo(["test", "--quiet", "--no-run", "--test=cli"]);
-        run(cli.args(NATIVE), "The command line cannot be built: see above.")?;
+        // Some specs compare the page with the command line, or start its server.
+        build_cli()?;
         browser::run_specs(&chromium::ensure()?)
     });
+}
+
+/// Runs the tests with real clients whose names contain one of `names`, or all of them.
+pub(crate) fn clients(parts: &mut Parts, names: &[&str]) {
+    parts.run("the server with real clients", || {
+        build_cli()?;
+        let mut tally = Tally::default();
+        let mut script = Command::new("python3");
+        let status = watch(script.arg("tests/clients/run.py").args(names), |line| {
+            tally.add_line(line);
+        })?;
+        Ok(tally.closed(status.success()))
+    });
+}
+
+/// Builds the command line as the native tests do, so that nothing is compiled twice.
+fn build_cli() -> Outcome {
+    let mut cli = cargo(["test", "--quiet", "--no-run", "--test=cli"]);
+    run(cli.args(NATIVE), "The command line cannot be built: see above.")
 }

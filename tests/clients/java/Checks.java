@@ -1,0 +1,131 @@
+import java.net.*;
+import java.util.*;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.*;
+import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ProducerFencedException;
+
+/** Checks with Kafka's own client. The argument names one. run.py ends a check that hangs. */
+public class Checks extends Clients {
+    static void equal(Object got, Object expected) {
+        if (!Objects.equals(got, expected)) throw new AssertionError("Got " + got + " instead of " + expected);
+    }
+
+    static List<String> numbers(int from, int to) {
+        return IntStream.range(from, to).mapToObj(String::valueOf).toList();
+    }
+
+    static void codecs() throws Exception {
+        create("bytes", 1);
+        var sent = new ArrayList<ProducerRecord<String, String>>();
+        for (String codec : List.of("none", "gzip", "snappy", "lz4", "zstd")) {
+            try (var producer = producer("compression.type=" + codec, "linger.ms=1000")) {
+                for (String value : Arrays.asList("größe\0".repeat(500), "", null)) {
+                    long timestamp = System.currentTimeMillis() - 1000 * sent.size();
+                    var record = new ProducerRecord<>("bytes", 0, timestamp, "".equals(value) ? null : codec, value);
+                    record.headers().add("twice", new byte[] {0, -1}).add("other", new byte[0]).add("twice", null);
+                    sent.add(record);
+                    producer.send(record);
+                }
+            }
+        }
+        var got = read(member("readers", "bytes"), sent.size()).stream();
+        equal(got.map(r -> new ProducerRecord<>("bytes", 0, r.timestamp(), r.key(), r.value(), r.headers())).toList(),
+            sent);
+    }
+
+    /** Two members share four partitions. Then one leaves, and the other goes on at its commits. */
+    static void group(String... settings) throws Exception {
+        create("orders", 4);
+        var one = member("billing", "orders", settings);
+        var two = member("billing", "orders", settings);
+        while (one.assignment().size() != 2 || two.assignment().size() != 2) {
+            one.poll(TICK);
+            two.poll(TICK);
+        }
+        var producer = producer();
+        for (int n = 0; n < 40; n++) producer.send(new ProducerRecord<>("orders", n % 4, null, "" + n));
+        var got = new ArrayList<>(values(one, 20));
+        got.addAll(values(two, 20));
+        one.commitSync();
+        two.commitSync();
+        two.close();
+        for (int n = 40; n < 80; n++) producer.send(new ProducerRecord<>("orders", n % 4, null, "" + n));
+        got.addAll(values(one, 40));
+        got.sort(Comparator.comparing(Integer::valueOf));
+        equal(got, numbers(0, 80));
+    }
+
+    /** The offsets of the input are committed or aborted with the output. */
+    static void transactions() throws Exception {
+        create("orders", 1);
+        create("bills", 1);
+        producer().send(new ProducerRecord<>("orders", "order")).get();
+        var input = member("billing", "orders");
+        read(input, 1);
+        var orders = new TopicPartition("orders", 0);
+        var producer = producer("transactional.id=till");
+        producer.initTransactions();
+        long committed = 0;
+        for (long offset = 1; offset <= 3; offset++) {
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("bills", "" + offset)).get();
+            producer.sendOffsetsToTransaction(Map.of(orders, new OffsetAndMetadata(offset)), input.groupMetadata());
+            if (offset == 2) {
+                producer.abortTransaction();
+            } else {
+                producer.commitTransaction();
+                committed = offset;
+            }
+            equal(input.committed(Set.of(orders)).get(orders).offset(), committed);
+        }
+        equal(values(member("careful", "bills", "isolation.level=read_committed"), 2), List.of("1", "3"));
+        equal(values(member("hasty", "bills"), 3), List.of("1", "2", "3"));
+
+        producer.beginTransaction();
+        producer.send(new ProducerRecord<>("bills", "zombie")).get();
+        producer("transactional.id=till").initTransactions();
+        try {
+            producer.commitTransaction();
+            throw new AssertionError("A producer has committed after its successor has started.");
+        } catch (ProducerFencedException expected) {
+            // The successor has the transactional id now.
+        }
+    }
+
+    /** Each record is stored once and in order, although the leader crashes while some are on their way. */
+    static void crash() throws Exception {
+        create("orders", 1);
+        var producer = producer();
+        var answers = new ArrayList<Future<RecordMetadata>>();
+        for (String number : numbers(0, 200)) {
+            answers.add(producer.send(new ProducerRecord<>("orders", number)));
+            if (number.equals("0")) producer.flush();
+            if (number.equals("100")) act("leader:crash");
+            Thread.sleep(2);
+        }
+        for (int n = 0; n < answers.size(); n++) equal(answers.get(n).get().offset(), (long) n);
+        equal(values(member("readers", "orders"), 200), numbers(0, 200));
+    }
+
+    static void act(String action) throws Exception {
+        var url = URI.create(System.getenv("PARTITURA_URL") + "/api/actions").toURL();
+        var request = (HttpURLConnection) url.openConnection();
+        request.setDoOutput(true);
+        request.getOutputStream().write(action.getBytes());
+        equal(request.getResponseCode(), 200);
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        switch (arguments[0]) {
+            case "codecs" -> codecs();
+            case "classic_group" -> group("group.protocol=classic", "heartbeat.interval.ms=200");
+            case "consumer_group" -> group("group.protocol=consumer");
+            case "transactions" -> transactions();
+            case "crash" -> crash();
+            default -> throw new IllegalArgumentException("There is no check " + arguments[0]);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+"""Tests `partitura serve` with real clients. Arguments choose the tests by a part of their names."""
+
+import re
+import sys
+import time
+import traceback
+from concurrent.futures import ThreadPoolExecutor
+
+import install
+from install import EXAMPLES, HERE, go, java, kafkajs, python, spring
+from server import QUICK, Server
+
+TESTS = {}
+
+
+def test(check):
+    TESTS[check.__name__] = check
+    return check
+
+
+def own_check(client, words, name):
+    """Adds a check that a client's program makes itself. The server must agree that nothing was lost or repeated."""
+
+    def check():
+        with Server(*QUICK) as server:
+            server.run(*words(), name)
+            verdict = server.verdict()
+            assert verdict["acknowledged"] > 0 and verdict["lost"] == verdict["stored_again"] == 0, verdict
+
+    TESTS[f"{client}_{name}"] = check
+
+
+for name in ["codecs", "classic_group", "consumer_group", "transactions", "crash"]:
+    own_check("java", lambda: [*java(), "Checks"], name)
+for name in ["codecs", "classic_group", "consumer_group", "transactions"]:
+    own_check("librdkafka", lambda: [*python(), HERE / "librdkafka.py"], name)
+for name in ["codecs", "group", "transactions"]:
+    own_check("go", go, name)
+
+
+def tool(server, name, words):
+    return server.run(*java(), f"org.apache.kafka.tools.{name}", "--bootstrap-server", server.bootstrap, *words.split())
+
+
+def has(output, pattern):
+    assert re.search(pattern, output, re.MULTILINE), f"No line matches `{pattern}`:\n{output}"
+
+
+@test
+def kafka_topics():
+    with Server() as server:
+        tool(server, "TopicCommand", "--create --topic orders --partitions 2 --config retention.ms=60000")
+        tool(server, "TopicCommand", "--alter --topic orders --partitions 3")
+        described = tool(server, "TopicCommand", "--describe --topic orders")
+        has(described, r"PartitionCount: 3\s+ReplicationFactor: 3\s+Configs: .*retention.ms=60000")
+        has(described, r"Partition: 2\s+Leader: \d\s+Replicas: \d,\d,\d\s+Isr: \d,\d,\d")
+        tool(server, "TopicCommand", "--delete --topic orders")
+        assert "orders" not in tool(server, "TopicCommand", "--list")
+
+
+@test
+def kafka_configs():
+    with Server() as server:
+        tool(server, "TopicCommand", "--create --topic orders --config retention.ms=60000")
+        tool(server, "ConfigCommand", "--alter --topic orders --add-config cleanup.policy=compact "
+             "--delete-config retention.ms")
+        described = tool(server, "ConfigCommand", "--describe --topic orders")
+        has(described, r"^\s+cleanup.policy=compact ")
+        assert "retention.ms" not in described, described
+        has(tool(server, "ConfigCommand", "--describe --all --broker 1"), r"^\s+min.insync.replicas=2 ")
+
+
+@test
+def kafka_consumer_groups():
+    with Server() as server:
+        server.run(*python(), EXAMPLES / "python/producer.py", SECONDS="1")
+        groups = lambda words: tool(server, "consumer.group.ConsumerGroupCommand", words)
+        groups("--group shipping --topic orders --reset-offsets --to-offset 4 --execute")
+        has(groups("--group shipping --describe"), r"^shipping\s+orders\s+0\s+4\s+10\s+6\s")
+        consumer = server.start(*python(), EXAMPLES / "python/consumer.py")
+        assert consumer.wait_for(r"^read order (\d+)")[1] == "5", consumer.output()
+        has(groups("--list --state"), r"^shipping\s+Stable")
+        has(groups("--group shipping --describe --members"), r"^shipping\s+shipping-\S+\s+\S+\s+shipping\s+1\b")
+
+
+def example(words):
+    """The consumer starts first, when there is no topic yet."""
+    with Server() as server:
+        consumer = server.start(*words("consumer"))
+        sent = server.run(*words("producer"), SECONDS="1")
+        for number in range(1, 11):
+            has(sent, f"^sent order {number}$")
+            consumer.wait_for(f"^read order {number} of customer-{number % 5} ")
+
+
+@test
+def python_example():
+    example(lambda name: [*python(), EXAMPLES / f"python/{name}.py"])
+
+
+@test
+def kafkajs_example():
+    example(lambda name: kafkajs(f"{name}.mjs"))
+
+
+@test
+def spring_example():
+    with Server() as server:
+        shop = server.start(*spring())
+        for line in ["sent order 1", "paid order 8 from orders", "paid order 7 from orders-retry", "gave up order 13"]:
+            shop.wait_for(f"^{line}$")
+
+
+def passes(name):
+    start = time.monotonic()
+    try:
+        TESTS[name]()
+        result = "ok"
+    except Exception:
+        print(traceback.format_exc())
+        result = "FAILED"
+    print(f"test {name} ... {result} ({time.monotonic() - start:.1f} s)", flush=True)
+    return result == "ok"
+
+
+def main(parts):
+    if not parts:
+        # Downloads overlap. If one fails, the tests that need it try again, and report the reason.
+        install.TARGET.mkdir(parents=True, exist_ok=True)
+        with ThreadPoolExecutor() as pool:
+            for job in [lambda: (java(), spring()), python, go]:
+                pool.submit(job)
+    results = [passes(name) for name in TESTS if not parts or any(part in name for part in parts)]
+    is_fine = bool(results) and all(results)
+    print(f"test result: {'ok' if is_fine else 'FAILED'}. {sum(results)} passed; {results.count(False)} failed")
+    return 0 if is_fine else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))
