@@ -97,6 +97,9 @@ fn storms_that_once_failed_pass() {
         // A restarted leader refused the retry of a batch that was stored, but not committed yet. The producer sent it
         // again in a new epoch, as in Kafka: a false alarm.
         include_str!("storms/refused-before-it-was-committed.toml"),
+        // A consumer had a record of the former leader in its buffer. The new leader had the same record at the same
+        // offset, from an earlier epoch: a false alarm.
+        include_str!("storms/the-same-record-from-an-earlier-epoch.toml"),
         // Two groups committed the same offset, and one commit was attributed to the other group: a false alarm.
         include_str!("storms/a-commit-of-another-group.toml"),
         // Retries with one record per batch took longer than a minute, which is correct behaviour.

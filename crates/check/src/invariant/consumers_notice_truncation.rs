@@ -35,6 +35,17 @@ struct ReaderProgress {
     continued_at: Offset,
 }
 
+impl ReaderProgress {
+    /// Whether its last fetch was answered from a log that an unclean election has replaced. The new log can have one
+    /// of those records at the same offset by chance, from an earlier attempt of its producer.
+    fn is_of_former_log(&self, history: &PartitionHistory) -> bool {
+        let there = self.fetched.checked_sub(1).and_then(|last| history.committed_at(last));
+        there
+            .zip(self.epoch)
+            .is_some_and(|(entry, epoch)| entry.leader_epoch < epoch)
+    }
+}
+
 /// A processed record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 struct Processed {
@@ -105,7 +116,7 @@ impl Invariant for Rule {
                     let before = reading.last.replace(now);
                     if let Some(before) = before.filter(|before| before.offset + 1 == offset) {
                         compare(event, partition, now, moment, |history| {
-                            has(history, before) == Some(false)
+                            has(history, before) == Some(false) && !reading.is_of_former_log(history)
                         })?;
                     }
                     if let Some((_, epoch)) = reading.resumed.take().filter(|(at, _)| *at == offset && offset > 0) {
