@@ -32,7 +32,7 @@ config! {
         pub producers: u8 = 2,
         /// Who creates the topic. With client, the run starts without it, and the first topic of a real client takes
         /// its place in the picture. That is for partitura serve.
-        #[setting(1995, "topic.created.by", Topic, Choice(&["scenario", "client"]), inherited(false))]
+        #[setting(1995, "created.by", Topic, Choice(&["scenario", "client"]), inherited(false))]
         pub is_created_by_client: bool = false,
         /// The settings of its logs.
         pub log: LogConfig = LogConfig::default(),
