@@ -1,0 +1,141 @@
+//! Valid requests and damaged ones, in any order, between random faults. Nothing may panic, each response must be one
+//! that its version can carry, and the journal must replay. `fuzz/README.md` says how to run it for longer.
+
+use crate::client::Cluster;
+use crate::samples::{Known, sample};
+use fastrand::Rng;
+use kafka_protocol::messages::{ApiKey, InitProducerIdResponse, JoinGroupResponse, ResponseHeader};
+use kafka_protocol::protocol::Decodable;
+use partitura_serve::{Outgoing, offered_versions};
+use std::collections::BTreeMap;
+use std::time::{Duration, Instant};
+
+const FAULTS: [&str; 10] = [
+    "leader:crash",
+    "leader:stop",
+    "leader:pause",
+    "leader:isolate",
+    "leader:lose-disk",
+    "lose-answer",
+    "cut:b2:app",
+    "power-cut:b3",
+    "crash:ctrl1",
+    "elect:unclean",
+];
+
+fn damage(frame: &mut Vec<u8>, random: &mut Rng) {
+    // The batch of a write keeps a right checksum, so that its other fields are looked at.
+    let batch = frame
+        .windows(5)
+        .position(|bytes| bytes == [0, 0, 0, 0, 2])
+        .filter(|_| frame[1] == 0 && frame.len() > 90);
+    for _ in 0..random.usize(1..4) {
+        let place = random.usize(..frame.len());
+        let extremes: [&[u8]; 6] = [
+            &[0; 8],
+            &[0xff; 8],
+            &[0x7f, 0xff],
+            &[0x80, 0, 0, 0],
+            &[0x7f, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff],
+            &[1],
+        ];
+        match random.u8(..10) {
+            0 => frame.truncate(place + 1),
+            1 => frame.insert(place, random.u8(..)),
+            2..6 => frame[place] = random.u8(..),
+            _ => frame[place..]
+                .iter_mut()
+                .zip(extremes[random.usize(..6)])
+                .for_each(|(byte, new)| *byte = *new),
+        }
+    }
+    if let Some(epoch_at) = batch.filter(|at| (4..frame.len().saturating_sub(9)).contains(at)) {
+        let length = u32::from_be_bytes(frame[epoch_at - 4..epoch_at].try_into().unwrap()) as usize;
+        if let Some(covered) = frame.get(epoch_at + 9..epoch_at + length) {
+            let checksum = crc32c::crc32c(covered).to_be_bytes();
+            frame[epoch_at + 5..epoch_at + 9].copy_from_slice(&checksum);
+        }
+    }
+}
+
+/// Keeps the member id and the producer id of a response, so that later requests get further.
+fn learn((key, version): (ApiKey, i16), mut response: bytes::Bytes, known: &mut Known) {
+    ResponseHeader::decode(&mut response, key.response_header_version(version)).unwrap();
+    if key == ApiKey::JoinGroup {
+        let joined = JoinGroupResponse::decode(&mut response, version).unwrap();
+        (known.member, known.generation) = (
+            if joined.error_code == 25 {
+                "".into()
+            } else {
+                joined.member_id
+            },
+            joined.generation_id,
+        );
+    } else if key == ApiKey::InitProducerId {
+        let given = InitProducerIdResponse::decode(&mut response, version).unwrap();
+        if given.error_code == 0 {
+            known.producer = (given.producer_id.0, given.producer_epoch);
+        }
+    }
+}
+
+fn play(seed: u64) {
+    let (mut random, mut known, offered) = (Rng::with_seed(seed), Known::default(), offered_versions());
+    let mut cluster = Cluster::new(&[
+        ("log.retention.check.interval.ms", "3000"),
+        ("segment.ms", "2000"),
+        ("log.cleaner.backoff.ms", "2000"),
+    ]);
+    let mut awaited = BTreeMap::new();
+    for _ in 0..600 {
+        let (key, versions) = &offered[if random.u8(..5) == 0 {
+            0
+        } else {
+            random.usize(..offered.len())
+        }];
+        let version = random.i16(versions.clone());
+        known.sequence = random.i32(0..3);
+        let (frame, is_damaged) = (sample(*key, version, &known), random.u8(..3) == 0);
+        for broker in 1..=3 {
+            let (socket, mut frame) = (cluster.connect(broker), frame.clone());
+            if is_damaged {
+                damage(&mut frame, &mut random);
+            } else {
+                awaited.insert(socket, (*key, version));
+            }
+            cluster.gateway.receive(socket, frame.into());
+        }
+        match random.u8(..100) {
+            0 => _ = cluster.gateway.act(FAULTS[random.usize(..FAULTS.len())]),
+            1..5 => _ = cluster.gateway.act("recover"),
+            5..8 => cluster.wait_ms(5_000),
+            _ => cluster.wait_ms(random.u64(..20)),
+        }
+        for (socket, outgoing) in cluster.gateway.take_outgoing() {
+            match (outgoing, awaited.remove(&socket)) {
+                (Outgoing::Response(response), Some(asked)) => learn(asked, response.slice(4..), &mut known),
+                // A damaged request can name something in a text that is too long for a response.
+                (Outgoing::Close(Some(why)), _) => {
+                    assert!(!why.contains("cannot answer") || why.contains("too long"), "{why}")
+                }
+                _ => {}
+            }
+            cluster.gateway.close(socket, None);
+        }
+    }
+    cluster.finish();
+}
+
+#[test]
+fn no_request_makes_the_gateway_panic() {
+    let number = |name| std::env::var(name).map_or(0, |text| text.parse().unwrap());
+    let (first, until) = (
+        number("FUZZ_SEED"),
+        Instant::now() + Duration::from_secs(number("FUZZ_SECONDS")),
+    );
+    let seeds = (first..).take_while(|seed| *seed < first + 10 || Instant::now() < until);
+    let (played, failed): (Vec<u64>, Vec<u64>) =
+        seeds.partition(|seed| std::panic::catch_unwind(|| play(*seed)).is_ok());
+    println!("{} runs of 1800 requests", played.len() + failed.len());
+    assert_eq!(failed, [0; 0], "these seeds have failed");
+}

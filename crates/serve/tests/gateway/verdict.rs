@@ -1,0 +1,109 @@
+//! What the server says about records under faults.
+
+use crate::client::{Cluster, record};
+use kafka_protocol::records::Record;
+use partitura_serve::ActionError;
+
+#[test]
+fn what_an_isolated_leader_acknowledges_alone_is_lost() {
+    let mut cluster = Cluster::new(&[]);
+    cluster.write(1, -1, &[record(b"kept", "v", 0)]);
+    cluster.gateway.act("leader:isolate").unwrap();
+    assert_eq!(cluster.write(1, 1, &[record(b"gone", "v", 0)]).unwrap().error_code, 0);
+    assert!(cluster.write(1, -1, &[record(b"never acknowledged", "v", 0)]).is_none());
+    assert!(cluster.write(1, 0, &[record(b"without acks", "v", 0)]).is_none());
+    assert_eq!(
+        cluster.gateway.verdict().report.figures.lost,
+        0,
+        "there is no other leader yet"
+    );
+    let report = cluster.finish().report;
+    assert_eq!(
+        (
+            report.figures.acknowledged,
+            report.figures.lost,
+            report.figures.missing_without_acks
+        ),
+        (2, 1, 1)
+    );
+    assert_eq!(
+        (report.lost_records[0].offset, report.lost_records[0].key.as_deref()),
+        (1, Some("gone"))
+    );
+}
+
+#[test]
+fn a_retry_after_a_lost_answer_is_stored_again_unless_it_is_idempotent() {
+    let idempotent = |record| Record {
+        producer_id: 7,
+        producer_epoch: 0,
+        sequence: 0,
+        ..record
+    };
+    // kafkajs gives a retry a new timestamp.
+    for (is_idempotent, retry_ms, again) in [(false, 0, 1), (false, 300, 1), (true, 0, 0), (true, 300, 0)] {
+        let attempt = |ms| {
+            [if is_idempotent {
+                idempotent(record(b"k", "v", ms))
+            } else {
+                record(b"k", "v", ms)
+            }]
+        };
+        let mut cluster = Cluster::new(&[]);
+        cluster.gateway.act("lose-answer").unwrap();
+        assert!(cluster.write(1, -1, &attempt(0)).is_none());
+        assert_eq!(cluster.write(1, -1, &attempt(retry_ms)).unwrap().error_code, 0);
+        let figures = cluster.finish().report.figures;
+        assert_eq!(
+            (figures.acknowledged, figures.stored_again, figures.lost),
+            (1, again, 0)
+        );
+    }
+}
+
+#[test]
+fn the_same_value_at_another_time_or_in_the_same_batch_is_no_repeat() {
+    let mut cluster = Cluster::new(&[]);
+    cluster.write(1, -1, &[record(b"k", "v", 0), record(b"k", "v", 0)]);
+    cluster.write(1, -1, &[record(b"k", "v", 1)]);
+    assert_eq!(cluster.read(1).len(), 3);
+    let figures = cluster.finish().report.figures;
+    assert_eq!((figures.stored_again, figures.never_fetched), (0, 0));
+}
+
+#[test]
+fn a_stall_lasts_from_the_unanswered_write_to_the_next_acknowledgement() {
+    let mut cluster = Cluster::new(&[]);
+    cluster.gateway.act("pause:b1").unwrap();
+    assert!(cluster.write(1, -1, &[record(b"k", "v", 0)]).is_none());
+    cluster.wait_ms(19_000);
+    assert_eq!(cluster.write(2, -1, &[record(b"k", "v", 0)]).unwrap().error_code, 0);
+    cluster.gateway.act("recover").unwrap();
+    let report = cluster.finish().report;
+    assert_eq!(
+        (report.clients[0].longest_stall_ms / 1_000, report.figures.stored_again),
+        (20, 0)
+    );
+}
+
+#[test]
+fn the_only_disk_takes_its_records_with_it() {
+    let mut cluster = Cluster::new(&[
+        ("replica.assignment", "1"),
+        ("replication.factor", "1"),
+        ("min.insync.replicas", "1"),
+    ]);
+    cluster.write(1, -1, &[record(b"k", "v", 0)]);
+    cluster.gateway.act("leader:lose-disk").unwrap();
+    assert_eq!(cluster.finish().report.figures.lost, 1);
+}
+
+#[test]
+fn an_action_that_is_not_done_says_why() {
+    let mut cluster = Cluster::new(&[]);
+    assert!(matches!(cluster.gateway.act("crash:b7"), Err(ActionError::Invalid(_))));
+    assert_eq!(
+        cluster.gateway.act("start:b1"),
+        Err(ActionError::NotNow("it runs already".to_owned()))
+    );
+}
