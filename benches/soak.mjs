@@ -38,7 +38,7 @@ async function write(number) {
   const producer = kafka(`producer-${number}`).producer({ metadataMaxAge: 10_000 });
   await sleep(Math.random() * 2000);
   for (let sent = 0; Date.now() < end; sent++) {
-    const messages = [0, 1, 2, 3, 4, 5].map((partition) => ({ partition, key: `${number}`, value: `${sent}` }));
+    const messages = [0, 1, 2, 3, 4, 5].map((partition) => ({ partition, key: `${number}`, value: `${sent}-${partition}` }));
     await producer
       .connect()
       .then(() => producer.send({ topic: "soak", acks: -1, messages }))
