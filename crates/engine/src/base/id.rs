@@ -106,6 +106,12 @@ pub enum NodeId {
 }
 
 impl NodeId {
+    /// Whether it is a real client.
+    #[must_use]
+    pub fn is_external(self) -> bool {
+        matches!(self, NodeId::External(_))
+    }
+
     /// The node's number among its kind; 0 for the user and the work queue.
     pub fn number(self) -> u8 {
         match self {

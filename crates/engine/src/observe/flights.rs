@@ -12,6 +12,7 @@ impl Focus<'_> {
     pub fn flights(&self, flights: &mut Vec<Flight>) {
         flights.clear();
         let Some(topic) = self.topic_id() else { return };
+        let real = self.own_real_members();
         for (arrives_us, due) in self.queue.iter() {
             // The systems around Kafka have no place on the stage.
             if let Due::Message(parcel) = due
@@ -29,6 +30,14 @@ impl Focus<'_> {
                     topic,
                 };
                 journey.add(&parcel.message, flights);
+            }
+        }
+        for flight in flights.iter_mut().filter(|flight| flight.to.is_external()) {
+            let mut owners = real
+                .iter()
+                .filter(|member| member.partitions.contains(&flight.partition));
+            if let Some(owner) = owners.find(|member| member.client == flight.to) {
+                flight.to = NodeId::Consumer(owner.number);
             }
         }
     }

@@ -44,6 +44,9 @@ impl Focus<'_> {
         for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
             grown(&mut partitions, index).duplicated += twice;
         }
+        if !self.writes().real_producers.is_empty() {
+            self.add_real_figures(&mut partitions);
+        }
         let lost_relayed = if self.is_deleted() {
             Vec::new()
         } else {
@@ -54,6 +57,17 @@ impl Focus<'_> {
             (figures.lost, figures.lost_relayed) = (figures.lost + lost, lost);
         }
         partitions
+    }
+
+    /// A record that a real client sends again counts as sent again: a broker cannot tell.
+    fn add_real_figures(&self, partitions: &mut Vec<LedgerFigures>) {
+        for ((id, _), written) in self.topic_partitions().zip(&self.writes().partitions) {
+            let (real, figures) = (self.external_figures(id), grown(partitions, id.index.into()));
+            figures.sent = written.sent;
+            figures.acknowledged += real.acknowledged;
+            figures.lost += real.lost;
+            figures.duplicated += real.stored_again;
+        }
     }
 
     /// The first `most` records of a column, in the order in which they entered it; duplicated and lost records in the

@@ -260,6 +260,8 @@ pub struct LastSentView {
 pub struct ConsumerView {
     /// The consumer's node.
     pub node: NodeId,
+    /// The `client.id` of a real client; `None` for a simulated consumer.
+    pub client_id: Option<std::sync::Arc<str>>,
     /// Its group.
     pub group: GroupId,
     /// State of its process.

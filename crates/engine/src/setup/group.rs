@@ -32,6 +32,8 @@ config! {
         /// forever. It does not wait for records that could not be sent.
         #[setting(590, "order.timeout.ms", Consumers, millis(1, HOUR_MS))]
         pub order_timeout_us: Micros = 30_000_000,
+        /// Whether it is only there because each topic needs a group. A real group on its topic takes its place.
+        pub is_stand_in: bool = false,
         /// Names of the settings that it does not inherit, because they were set for this group. Ascending.
         pub overrides: Vec<&'static str> = Vec::new(),
     }

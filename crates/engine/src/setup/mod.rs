@@ -177,7 +177,9 @@ impl Setup {
 
     /// The indexes of the groups that read a topic, ascending.
     pub fn groups_of(&self, topic: usize) -> impl Iterator<Item = usize> {
-        (0..self.groups.len()).filter(move |group| self.topics_of(*group).contains(&topic))
+        let all = move || (0..self.groups.len()).filter(move |group| self.topics_of(*group).contains(&topic));
+        let is_stand_in = |group: &usize| self.groups[*group].is_stand_in;
+        all().filter(move |group| !is_stand_in(group) || all().all(|other| is_stand_in(&other)))
     }
 
     /// Whether the run has that system at its start, or gets it by an action that changes `service.writes`.

@@ -66,7 +66,13 @@ impl World {
     /// Every topic of a running world has a group, if only one without consumers.
     pub fn on_topic(&self, topic: usize) -> Focus<'_> {
         let reads = |group: &usize| self.trace.accounts.reads(topic, *group).is_some();
-        self.on(topic, (0..self.setup.groups.len()).find(reads).unwrap_or(0))
+        let mut readers = (0..self.setup.groups.len()).filter(reads);
+        let first = readers.next().unwrap_or(0);
+        let is_own = |group: &usize| !self.setup.groups[*group].is_stand_in;
+        self.on(
+            topic,
+            std::iter::once(first).chain(readers).find(is_own).unwrap_or(first),
+        )
     }
 
     /// The focus on the topic and the group with these indices in the setup.

@@ -27,7 +27,10 @@ pub use apps::regions::Mirrored;
 pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
 pub use control::not_done::NotDone;
 pub use control::share_by_hand::ShareGroupDescription;
-pub use external::{ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport};
+pub use external::{
+    ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport, RealMember,
+    RealRecordPlace,
+};
 pub use focus::{Focus, Selection};
 pub use network::CutView;
 pub use processes::ProcessState;
@@ -464,6 +467,9 @@ impl World {
         let new = known.filter(|(id, state)| self.topic_names.get(usize::from(id.0)) != Some(&state.name));
         let new: Vec<(TopicId, Arc<str>)> = new.map(|(id, state)| (*id, state.name.clone())).collect();
         for (id, name) in new {
+            if self.setup.serves_clients {
+                self.adopt_real_topic(id, &name);
+            }
             if let Some(topic) = self.setup.find_topic(&name) {
                 self.trace.accounts.set_id(topic, id);
             }

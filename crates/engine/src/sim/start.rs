@@ -215,6 +215,9 @@ fn with_a_group_for_each_topic(given: &Setup) -> Setup {
     let mut setup = given.clone();
     for (topic, name) in given.missing_groups() {
         setup.add_group_on(&name, topic);
+        if let Some(group) = setup.groups.last_mut() {
+            group.is_stand_in = given.serves_clients;
+        }
     }
     setup
 }

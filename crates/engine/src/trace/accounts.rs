@@ -2,7 +2,7 @@
 
 use super::merge::Merge;
 use super::{Event, Fact, FatalError, FatalErrors, Reads, ShareFact, SlowestAck, Writes, fatal_errors};
-use crate::base::{KeyId, Micros, NodeId, PartitionId, TopicId, grown};
+use crate::base::{KeyId, Limits, Micros, NodeId, PartitionId, TopicId, grown};
 use crate::log::{Batch, Record};
 use std::ops::Range;
 
@@ -45,6 +45,20 @@ impl Accounts {
             merge: merge_timeout_us.map(|us| Box::new(Merge::new(us))),
             ..Reads::default()
         });
+    }
+
+    /// Adds a topic to those that an earlier group reads. That group has no consumers.
+    pub(crate) fn subscribe_later(&mut self, topic: usize, group: usize) {
+        let place = self.reads.partition_point(|reads| reads.of.1 <= group);
+        let reads = Reads {
+            of: (topic, group),
+            topic: self.ids[topic],
+            ..Reads::default()
+        };
+        self.reads.insert(place, reads);
+        for part in self.consumers.iter_mut().filter(|part| part.start >= place) {
+            *part = part.start + 1..part.end + 1;
+        }
     }
 
     /// Adds the next consumer. Those of a group's retry topics and dead-letter topic work for that group.
@@ -248,6 +262,15 @@ impl Accounts {
             (NodeId::Relay(_) | NodeId::System(_), Fact::BatchAcknowledged { partition, records, .. }) => {
                 if let Some(topic) = self.topic_with(partition.topic) {
                     self.writes[topic].add_relayed(partition.index, records);
+                }
+            }
+            // A real client can name any partition.
+            (
+                NodeId::External(client),
+                Fact::RecordSent { partition, .. } | Fact::BatchAcknowledged { partition, .. },
+            ) if partition.index < Limits::MAX_PARTITIONS => {
+                if let Some(topic) = self.topic_with(partition.topic) {
+                    self.writes[topic].add_real(client, event);
                 }
             }
             (NodeId::Consumer(_), _) => {

@@ -262,6 +262,10 @@ facts! {
         page "stored the records of {client}, but the connection broke before the answer arrived",
         settings &["enable.idempotence"],
         mark Trouble "answer lost",
+    /// Real client: records have reached it. No broker knows what it does with them.
+    235 FetchedExternally { partition: PartitionId, from: Offset, offsets: u32 } =>
+        trace "fetched {partition} from {from}, offsets: {offsets}",
+        page "fetched {partition} from offset {from} on",
     /// The other side closed a connection, or it could not be made.
     4 ConnectionLost { with: NodeId } =>
         trace "lost its connection to {with}",

@@ -45,6 +45,8 @@ pub struct Writes {
     pub share: ShareCounters,
     /// The records that applications sent, and their acknowledgements.
     pub ledger: Ledger,
+    /// The numbers of the real clients that have written to the topic.
+    pub real_producers: Vec<u8>,
     /// The records that count by their identity.
     pub(crate) identities: Identities,
 }
@@ -135,6 +137,14 @@ impl Writes {
     pub(super) fn add_relayed(&mut self, partition: u16, records: u32) {
         self.relayed += u64::from(records);
         grown(&mut self.partitions, partition.into()).relayed += u64::from(records);
+    }
+
+    /// Counts an event of a real client.
+    pub(super) fn add_real(&mut self, client: u8, event: &Event) {
+        if !self.real_producers.contains(&client) {
+            self.real_producers.push(client);
+        }
+        self.add(event);
     }
 
     /// The sums of a subject.

@@ -158,6 +158,7 @@ pub(crate) fn view(partitions: u16, brokers: u8, consumers: u8, factor: u8) -> C
         view.consumers.push(ConsumerView {
             owned_elsewhere: 0,
             node: NodeId::Consumer(c + 1),
+            client_id: None,
             group: "payouts".into(),
             process: ProcessState::Running,
             process_since_us: 0,
@@ -213,6 +214,7 @@ pub(super) fn two_groups(mut view: ClusterView) -> ClusterView {
     let consumer = ConsumerView {
         owned_elsewhere: 0,
         node: NodeId::Consumer(40),
+        client_id: None,
         group: "billing".into(),
         process: ProcessState::Running,
         process_since_us: 0,

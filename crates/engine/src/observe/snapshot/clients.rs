@@ -2,9 +2,11 @@
 
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::NodeId;
+use crate::client::consumer::ConsumerState;
 use crate::client::producer::Producer;
 use crate::observe::{ConsumerView, LastSentView, OwnedView, ProducerView};
-use crate::sim::{Focus, ProcessState};
+use crate::sim::{Focus, ProcessState, RealMember};
+use crate::trace::GroupStateName;
 
 impl Focus<'_> {
     /// The topic's producers, with their numbers.
@@ -30,16 +32,68 @@ impl Focus<'_> {
             buffered_bytes: producer.buffered_bytes(),
             throttled_until_us: producer.throttled_until(self.now),
         });
-        views.collect()
+        // No broker knows what waits inside of a real client.
+        let real = self.writes().real_producers.iter().map(|number| ProducerView {
+            node: NodeId::External(*number),
+            waiting: 0,
+            in_flight: 0,
+            blocked: false,
+            backlog: 0,
+            last: None,
+            buffered_bytes: 0,
+            throttled_until_us: None,
+        });
+        views.chain(real).collect()
     }
 
     pub(super) fn consumer_views(&self) -> Vec<ConsumerView> {
         let numbered = self.nodes.consumers.iter().zip(1..=u8::MAX);
         let shown = numbered.filter(|(_, number)| self.is_wanted(*number) || self.is_there(NodeId::Consumer(*number)));
+        let real = self.real_members().into_iter();
+        let real = real.filter(|member| self.trace.accounts.reads(self.topic, member.group).is_some());
         shown
             .filter(|(_, number)| self.shows(NodeId::Consumer(*number)))
             .map(|((app, _), number)| self.consumer_view(app, number))
+            .chain(real.map(|member| self.real_consumer_view(&member)))
             .collect()
+    }
+
+    /// What its coordinator and the leaders know of a real member. What it has fetched stands for its position.
+    fn real_consumer_view(&self, member: &RealMember) -> ConsumerView {
+        let group = member.at_coordinator;
+        let own = || {
+            self.topic_partitions()
+                .map(|(id, _)| id)
+                .filter(|id| member.partitions.contains(id))
+        };
+        let owned = own().map(|id| OwnedView {
+            partition: id.index,
+            processed: self.position_of(member, id).unwrap_or(0),
+            committed: group.committed(id),
+            buffered: 0,
+        });
+        let owned: Vec<OwnedView> = owned.collect();
+        let lag = |id| self.readable_end(id).saturating_sub(group.committed(id).unwrap_or(0));
+        let state = match group.state() {
+            GroupStateName::PreparingRebalance | GroupStateName::CompletingRebalance => ConsumerState::Joining,
+            _ => ConsumerState::Stable,
+        };
+        ConsumerView {
+            node: NodeId::Consumer(member.number),
+            client_id: Some(member.client_id.clone()),
+            group: group.id().clone(),
+            process: ProcessState::Running,
+            process_since_us: 0,
+            generation: Some(group.generation()),
+            stalled: false,
+            slow_us: None,
+            state: state.name(),
+            owned_elsewhere: member.partitions.len() - owned.len(),
+            owned,
+            lag: own().map(lag).sum(),
+            busy: false,
+            heat_permille: None,
+        }
     }
 
     fn consumer_view(&self, app: &ConsumerApp, number: u8) -> ConsumerView {
@@ -63,6 +117,7 @@ impl Focus<'_> {
         let (process, process_since_us) = self.process(node);
         ConsumerView {
             node,
+            client_id: None,
             group: consumer.config().group.clone(),
             process,
             process_since_us,

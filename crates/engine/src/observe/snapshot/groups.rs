@@ -4,7 +4,7 @@ use crate::base::{Micros, Offset, PartitionId};
 use crate::observe::{GroupPartitionView, GroupView, MemberView};
 use crate::server::broker::Replica;
 use crate::server::coordinator::Group;
-use crate::sim::Focus;
+use crate::sim::{Focus, RealMember};
 use crate::trace::GroupStateName;
 
 impl Focus<'_> {
@@ -47,8 +47,18 @@ impl Focus<'_> {
 
     fn members(&self, group: &Group) -> Vec<MemberView> {
         let topic = self.topic_id();
-        let members = group.members().map(|(node, id, partitions)| MemberView {
-            consumer: node.number(),
+        let real = self.real_members();
+        let numbered = group.members().filter_map(|(node, id, partitions)| {
+            let is_it = |member: &&RealMember| member.id == id && member.at_coordinator.id() == group.id();
+            let number = if node.is_external() {
+                real.iter().find(is_it)?.number
+            } else {
+                node.number()
+            };
+            Some((number, id, partitions))
+        });
+        let members = numbered.map(|(consumer, id, partitions)| MemberView {
+            consumer,
             id: id.clone(),
             instance_id: group.instance_of(id),
             assigned: partitions
@@ -62,6 +72,9 @@ impl Focus<'_> {
 
     fn group_partitions(&self, name: &str, group: Option<&Group>) -> Vec<GroupPartitionView> {
         let history = self.group_key(name).and_then(|key| self.trace.groups().of(key));
+        let mut real = self.real_members();
+        real.retain(|member| **member.at_coordinator.id() == *name);
+        let real_owner = |id| Some(real.iter().find(|member| member.partitions.contains(&id))?.number);
         let of_topic = self.topic_partitions().map(|(id, _)| {
             let is_led = self
                 .image()
@@ -79,8 +92,11 @@ impl Focus<'_> {
                 lag_us: leader
                     .filter(|_| lag > 0)
                     .map_or(0, |replica| self.age_of(replica, committed.unwrap_or(0))),
-                owner: self.owner(name, id),
-                unowned_us: history.map_or(0, |history| history.unowned_us(id, self.now)),
+                owner: self.owner(name, id).or_else(|| real_owner(id)),
+                // The history follows simulated consumers only.
+                unowned_us: history
+                    .filter(|_| real.is_empty())
+                    .map_or(0, |history| history.unowned_us(id, self.now)),
             }
         });
         of_topic.collect()

@@ -18,13 +18,15 @@ impl Focus<'_> {
         let all: Vec<(PartitionId, &PartitionState)> = image.partitions_of(topic).collect();
         let all_recent: u64 = (0..all.len()).map(recent).sum();
         let group = self.group_named(self.group().name()).map(|(_, group)| group);
+        let real = self.own_real_members();
         let views = all.into_iter().map(|(id, state)| {
             let index = usize::from(id.index);
             let counted = counters.partitions.get(index);
             let sent = counted.map_or(0, |p| p.sent);
             let high_watermark = self.readable_end(id);
             let committed = self.committed_by(&self.group().consumer.group, group, id);
-            let position = self.position(id);
+            let owner = real.iter().find(|member| member.partitions.contains(&id));
+            let position = owner.map_or_else(|| self.position(id), |member| self.position_of(member, id));
             // Kafka computes these metrics at leaders only.
             let (is_led, min_isr) = (state.leader.is_some(), self.effective_min_isr(topic, state));
             PartitionView {
@@ -149,7 +151,10 @@ impl Focus<'_> {
             subject: record.subject,
             sequence: record.sequence,
             value: record.value,
-            acknowledged: self.is_acknowledged(id, entry.batch.producer, ordinal),
+            acknowledged: match entry.batch.producer {
+                NodeId::External(_) => self.is_acknowledged_externally(id, entry),
+                producer => self.is_acknowledged(id, producer, ordinal),
+            },
             sent_us: entry.batch.sent_us(place),
         }
     }

@@ -70,6 +70,9 @@ impl World {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let app = new_application(&self.setup, group, role, number);
         let key = self.key(app.consumer().group())?;
+        if self.setup.groups[group].is_stand_in {
+            Arc::make_mut(&mut self.setup).groups[group].is_stand_in = false;
+        }
         self.trace.groups.add_consumer(key);
         self.trace.accounts.add_consumer(group);
         if role == Role::Main {

@@ -65,7 +65,10 @@ impl World {
                         self.on_produced((id, client), &write, response, cause);
                     }
                 }
-                ResponseBody::Fetch(response) => self.externals.on_fetched(client, response),
+                ResponseBody::Fetch(response) => {
+                    self.externals.on_fetched(client, response);
+                    self.note_fetched(NodeId::External(client), response, cause);
+                }
                 _ => {}
             }
             ExternalOutput::Response(id, body)
@@ -78,6 +81,23 @@ impl World {
         };
         if let Some(kept) = &mut self.externals.output {
             kept.push(output);
+        }
+    }
+
+    fn note_fetched(&mut self, client: NodeId, response: &FetchResponse, cause: EventId) {
+        for fetched in &response.partitions {
+            let (partition, from) = (fetched.partition, fetched.fetch_offset);
+            let Some(last) = fetched.entries.last() else { continue };
+            let to = last.end_offset();
+            let fact = Fact::FetchedExternally {
+                partition,
+                from,
+                offsets: u32::try_from(to.saturating_sub(from)).unwrap_or(u32::MAX),
+            };
+            self.trace.record(self.now, client, cause, fact);
+            if self.trace.accounts.topic_with(partition.topic).is_some() {
+                self.externals.fetched_to.insert((client, partition), to);
+            }
         }
     }
 

@@ -212,8 +212,11 @@ impl World {
     /// Brings the ledgers up to date with the events since the last call.
     pub(in crate::sim) fn account_for_externals(&mut self) {
         let (mut grown, mut changed) = (BTreeSet::new(), BTreeMap::new());
+        let (mut assigned, mut committed) = (BTreeSet::new(), BTreeSet::new());
         for event in self.trace.since(self.externals.absorbed) {
             match event.fact {
+                Fact::GroupState { group, .. } | Fact::TargetAssignmentComputed { group, .. } => assigned.extend(group),
+                Fact::OffsetCommitted { group, partition, .. } => committed.extend(group.zip(Some(partition.topic))),
                 Fact::HighWatermarkMoved { partition, .. } => _ = grown.insert(partition),
                 Fact::BecameLeader { partition, .. }
                 | Fact::LeaderLost { partition, .. }
@@ -233,6 +236,10 @@ impl World {
             }
         }
         self.externals.absorbed = self.trace.count();
+        assigned.into_iter().for_each(|group| self.adopt_assigned_group(group));
+        for (group, topic) in committed {
+            self.adopt_real_group(group, topic);
+        }
         let deleted = usize::from(self.image().next_topic_id) - self.image().topics.len();
         if std::mem::replace(&mut self.externals.deleted_topics, deleted) != deleted {
             self.forget_deleted_topics();

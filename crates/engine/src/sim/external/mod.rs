@@ -3,22 +3,27 @@
 //!
 //! **Invariant:** the world knows of a real client only what it has sent, and what has reached it.
 
+mod adoption;
 mod delivery;
 mod faults;
 mod ledger;
+mod members;
 mod names;
+mod places;
 mod repeats;
 mod report;
 mod stalls;
 #[cfg(test)]
 mod tests;
 
+pub use members::RealMember;
+pub use places::RealRecordPlace;
 pub use report::{ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport};
 
 use super::World;
 use super::network::Network;
 use super::network::link::Parcel;
-use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, PartitionId, ShortMap};
+use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::log::{Arrival, Batch};
 use crate::trace::{Fact, Sent};
 use crate::wire::{
@@ -42,6 +47,8 @@ pub(crate) struct Externals {
     names: RecordNames,
     ledgers: BTreeMap<PartitionId, PartitionLedger>,
     recent: RecentRecords,
+    /// By client and partition of a topic that is drawn: the end of the last records that it has got.
+    fetched_to: BTreeMap<(NodeId, PartitionId), Offset>,
     /// The last event that the ledgers have seen.
     absorbed: EventId,
     /// Number of the deleted topics that the ledgers know of.

@@ -1,0 +1,220 @@
+use crate::base::{Assignment, BrokerId, NodeId, OffsetAndMetadata, PartitionId, Subscription};
+use crate::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
+use crate::setup::{Limits, Setup};
+use crate::sim::World;
+use crate::wire::*;
+
+/// A real client that is played by hand. It has a connection to each broker.
+struct Client(World);
+
+impl Client {
+    fn new() -> Self {
+        let mut setup = Setup::new(1, "none");
+        setup.serves_clients = true;
+        (setup.topics[0].is_created_by_client, setup.topics[0].producers) = (true, 0);
+        setup.groups[0].consumers = 0;
+        let mut world = World::new(&setup);
+        world.run_until(5_000_000);
+        world.take_output();
+        for number in 1..=3 {
+            let (socket, broker, client_id) = (SocketId(number.into()), BrokerId(number), "shop".into());
+            world.inject(&ExternalInput::Open {
+                socket,
+                broker,
+                client_id,
+            });
+        }
+        Self(world)
+    }
+
+    fn ask(&mut self, broker: BrokerId, request: ExternalRequest) -> ResponseBody {
+        self.0
+            .inject(&ExternalInput::Request(SocketId(broker.0.into()), request));
+        self.0.run_until(self.0.now() + 4_000_000);
+        match self.0.take_output().pop() {
+            Some(ExternalOutput::Response(_, body)) => body,
+            other => panic!("no response: {other:?}"),
+        }
+    }
+
+    fn administer(&mut self, request: ForwardedRequest) {
+        let validate_only = false;
+        self.ask(
+            BrokerId(1),
+            ExternalRequest::Envelope(Box::new(Envelope { request, validate_only })),
+        );
+    }
+
+    /// Returns its first partition.
+    fn create(&mut self, name: &str, partitions: u16) -> PartitionId {
+        self.administer(ForwardedRequest::CreateTopic(CreatableTopic {
+            name: name.into(),
+            partitions: Some(partitions),
+            replication_factor: Some(3),
+            replicas: Vec::new(),
+            configs: Vec::new(),
+        }));
+        self.0.image().topic(name).unwrap().0.partition_at(0)
+    }
+
+    fn ask_leader(&mut self, partition: PartitionId, request: ExternalRequest) {
+        self.ask(self.0.image().leader(partition).unwrap_or(BrokerId(1)), request);
+    }
+
+    fn write(&mut self, partition: PartitionId, keys: &[&str]) {
+        let record = |key: &&str| ExternalRecord::new(Some(key.as_bytes()), Some(b"value"), 0);
+        let batch = ExternalBatch {
+            payload: PayloadId(0),
+            sequence: None,
+            is_transactional: false,
+            codec: Codec::None,
+            size_bytes: 100,
+            plain_bytes: 100,
+            base_timestamp_ms: 0,
+            records: keys.iter().map(record).collect(),
+        };
+        let produce = ExternalProduce {
+            acks: Acks::All,
+            timeout_us: 1_000_000,
+            transaction: None,
+            batches: vec![(partition, batch)],
+        };
+        self.ask_leader(partition, ExternalRequest::Produce(produce));
+    }
+
+    fn coordinator(&mut self, group: &str) -> BrokerId {
+        self.ask(BrokerId(1), ExternalRequest::FindCoordinator(group.into()));
+        self.0.brokers().find(|broker| broker.coordinates(group)).unwrap().id()
+    }
+
+    /// Commits without being a member.
+    fn commit(&mut self, group: &str, partition: PartitionId, offset: u64) {
+        let commit = OffsetCommitRequest {
+            group: group.into(),
+            member: "".into(),
+            instance: None,
+            generation: None,
+            offsets: vec![(partition, OffsetAndMetadata::new(offset, None))],
+        };
+        let coordinator = self.coordinator(group);
+        self.ask(coordinator, ExternalRequest::OffsetCommit(commit));
+    }
+
+    fn join(&mut self, group: &str, partition: PartitionId) {
+        let protocol = GroupProtocol {
+            name: "range".into(),
+            metadata: Subscription::to([partition.topic]),
+        };
+        let join = JoinGroupRequest {
+            group: group.into(),
+            member: "".into(),
+            session_timeout_us: 45_000_000,
+            rebalance_timeout_us: 45_000_000,
+            instance: None,
+            protocols: [protocol].into(),
+            client_id: "shop".into(),
+            protocol_type: "consumer".into(),
+            requires_known_member_id: false,
+        };
+        let coordinator = self.coordinator(group);
+        let ResponseBody::JoinGroup(joined) = self.ask(coordinator, ExternalRequest::JoinGroup(Box::new(join))) else {
+            panic!("another response");
+        };
+        let assignment = Assignment {
+            partitions: [partition].into(),
+            bytes: None,
+        };
+        let sync = SyncGroupRequest {
+            group: group.into(),
+            member: joined.member.clone(),
+            instance: None,
+            generation: joined.generation,
+            assignments: vec![MemberAssignment {
+                member: joined.member.clone(),
+                assignment,
+            }],
+        };
+        self.ask(coordinator, ExternalRequest::SyncGroup(sync));
+    }
+}
+
+#[test]
+fn the_first_topic_replaces_the_placeholder_and_gets_the_figures_of_its_records() {
+    let mut client = Client::new();
+    assert!(client.0.awaits_first_topic());
+    let orders = client.create("orders", 2);
+    client.write(orders, &["a", "b"]);
+    client.write(orders, &["a"]);
+    client.write(orders.topic.partition_at(u16::MAX), &["a"]);
+    let (topic, setup) = (client.0.first(), client.0.setup());
+    assert_eq!(
+        (setup.topics.len(), &*topic.topic().name, topic.topic().partitions),
+        (1, "orders", 2)
+    );
+    let ledger = topic.ledger();
+    assert_eq!(
+        (ledger.sent, ledger.acknowledged, ledger.duplicated, ledger.lost),
+        (3, 3, 1, 0)
+    );
+    assert!(topic.record_at(0, 1).unwrap().acknowledged);
+    assert_eq!(topic.real_producers().map(|id| &**id).collect::<Vec<_>>(), ["shop"]);
+    assert_eq!(
+        topic.writes().partitions.len(),
+        1,
+        "nothing is kept for a partition that does not exist"
+    );
+}
+
+#[test]
+fn a_real_group_takes_the_place_of_the_stand_in_with_its_member_and_its_lag() {
+    let mut client = Client::new();
+    let (orders, payments) = (client.create("orders", 1), client.create("payments", 1));
+    client.write(orders, &["a", "b", "c"]);
+    client.commit("billing", orders, 1);
+    client.commit("audit", orders, 3);
+    client.commit("billing", payments, 0);
+    client.join("billing", orders);
+    let view = client.0.first().view();
+    assert_eq!(
+        view.groups.iter().map(|group| &*group.id).collect::<Vec<_>>(),
+        ["billing", "audit"]
+    );
+    let [consumer] = &view.consumers[..] else {
+        panic!("{:?}", view.consumers)
+    };
+    assert_eq!(
+        (consumer.node, consumer.client_id.as_deref()),
+        (NodeId::Consumer(1), Some("shop"))
+    );
+    assert_eq!((consumer.lag, view.group.partitions[0].owner), (2, Some(1)));
+    assert_eq!(client.0.on_topic(1).view().group.id, "billing");
+}
+
+#[test]
+fn topics_and_groups_beyond_the_limits_are_not_drawn() {
+    let mut client = Client::new();
+    client.create("wide", 200);
+    assert!(client.0.awaits_first_topic());
+    let topics: Vec<_> = (0..14).map(|number| client.create(&format!("t{number}"), 1)).collect();
+    (0..30).for_each(|number| client.commit(&format!("g{number}"), topics[number % 14], 0));
+    let setup = client.0.setup();
+    assert_eq!(
+        (setup.topics.len(), setup.groups.len()),
+        (Limits::MAX_TOPICS, Limits::MAX_GROUPS)
+    );
+    assert!(client.0.topics().all(|topic| topic.view().partitions.len() == 1));
+}
+
+#[test]
+fn a_topic_that_is_created_again_starts_from_nothing() {
+    let mut client = Client::new();
+    let orders = client.create("orders", 1);
+    client.write(orders, &["a"]);
+    client.administer(ForwardedRequest::DeleteTopic("orders".into()));
+    client.create("orders", 3);
+    let topic = client.0.first();
+    assert_eq!(
+        (topic.writes().sent, topic.partition_count(), topic.topic().partitions),
+        (0, 3, 3)
+    );
+}

@@ -1,0 +1,91 @@
+//! The real members of the groups that are drawn, as their coordinators know them.
+
+use crate::base::{MemberId, NodeId, Offset, PartitionId};
+use crate::server::coordinator::Group;
+use crate::setup::Limits;
+use crate::sim::{Focus, World};
+use std::sync::Arc;
+
+/// A real client in a group.
+#[derive(Debug, Clone)]
+pub struct RealMember<'w> {
+    /// The number of the consumer that stands for it in a picture. No simulated consumer has it. It can change when
+    /// another member joins or leaves.
+    pub number: u8,
+    /// The index of its group in the setup.
+    pub group: usize,
+    /// Its group at the coordinator.
+    pub at_coordinator: &'w Group,
+    /// Its member id.
+    pub id: &'w MemberId,
+    /// Its client. Members with one `client.id` have the same.
+    pub client: NodeId,
+    /// Its `client.id`.
+    pub client_id: &'w Arc<str>,
+    /// Its assignment, over all topics.
+    pub partitions: Arc<[PartitionId]>,
+}
+
+impl World {
+    /// The real members of the setup's groups, as many as a picture has room for.
+    #[must_use]
+    pub fn real_members(&self) -> Vec<RealMember<'_>> {
+        if !self.has_external_clients() {
+            return Vec::new();
+        }
+        let groups = self.setup.groups.iter().enumerate();
+        let groups = groups.filter_map(|(index, own)| Some((index, self.group_named(own.name())?.1)));
+        let members = groups.flat_map(|(index, group)| group.members().map(move |member| (index, group, member)));
+        let real = members.filter(|(.., (node, ..))| node.is_external());
+        let numbered = real.zip((1..=u8::MAX).skip(self.nodes.consumers.len()));
+        let shown = numbered.map(
+            |((group, at_coordinator, (client, id, partitions)), number)| RealMember {
+                number,
+                group,
+                at_coordinator,
+                id,
+                client,
+                client_id: self.dictionary.client_id(client.number()),
+                partitions,
+            },
+        );
+        shown.take(Limits::MAX_CONSUMERS.into()).collect()
+    }
+
+    /// The offset after the last record of a partition that has reached a real client. A fetch names no group, so
+    /// groups whose members share a `client.id` share this, too.
+    #[must_use]
+    pub fn fetched_to(&self, client: NodeId, partition: PartitionId) -> Option<Offset> {
+        self.externals.fetched_to.get(&(client, partition)).copied()
+    }
+
+    /// How far a member has fetched a partition. Before its first records, that is its group's commit.
+    #[must_use]
+    pub fn position_of(&self, member: &RealMember, partition: PartitionId) -> Option<Offset> {
+        let fetched = self.fetched_to(member.client, partition);
+        fetched.or_else(|| member.at_coordinator.committed(partition))
+    }
+}
+
+impl<'w> Focus<'w> {
+    /// The real members of the group.
+    #[must_use]
+    pub fn own_real_members(self) -> Vec<RealMember<'w>> {
+        let mut members = self.world().real_members();
+        members.retain(|member| member.group == self.group);
+        members
+    }
+
+    /// The `client.id` of each real client that has written to the topic.
+    pub fn real_producers(self) -> impl Iterator<Item = &'w Arc<str>> {
+        let numbers = self.writes().real_producers.iter();
+        numbers.map(move |number| self.world().dictionary.client_id(*number))
+    }
+
+    /// Records per second that were sent to the topic in the last seconds. Real clients have no rate in the setup.
+    #[must_use]
+    pub fn measured_rate(self) -> u32 {
+        let rates = self.writes().partitions.iter().map(|own| own.in_per_s(self.now));
+        rates.fold(0, u32::saturating_add)
+    }
+}

@@ -1,0 +1,39 @@
+//! Finds the bytes of a record that a picture shows.
+
+use crate::base::{KeyId, Offset, PartitionId};
+use crate::log::PayloadId;
+use crate::sim::World;
+
+/// Where a real record is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RealRecordPlace {
+    /// Its partition.
+    pub partition: PartitionId,
+    /// Its offset.
+    pub offset: Offset,
+    /// The bytes of its batch, and its place there.
+    pub payload: (PayloadId, u32),
+}
+
+impl World {
+    /// The real record with that subject and number in each topic that is drawn. Reads the leaders' logs.
+    #[must_use]
+    pub fn find_real_records(&self, subject: KeyId, sequence: u32) -> Vec<RealRecordPlace> {
+        let in_log = |partition: PartitionId| {
+            let (_, log) = self.speaker(partition, self.image().partitions.get(&partition)?)?;
+            log.entries_backwards().find_map(|entry| {
+                let (id, mut records) = (entry.batch.payload()?.id, entry.batch.records().iter());
+                let place = records.position(|record| (record.subject, record.sequence) == (subject, sequence))?;
+                Some(RealRecordPlace {
+                    partition,
+                    offset: entry.offset_at(place),
+                    payload: (id, entry.batch.offset_delta(place)),
+                })
+            })
+        };
+        let topics = self.topics();
+        topics
+            .filter_map(|topic| topic.topic_partitions().find_map(|(id, _)| in_log(id)))
+            .collect()
+    }
+}
