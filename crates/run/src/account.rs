@@ -1,6 +1,7 @@
 //! What is kept of a run for the timeline, the panel and the views.
 
 pub mod clients;
+mod fetches;
 pub mod milestones;
 pub mod other_brokers;
 pub mod reading;
@@ -22,6 +23,7 @@ use crate::landmark::{Landmark, Landmarks};
 use crate::trouble::TroubleWatch;
 use crate::why::Words;
 use clients::ClientActivity;
+use fetches::Fetch;
 use milestones::{Milestones, mark_of};
 use other_brokers::OtherBrokerHistories;
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
@@ -141,6 +143,9 @@ impl Account {
         self.traffic.prepare(world, story);
         self.system.trails.expect(story, world.dictionary());
         for event in world.trace().since(self.absorbed) {
+            if event.node.is_external() && !self.absorb_real(event, world) {
+                continue;
+            }
             self.watch.absorb(event, world.world());
             self.clients.absorb(event, world.world());
             self.requests.absorb(event, world.world());
@@ -205,6 +210,18 @@ impl Account {
             self.count_lost(world, &event);
         }
         self.absorbed = world.trace().count();
+    }
+
+    /// Counts what a real client has fetched. Returns `false` if it names a partition that does not exist.
+    fn absorb_real(&mut self, event: &Event, world: Focus) -> bool {
+        for fetch in Fetch::all_of(event, world.world()) {
+            self.system.fetched(event, &fetch, world.world());
+            if fetch.group == world.group && Some(fetch.partition.topic) == self.topic {
+                self.traffic.fetched(event, &fetch, world.world());
+            }
+        }
+        let exists = |id| world.authoritative_image().partitions.contains_key(&id);
+        event.fact.partition().is_none_or(exists)
     }
 
     /// The last `LeaderElected` or `LeaderLost` event of that partition of the shown topic; `None` before the first.

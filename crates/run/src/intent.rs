@@ -54,7 +54,9 @@ pub enum Intent {
     Watch(Box<Plan>, Micros, String),
     /// Pauses at that moment.
     GoTo(Micros),
-    /// The same for a mark of the timeline. In a lesson the text follows.
+    /// Follows the present of a run with real clients again. Other runs have none.
+    GoToPresent,
+    /// Pauses at a mark of the timeline. In a lesson the text follows.
     GoToMark(Micros),
     /// Pauses at a place of the timeline, from 0 to 1.
     Scrub(f64),

@@ -7,7 +7,7 @@ use partitura_engine::sim::World;
 /// The state of a run after everything that is due at one moment.
 pub(super) struct Keyframe {
     pub(super) world: World,
-    /// Number of the plan's actions that are done.
+    /// Number of the plan's actions, or of a journal's entries, that are done.
     pub(super) done: usize,
     pub(super) account: Account,
     /// The memory that it does not share with the run.

@@ -7,7 +7,7 @@
 //! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and
 //!   times.
 //! - The [`board`] is a plan as parts that a person can connect, and the [`judge`] tests it against a challenge.
-//! - A [`journal`] has the inputs of a run with real clients.
+//! - A [`journal`] has the inputs of a run with real clients, and a [`live`] run follows one that grows.
 //! - A [`handout`] gives a run to a class, and a [`job`] is a run without a picture, for the page's worker.
 //!
 //! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.
@@ -35,6 +35,7 @@ mod keyframes;
 pub mod lag;
 pub mod landmark;
 pub mod link;
+pub mod live;
 pub mod measure_change;
 pub mod outlook;
 pub mod pair;
@@ -74,7 +75,9 @@ pub struct Run {
     plan: Plan,
     setup: Rc<Setup>,
     world: World,
-    /// Number of the plan's actions that are done.
+    /// The journal of a server. Its entries take the place of the plan's actions.
+    feed: Option<live::Feed>,
+    /// Number of the actions or entries that are done.
     done: usize,
     /// From 0.
     step: usize,
@@ -99,6 +102,7 @@ impl Run {
             plan,
             setup,
             world,
+            feed: None,
             done: 0,
             step: 0,
             selection: Selection::default(),
@@ -193,6 +197,7 @@ impl Run {
 
     /// Advances the run by one slice, or up to the next action or keyframe. Returns whether it is at `target`.
     fn run_slice(&mut self, target: Micros) -> bool {
+        let target = target.min(self.horizon_us());
         let keyframe = self.travel.keyframes.split(self.now()).1.first();
         let stop = self.next_action().map_or(target, |at| at.min(target));
         let stop = keyframe.map_or(stop, |keyframe| keyframe.at_us().min(stop));
@@ -211,6 +216,10 @@ impl Run {
         const MOST_SILENT: u32 = 10_000;
         let before = self.world.trace().count();
         for _ in 0..MOST_SILENT {
+            if self.next_at().is_some_and(|next| next > self.horizon_us()) {
+                self.absorb(false);
+                return false;
+            }
             let next = self.world.next_event_at();
             let action = self.next_action();
             if action.is_some_and(|at| next.is_none_or(|next| next > at)) {
@@ -257,6 +266,9 @@ impl Run {
 
     /// Says why the run cannot take a command, if it cannot.
     fn check(&self, command: &Command) -> Result<(), String> {
+        if self.is_live() {
+            return Err(Self::ONLY_ONCE.to_owned());
+        }
         let command = self.addressed(command.clone());
         let known = plan::with_script(&self.setup, &self.plan.actions);
         let checked = check_command(&command).and_then(|()| check_nodes(&command, &known));
@@ -341,15 +353,18 @@ impl Run {
 
     /// The same for any topic or group.
     pub fn value_of(&self, setting: &ScopedSetting) -> String {
-        let yours = self.plan.actions[..self.done]
+        let yours = self
+            .plan
+            .actions
             .iter()
+            .take(self.done)
             .map(|action| (action.at_us, &action.command));
         let hold = yours.clone().find(|(_, command)| **command == Command::HoldScript);
         let script_end = hold.map_or(self.now(), |(at, _)| at);
         let mut commands: Vec<(Micros, &Command)> = scripted(&self.setup, script_end).chain(yours).collect();
         commands.sort_by_key(|(at, _)| *at);
         // Only the world has the groups that were created during the run.
-        let setup = if setting.of.is_some() {
+        let setup = if setting.of.is_some() || self.is_live() {
             self.world.setup()
         } else {
             &*self.setup
@@ -372,6 +387,9 @@ impl Run {
     }
 
     fn replace(&mut self, plan: Plan) -> Result<RunChange, String> {
+        if self.is_live() {
+            return Err(Self::ONLY_ONCE.to_owned());
+        }
         let Some(parts_us) = plan.parts_from(&self.plan) else {
             return Ok(RunChange::None);
         };
@@ -383,11 +401,17 @@ impl Run {
     }
 
     fn next_action(&self) -> Option<Micros> {
-        self.plan.actions.get(self.done).map(|action| action.at_us)
+        match &self.feed {
+            Some(feed) => feed.moment_of(self.done),
+            None => self.plan.actions.get(self.done).map(|action| action.at_us),
+        }
     }
 
     /// Executes the next action if it is due by `target`. Returns whether there was one.
     fn do_next_action(&mut self, target: Micros) -> bool {
+        if let Some(feed) = self.feed.clone() {
+            return self.do_next_entry(&feed, target);
+        }
         let due = |action: &&Action| action.at_us <= target;
         let action = self.plan.actions.get(self.done).filter(due);
         let Some(command) = action.map(|action| action.command.clone()) else {

@@ -4,6 +4,7 @@ mod board;
 mod branch;
 mod control;
 mod lesson;
+mod live;
 mod search;
 mod sides;
 mod time;
@@ -78,6 +79,7 @@ pub struct Playback {
     scouts: bool,
     /// The first frame after the last change, on the wall clock.
     touched_us: Option<u64>,
+    following: live::Following,
 }
 
 /// A fast run to a moment, in slices.
@@ -166,6 +168,7 @@ impl Playback {
             news: None,
             scouts: true,
             touched_us: None,
+            following: live::Following::default(),
         }
     }
 
@@ -248,6 +251,7 @@ impl Playback {
         let Some(target) = self.player.frame_at(self.speed_now(), wall_us, now) else {
             return self.look_ahead(&mut may_go_on) | self.prepare(wall_us, &mut may_go_on);
         };
+        let target = target.max(self.present_us());
         let target = self.pause_at.map_or(target, |pause| pause.max(now).min(target));
         let target = self.next_speed_change().map_or(target, |change| change.min(target));
         let skip = self.next_skip().filter(|skip| skip.start <= target);
@@ -274,6 +278,9 @@ impl Playback {
         if !matches!(intent, Intent::Control(_) | Intent::Speed(_)) {
             self.control.cancel();
         }
+        if self.run().is_live() {
+            return self.carry_out_live(intent);
+        }
         self.carry_out_and_keep(intent)
     }
 
@@ -291,7 +298,11 @@ impl Playback {
             Intent::StepEvent => {
                 self.set_playing(false);
                 if self.seek.is_none() && !self.step_event() {
-                    return Answer::Said("The run has ended: no events are left.".to_owned());
+                    let why = match self.run().is_live() {
+                        true => "The server has told nothing later yet.",
+                        false => "The run has ended: no events are left.",
+                    };
+                    return Answer::Said(why.to_owned());
                 }
                 self.settle();
             }
@@ -337,6 +348,7 @@ impl Playback {
             Intent::FollowRecord => self.runs.iter_mut().for_each(|(_, run)| run.follow_next_record()),
             Intent::Edit(edit) => return self.edit(&edit),
             Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
+            Intent::GoToPresent => {}
             Intent::GoTo(at_us) => self.jump(at_us),
             Intent::GoToMark(at_us) => self.scrub(at_us),
             Intent::Scrub(place) => self.scrub(self.moment_at(place)),

@@ -150,6 +150,7 @@ impl Run {
             plan: self.plan.clone(),
             setup: self.setup.clone(),
             world: state.world,
+            feed: self.feed.clone(),
             done: state.done,
             step: self.step,
             selection: self.selection.clone(),

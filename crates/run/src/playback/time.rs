@@ -20,6 +20,7 @@ pub(crate) struct Seen {
 impl Playback {
     /// Goes to a moment, from the nearest keyframe. Frames play the rest of the way.
     pub fn go_to(&mut self, to: Micros, play: bool) {
+        let to = to.min(self.run().horizon_us());
         if to < self.now() {
             self.seen = Some(self.seen_so_far());
         }
@@ -180,6 +181,9 @@ impl Playback {
 
     /// The last moment that the run is known to reach: the end of the scenario, or the last action of the person.
     fn planned(&self) -> Micros {
+        if let Some(feed) = self.run().feed() {
+            return feed.horizon_us();
+        }
         let actions = self.run().plan().actions.iter().map(|action| action.at_us);
         actions.fold(self.run().scenario().until_us, Micros::max)
     }

@@ -8,6 +8,7 @@ mod trails;
 pub use passage::Passage;
 pub use trails::{Hop, Trail, Trails};
 
+use super::fetches::Fetch;
 use super::traffic::RecordId;
 use partitura_engine::apps::application::Operation;
 use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, System, TopicId, grown};
@@ -252,6 +253,15 @@ impl SystemTraffic {
         let hop = traffic.absorb(event, world);
         if self.trails.is_wanted() {
             self.trails.absorb(event, hop, region, world);
+        }
+    }
+
+    /// Counts the records that a real member of a group has fetched.
+    pub(super) fn fetched(&mut self, event: &Event, fetch: &Fetch, world: &World) {
+        let passage = self.east.passage_mut(Party::Group(fetch.group), fetch.partition);
+        for (offset, id, _) in fetch.records(world) {
+            passage.add(event.at, id);
+            passage.reach(offset);
         }
     }
 

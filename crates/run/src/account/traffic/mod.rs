@@ -18,10 +18,11 @@ pub use routes::{Route, RouteKey, Routes};
 pub use samples::{Sample, Samples};
 pub use work::{HandledRecord, Handler, Outcome, Work};
 
+use super::fetches::Fetch;
 use crate::RecordName;
 use partitura_engine::base::{KeyId, NodeId, PartitionId, TopicId, grown};
 use partitura_engine::log::FailureWhy;
-use partitura_engine::sim::Focus;
+use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{CommandFact, Event, Fact};
 
 /// A record in all its topics: its subject, and its number within the subject, from 1.
@@ -79,7 +80,8 @@ impl Traffic {
                 let sample = Sample::new(event, (subject, sequence), key, partition.index);
                 self.sent.add(sample);
                 self.named.sent(&sample, world);
-                *grown(&mut self.unanswered, partition.index.into()) += 1;
+                // No broker knows whether a real client still waits for an answer.
+                *grown(&mut self.unanswered, partition.index.into()) += u64::from(!event.node.is_external());
             }
             Fact::BatchAcknowledged { partition, records, .. } | Fact::RecordsFailed { partition, records, .. }
                 if is_shown(partition) =>
@@ -178,6 +180,18 @@ impl Traffic {
             ) => self.routes.load_changed(event.at),
             _ => {}
         }
+    }
+
+    /// Counts the records that a real member of the shown group has fetched.
+    pub(super) fn fetched(&mut self, event: &Event, fetch: &Fetch, world: &World) {
+        let index = fetch.partition.index;
+        for (offset, id, sent_us) in fetch.records(world) {
+            let mut record = HandledRecord::new(event, id, index, event.at.saturating_sub(sent_us));
+            record.outcome = Outcome::new(self.work.pass(index, offset), false);
+            self.handled(event, Handler::Node(fetch.consumer), record);
+        }
+        // Markers and compaction leave offsets without a record.
+        self.work.pass(index, fetch.offsets.end.saturating_sub(1));
     }
 
     fn handled(&mut self, event: &Event, handler: Handler, record: HandledRecord) {
