@@ -8,6 +8,7 @@ use super::rolling::RollingFacts;
 use crate::alerts::Lamp;
 use crate::brokers::{Captions, Target};
 use crate::lesson::points::pointed;
+use crate::real_clients::{client_name, producer_names};
 use crate::shown::ShownRun;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::ClusterView;
@@ -24,6 +25,8 @@ pub fn captions(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Capti
     Captions {
         producers: if world.is_record_limit_reached() {
             format!("stopped at {} records", grouped(limit))
+        } else if let Some(names) = producer_names(world) {
+            format!("{names} · {} records/s", grouped(world.measured_rate().into()))
         } else {
             let own = format!("{producers} · {} records/s", grouped(u64::from(world.rate())));
             match perf_test(world) {
@@ -36,10 +39,17 @@ pub fn captions(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Capti
         no_computation: false,
         assignor: match (view.group.protocol, world.group().consumer.strategies.first()) {
             ("consumer", _) => "consumer protocol".to_owned(),
+            _ if let Some(real) = world.own_real_members().first() => {
+                client_name(real.at_coordinator.assignor().unwrap_or("assignor"))
+            }
             (_, strategy) => strategy.map_or("", |strategy| strategy.name()).to_owned(),
         },
         drains: world.drain(),
-        buffer_memory: world.topic().producer.buffer_memory,
+        // No broker knows the buffer of a real client.
+        buffer_memory: match world.setup().serves_clients && world.topic().producers == 0 {
+            true => 0,
+            false => world.topic().producer.buffer_memory,
+        },
         ..Captions::default()
     }
 }

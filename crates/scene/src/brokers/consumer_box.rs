@@ -6,6 +6,7 @@ use super::label::{Label, LabelTone, brief, grouped};
 use super::layout::Captions;
 use super::warmth::{Warmth, load};
 use crate::process::ProcessStatus;
+use crate::real_clients::{client_name, consumer_name};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, Drain, Drains, GroupView};
 use partitura_lesson::Detail;
@@ -72,7 +73,14 @@ impl ConsumerBox {
         let (left, right, space) = (rect.x + pad, rect.right() - pad, rect.w - 2.0 * pad);
         let name = |y: f64, size: f64, space: f64| {
             let ink = if gone { LabelTone::Soft } else { LabelTone::Ink };
-            let long = Label::new(left, rect.y + y, size, ink, format!("consumer {number}")).strong();
+            let long = Label::new(
+                left,
+                rect.y + y,
+                size,
+                ink,
+                consumer_name(view.client_id.as_deref(), view.node),
+            )
+            .strong();
             // In a narrow column, all consumers have their short names.
             let long = if long.width() <= space {
                 long
@@ -235,7 +243,12 @@ fn beside(labels: &mut Vec<Label>, when: Drains, right: f64) {
 
 fn title(view: &ConsumerView, drains: &[Drain]) -> String {
     let (number, owns, status) = (number(view), owns(view), ProcessStatus::from_consumer(view));
-    let mut title = format!("Consumer {number}: {owns}, lag {}, ", grouped(view.lag));
+    let real = view
+        .client_id
+        .as_ref()
+        .map(|id| format!(", the real client {}", client_name(id)))
+        .unwrap_or_default();
+    let mut title = format!("Consumer {number}{real}: {owns}, lag {}, ", grouped(view.lag));
     match status {
         ProcessStatus::Stalled => title += "stalled",
         _ => title += view.state,

@@ -5,6 +5,7 @@ use super::model::{FlowConsumer, Mood, mood};
 use super::shape::Shape;
 use crate::brokers::geometry::Rect;
 use crate::process::ProcessStatus;
+use crate::real_clients::consumer_name;
 use partitura_engine::base::NodeId;
 use partitura_run::trouble::Severity;
 
@@ -13,6 +14,8 @@ use partitura_run::trouble::Severity;
 pub(crate) struct ConsumerLook {
     /// `None` for a card that stands for several. Its notice then is its name.
     pub(crate) node: Option<NodeId>,
+    /// The `client.id` of a real client.
+    pub(crate) client_id: Option<std::sync::Arc<str>>,
     pub(crate) status: ProcessStatus,
     pub(crate) has_partitions: bool,
     /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
@@ -35,7 +38,7 @@ impl ConsumerLook {
         };
         let (name, notice) = match self.node {
             Some(node) => (
-                format!("consumer {}", node.number()),
+                consumer_name(self.client_id.as_deref(), node),
                 self.notice.clone().or_else(of_status),
             ),
             None => (self.notice.clone().unwrap_or_default(), None),

@@ -23,6 +23,17 @@ const NOT_EMPTY: &str = "Only an empty group can be deleted.";
 /// The menu of a consumer. An action and its opposite share one place.
 pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Option<Menu> {
     let consumer = view.consumers.iter().find(|consumer| number(consumer) == wanted)?;
+    if let Some(client_id) = &consumer.client_id {
+        let note = "It is your own process: stop it there.";
+        return Some(Menu {
+            title: format!("Real client {}", crate::real_clients::client_name(client_id)),
+            entries: vec![entry(
+                "Show its group",
+                note,
+                MenuAction::OpenView(ViewId::Groups.into()),
+            )],
+        });
+    }
     let node = NodeId::Consumer(wanted);
     let status = ProcessStatus::from_consumer(consumer);
     let id = instance(consumer, view);

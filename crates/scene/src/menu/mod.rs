@@ -232,6 +232,10 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     entries.push(cut_entry(node, is_cut_off(view, id)));
     let cut = MenuAction::More(Submenu::Cut(id));
     entries.push(entry("Cut it only from…", "The clients, or one other broker.", cut));
+    if world.setup().serves_clients {
+        let note = "The next write of each real client is stored, but its connection breaks before the answer.";
+        entries.push(entry("Lose an answer", note, MenuAction::Act(Command::LoseAnswer)));
+    }
     let disk = |bytes_per_s| Command::SlowDisk {
         broker: id,
         bytes_per_s,

@@ -47,7 +47,7 @@ impl Node<'_> {
     pub(super) fn rows(&self) -> usize {
         match &self.part {
             Part::Topic => self.focus.partition_count().max(self.focus.topic().partitions).into(),
-            Part::Group => self.focus.own_apps().count(),
+            Part::Group => self.focus.own_apps().count() + self.focus.own_real_members().len(),
             Part::ShareGroup(_, group) => group.members.len(),
             Part::Retries => self.focus.group().application.tiers().into(),
             Part::ConsumersOf(system) => self
@@ -102,7 +102,7 @@ impl<'w> Graph<'w> {
             graph.add_mirrors(east);
         }
         graph.add_other_brokers(east);
-        if !sheet.playback.is_lesson() {
+        if !sheet.playback.is_lesson() && !sheet.run.is_live() {
             graph.add_board(&sheet.run.board(), east);
         }
         graph
@@ -196,7 +196,8 @@ impl<'w> Graph<'w> {
         let is_served = *name == setup.systems.service_topic && topic.service().is_some();
         let is_output = (setup.groups.iter()).any(|group| group.application.written_topics().any(|own| own == name));
         let is_derived = is_served || is_output || setup.systems.regions.is_copy(name);
-        if topic.topic().producers > 0 && (!is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic)) {
+        let has_own = !is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic);
+        if topic.topic().producers > 0 && has_own || topic.real_producers().next().is_some() {
             let producers = self.node(&format!("producers of {name}"), Part::Producers, topic, region);
             self.connect(producers, place);
         }
@@ -302,7 +303,8 @@ fn name_in(region: Region, name: &str) -> String {
 
 /// Whether a group has consumers, or has had some.
 fn is_used(group: Focus) -> bool {
-    group.own_apps().next().is_some() || group.reads().processed > 0
+    let is_real = group.has_external_clients() && group.group_named(group.group().name()).is_some();
+    group.own_apps().next().is_some() || group.reads().processed > 0 || is_real
 }
 
 /// Each application has effects. Their place is drawn if the run does something with it.

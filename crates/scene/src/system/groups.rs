@@ -54,6 +54,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             .find(|consumer| consumer.node == node && card.node.region == Region::East);
         let per_s: f64 = passages.iter().map(|passage| passage.per_s(card.sheet.now)).sum();
         let look = ConsumerLook {
+            client_id: None,
             node: Some(node),
             status: known.map_or_else(|| ProcessStatus::of(node, &group), ProcessStatus::from_consumer),
             has_partitions: app.consumer().owned().len() > 0,
@@ -70,11 +71,30 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             waiting,
         }
     };
-    let members: Vec<Member> = group.own_apps().map(member).collect();
+    let mut members: Vec<Member> = group.own_apps().map(member).collect();
+    let is_simulated = !members.is_empty() || !group.has_external_clients();
+    for real in group.own_real_members() {
+        let mut member = Member::plain(
+            NodeId::Consumer(real.number),
+            ProcessStatus::Running,
+            !real.partitions.is_empty(),
+        );
+        member.look.client_id = Some(real.client_id.clone());
+        let passages = real
+            .partitions
+            .iter()
+            .filter_map(|id| card.traffic.passage(Party::Group(group.group), *id));
+        member.passages = passages.collect();
+        members.push(member);
+    }
     let (count, mut room) = (members.len(), card.body);
     let mut facts = vec![
         counted(count as u64, "consumer"),
-        format!("{} processed", grouped(card.total(group.sink().applied))),
+        // No broker knows what a real client has processed.
+        match is_simulated {
+            true => format!("{} processed", grouped(card.total(group.sink().applied))),
+            false => format!("lag {}", grouped(committed_lag(group))),
+        },
     ];
     if card.node.has_counts() && card.most_rows > 1 {
         let rows = 40.0 * count.clamp(1, card.most_rows) as f64;
@@ -125,6 +145,23 @@ fn standstill(group: Focus) -> Option<TroubleMark> {
     })
 }
 
+/// The records of all its topics that the group has not committed.
+fn committed_lag(group: Focus) -> u64 {
+    let topics = group.setup().topics_of(group.group).into_iter();
+    let ids = topics.map(|topic| group.world().on_topic(topic)).flat_map(|topic| {
+        (0..topic.partition_count()).filter_map(move |index| Some(topic.topic_id()?.partition_at(index)))
+    });
+    let lags = ids.filter_map(|id| {
+        let committed = group.committed_offset(group.group().name(), id).flatten();
+        Some(
+            longest_log(group.world(), id)?
+                .high_watermark()
+                .saturating_sub(committed.unwrap_or(0)),
+        )
+    });
+    lags.sum()
+}
+
 pub(super) fn draw_share_group(card: &mut Card, group: &ShareGroupView) {
     let member = |member: &ShareMemberView| {
         let status = if member.closed {
@@ -172,6 +209,7 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
 impl Member<'_> {
     fn plain(node: NodeId, status: ProcessStatus, has_partitions: bool) -> Self {
         let look = ConsumerLook {
+            client_id: None,
             node: Some(node),
             status,
             has_partitions,

@@ -8,6 +8,7 @@ use crate::drawing::symbols;
 use crate::flow::shape::{PathData, around};
 use crate::flow::{Ink, rate_words, striped};
 use crate::palette::Colour;
+use crate::real_clients::producer_names;
 use crate::trouble_marks::TroubleMark;
 use partitura_engine::observe::Unit;
 use partitura_engine::trace::Region;
@@ -28,6 +29,10 @@ pub(super) fn draw(card: &mut Card) {
         sentence: troubles.summed_up(trouble),
         ..trouble.into()
     });
+    let (real, producers) = (
+        producer_names(topic),
+        usize::from(setup.producers) + topic.real_producers().count(),
+    );
     let mut room = card.body;
     if stuck > 0 {
         let length = room.w * stuck as f64 / (stuck as f64 + 200.0);
@@ -47,10 +52,14 @@ pub(super) fn draw(card: &mut Card) {
     if shows_size || writes.too_large > 0 {
         record_and_gate(card, room);
     } else {
-        card.shapes.extend(glyphs::servers(room, setup.producers.into()));
+        card.shapes.extend(glyphs::servers(room, producers.min(12) as _));
     }
     let size = with_unit(setup.workload.value_bytes.into(), Unit::Bytes).replace(".0 ", " ");
-    let note = match topic.rate() {
+    let note = match if real.is_some() {
+        topic.measured_rate()
+    } else {
+        topic.rate()
+    } {
         _ if shows_size => format!("{size} each"),
         0 => "no traffic".to_owned(),
         rate => rate_words(rate.into()),
@@ -60,7 +69,10 @@ pub(super) fn draw(card: &mut Card) {
     if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
         card.sheet.target("producers", card.ports.rect);
     }
-    let (count, name) = (counted(setup.producers.into(), "producer"), &*setup.producer.client_id);
+    let (count, name) = (
+        counted(producers as u64, "producer"),
+        real.as_deref().unwrap_or(&setup.producer.client_id),
+    );
     // A lesson counts its producers, and the board names them.
     let is_named = !name.is_empty() && !card.sheet.playback.is_lesson();
     facts.extend(is_named.then(|| count.clone()));

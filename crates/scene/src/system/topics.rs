@@ -40,10 +40,15 @@ pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
         .own_apps()
         .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)));
     let owned = running.flat_map(|(number, app)| app.consumer().owned().map(move |owned| (owned, number)));
-    owned
+    let mut positions: Vec<_> = owned
         .filter(|(owned, _)| owned.is_placed)
         .map(|(owned, number)| (owned.partition, owned.processed, number))
-        .collect()
+        .collect();
+    for member in group.own_real_members() {
+        let own = member.partitions.iter();
+        positions.extend(own.map(|id| (*id, group.position_of(&member, *id).unwrap_or(0), member.number)));
+    }
+    positions
 }
 
 /// How far a group has come with rebuilding its state from that kind of topic, from 0 to 1.

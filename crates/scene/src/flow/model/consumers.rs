@@ -5,6 +5,7 @@ use crate::brokers::Target;
 use crate::flow::columns::Columns;
 use crate::flow::record::{FlowRecord, RecordLook, Station};
 use crate::process::ProcessStatus;
+use crate::real_clients::consumer_name;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
@@ -217,7 +218,7 @@ fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (Fl
     });
     let shown = FlowConsumer {
         node: Some(node),
-        name: format!("consumer {}", node.number()),
+        name: consumer_name(consumer.client_id.as_deref(), node),
         mood,
         notice: match mood {
             Mood::Works | Mood::Waits if consumer.busy && !is_member && moment.view.group.members > 0 => {

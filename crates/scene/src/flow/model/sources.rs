@@ -5,6 +5,7 @@ use crate::flow::columns::Columns;
 use crate::flow::hash::partitioners;
 use crate::flow::record::{BandId, FlowRecord, RecordLook, Station, TileId};
 use crate::palette::{Colour, KeyMark};
+use crate::real_clients::producer_names;
 use partitura_engine::base::KeyId;
 use partitura_engine::base::murmur2::murmur2;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
@@ -157,7 +158,8 @@ pub(super) fn sources(
             subject,
             name: match subject {
                 Some(subject) => story.palette.text(subject).to_owned(),
-                None if !has_keys => counted(moment.view.producers.len() as u64, "producer"),
+                None if !has_keys => producer_names(moment.world)
+                    .unwrap_or_else(|| counted(moment.view.producers.len() as u64, "producer")),
                 None if left_out == 0 => "other keys".to_owned(),
                 None => format!("{left_out} more"),
             },
