@@ -16,6 +16,7 @@ mod dialogs;
 mod handbook;
 mod interview;
 mod lesson;
+mod live;
 mod panel;
 mod practice;
 mod search;

@@ -6,6 +6,7 @@ use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use crate::components::theme::ThemeButton;
 use crate::components::transport::{self, ClockNodes};
+use crate::context::address;
 use crate::context::{MenuOf, Pace, PageState, PanelTab, RunContext, use_run};
 use crate::dialogs::{legend, share};
 use crate::lesson::editor;
@@ -112,7 +113,10 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
         .menu(None)
         .on(open_menu(context, MenuOf::More))
         .icon(Icon::More);
-    if is_lab {
+    if address::is_live() {
+        // The others need a run that can be played again.
+        html! { <>{ theme }{ legend }</> }
+    } else if is_lab {
         html! { <>{ compare(context, page.playback.is_comparing()) }{ share }{ theme }{ legend }{ more }</> }
     } else {
         html! { <>{ legend }{ share }{ theme }{ more }{ try_it(context) }</> }

@@ -27,6 +27,7 @@ use crate::handbook::Handbook;
 use crate::interview::{GuessRecorder, InterviewPath};
 use crate::lesson::editor::use_editor;
 use crate::lesson::progress::use_progress;
+use crate::live::{Connection, RealRecordDialog};
 use crate::practice::Practice;
 use crate::search::SearchDialog;
 use crate::slides::SlideWindow;
@@ -109,7 +110,9 @@ fn App() -> Html {
             <ExportDialog />
             <RealKafkaDialog />
             <EmbedDialog />
-            <Console />
+            if !address::is_live() { <Console /> }
+            <Connection />
+            <RealRecordDialog />
             <AddressBar />
             if layout.before_interview { <GuessRecorder /> }
             if layout.is_presenting { <SlideWindow /> }

@@ -9,6 +9,7 @@ use crate::components::button::button;
 use crate::components::topics;
 use crate::context::{Pace, files, use_run};
 use crate::lesson::{Task, TextPanel, caption};
+use crate::live::{LiveBar, awaits_picture};
 use crate::panel::{self, Panel};
 use crate::slides::Slide;
 use crate::timeline::Timeline;
@@ -104,15 +105,16 @@ fn recover_focus() {
 fn Stage() -> Html {
     let context = use_run(Pace::Controls);
     let (playback, on_intent) = (&context.read().playback, context.on_intent());
-    let shown = context.shown(Side::Left);
+    let (shown, has_picture) = (context.shown(Side::Left), !awaits_picture(&context.read()));
     html! {
         <main class="place-stage" tabindex="-1">
+            <LiveBar />
             <BackBar />
             if context.read().is_challenge() { <WatchedFigure /> }
-            if context.read().has_topic_bar() { { topics::bar(playback.run(), &shown, &on_intent) } }
+            if context.read().has_topic_bar() && has_picture { { topics::bar(playback.run(), &shown, &on_intent) } }
             if playback.is_comparing() {
                 <Pair />
-            } else {
+            } else if has_picture {
                 { caption::view(playback, &shown.troubles, &on_intent) }
                 <Picture side={Side::Left} />
             }

@@ -41,7 +41,7 @@ struct OpenCard {
 pub fn is_open(page: &PageState) -> bool {
     let layout = &page.layout;
     let is_free = layout.is_lab && !layout.is_presenting && !layout.is_editing;
-    is_free && layout.view == ViewId::System && !page.playback.is_comparing()
+    is_free && layout.view == ViewId::System && !page.playback.is_comparing() && !page.playback.run().is_live()
 }
 
 /// Handles a click on a part. It is connected if the person looks for a part to connect. Otherwise its card opens.

@@ -61,11 +61,27 @@ pub fn is_console() -> bool {
     fragment() == "#console"
 }
 
+/// Whether the address asks for the run of the server that has served the page: `#live`, or `#live;token=T`.
+pub fn is_live() -> bool {
+    fragment().split(';').next() == Some("#live")
+}
+
+/// What a server wants from a page on another machine.
+pub fn live_token() -> Option<String> {
+    fragment()
+        .split(';')
+        .find_map(|part| part.strip_prefix("token="))
+        .map(str::to_owned)
+}
+
 /// The link of the run that the address names.
 fn run_fragment() -> String {
     if is_console() {
         // At 3 s its brokers have started.
         format!("#v1;scenario={EMPTY};at=3")
+    } else if is_live() {
+        // It stands still, out of sight, until the server's run takes its place.
+        format!("#v1;scenario={EMPTY};at=0;room=system")
     } else {
         fragment()
     }

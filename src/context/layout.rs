@@ -1,6 +1,7 @@
 //! What is open on the page. The link, the lesson and several components decide this together.
 
 use partitura_engine::base::KeyId;
+use partitura_engine::sim::RealRecordPlace;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_library::handbook::HandbookAddress;
@@ -13,6 +14,8 @@ use partitura_scene::menu::parts::SystemPart;
 
 #[derive(Default)]
 pub struct PageLayout {
+    /// The real records whose content is shown: those with the clicked name, one in each topic.
+    pub real_records: Vec<RealRecordPlace>,
     /// Whether the start page is shown, and no run.
     pub is_at_start: bool,
     /// The page that takes the place of the start page.

@@ -83,7 +83,7 @@ impl RunContext {
 
     /// Writes the link of this moment into the address bar, unless that has a link which is not yet open.
     pub fn write_address(&self) {
-        if *self.0.fragment.borrow() == address::fragment() {
+        if *self.0.fragment.borrow() == address::fragment() && !address::is_live() {
             address::write(&self.read().link());
             self.take_address();
         }

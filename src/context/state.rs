@@ -127,6 +127,27 @@ impl PageState {
         (self.layout.tab, self.layout.is_panel_folded) = (tab, false);
     }
 
+    /// Shows the content of a record, if a real client has written it. Returns whether that is so.
+    pub fn open_real_record(&mut self, name: &RecordName) -> bool {
+        let world = self.playback.run().world();
+        let subject = world
+            .dictionary()
+            .find_key(&name.subject)
+            .filter(|_| world.has_external_clients());
+        self.layout.real_records =
+            subject.map_or_else(Vec::new, |subject| world.find_real_records(subject, name.sequence));
+        !self.layout.real_records.is_empty()
+    }
+
+    /// Whether the run has real clients. If so, a toast says that it cannot be played in another way.
+    pub fn refuses_replay(&mut self) -> bool {
+        let is_live = self.playback.run().is_live();
+        if is_live {
+            self.say(Run::ONLY_ONCE);
+        }
+        is_live
+    }
+
     /// Shows a toast after this change.
     pub fn say(&mut self, text: impl Into<String>) {
         self.message = Some(text.into());

@@ -177,6 +177,7 @@ mod tests {
         "compare",
         "timeline",
         "console",
+        "live",
         "search",
         "site",
         "practice",

@@ -2,6 +2,7 @@
 
 use super::{ChangeCounts, PageState};
 use crate::browser::{is_narrower, prefers_stillness, storage};
+use crate::context::PanelTab;
 use crate::context::address::{self, Opened};
 use crate::context::proof::ProofState;
 use crate::context::{PageLayout, Problems};
@@ -67,6 +68,17 @@ impl PageState {
         self.go_to(PagePlace::default());
     }
 
+    /// Shows the run of a server, in the view that is open.
+    pub fn open_live(&mut self, playback: Playback) {
+        self.replace(playback, None);
+        self.go_to(PagePlace {
+            view_id: Some(self.layout.view),
+            ..PagePlace::default()
+        });
+        // The picture needs the room, and most settings are those of simulated clients.
+        (self.layout.tab, self.layout.is_panel_folded) = (PanelTab::Events, true);
+    }
+
     /// Closes the run, and shows the start page.
     pub(in crate::context) fn open_start(&mut self) {
         self.replace(address::live(), None);
@@ -102,6 +114,7 @@ impl PageState {
     fn replace(&mut self, playback: Playback, origin: Option<Rc<Origin>>) {
         self.playback = playback.after(&self.playback);
         self.origin = origin;
+        self.layout.real_records.clear();
         self.proof.follow_address();
         self.counts.intents += 1;
         self.change_subject();

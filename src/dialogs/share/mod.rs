@@ -27,6 +27,9 @@ struct ShareState {
 
 /// Opens the dialog for the run on the page. With `from_start`, the link opens the start of its lesson.
 pub fn open(context: &RunContext, from_start: bool) {
+    if context.change(PageState::refuses_replay) {
+        return;
+    }
     // The link is that of this moment, so the run waits while the dialog is open.
     context.change(PageState::pause);
     let run = context.read().open_run();

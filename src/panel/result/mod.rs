@@ -68,12 +68,10 @@ pub(super) fn ResultPanel() -> Html {
         figures: scene::figures(run.focus()),
         intended: page.playback.intended(),
         has_regions: run.focus().mirrored().is_some(),
-        trials: scene::trials(
-            kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan),
-            run,
-            bottleneck.as_ref(),
-        )
-        .into(),
+        trials: match kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan) {
+            _ if run.is_live() => Rc::default(),
+            plan => scene::trials(plan, run, bottleneck.as_ref()).into(),
+        },
         kept,
         open: state.column,
         rows: state

@@ -163,6 +163,7 @@ fn choose(context: &RunContext, choice: Choice) {
     let menu = |of| context.change(|page| page.layout.menu = Some((of, at)));
     let is_presenting = context.read().layout.is_presenting;
     match target {
+        FlowTarget::Record(name) if context.change(|page| page.open_real_record(&name)) => {}
         FlowTarget::Record(name) => {
             let record = Some((name, context.read().playback.run_number()));
             let toggle = |old: &mut FollowedRecord| old.0 = record.filter(|new| old.0.as_ref() != Some(new));

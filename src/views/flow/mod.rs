@@ -145,6 +145,7 @@ fn choose(
         FlowTarget::Lane(_) | FlowTarget::Consumer(_) | FlowTarget::Elsewhere(_) if is_presenting && !is_menu => {}
         FlowTarget::Lane(index) => context.open_view(Destination::PartitionLog(index)),
         FlowTarget::Consumer(number) => menu(Target::Consumer(number)),
+        FlowTarget::Record(name) if context.change(|page| page.open_real_record(&name)) => {}
         FlowTarget::Record(name) => {
             let record = Some((name, context.read().playback.run_number()));
             let toggle =

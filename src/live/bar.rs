@@ -1,0 +1,72 @@
+//! The line above a live picture, and what takes the picture's place before the first topic exists.
+
+use super::connection::ServerState;
+use crate::components::button::button;
+use crate::context::{Pace, PageState, address, use_run};
+use partitura_engine::base::Micros;
+use partitura_run::format::seconds;
+use partitura_run::intent::Intent;
+use partitura_run::live::Feed;
+use yew::prelude::*;
+use yewdux::prelude::*;
+
+/// A picture that is further behind says so.
+const NEAR_US: Micros = 2_000_000;
+
+/// Whether the page is for a server, and has nothing to draw yet.
+pub fn awaits_picture(page: &PageState) -> bool {
+    let run = page.playback.run();
+    if run.is_live() {
+        run.world().awaits_first_topic()
+    } else {
+        address::is_live()
+    }
+}
+
+/// Nothing, unless the page is for a server.
+#[component]
+pub fn LiveBar() -> Html {
+    let (context, server) = (use_run(Pace::Controls), use_store_value::<ServerState>());
+    let page = context.read();
+    let (playback, feed) = (&page.playback, page.playback.run().feed());
+    if feed.is_none() && !address::is_live() {
+        return Html::default();
+    }
+    let behind_us = feed.map_or(0, |feed| feed.horizon_us().saturating_sub(playback.run().now()));
+    let differs = feed.and_then(Feed::disagreement);
+    let problem = differs
+        .map(|why| format!("The picture may be wrong: {why}."))
+        .or(server.problem.clone());
+    let (state, title, words) = match problem {
+        Some(problem) => ("broken", "Not live", problem),
+        None if feed.is_none() => ("connecting", "Connecting", String::new()),
+        None if !playback.is_at_present() => ("past", "Earlier", "Your clients carry on.".to_owned()),
+        None if behind_us > NEAR_US => ("behind", "Catching up", format!("{} behind", seconds(behind_us))),
+        None => ("now", "Live", "Real clients. Pause stops only the picture.".to_owned()),
+    };
+    let to_now = button("quiet", "live-now").on(context.on_intent().reform(|_| Intent::GoToPresent));
+    let bootstrap = server.bootstrap.as_ref().filter(|_| server.problem.is_none());
+    html! {
+        <>
+            <div
+                class="live-bar"
+                data-testid="live"
+                data-state={state}
+                data-agreed-us={feed.and_then(Feed::agreed_us).map(|us| us.to_string())}
+            >
+                <b role="status">{ title }</b>
+                <span>{ words }</span>
+                if feed.is_some() && !playback.is_at_present() { { to_now.text("Back to now") } }
+                if let Some(bootstrap) = bootstrap { <code title="bootstrap.servers">{ bootstrap }</code> }
+            </div>
+            if let Some(bootstrap) = bootstrap.filter(|_| feed.is_some() && awaits_picture(&page)) {
+                <section class="live-waiting" data-testid="live-waiting">
+                    <h2>{ "The brokers wait for your first topic" }</h2>
+                    <p>{ "Connect any Kafka client to" }</p>
+                    <code>{ format!("bootstrap.servers={bootstrap}") }</code>
+                    <p>{ "The picture begins when it creates a topic of at most 128 partitions, or writes to one." }</p>
+                </section>
+            }
+        </>
+    }
+}

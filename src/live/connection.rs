@@ -1,0 +1,139 @@
+//! Asks the server for its journal again and again, while the address is `#live`.
+
+use super::server::{self, Piece};
+use crate::context::{Pace, RunContext, address, use_run};
+use futures::future::abortable;
+use gloo::timers::future::TimeoutFuture;
+use partitura_run::live::Feed;
+use partitura_run::playback::Playback;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+use yewdux::prelude::*;
+
+const PAUSE_MS: u32 = 100;
+/// After a call that has failed.
+const RETRY_MS: u32 = 1_000;
+
+/// What the page knows of the server.
+#[derive(Default, Clone, PartialEq, Store)]
+pub(super) struct ServerState {
+    pub(super) bootstrap: Option<String>,
+    /// Why the picture does not follow the server.
+    pub(super) problem: Option<String>,
+}
+
+/// Draws nothing.
+#[component]
+pub fn Connection() -> Html {
+    let context = use_run(Pace::Still);
+    // Another token is another address.
+    let fragment = address::is_live().then(address::fragment);
+    use_effect_with(fragment, move |fragment| {
+        let (following, handle) = abortable(follow(context));
+        if fragment.is_some() {
+            spawn_local(async { _ = following.await });
+        }
+        move || handle.abort()
+    });
+    Html::default()
+}
+
+async fn follow(context: RunContext) {
+    let state = context.dispatch::<ServerState>();
+    state.set(ServerState::default());
+    let mut follower = Follower::default();
+    loop {
+        for action in context.advance(|page| (page.playback.take_outgoing(), None)) {
+            if let Err(why) = server::act(action).await {
+                context.change(|page| page.say(why));
+            }
+        }
+        let pause_ms = follower.ask(&context).await;
+        let problem = pause_ms.as_ref().err().cloned();
+        state.reduce_mut(|state| state.problem = problem);
+        TimeoutFuture::new(pause_ms.unwrap_or(RETRY_MS)).await;
+    }
+}
+
+/// Follows one run of the server.
+#[derive(Default)]
+struct Follower {
+    /// `None` before the first answer.
+    run: Option<String>,
+    feed: Feed,
+    is_shown: bool,
+    /// Why no more of this run's journal can be taken.
+    stopped: Option<String>,
+}
+
+impl Follower {
+    /// Takes the next piece. Returns the pause before the next call, or why the picture stands still.
+    async fn ask(&mut self, context: &RunContext) -> Result<u32, String> {
+        // The journal of a server that has started again may be shorter than the place that is asked for.
+        let has_failed = context.dispatch::<ServerState>().get().problem.is_some();
+        if has_failed && self.run.is_some() && self.is_of_another_run(&self.piece(0).await?) {
+            self.start_again(context);
+        }
+        if let Some(why) = &self.stopped {
+            return Err(why.clone());
+        }
+        let piece = self.piece(self.feed.bytes()).await?;
+        if self.is_of_another_run(&piece) {
+            self.start_again(context);
+            return Ok(0);
+        }
+        if self.run.replace(piece.run.clone()).is_none() {
+            let bootstrap = server::bootstrap().await;
+            context
+                .dispatch()
+                .reduce_mut(|state: &mut ServerState| state.bootstrap = bootstrap);
+        }
+        self.stopped = self.take(&piece, context).err();
+        let pause_ms = if piece.complete_until_us.is_some() || piece.bytes.is_empty() {
+            PAUSE_MS
+        } else {
+            0
+        };
+        self.stopped.clone().map_or(Ok(pause_ms), Err)
+    }
+
+    async fn piece(&self, from: u64) -> Result<Piece, String> {
+        server::journal(from).await.map_err(|why| match self.is_shown {
+            true => format!("{why} The picture keeps the run so far, and follows a server that starts again."),
+            false => format!("{why} Start partitura serve, and open the address that it prints."),
+        })
+    }
+
+    fn is_of_another_run(&self, piece: &Piece) -> bool {
+        self.run.as_ref().is_some_and(|run| *run != piece.run)
+    }
+
+    fn start_again(&mut self, context: &RunContext) {
+        *self = Self::default();
+        context.change(|page| page.say("The server has started again. This is its new run."));
+    }
+
+    fn take(&mut self, piece: &Piece, context: &RunContext) -> Result<(), String> {
+        const GOES_ON: &str = "The clients carry on. Start the server again for a new picture.";
+        let unreadable = |why| format!("The page cannot play this run: {why}.");
+        self.feed
+            .receive(&piece.bytes, piece.complete_until_us)
+            .map_err(unreadable)?;
+        if !self.is_shown
+            && let Some(run) = self.feed.open().map_err(unreadable)?
+        {
+            self.is_shown = true;
+            context.change(|page| page.open_live(Playback::following(run)));
+        }
+        match &piece.ended {
+            _ if self.feed.bytes() > Feed::MOST_BYTES => Err(format!(
+                "The picture ends here: the journal has more than {} MB. {GOES_ON}",
+                Feed::MOST_BYTES / 1_000_000
+            )),
+            Some(why) if piece.complete_until_us.is_some() || piece.bytes.is_empty() => {
+                Err(format!("The picture ends here: {why}. {GOES_ON}"))
+            }
+            _ => Ok(()),
+        }
+    }
+}

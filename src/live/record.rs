@@ -1,0 +1,73 @@
+//! The key, the value and the headers of a real record. Only the server has them.
+
+use super::server::{self, Bytes, Record};
+use crate::components::dialog::Dialog;
+use crate::context::{Pace, use_run};
+use partitura_engine::sim::RealRecordPlace;
+use partitura_run::format::counted;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// Open after a click on a real record.
+#[component]
+pub fn RealRecordDialog() -> Html {
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    let (places, names) = (&page.layout.real_records, page.playback.run().world().names());
+    if places.is_empty() {
+        return Html::default();
+    }
+    let on_close = context.on_change(|page, ()| page.layout.real_records.clear());
+    html! {
+        <Dialog title="A real record" id="real-record" {on_close}>
+            for place in places.iter().copied() {
+                <h3>{ format!("{}, offset {}", names.partition(place.partition), place.offset) }</h3>
+                <Content {place} />
+            }
+        </Dialog>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ContentProps {
+    place: RealRecordPlace,
+}
+
+#[component]
+fn Content(&ContentProps { place }: &ContentProps) -> Html {
+    let answer = use_state(|| None::<Result<Record, String>>);
+    use_effect_with(place, {
+        let answer = answer.clone();
+        move |_| spawn_local(async move { answer.set(Some(server::record(place.payload).await)) })
+    });
+    let record = match &*answer {
+        None => return html! { <p>{ "Asking the server…" }</p> },
+        Some(Err(why)) => return html! { <p>{ why }</p> },
+        Some(Ok(record)) => record,
+    };
+    let headers = record.headers.iter().map(|header| {
+        let name = header.name.as_ref().map_or("", content);
+        row(&format!("Header {name}"), header.value.as_ref())
+    });
+    html! {
+        <dl class="live-record">
+            { row("Key", record.key.as_ref()) }
+            { row("Value", record.value.as_ref()) }
+            { for headers }
+        </dl>
+    }
+}
+
+fn content(bytes: &Bytes) -> &str {
+    bytes.text.as_deref().or(bytes.base64.as_deref()).unwrap_or_default()
+}
+
+fn row(name: &str, bytes: Option<&Bytes>) -> Html {
+    let about = |bytes: &Bytes| counted(bytes.bytes, "byte") + if bytes.text.is_some() { "" } else { ", in Base64" };
+    html! {
+        <>
+            <dt>{ name }<small>{ bytes.map(about).unwrap_or_default() }</small></dt>
+            <dd><pre>{ bytes.map_or("null", content) }</pre></dd>
+        </>
+    }
+}
