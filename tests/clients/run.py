@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import install
 from install import EXAMPLES, HERE, go, java, kafkajs, python, spring
-from server import QUICK, Server
+from server import PATIENCE_S, QUICK, Server
 
 TESTS = {}
 
@@ -109,6 +109,25 @@ def spring_example():
         shop = server.start(*spring())
         for line in ["sent order 1", "paid order 8 from orders", "paid order 7 from orders-retry", "gave up order 13"]:
             shop.wait_for(f"^{line}$")
+
+
+def scenario(name, figure, **environment):
+    """The example writes until the script's fault shows in the verdict."""
+    with Server(name, *QUICK) as server:
+        producer = server.start(*kafkajs("producer.mjs"), SECONDS=str(PATIENCE_S), **environment)
+        while server.verdict()[figure] == 0:
+            assert producer.process.poll() is None, f"The verdict has no {figure}:\n{producer.output()[-4000:]}"
+            time.sleep(0.1)
+
+
+@test
+def lost_answer_scenario():
+    scenario("lost-answer", "stored_again")
+
+
+@test
+def isolated_leader_scenario():
+    scenario("isolated-leader", "lost", ACKS="1")
 
 
 def passes(name):
