@@ -77,7 +77,10 @@ impl Palette {
         let named = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
         let named: BTreeSet<KeyId> = named.collect();
         let story = keys.iter().copied().filter(|key| named.contains(key));
-        Self::with_story(texts, keys, story.collect())
+        // Real clients can have thousands of keys. The first ones get a letter of their own.
+        let real = run.focus().real_keys().filter(|key| !keys.contains(key)).take(26);
+        let all: Vec<KeyId> = keys.iter().copied().chain(real).collect();
+        Self::with_story(texts, &all, story.collect())
     }
 
     fn with_story(texts: &Dictionary, keys: &[KeyId], story: Vec<KeyId>) -> Self {

@@ -28,6 +28,16 @@ pub(crate) fn producer_names(topic: Focus) -> Option<String> {
     })
 }
 
+/// The group with its real members: `group of clerk and 2 more`. `None` if it has none.
+pub(crate) fn member_names(group: Focus) -> Option<String> {
+    let members = group.own_real_members();
+    let first = client_name(members.first()?.client_id);
+    Some(match members.len() - 1 + group.own_apps().count() {
+        0 => format!("group of {first}"),
+        more => format!("group of {first} and {more} more"),
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

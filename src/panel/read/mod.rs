@@ -33,6 +33,7 @@ pub(super) fn ReadPanel() -> Html {
         .filter(|(_, replaces)| *replaces == wish)
         .unwrap_or(page.layout.read_key);
     view(&Shown {
+        is_real_group: run.focus().is_real_group(),
         rows: read_rows(run, &shown.palette, about),
         drains: shown.captions.drains.iter().copied().collect(),
         processed: run.account().reading.processed(),
@@ -46,6 +47,8 @@ pub(super) fn ReadPanel() -> Html {
 
 /// What the panel shows, and its callbacks.
 struct Shown {
+    /// Whether only real clients read.
+    is_real_group: bool,
     /// The last records in processing order.
     rows: Rc<[ReadRow]>,
     /// The lag of each partition and its trend.
@@ -66,6 +69,10 @@ struct Shown {
 
 /// Renders the last processed records.
 fn view(shown: &Shown) -> Html {
+    if shown.is_real_group {
+        let lead = "No broker knows what a real client has processed. Flow shows what it has fetched.";
+        return html! { <div class="panel-body reading"><p class="panel-lead">{ lead }</p></div> };
+    }
     html! {
         <div class="panel-body reading" data-testid="reading" role="group" aria-label="Records read">
             <p class="panel-lead">{ "The records that the consumers have read, newest last." }</p>

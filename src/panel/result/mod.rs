@@ -67,6 +67,7 @@ pub(super) fn ResultPanel() -> Html {
         now_us: run.now(),
         figures: scene::figures(run.focus()),
         intended: page.playback.intended(),
+        is_real_group: run.focus().is_real_group(),
         has_regions: run.focus().mirrored().is_some(),
         trials: match kept.as_ref().map_or(run.plan(), |(kept, _)| &kept.plan) {
             _ if run.is_live() => Rc::default(),
@@ -121,6 +122,8 @@ struct Shown {
     /// Whether the run has two regions.
     intended: Symptoms,
     has_regions: bool,
+    /// Whether only real clients read, of which no broker knows what they have processed.
+    is_real_group: bool,
     /// The ledger of the previous run, and the trial that is running now.
     kept: Option<(Rc<KeptResult>, Trial)>,
     /// The trials on offer.
@@ -153,7 +156,9 @@ fn view(props: &Shown) -> Html {
         .enumerate()
         .filter(|(place, (line, now))| {
             let before = props.kept.as_ref().map_or(0, |(kept, _)| kept.figures[*place]);
-            line.is_always_shown(props.has_regions) || before > 0 || *now > 0
+            (line.is_always_shown(props.has_regions) && !(props.is_real_group && line.needs_application()))
+                || before > 0
+                || *now > 0
         })
         .map(|(place, (line, now))| row(props, place, line, now))
         .collect();

@@ -13,9 +13,10 @@ use crate::views::mark_area::mark_area;
 use partitura_engine::base::NodeId;
 use partitura_run::format::counted;
 use partitura_run::intent::Intent;
-use partitura_scene::log::scene::{LogScene, OpenedCopy, Topic};
+use partitura_scene::log::scene::{LogScene, Topic};
 use partitura_scene::log::strip::ColumnContent;
 use partitura_scene::log::writers::{Writer, WriterState};
+use strip::OnOpen;
 use strip::copy;
 use yew::{Callback, Html, classes, component, html};
 
@@ -37,14 +38,19 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     if page.playback.is_asking() {
         scene = scene.without_answers();
     }
-    picture(
-        &scene,
-        &context.callback_of(side, RunContext::execute),
-        &context.callback_of(side, |context, copy| context.change(|page| page.layout.copy = copy)),
-    )
+    let on_open = OnOpen {
+        files: context.callback_of(side, |context, copy| context.change(|page| page.layout.copy = copy)),
+        record: run.is_live().then(|| {
+            context.on_change(|page, ((partition, broker), offset)| {
+                let place = page.playback.run().world().real_record_at(partition, broker, offset);
+                page.layout.real_records = place.into_iter().collect();
+            })
+        }),
+    };
+    picture(&scene, &context.callback_of(side, RunContext::execute), &on_open)
 }
 
-fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<OpenedCopy>>) -> Html {
+fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &OnOpen) -> Html {
     let has_applications = scene.topics.iter().any(|topic| !topic.applications.is_empty());
     let copies: usize = scene.topics.iter().map(|topic| topic.copies.len()).sum();
     let class = classes!(
@@ -68,7 +74,7 @@ fn picture(scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<Op
     }
 }
 
-fn topic(topic: &Topic, scene: &LogScene, on: &Callback<Intent>, on_open: &Callback<Option<OpenedCopy>>) -> Html {
+fn topic(topic: &Topic, scene: &LogScene, on: &Callback<Intent>, on_open: &OnOpen) -> Html {
     let name = format!("Topic {}", topic.name);
     html! {
         <Band

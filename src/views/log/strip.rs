@@ -6,6 +6,7 @@ use crate::components::record_chip::RecordChip;
 use crate::components::step_label::step_label;
 use crate::components::trouble_badge::trouble_badge;
 use crate::views::mark_area::mark_area;
+use partitura_engine::base::Offset;
 use partitura_run::format::grouped;
 use partitura_scene::log::files::HEADS;
 use partitura_scene::log::lifetimes::{Beyond, Lifetime};
@@ -34,11 +35,18 @@ fn tags(copy: &LogCopy, wanted: CopyPlace) -> Html {
     html! { <>{ here(&copy.tags, step_label) }{ here(&copy.marks, mark_area) }</> }
 }
 
-pub(super) fn copy(copy: &LogCopy, topic: &Topic, on_open: &Callback<Option<OpenedCopy>>) -> Html {
+/// What a click in a log opens.
+pub(super) struct OnOpen {
+    pub(super) files: Callback<Option<OpenedCopy>>,
+    /// The content of the record at an offset. Only the records of real clients have any.
+    pub(super) record: Option<Callback<(OpenedCopy, Offset)>>,
+}
+
+pub(super) fn copy(copy: &LogCopy, topic: &Topic, on_open: &OnOpen) -> Html {
     let (id, is_open) = (copy.id, !copy.files.is_empty());
     let name = format!("{}-{}-B{}", topic.name, id.0.index, id.1.0);
     let files = button("ghost", format!("files-{name}")).pressed(is_open);
-    let files = files.on(on_open.reform(move |_| Some(id).filter(|_| !is_open)));
+    let files = files.on(on_open.files.reform(move |_| Some(id).filter(|_| !is_open)));
     let class = match (copy.is_down, copy.is_in_transaction) {
         (true, _) => "l-copy down",
         (_, true) => "l-copy in-transaction",
@@ -60,7 +68,7 @@ pub(super) fn copy(copy: &LogCopy, topic: &Topic, on_open: &Callback<Option<Open
                 <span class="l-next tabular">{ &copy.next }</span>
                 { files.text("Files") }
             </p>
-            { strip(copy) }
+            { strip(copy, on_open) }
             if is_open { { files_table(copy) } }
         </div>
     }
@@ -72,7 +80,7 @@ fn files_table(copy: &LogCopy) -> Html {
     html! { <DataTable class="l-files" test_id="files" head={headings(HEADS)} {rows} /> }
 }
 
-fn strip(copy: &LogCopy) -> Html {
+fn strip(copy: &LogCopy, on_open: &OnOpen) -> Html {
     let strip = &copy.strip;
     // A label in the right half is on the left of its line.
     let is_right = |place: usize| place * 2 > strip.columns.len().max(5);
@@ -149,7 +157,7 @@ fn strip(copy: &LogCopy) -> Html {
         <div {class} {style}>
             { lifetimes(copy) }
             { for frames }{ for brackets }{ for batches }
-            { for strip.columns.iter().enumerate().map(|(place, one)| column(one, place, copy)) }
+            { for strip.columns.iter().enumerate().map(|(place, one)| column(one, place, copy, on_open)) }
             { for lines }{ for pointers }{ for readers }{ for marks }
         </div>
     }
@@ -191,7 +199,7 @@ fn lifetimes(copy: &LogCopy) -> Html {
     }
 }
 
-fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
+fn column(column: &StripColumn, place: usize, copy: &LogCopy, on_open: &OnOpen) -> Html {
     let (first, last) = (column.offsets.start, column.offsets.end.saturating_sub(1));
     let outcome = copy.outcomes[place].map_or("", |outcome| outcome.class());
     let no_record = |class: &str, sign: &str, what: &str| {
@@ -242,9 +250,16 @@ fn column(column: &StripColumn, place: usize, copy: &LogCopy) -> Html {
         }
     };
     let is_thin = copy.widths.get(place).is_some_and(|width| *width < THIN);
-    let class = classes!(class, is_thin.then_some("thin"));
+    let (id, is_record) = (copy.id, matches!(column.content, ColumnContent::Record { .. }));
+    let onclick = on_open
+        .record
+        .as_ref()
+        .filter(|_| is_record)
+        .map(|on| on.reform(move |_| (id, first)));
+    let class = classes!(class, is_thin.then_some("thin"), onclick.is_some().then_some("real"));
+    let style = at(SEGMENTS_ROW, &(place..place + 1));
     html! {
-        <span {class} style={at(SEGMENTS_ROW, &(place..place + 1))} role="img" aria-label={title.clone()} {title}>
+        <span {class} {style} {onclick} role="img" aria-label={title.clone()} {title}>
             { sign }<small>{ number }</small>
         </span>
     }

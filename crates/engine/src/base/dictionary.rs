@@ -203,6 +203,11 @@ impl Dictionary {
         &self.clients[usize::from(number) - 1]
     }
 
+    /// The same; `None` if no such client has connected. An action can name one that has not.
+    pub fn find_client_id(&self, number: u8) -> Option<&Arc<str>> {
+        self.clients.get(usize::from(number).checked_sub(1)?)
+    }
+
     /// Number of keys.
     pub fn key_count(&self) -> usize {
         self.keys.len()

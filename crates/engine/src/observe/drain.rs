@@ -48,7 +48,7 @@ impl Focus<'_> {
     /// The lag of each partition of the topic, ascending, and the time until it is zero.
     #[must_use]
     pub fn drain(&self) -> Vec<Drain> {
-        let owned = self.owned_partitions();
+        let (owned, real) = (self.owned_partitions(), self.own_real_members());
         let group = self.group_named(self.group().name()).map(|(_, group)| group);
         let drains = self.topic_partitions().map(|(id, state)| {
             let counted = self.writes().partitions.get(usize::from(id.index));
@@ -60,12 +60,15 @@ impl Focus<'_> {
             let left = high_watermark.saturating_sub(processed);
             let in_per_s = counted.map_or(0, |counted| counted.in_per_s(self.now));
             let out_per_s = self.reads().out_per_s(id.index, self.now);
+            // No broker knows how fast a real client works, so there is no forecast for it.
+            let is_real = real.iter().any(|member| member.partitions.contains(&id));
+            let (is_owned, left) = if is_real { (true, 0) } else { (owner.is_some(), left) };
             Drain {
                 partition: id.index,
                 lag,
                 in_per_s,
                 out_per_s,
-                when: self.drains(id, state, (owner.is_some(), lag), left, (in_per_s, out_per_s)),
+                when: self.drains(id, state, (is_owned, lag), left, (in_per_s, out_per_s)),
             }
         });
         drains.collect()

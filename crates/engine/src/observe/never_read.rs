@@ -43,6 +43,13 @@ impl<'w> Focus<'w> {
     /// The records that the group has passed without processing them, skipping them on purpose, or sending them on.
     /// Each counts once.
     pub(crate) fn missed(self) -> Missed {
+        if self.is_real_group() {
+            let partitions = self.topic_partitions().map(|_| NeverRead::default()).collect();
+            return Missed {
+                partitions,
+                ..Missed::default()
+            };
+        }
         let west = self.in_west();
         let mut search = Search {
             processed: [self.applied(), west.and_then(Focus::applied)],
@@ -73,7 +80,7 @@ impl<'w> Focus<'w> {
         let reads_in_west = self.in_west().is_some_and(|west| west.reads().processed > 0);
         let partitions = self
             .topic_partitions()
-            .filter(|_| !reads_in_west)
+            .filter(|_| !reads_in_west && !self.is_real_group())
             .filter_map(|(id, state)| {
                 let start = self.speaker(id, state)?.1.start();
                 let next = (start > 0).then(|| self.next_to_read(name, id, start))?;

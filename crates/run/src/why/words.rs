@@ -56,6 +56,9 @@ impl Style for Words<'_> {
     fn node(&self, of: NodeId) -> String {
         match of {
             NodeId::Broker(place) => format!("broker {}", self.names.brokers.of(BrokerId(place))),
+            NodeId::External(number) if let Some(id) = self.names.dictionary.find_client_id(number) => {
+                format!("client “{}”", id.chars().take(40).collect::<String>())
+            }
             _ => node(of),
         }
     }

@@ -87,6 +87,15 @@ impl ResultLine {
         }
     }
 
+    /// Whether only a simulated application can tell its figure.
+    #[must_use]
+    pub fn needs_application(&self) -> bool {
+        matches!(
+            self.id,
+            "p99_us" | "effects" | "redelivered" | "effects_repeated" | "lost_by_group"
+        )
+    }
+
     /// Whether the line is shown although its count is 0.
     #[must_use]
     pub fn is_always_shown(&self, has_regions: bool) -> bool {

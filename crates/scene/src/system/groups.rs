@@ -7,6 +7,7 @@ use crate::brokers::geometry::{Point, Rect};
 use crate::drawing::symbols::cross_sign;
 use crate::flow::{ConsumerLook, FlowTarget, Ink, striped};
 use crate::process::ProcessStatus;
+use crate::real_clients::member_names;
 use crate::trouble_marks::TroubleMark;
 use partitura_engine::apps::application::Operation;
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -72,7 +73,6 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         }
     };
     let mut members: Vec<Member> = group.own_apps().map(member).collect();
-    let is_simulated = !members.is_empty() || !group.has_external_clients();
     for real in group.own_real_members() {
         let mut member = Member::plain(
             NodeId::Consumer(real.number),
@@ -91,9 +91,9 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let mut facts = vec![
         counted(count as u64, "consumer"),
         // No broker knows what a real client has processed.
-        match is_simulated {
-            true => format!("{} processed", grouped(card.total(group.sink().applied))),
-            false => format!("lag {}", grouped(committed_lag(group))),
+        match group.is_real_group() {
+            false => format!("{} processed", grouped(card.total(group.sink().applied))),
+            true => format!("lag {}", grouped(committed_lag(group))),
         },
     ];
     if card.node.has_counts() && card.most_rows > 1 {
@@ -110,7 +110,9 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     if card.node.region == Region::East && group.group == card.sheet.world.group {
         card.sheet.target("group", card.ports.rect);
     }
+    let real = member_names(group);
     let note = match application.stream.operation {
+        _ if let Some(names) = &real => names,
         Operation::None => "group",
         Operation::Repartition => "repartitions",
         Operation::Count if application.stream.window_us > 0 => "counts in windows",

@@ -1,6 +1,6 @@
 //! The real members of the groups that are drawn, as their coordinators know them.
 
-use crate::base::{MemberId, NodeId, Offset, PartitionId};
+use crate::base::{Dictionary, KeyId, MemberId, NodeId, Offset, PartitionId};
 use crate::server::coordinator::Group;
 use crate::setup::Limits;
 use crate::sim::{Focus, World};
@@ -68,6 +68,26 @@ impl World {
 }
 
 impl<'w> Focus<'w> {
+    /// Whether only real clients can have read for the group. No broker knows what they have processed.
+    #[must_use]
+    pub fn is_real_group(self) -> bool {
+        self.has_external_clients() && self.consumers_of(self.group().name()).next().is_none()
+    }
+
+    /// The keys that real clients have written to the topic, in the order in which the run has first seen them.
+    pub fn real_keys(self) -> impl Iterator<Item = KeyId> {
+        let (writes, dictionary) = (self.writes(), self.world().dictionary());
+        let subjects = writes
+            .subjects
+            .iter()
+            .enumerate()
+            .filter(|_| !writes.real_producers.is_empty());
+        let keys = subjects
+            .filter(|(_, own)| own.sent > 0)
+            .filter_map(|(index, _)| dictionary.key_at(index));
+        keys.filter(|key| ![Dictionary::NO_KEY, Dictionary::OTHER_KEYS].contains(&&**dictionary.key_text(*key)))
+    }
+
     /// The real members of the group.
     #[must_use]
     pub fn own_real_members(self) -> Vec<RealMember<'w>> {

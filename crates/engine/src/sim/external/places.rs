@@ -1,6 +1,6 @@
 //! Finds the bytes of a record that a picture shows.
 
-use crate::base::{KeyId, Offset, PartitionId};
+use crate::base::{BrokerId, KeyId, Offset, PartitionId};
 use crate::log::PayloadId;
 use crate::sim::World;
 
@@ -16,6 +16,19 @@ pub struct RealRecordPlace {
 }
 
 impl World {
+    /// The real record at an offset of a broker's replica, if there is one.
+    #[must_use]
+    pub fn real_record_at(&self, partition: PartitionId, broker: BrokerId, offset: Offset) -> Option<RealRecordPlace> {
+        let entry = self.replica_at(broker, partition)?.log().entries_from(offset).next()?;
+        let (place, _) = entry.record_at(offset)?;
+        let payload = (entry.batch.payload()?.id, entry.batch.offset_delta(place));
+        Some(RealRecordPlace {
+            partition,
+            offset,
+            payload,
+        })
+    }
+
     /// The real record with that subject and number in each topic that is drawn. Reads the leaders' logs.
     #[must_use]
     pub fn find_real_records(&self, subject: KeyId, sequence: u32) -> Vec<RealRecordPlace> {

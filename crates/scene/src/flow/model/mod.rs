@@ -60,6 +60,7 @@ pub struct FlowModel {
     pub(super) is_shared: bool,
     pub(super) is_lesson: bool,
     pub(super) has_keys: bool,
+    pub(super) has_real_records: bool,
     /// Whether most records have no key.
     pub(super) is_keyless: bool,
     pub(super) sources: Vec<FlowSource>,
@@ -178,6 +179,7 @@ impl FlowModel {
             is_shared: moment.shared.is_some(),
             is_lesson: moment.is_lesson(),
             has_keys: extras.keys,
+            has_real_records: world.real_producers().next().is_some(),
             is_keyless: hash::is_keyless(&sources),
             backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
             producers_trouble: troubles.of_producers().cloned(),

@@ -89,7 +89,8 @@ pub(super) fn end(
         TransactionState::CompleteAbort => Some(false),
         _ => None,
     };
-    let was_bumped = known.previous == Some(asked) || (known.producer_id, known.epoch) == (asked.0, asked.1.saturating_add(1));
+    let was_bumped =
+        known.previous == Some(asked) || (known.producer_id, known.epoch) == (asked.0, asked.1.saturating_add(1));
     let is_retry = completed.is_some()
         && if producer.bumps_epoch {
             was_bumped

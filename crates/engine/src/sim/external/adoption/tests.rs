@@ -156,6 +156,13 @@ fn the_first_topic_replaces_the_placeholder_and_gets_the_figures_of_its_records(
         (ledger.sent, ledger.acknowledged, ledger.duplicated, ledger.lost),
         (3, 3, 1, 0)
     );
+    let keys: Vec<_> = topic.real_keys().collect();
+    let found = client.0.find_real_records(keys[1], 1);
+    assert_eq!(
+        (keys.len(), found[0].offset, found[0].payload),
+        (2, 1, (PayloadId(0), 1))
+    );
+    assert_eq!(client.0.real_record_at(orders, BrokerId(2), 1), Some(found[0]));
     assert!(topic.record_at(0, 1).unwrap().acknowledged);
     assert_eq!(topic.real_producers().map(|id| &**id).collect::<Vec<_>>(), ["shop"]);
     assert_eq!(
@@ -187,6 +194,17 @@ fn a_real_group_takes_the_place_of_the_stand_in_with_its_member_and_its_lag() {
         (NodeId::Consumer(1), Some("shop"))
     );
     assert_eq!((consumer.lag, view.group.partitions[0].owner), (2, Some(1)));
+    let billing = client.0.first();
+    assert_eq!(
+        billing.drain()[0].when,
+        crate::observe::Drains::Empty,
+        "its partition has an owner"
+    );
+    assert_eq!(
+        billing.group_reads()[0].never_read.records,
+        0,
+        "no broker knows what it has processed"
+    );
     assert_eq!(client.0.on_topic(1).view().group.id, "billing");
 }
 

@@ -1,0 +1,126 @@
+// The page of a running `partitura serve`, with kafkajs as the real client. Real clients need the real clock, so the
+// tests wait for what they expect, and never for a time.
+
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
+import { test as base, expect } from "@playwright/test";
+import { Kafka, logLevel, Partitioners } from "kafkajs";
+import { id } from "./support.mjs";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+
+/** Starts a server on free ports. */
+async function serve(...more) {
+  const program = spawn("target/debug/partitura", ["serve", "--port", "0", "--page", "dist", ...more], {
+    cwd: root,
+    stdio: ["ignore", "pipe", "ignore"],
+  });
+  const ended = once(program, "exit");
+  const [line] = await once(createInterface(program.stdout), "line");
+  const [, bootstrap, address] = line.match(/^ready: bootstrap (\S+) page (\S+)/);
+  const stop = async () => {
+    program.kill("SIGKILL");
+    await ended;
+  };
+  return { bootstrap, address, port: new URL(address).port, stop };
+}
+
+const test = base.extend({
+  /** A server, with its page open. No exception may happen there. */
+  server: async ({ page }, use) => {
+    const server = await serve("--set", "num.partitions=3");
+    const exceptions = [];
+    page.on("pageerror", (error) => exceptions.push(error.message));
+    await page.goto(server.address);
+    await use(server);
+    await server.stop();
+    expect(exceptions).toEqual([]);
+  },
+
+  /** A producer "shop" that has written the keys anna and ben, and a consumer "clerk" of the group "billing". */
+  clients: async ({ server }, use) => {
+    const kafka = (clientId) =>
+      new Kafka({ clientId, brokers: server.bootstrap.split(","), logLevel: logLevel.NOTHING });
+    const producer = kafka("shop").producer({ createPartitioner: Partitioners.DefaultPartitioner });
+    const consumer = kafka("clerk").consumer({ groupId: "billing", maxWaitTimeInMs: 200 });
+    const message = (key) => ({ key, value: `order of ${key}`, headers: { source: "till" } });
+    const send = () => producer.send({ topic: "sales", messages: ["anna", "ben"].map(message) });
+    await producer.connect();
+    await send();
+    await consumer.connect();
+    await consumer.subscribe({ topic: "sales", fromBeginning: true });
+    await consumer.run({ eachMessage: async () => {} });
+    await send();
+    await use({ send, disconnect: () => Promise.all([producer.disconnect(), consumer.disconnect()]) });
+    await Promise.all([producer.disconnect(), consumer.disconnect()]);
+  },
+});
+
+const stage = (page) => page.locator(".place-stage");
+const status = async (server) => (await fetch(new URL("/api/status", server.address))).json();
+
+/** Waits until the page has compared a digest from after this moment, and has found no difference. */
+async function expectAgreement(page, server) {
+  const { now_ms } = await status(server);
+  const agreedMs = async () => Number(await id(page, "live").getAttribute("data-agreed-us")) / 1000;
+  await expect.poll(agreedMs).toBeGreaterThan(now_ms);
+  await expect(id(page, "live")).toHaveAttribute("data-state", "now");
+}
+
+test("real clients appear with their keys, and a click on a record shows what they wrote", async ({
+  page,
+  server,
+  clients,
+}) => {
+  for (const name of ["sales", "shop", "billing", "clerk"]) await expect(stage(page)).toContainText(name);
+  await id(page, "view-flow").click();
+  await clients.send();
+  for (const name of ["anna", "ben", "clerk"]) await expect(stage(page)).toContainText(name);
+  await page.locator('.flow-things [data-testid^="record-"]').first().dispatchEvent("click");
+  await expect(id(page, "real-record")).toContainText(/order of (anna|ben).*Header source.*till/);
+  await page.keyboard.press("Escape");
+  await id(page, "view-log").click();
+  await page.locator('.l-tile.real[title*="ben"]').first().click();
+  await expect(id(page, "real-record")).toContainText("order of ben");
+  await expectAgreement(page, server);
+});
+
+test("a click crashes a broker of the server, and the picture can go back while the server goes on", async ({
+  page,
+  server,
+  clients,
+}) => {
+  await id(page, "view-brokers").click();
+  await expect(stage(page)).toContainText("clerk");
+  await clients.disconnect();
+  await id(page, "broker-B2").click({ position: { x: 40, y: 20 } });
+  await expect(page.getByRole("menuitem", { name: /^Lose an answer/ })).toBeVisible();
+  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await expect(id(page, "broker-B2")).toContainText("crashed");
+  expect((await status(server)).brokers[1].state).toBe("crashed");
+
+  await id(page, "restart").click();
+  await expect(id(page, "live")).toHaveAttribute("data-state", "past");
+  await id(page, "live-now").click();
+  await expect(id(page, "broker-B2")).toContainText("crashed");
+  await expectAgreement(page, server);
+  expect(page.url()).toBe(server.address);
+});
+
+test("the page waits for the first topic, says when the server is gone, and follows the next one", async ({
+  page,
+  server,
+}) => {
+  await expect(id(page, "live-waiting")).toContainText(`bootstrap.servers=${server.bootstrap}`);
+  await server.stop();
+  await expect(id(page, "live")).toContainText("The server does not answer");
+  const next = await serve("--http-port", server.port);
+  try {
+    await expect(id(page, "live-waiting")).toContainText(`bootstrap.servers=${next.bootstrap}`);
+    await expectAgreement(page, next);
+  } finally {
+    await next.stop();
+  }
+});
