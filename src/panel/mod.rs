@@ -36,6 +36,14 @@ pub fn Panel() -> Html {
         };
     }
     let body = match page.layout.tab {
+        PanelTab::Settings if page.playback.run().is_live() => html! {
+            <div class="panel-body">
+                <p class="panel-lead">
+                    { "Your clients have their own settings. To change the cluster, use an admin client, or start \
+                       the server with " }<code>{ "--set NAME=VALUE" }</code>{ ". Click a broker for a fault." }
+                </p>
+            </div>
+        },
         PanelTab::Settings => html! { <settings::SettingsPanel /> },
         PanelTab::Read => html! { <read::ReadPanel /> },
         PanelTab::Events => html! { <events::EventsPanel /> },

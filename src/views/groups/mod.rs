@@ -77,10 +77,12 @@ pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
             state.window,
         )
     };
-    picture(&Rc::new(scene), &context.callback_of(side, update))
+    let is_real = page.run(side).focus().is_real_group();
+    picture(&Rc::new(scene), is_real, &context.callback_of(side, update))
 }
 
-fn picture(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
+/// The history of a group comes from inside of its consumers, so a real group has only its tables.
+fn picture(scene: &Rc<GroupsScene>, is_real: bool, on: &Callback<Msg>) -> Html {
     html! {
         <section
             class="groups"
@@ -92,10 +94,12 @@ fn picture(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
         >
             <header class="groups-head">
                 { groups(scene, on) }
-                { figures(&scene.figures) }
+                if !is_real { { figures(&scene.figures) } }
             </header>
-            { rivals(&scene.rivals, on) }
-            { chart(scene, on) }
+            if !is_real {
+                { rivals(&scene.rivals, on) }
+                { chart(scene, on) }
+            }
             { tables(scene, on) }
         </section>
     }

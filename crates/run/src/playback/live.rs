@@ -4,7 +4,7 @@ use super::{Answer, Playback};
 use crate::Run;
 use crate::intent::Intent;
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{Setting, write_action};
+use partitura_engine::setup::write_action;
 use partitura_engine::sim::Command;
 use partitura_lesson::Speed;
 
@@ -57,16 +57,6 @@ impl Playback {
         match intent {
             Intent::GoToPresent => self.go_to_present(),
             Intent::Act(command) => return self.send(command),
-            Intent::Set(name, value) => {
-                let setting = Setting::named(name).ok().filter(|setting| setting.is_live());
-                let command = setting.map_or(Err(Run::ONLY_ONCE.to_owned()), |setting| setting.command(&value));
-                let answer = command.map_or_else(Answer::Refused, |command| self.send(command));
-                match &answer {
-                    Answer::Refused(why) => self.problems.insert(name, why.clone()),
-                    _ => self.problems.remove(name),
-                };
-                return answer;
-            }
             Intent::Show(_) | Intent::FollowRecord | Intent::Settle => return self.carry_out(intent),
             Intent::TogglePlay
             | Intent::StepEvent

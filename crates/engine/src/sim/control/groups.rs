@@ -70,9 +70,7 @@ impl World {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let app = new_application(&self.setup, group, role, number);
         let key = self.key(app.consumer().group())?;
-        if self.setup.groups[group].is_stand_in {
-            Arc::make_mut(&mut self.setup).groups[group].is_stand_in = false;
-        }
+        self.take_up_stand_in(group);
         self.trace.groups.add_consumer(key);
         self.trace.accounts.add_consumer(group);
         if role == Role::Main {
@@ -92,6 +90,13 @@ impl World {
         }
         self.processes.add_consumer(residents);
         Some(())
+    }
+
+    /// A stand-in that gets a consumer is a group like any other. Keyframes share the setup, so it changes only then.
+    pub(in crate::sim) fn take_up_stand_in(&mut self, group: usize) {
+        if self.setup.groups[group].is_stand_in {
+            Arc::make_mut(&mut self.setup).groups[group].is_stand_in = false;
+        }
     }
 
     /// Starts consumers, or closes the last ones. A consumer that starts after another has closed gets a new number, as

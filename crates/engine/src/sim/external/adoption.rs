@@ -98,9 +98,7 @@ impl World {
         let name = self.dictionary.key_text(key).clone();
         match self.setup.find_group(&name) {
             Some(group) if self.trace.accounts.reads(topic, group).is_some() => {
-                if self.setup.groups[group].is_stand_in {
-                    Arc::make_mut(&mut self.setup).groups[group].is_stand_in = false;
-                }
+                self.take_up_stand_in(group);
             }
             Some(group) if self.consumers_of(&name).next().is_none() => {
                 let setup = Arc::make_mut(&mut self.setup);
