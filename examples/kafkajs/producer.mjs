@@ -8,8 +8,7 @@ const producer = kafka.producer({ createPartitioner: Partitioners.DefaultPartiti
 await producer.connect();
 
 async function send(number) {
-  // Without a timestamp, kafkajs takes a new one for each try. Then no broker can tell that a retry is the same record.
-  const message = { key: `customer-${number % 5}`, value: `order ${number}`, timestamp: String(Date.now()) };
+  const message = { key: `customer-${number % 5}`, value: `order ${number}` };
   try {
     await producer.send({ topic: "orders", acks: Number(ACKS), messages: [message] });
     console.log(`sent ${message.value}`);

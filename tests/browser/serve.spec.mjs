@@ -12,10 +12,10 @@ const numbers = (from, to) => Array.from({ length: to - from }, (_, index) => St
 const values = (member) => member.read.map((message) => String(message.value));
 const leader = async (server) => (await server.get("status")).topics.find((t) => t.name === topic).partitions[0].leader;
 
-/** Sends each value in a request of its own. A fixed timestamp makes a retry the same record. */
+/** Sends each value in a request of its own. kafkajs gives a retry a new timestamp. */
 async function write(producer, list, acks = -1) {
   for (const value of list) {
-    await producer.send({ topic, acks, messages: [{ key: `key-${value}`, value, timestamp: String(Date.now()) }] });
+    await producer.send({ topic, acks, messages: [{ key: `key-${value}`, value }] });
   }
 }
 
