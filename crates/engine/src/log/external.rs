@@ -53,7 +53,7 @@ impl ExternalRecord {
             key: key.map(ExternalKey::new),
             value_bytes: value.map(length),
             timestamp_delta_ms,
-            fingerprint: value.map_or(of_key, |value| xxh3_64_with_seed(value, of_key)),
+            fingerprint: value.map_or(!of_key, |value| xxh3_64_with_seed(value, of_key)),
         }
     }
 }

@@ -150,9 +150,12 @@ fn commands_keep_their_digest() {
         )
     };
     let is_repair = |command: &Command| *command == Command::FixCredentials;
+    let is_for_real_clients =
+        |command: &Command| matches!(command, Command::Leader(_) | Command::Recover | Command::LoseAnswer);
     let is_catch_up = |command: &Command| *command == Command::CatchUp;
     assert_eq!(
         digest_of(&|command| !came_later(command)
+            && !is_for_real_clients(command)
             && !is_for_systems(command)
             && !is_for_console(command)
             && !is_for_machines_or_client_ids(command)

@@ -13,8 +13,6 @@ mod places;
 mod repeats;
 mod report;
 mod stalls;
-#[cfg(test)]
-mod tests;
 
 pub use members::RealMember;
 pub use places::RealRecordPlace;

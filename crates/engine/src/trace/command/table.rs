@@ -453,26 +453,26 @@ commands! {
             file "leader:crash" "leader:crash"
                 "kills the leader of the partition that a real client has written last, or else of the first one; also \
                 with `stop`, `pause` and `lose-disk`, and `isolate` cuts it off from all brokers and controllers"
-            trace "crash the leader" page "chose the leader, to crash it"
+            trace "crash the leader" page "chose the leader, to crash it" mark "crash the leader"
         | (LeaderFault::Stop) []
             file "leader:stop"
-            trace "stop the leader" page "chose the leader, to stop it"
+            trace "stop the leader" page "chose the leader, to stop it" mark "stop the leader"
         | (LeaderFault::Pause) []
             file "leader:pause"
-            trace "pause the leader" page "chose the leader, to pause it"
+            trace "pause the leader" page "chose the leader, to pause it" mark "pause the leader"
         | (LeaderFault::LoseDisk) []
             file "leader:lose-disk"
-            trace "lose the disk of the leader" page "chose the leader, to destroy its disk"
+            trace "lose the disk of the leader" page "chose the leader, to destroy its disk" mark "lose the disk of the leader"
         | (LeaderFault::Isolate) []
             file "leader:isolate"
-            trace "isolate the leader" page "chose the leader, to cut it off";
+            trace "isolate the leader" page "chose the leader, to cut it off" mark "isolate the leader";
 
     /// Ends the faults of brokers, controllers and the network. A command for each of them follows.
     98 Recover
         | {} []
             file "recover" "recover"
                 "heals the network, and starts or resumes each broker and controller that is down or paused"
-            trace "recover" page "ended all faults";
+            trace "recover" page "ended all faults" mark "recover";
 
     /// Loses the next acknowledgement for each real client.
     99 LoseAnswer
@@ -481,7 +481,7 @@ commands! {
                 "closes the connection of each real client that writes, after its next batch is stored and before the \
                 answer reaches it"
             button "Lose an answer" "The next write of a real client is stored, but its connection breaks."
-            trace "lose the next answer" page "made the next answer to a write get lost" fault "lose an answer";
+            trace "lose the next answer" page "made the next answer to a write get lost" mark "lose an answer";
 
     /// Lets all followers copy again that [`Command::FallBehind`] has stopped.
     49 CatchUp

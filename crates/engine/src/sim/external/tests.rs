@@ -1,1 +1,0 @@
-//! Real clients, played by hand.
