@@ -8,6 +8,7 @@ use crate::base::{
 };
 use crate::sim::{CutView, ProcessState};
 use crate::wire::QuorumRole;
+use std::sync::Arc;
 
 /// One moment of a run, seen from one topic and one group.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -261,7 +262,7 @@ pub struct ConsumerView {
     /// The consumer's node.
     pub node: NodeId,
     /// The `client.id` of a real client; `None` for a simulated consumer.
-    pub client_id: Option<std::sync::Arc<str>>,
+    pub client_id: Option<Arc<str>>,
     /// Its group.
     pub group: GroupId,
     /// State of its process.
@@ -332,6 +333,8 @@ pub struct GroupView {
 pub struct MemberView {
     /// The consumer's number.
     pub consumer: u8,
+    /// The `client.id` of a real client; `None` for a simulated consumer.
+    pub client_id: Option<Arc<str>>,
     /// Its member id.
     pub id: MemberId,
     /// `group.instance.id` of a static member.

@@ -117,6 +117,10 @@ fn who(group: &GroupView, member: Option<&MemberView>) -> [String; 3] {
     let Some(member) = member else {
         return [MISSING; 3].map(str::to_owned);
     };
+    if let Some(client_id) = &member.client_id {
+        // The journal has no addresses.
+        return [&member.id, MISSING, client_id].map(str::to_owned);
+    }
     [
         member.id.to_string(),
         format!("/consumer-{}", member.consumer),
@@ -194,6 +198,7 @@ mod tests {
             id: "readers".to_owned(),
             state: "Stable",
             member_list: vec![MemberView {
+                client_id: None,
                 consumer: 2,
                 id: "consumer-readers-2-0a".into(),
                 instance_id: None,
@@ -235,6 +240,8 @@ readers orders 1          -               41              -               -     
             ]
         );
         assert_eq!(assignment(&[], "orders"), "-");
+        group.member_list[0].client_id = Some("clerk".into());
+        assert_eq!(members(&group, "orders").rows[0][3..5], ["-", "clerk"]);
     }
 
     #[test]

@@ -55,10 +55,14 @@ impl Focus<'_> {
             } else {
                 node.number()
             };
-            Some((number, id, partitions))
+            let client_id = node
+                .is_external()
+                .then(|| self.dictionary.client_id(node.number()).clone());
+            Some((number, client_id, id, partitions))
         });
-        let members = numbered.map(|(consumer, id, partitions)| MemberView {
+        let members = numbered.map(|(consumer, client_id, id, partitions)| MemberView {
             consumer,
+            client_id,
             id: id.clone(),
             instance_id: group.instance_of(id),
             assigned: partitions
