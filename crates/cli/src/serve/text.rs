@@ -62,7 +62,7 @@ fn client(client: &ExternalClientReport) -> String {
     if client.sent > 0 {
         parts.push(format!("sent {}", counted(client.sent, "record")));
     }
-    if client.acknowledged > 0 {
+    if client.acknowledged > 0 && client.unanswered_for_ms < Some(client.longest_stall_ms) {
         parts.push(format!(
             "could not write for at most {}",
             seconds(client.longest_stall_ms)

@@ -57,7 +57,7 @@ impl ConfigSources<'_> {
             "message.max.bytes" => fixed = Some(setup.broker.message_max_bytes.to_string()),
             "group.share.delivery.count.limit" => fixed = Some(sharing.delivery_count_limit.to_string()),
             "group.share.record.lock.duration.ms" => {
-                fixed = Some((sharing.record_lock_duration_us / 1_000).to_string())
+                fixed = Some((sharing.record_lock_duration_us / 1_000).to_string());
             }
             _ => {}
         }

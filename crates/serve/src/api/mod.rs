@@ -1,5 +1,8 @@
 //! Translates each request of Kafka's protocol into requests for a simulated broker, and their responses back.
 
+// All translations take their request by value, so that they fit into one table.
+#![expect(clippy::needless_pass_by_value)]
+
 /// Takes the next response of the broker, which must be of that kind.
 macro_rules! next {
     ($responses:ident, $api:ident) => {

@@ -10,6 +10,7 @@ use kafka_protocol::messages::produce_response::{
 use kafka_protocol::messages::{ProduceRequest, ProduceResponse};
 use partitura_engine::base::{ErrorCode, PartitionId};
 use partitura_engine::log::ExternalBatch;
+use partitura_engine::server::broker::Replica;
 use partitura_engine::wire::{Acks, ExternalProduce, ExternalRequest, ProducedPartition, Transactional};
 
 /// From this version on, a request has topic ids instead of names.
@@ -145,7 +146,7 @@ fn fill(result: &mut PartitionProduceResponse, own: &ProducedPartition, cx: &Con
         .world
         .broker_of(cx.state.endpoint.broker)
         .and_then(|broker| broker.replica(own.partition));
-    let log = replica.map(|replica| replica.log());
+    let log = replica.map(Replica::log);
     result.log_start_offset = log.map_or(-1, |log| log.start().cast_signed());
     if own.error == ErrorCode::None {
         let entry = log.and_then(|log| log.entries_from(own.base_offset).next());

@@ -56,9 +56,8 @@ impl JournalFile {
         match end.and_then(|_| self.file.write_all(&buffer)) {
             Ok(()) => self.written += buffer.len() as u64,
             Err(error) => {
-                _ = self
-                    .ended
-                    .get_or_insert(format!("the journal cannot be written: {error}"))
+                self.ended
+                    .get_or_insert(format!("the journal cannot be written: {error}"));
             }
         }
     }

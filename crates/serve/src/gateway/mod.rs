@@ -17,6 +17,7 @@ use bytes::Bytes;
 use connection::{Connection, OpenCall};
 use journal_file::JournalFile;
 use partitura_engine::base::Micros;
+use partitura_engine::server::broker::Broker;
 use partitura_engine::sim::World;
 use partitura_engine::wire::{ExternalInput, ExternalOutput, ResponseBody, SocketId};
 use partitura_run::journal::{JournalEntry, JournalHeader, JournalInput, read_action};
@@ -301,7 +302,7 @@ impl Gateway {
 fn time_to_start(mut world: World) -> Micros {
     let setup = world.setup().clone();
     let is_ready = |world: &World| {
-        world.brokers().map(|broker| broker.image()).all(|image| {
+        world.brokers().map(Broker::image).all(|image| {
             let mut topics = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
             image.brokers.values().filter(|state| state.is_active()).count() == usize::from(setup.brokers)
                 && topics.all(|topic| image.topic(&topic.name).is_some())

@@ -25,13 +25,15 @@ pub(super) fn now_us() -> Micros {
     SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_micros() as Micros
 }
 
+type ApiCall = Box<dyn FnOnce(&mut Gateway, &Ports) + Send>;
+
 /// What the tasks of the server tell the cluster.
 pub(super) enum Order {
     Connected(SocketId, Endpoint, SocketHandle),
     Frame(SocketId, Bytes),
     /// The connection has ended. There is a reason if the client has made a mistake.
     Ended(SocketId, Option<String>),
-    Call(Box<dyn FnOnce(&mut Gateway, &Ports) + Send>),
+    Call(ApiCall),
     Stop,
 }
 

@@ -33,7 +33,7 @@ impl Api {
     async fn ask<R: IntoResponse>(&self, call: impl FnOnce(&mut Gateway, &Ports) -> R + Send + 'static) -> Response {
         let (reply, answer) = oneshot::channel();
         let order = Order::Call(Box::new(|gateway, ports| {
-            _ = reply.send(call(gateway, ports).into_response())
+            _ = reply.send(call(gateway, ports).into_response());
         }));
         _ = self.orders.send(order).await;
         answer

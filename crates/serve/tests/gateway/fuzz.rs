@@ -116,7 +116,7 @@ fn play(seed: u64) {
                 (Outgoing::Response(response), Some(asked)) => learn(asked, response.slice(4..), &mut known),
                 // A damaged request can name something in a text that is too long for a response.
                 (Outgoing::Close(Some(why)), _) => {
-                    assert!(!why.contains("cannot answer") || why.contains("too long"), "{why}")
+                    assert!(!why.contains("cannot answer") || why.contains("too long"), "{why}");
                 }
                 _ => {}
             }
