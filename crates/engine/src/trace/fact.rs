@@ -716,13 +716,13 @@ facts! {
     /// Controller: created a topic.
     26 TopicCreated { topic: TopicId, partitions: u16 } is MILESTONE =>
         trace "created topic {topic} with {partitions} partitions",
-        page "created topic {topic} with {partitions} partitions",
+        page "created topic {topic} with {partitions:partition}",
         mark Scenario "topic created",
         event "topic created" "the topic exists",
     /// Controller: the topic has more partitions; `partitions` counts all of them.
     21 PartitionsAdded { topic: TopicId, partitions: u16 } is MILESTONE =>
         trace "topic {topic} has {partitions} partitions",
-        page "extended topic {topic} to {partitions} partitions",
+        page "extended topic {topic} to {partitions:partition}",
         event "partitions added" "the topic has more partitions",
     /// Controller: a partition gets other replicas, the preferred leader first.
     19 ReassignmentStarted { partition: PartitionId, replicas: BrokerList } is MILESTONE =>
@@ -757,7 +757,7 @@ facts! {
     /// Coordinator: a group has a new state.
     56 GroupState { group: Option<KeyId>, state: GroupStateName, generation: u32, members: u32 } is MILESTONE | OF_GROUP =>
         trace "group {group} {state} generation {generation}, {members} members",
-        page "set the group to {state}: generation {generation}, {members} members",
+        page "set the group to {state}: generation {generation}, {members:member}",
         mark Rebalance "rebalance" if state == GroupStateName::PreparingRebalance,
         mark Stable "group of {members} stable" if state == GroupStateName::Stable,
         mark Trouble "group deleted" if state == GroupStateName::Dead,
@@ -774,7 +774,7 @@ facts! {
     75 TargetAssignmentComputed { group: Option<KeyId>, epoch: u32, members: u32, partitions: u32 }
         is MILESTONE | OF_GROUP =>
         trace "target of epoch {epoch}: {partitions} partitions for {members} members",
-        page "computed the assignment for epoch {epoch}, {partitions} partitions for {members} members: each learns \
+        page "computed the assignment for epoch {epoch}, {partitions:partition} for {members:member}: each learns \
               its part by heartbeat",
         settings &["group.remote.assignor", "group.consumer.assignment.interval.ms"],
     /// Coordinator: a member is one step nearer to its target assignment (KIP-848). `epoch` is the member's after the
@@ -823,7 +823,7 @@ facts! {
     /// Consumer: leads its group, and computed the assignment.
     59 AssignmentComputed { members: u32, partitions: u32 } is MILESTONE | OF_GROUP =>
         trace "assigned {partitions} partitions to {members} members",
-        page "leads its group, and divided {partitions} partitions among {members} members",
+        page "leads its group, and divided {partitions:partition} among {members:member}",
     /// Consumer: owns a partition (`onPartitionsAssigned`).
     60 PartitionAssigned { partition: PartitionId, generation: u32 } is MILESTONE | OF_GROUP =>
         trace "owns {partition} generation {generation}",
@@ -890,17 +890,17 @@ facts! {
     /// Consumer: `poll()` committed what earlier polls returned (`enable.auto.commit`).
     91 AutoCommitted { partitions: u32 } =>
         trace "commits by itself, {partitions} partitions",
-        page "auto-commits the offsets of {partitions} partitions in poll()",
+        page "auto-commits the offsets of {partitions:partition} in poll()",
     /// Consumer: `commitSync()` threw a `TimeoutException` after `default.api.timeout.ms`.
     109 CommitTimedOut { partitions: u32 } =>
         trace "commitSync() of {partitions} partitions timed out",
-        page "could not commit {partitions} partitions within default.api.timeout.ms: commitSync() threw a \
+        page "could not commit {partitions:partition} within default.api.timeout.ms: commitSync() threw a \
               TimeoutException",
         event "commit timed out" "commitSync() has thrown a TimeoutException",
     /// An administrator reset the offsets of a group in `partitions` partitions.
     102 OffsetsReset { group: KeyId, partitions: u32 } is MILESTONE | OF_GROUP =>
         trace "offsets of {group} reset: {partitions} partitions",
-        page "reset the group's offsets in {partitions} partitions",
+        page "reset the group's offsets in {partitions:partition}",
         event "offsets reset" "a group's offsets were set by hand",
     /// An administrator could not reset the offsets of a group.
     101 OffsetResetRefused { group: KeyId, error: ErrorCode } is MILESTONE | OF_GROUP =>
@@ -1056,7 +1056,7 @@ facts! {
     /// Coordinator: a share group has other members, or other partitions.
     95 ShareGroupChanged { epoch: u32, members: u32 } =>
         trace "share group epoch {epoch}, {members} members",
-        page "set the share group to epoch {epoch}, {members} members: each learns its partitions by heartbeat",
+        page "set the share group to epoch {epoch}, {members:member}: each learns its partitions by heartbeat",
     /// Something happened to a message of the work queue beside the topic.
     92 Work(work: WorkFact) =>
         trace if work.step == WorkStep::Delivered {

@@ -43,6 +43,7 @@ pub trait Style {
 
 /// Replaces each name in braces by its value: `{partition}`. A form may follow the name: `{until_us:s}` and
 /// `{until_us:ms}` write microseconds as seconds and as milliseconds, `{records:n}` leaves out the noun.
+/// Any other form is a noun for a number: `{members:member}` writes `1 member` or `2 members`.
 #[must_use]
 pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) -> Option<FieldValue>) -> String {
     let mut text = String::with_capacity(2 * template.len());
@@ -54,6 +55,9 @@ pub fn fill(template: &str, style: &dyn Style, value_of: &mut dyn FnMut(&str) ->
             (Some(FieldValue::Number(us)), "s") => text.push_str(&readable_time(us)),
             (Some(FieldValue::Number(us)), "ms") => write(&mut text, style, FieldValue::Number(us / 1000)),
             (Some(FieldValue::Records(n)), "n") => write(&mut text, style, FieldValue::Number(n.into())),
+            (Some(FieldValue::Number(n)), noun) if !noun.is_empty() => {
+                text.push_str(&format!("{n} {noun}{}", if n == 1 { "" } else { "s" }));
+            }
             (Some(value), _) => write(&mut text, style, value),
             (None, _) => text.push('?'),
         }
