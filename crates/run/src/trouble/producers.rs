@@ -99,7 +99,7 @@ fn awaited(observed: &Observed, partition: &PartitionView) -> Awaited {
 fn follower_in_the_way(observed: &Observed, partition: &PartitionView) -> Option<BrokerId> {
     let (view, leader) = (observed.view, partition.leader?);
     let is_silent = |id: BrokerId| !observed.world.is_running(id.into()) || is_cut_off(view, id);
-    if is_silent(leader) || observed.world.topic().producer.acks != Acks::All {
+    if is_silent(leader) || observed.world.acks() != Acks::All {
         return None;
     }
     let mut followers = view

@@ -110,7 +110,7 @@ impl Focus<'_> {
             let is_cut = self.network.is_cut(node, follower) || self.network.is_cut(follower, node);
             **broker == leader || (self.processes.is_running(follower) && !is_cut)
         };
-        let enough = self.topic().producer.acks != Acks::All || {
+        let enough = self.acks() != Acks::All || {
             let in_sync = isr.unwrap_or(&*state.isr).iter().filter(copies).count();
             in_sync >= self.effective_min_isr(id.topic, state)
         };
@@ -122,7 +122,10 @@ impl Focus<'_> {
 
     fn is_reached_by_a_producer(&self, leader: NodeId) -> bool {
         let reaches = |producer| !self.network.is_cut(producer, leader) && !self.network.is_cut(leader, producer);
-        self.topic().producers == 0 || self.setup.producers_of(self.topic).map(NodeId::Producer).any(reaches)
+        let real = self.writes().real_producers.iter().copied().map(NodeId::External);
+        let simulated = self.setup.producers_of(self.topic).map(NodeId::Producer);
+        let mut producers = simulated.chain(real).peekable();
+        producers.peek().is_none() || producers.any(reaches)
     }
 
     /// The effective `min.insync.replicas` of the topic: at most the number of replicas (KIP-966,

@@ -36,8 +36,9 @@ impl World {
         let groups = self.setup.groups.iter().enumerate();
         let groups = groups.filter_map(|(index, own)| Some((index, self.group_named(own.name())?.1)));
         let members = groups.flat_map(|(index, group)| group.members().map(move |member| (index, group, member)));
-        let real = members.filter(|(.., (node, ..))| node.is_external());
-        let numbered = real.zip((1..=u8::MAX).skip(self.nodes.consumers.len()));
+        let mut real: Vec<_> = members.filter(|(.., (node, ..))| node.is_external()).collect();
+        real.sort_by_key(|(index, _, (client, ..))| (*index, self.dictionary.client_id(client.number())));
+        let numbered = real.into_iter().zip((1..=u8::MAX).skip(self.nodes.consumers.len()));
         let shown = numbered.map(
             |((group, at_coordinator, (client, id, partitions)), number)| RealMember {
                 number,

@@ -18,10 +18,10 @@ pub use members::RealMember;
 pub use places::RealRecordPlace;
 pub use report::{ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport};
 
-use super::World;
 use super::network::Network;
 use super::network::link::Parcel;
-use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, Offset, PartitionId, ShortMap};
+use super::{Focus, World};
+use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
 use crate::log::{Arrival, Batch};
 use crate::trace::{Fact, Sent};
 use crate::wire::{
@@ -53,6 +53,8 @@ pub(crate) struct Externals {
     deleted_topics: usize,
     /// The partition of the last write.
     last_written: Option<PartitionId>,
+    /// The `acks` of the last write to each topic.
+    acks: BTreeMap<TopicId, Acks>,
     /// Whether the next client that gets an acknowledgement loses it.
     next_loses_answer: bool,
     /// `None` until [`World::take_output`] is called, because nothing takes the output of a replay.
@@ -96,6 +98,15 @@ struct OpenWrite {
 impl Externals {
     fn client(&mut self, number: u8) -> &mut Client {
         &mut self.clients[usize::from(number) - 1]
+    }
+}
+
+impl Focus<'_> {
+    /// The `acks` of the topic's writes: that of the last real one, or else that of the setup's producers.
+    #[must_use]
+    pub fn acks(self) -> Acks {
+        let real = self.topic_id().and_then(|id| self.externals.acks.get(&id));
+        real.copied().unwrap_or(self.topic().producer.acks)
     }
 }
 
@@ -219,8 +230,10 @@ impl World {
         }
         externals.note_overdue_writes(number, now);
         let is_first = externals.last_written.is_none() && !known.is_empty();
+        let mut has_other_acks = false;
         for (partition, batch) in known {
             externals.last_written = Some(*partition);
+            has_other_acks |= externals.acks.insert(partition.topic, produce.acks) != Some(produce.acks);
             externals.client(number).sent += u64::from(batch.len());
             let ledger = externals.ledgers.entry(*partition).or_default();
             if produce.acks == Acks::None {
@@ -228,6 +241,9 @@ impl World {
             } else {
                 externals.client(number).stalls.sent(*partition, now);
             }
+        }
+        if has_other_acks {
+            self.account_for_availability();
         }
         if is_first && self.setup.script_waits_for_write {
             self.schedule_script();

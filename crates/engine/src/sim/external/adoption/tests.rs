@@ -1,6 +1,6 @@
 use crate::base::{Assignment, BrokerId, NodeId, OffsetAndMetadata, PartitionId, Subscription};
 use crate::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
-use crate::setup::{Limits, Setup};
+use crate::setup::{Limits, Setup, parse_action};
 use crate::sim::World;
 use crate::wire::*;
 
@@ -62,6 +62,10 @@ impl Client {
     }
 
     fn write(&mut self, partition: PartitionId, keys: &[&str]) {
+        self.write_with(Acks::All, partition, keys);
+    }
+
+    fn write_with(&mut self, acks: Acks, partition: PartitionId, keys: &[&str]) {
         let record = |key: &&str| ExternalRecord::new(Some(key.as_bytes()), Some(b"value"), 0);
         let batch = ExternalBatch {
             payload: PayloadId(0),
@@ -74,7 +78,7 @@ impl Client {
             records: keys.iter().map(record).collect(),
         };
         let produce = ExternalProduce {
-            acks: Acks::All,
+            acks,
             timeout_us: 1_000_000,
             transaction: None,
             batches: vec![(partition, batch)],
@@ -235,4 +239,19 @@ fn a_topic_that_is_created_again_starts_from_nothing() {
         (topic.writes().sent, topic.partition_count(), topic.topic().partitions),
         (0, 3, 3)
     );
+}
+
+#[test]
+fn whether_a_partition_can_be_written_depends_on_the_real_client() {
+    let is_writable = |acks, action: &str| {
+        let mut client = Client::new();
+        let orders = client.create("orders", 1);
+        client.write_with(acks, orders, &["a"]);
+        client.0.command(&parse_action(action).unwrap());
+        client.0.run_until(client.0.now() + 1_000_000);
+        client.0.first().unavailable_since(0).is_none()
+    };
+    assert!(is_writable(Acks::Leader, "leader:isolate"));
+    assert!(!is_writable(Acks::All, "leader:isolate"));
+    assert!(!is_writable(Acks::Leader, "cut:b1,b2,b3:app"));
 }
