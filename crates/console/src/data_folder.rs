@@ -89,11 +89,6 @@ impl Location {
     }
 }
 
-/// `log.dirs` of the broker with that `node.id`.
-pub(crate) fn log_dir(id: impl std::fmt::Display) -> String {
-    format!("/var/lib/kafka/data-{id}")
-}
-
 /// What can follow a path, for Tab. Folders end in `/`.
 pub(crate) fn names_in(world: &World, path: &str) -> Vec<String> {
     let names = match path {

@@ -2,6 +2,7 @@
 
 use crate::job::Job;
 use partitura_engine::base::ErrorCode;
+use partitura_engine::wire::AdminRefusal;
 
 /// An exception. A stack trace is cut to its first line and its causes.
 #[derive(Debug, Clone)]
@@ -72,6 +73,15 @@ impl Thrown {
 
     pub(crate) fn kafka(message: &str) -> Self {
         Self::new("org.apache.kafka.common.KafkaException", message)
+    }
+
+    /// The exception for a refusal of the controller, with its message.
+    pub(crate) fn from_refusal(refusal: AdminRefusal) -> Self {
+        let usual = Self::from_error(refusal.error);
+        match refusal.message {
+            Some(message) => Self { message, ..usual },
+            None => usual,
+        }
     }
 
     /// The exception of an error code, with Kafka's default message where a tool can meet it (`Errors`).

@@ -15,6 +15,7 @@ mod metadata;
 mod offsets;
 mod produce_fetch;
 mod quorum;
+mod refusals;
 mod schema;
 mod share;
 mod share_config;
@@ -60,6 +61,7 @@ pub use quorum::{
     FetchMetadataRequest, FetchMetadataResponse, MetadataEntry, QuorumEpochRequest, QuorumEpochResponse, VoteRequest,
     VoteResponse,
 };
+pub use refusals::{check_minimum_with_elr, check_new_partitions, key_is_required, too_few_brokers};
 pub use schema::{Compatibility, Schema, SchemaField};
 pub use share::{
     AcknowledgeType, AcknowledgementBatch, AcquiredRecords, ShareFetchRequest, ShareFetchResponse,

@@ -7,7 +7,10 @@ use crate::hash_order::{joined, twice};
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::{self, ConfigDefinition, check_topic_configs_together, is_quota_of, rounded_outward};
+use partitura_engine::wire::{
+    self, AdminRefusal, ConfigDefinition, check_minimum_with_elr, check_topic_configs_together, is_quota_of,
+    rounded_outward,
+};
 
 pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     let mut changes = changes(call)?;
@@ -185,12 +188,9 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
     let fixed = joined(fixed.map(|(name, _)| name), ", ");
     if !fixed.is_empty() {
         call.note("A real broker refuses only names that it knows. It stores a misspelt one, and says Completed.");
-        return Err(Thrown::api(
-            "InvalidRequest",
-            &format!("Cannot update these configs dynamically: [{fixed}]"),
-        )
-        .in_future()
-        .into());
+        return Err(Thrown::from_refusal(AdminRefusal::of_static_configs(&fixed))
+            .in_future()
+            .into());
     }
     listeners::check_level(id, changes)?;
     check_threads(call, id, changes)?;
@@ -198,15 +198,11 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
         .image()
         .eligible_leader_replicas
         .unwrap_or(call.world().setup().controller.eligible_leader_replicas);
-    let message = match changes
+    let minimum = changes
         .iter()
-        .find(|(name, _)| *name == "min.insync.replicas" && has_elr)
-    {
-        Some(_) if !id.is_empty() => "Broker-level min.insync.replicas cannot be altered while ELR is enabled.",
-        Some((_, None)) => "Cluster-level min.insync.replicas cannot be removed while ELR is enabled.",
-        _ => return Ok(()),
-    };
-    Err(Thrown::api("InvalidConfiguration", message).in_future().into())
+        .find(|(name, _)| *name == "min.insync.replicas" && has_elr);
+    let checked = minimum.map_or(Ok(()), |(_, value)| check_minimum_with_elr(id, value.is_none()));
+    Ok(checked.map_err(|refusal| Thrown::from_refusal(refusal).in_future())?)
 }
 
 /// A pool of threads can at most be doubled or halved at once (`DynamicThreadPool.validateReconfiguration`).

@@ -11,6 +11,7 @@ use partitura_engine::client::producer::partitioner_class::ByKey;
 use partitura_engine::log::Record;
 use partitura_engine::trace::{AdminCall, Fact, Fields};
 use partitura_engine::wire::check_topic_name;
+use partitura_engine::wire::key_is_required;
 use std::collections::VecDeque;
 
 const LONG_LINGER_MS: u64 = 1_000;
@@ -206,7 +207,7 @@ impl Sending {
             ),
             ErrorCode::InvalidRecord => Thrown::new(
                 "org.apache.kafka.common.InvalidRecordException",
-                &format!("Compacted topic cannot accept message without key in topic partition {partition}"),
+                &key_is_required(partition),
             ),
             ErrorCode::UnknownServerError => Thrown::kafka(
                 "Failed to append record because it was part of a batch which had one more more invalid records",

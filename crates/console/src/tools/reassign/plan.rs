@@ -5,9 +5,10 @@ use crate::hash_order::{TopicPartition, joined, sorted, twice};
 use crate::options::not_a_number;
 use crate::thrown::{Outcome, Thrown};
 use crate::tools::json;
-use crate::tools::topics::too_few_brokers;
+use partitura_engine::server::broker::log_dir;
 use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
+use partitura_engine::wire::too_few_brokers;
 
 /// Partitions, sorted, each with the ids of its brokers.
 pub(super) struct Plan(pub(super) Vec<(TopicPartition, Vec<i64>)>);
@@ -100,11 +101,7 @@ impl Plan {
                     .running_broker(call?.registered(id)?)?
                     .replica(call?.state(partition)?.0)
             };
-            let folder = |id: &i64| {
-                replica(*id).map_or("\"any\"".to_owned(), |_| {
-                    format!("\"{}\"", crate::data_folder::log_dir(id))
-                })
-            };
+            let folder = |id: &i64| replica(*id).map_or("\"any\"".to_owned(), |_| format!("\"{}\"", log_dir(id)));
             let (TopicPartition { topic, index }, folders) = (partition, joined(replicas.iter().map(folder), ","));
             let replicas = joined(replicas, ",");
             format!(r#"{{"topic":"{topic}","partition":{index},"replicas":[{replicas}],"log_dirs":[{folders}]}}"#)

@@ -8,7 +8,7 @@ use crate::tools::configs::{check_together, check_topic_config, note_if_not_simu
 use crate::tools::json::operation;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::check_new_topic;
+use partitura_engine::wire::{AdminRefusal, check_new_partitions, check_new_topic};
 
 pub(super) fn create(call: &mut Call) -> Outcome {
     let name = call.options.text("topic")?;
@@ -81,33 +81,14 @@ pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
         call.partitions(topic).len() as i64,
         call.options.number("partitions")?.unwrap_or(0),
     );
-    if count <= before {
-        let message = match count == before {
-            true => format!("Topic already has {count} partition(s)."),
-            false => {
-                format!("The topic {topic} currently has {before} partition(s); {count} would not be an increase.")
-            }
-        };
-        return Err(Thrown::api("InvalidPartitions", &message).into());
-    }
     let all = assignment(call)?;
     let new = all.get(before as usize..).unwrap_or_default();
+    let by_hand: Vec<usize> = new.iter().map(Vec::len).collect();
+    check_new_partitions(topic, count, (!all.is_empty()).then_some(&by_hand), call.image())
+        .map_err(Thrown::from_refusal)?;
     let copies = call
         .state(&call.partitions(topic)[0])
         .map_or(0, |(_, state)| state.replicas.len());
-    let wrong = |message: String| Err(Thrown::api("InvalidReplicaAssignment", &message).into());
-    if !all.is_empty() && new.len() as i64 != count - before {
-        let (wanted, given) = (count - before, new.len());
-        return wrong(format!(
-            "Attempted to add {wanted} additional partition(s), but only {given} assignment(s) were specified."
-        ));
-    }
-    if let Some(other) = new.iter().map(Vec::len).find(|given| *given != copies) {
-        return wrong(format!(
-            "The manual partition assignment includes a partition with {other} replica(s), but this is not consistent \
-             with previous partitions, which have {copies} replica(s)."
-        ));
-    }
     let mut fields = placed(call, new)?;
     fields.set("partitions", &count);
     let added = call.try_admin(AdminCall::CreatePartitions, topic, fields)?;
@@ -115,31 +96,15 @@ pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
 }
 
 fn refusal(call: &Call, error: ErrorCode, copies: i64) -> Thrown {
-    let message = match error {
-        ErrorCode::InvalidReplicationFactor => {
-            format!(
-                "Unable to replicate the partition {copies} time(s): {}",
-                too_few_brokers(copies, call.image().brokers.len())
-            )
-        }
-        ErrorCode::InvalidReplicaAssignment => {
+    Thrown::from_refusal(match error {
+        // The other reasons for it are checked before.
+        ErrorCode::InvalidReplicaAssignment => AdminRefusal::new(
+            error,
             "All brokers specified in the manual partition assignment for partition 0 are fenced or in controlled \
-             shutdown."
-                .to_owned()
-        }
-        _ => return Thrown::from_error(error),
-    };
-    Thrown {
-        message,
-        ..Thrown::from_error(error)
-    }
-}
-
-pub(in crate::tools) fn too_few_brokers(copies: i64, brokers: usize) -> String {
-    format!(
-        "The target replication factor of {copies} cannot be reached because only {brokers} broker(s) are registered \
-         or some brokers have all their log directories cordoned."
-    )
+             shutdown.",
+        ),
+        _ => AdminRefusal::of_placement(error, copies, call.image()),
+    })
 }
 
 /// `--replica-assignment`.
@@ -172,9 +137,7 @@ fn assignment(call: &Call) -> Outcome<Vec<Vec<i64>>> {
 /// The field that places partitions on these brokers.
 fn placed(call: &Call, lists: &[Vec<i64>]) -> Outcome<Fields> {
     if let Some(id) = lists.iter().flatten().find(|id| call.registered(**id).is_none()) {
-        let message =
-            format!("The manual partition assignment includes broker {id}, but no such broker is registered.");
-        return Err(Thrown::api("InvalidReplicaAssignment", &message).into());
+        return Err(Thrown::from_refusal(AdminRefusal::of_unknown_broker(&format!("broker {id}"))).into());
     }
     let mut fields = Fields::default();
     if !lists.is_empty() {

@@ -3,8 +3,6 @@
 mod create;
 mod describe;
 
-pub(super) use create::too_few_brokers;
-
 use super::{Tool, is_internal, misread_with_trace, topic_filter};
 use crate::call::Call;
 use crate::thrown::{Outcome, Thrown, usage};

@@ -45,6 +45,11 @@ pub struct Capacity {
     pub bytes_per_s: Option<u64>,
 }
 
+/// The `log.dirs` of the broker with that `node.id`, as tools show it.
+pub fn log_dir(id: impl std::fmt::Display) -> String {
+    format!("/var/lib/kafka/data-{id}")
+}
+
 impl Capacity {
     fn from_config(config: &BrokerConfig) -> Self {
         // With TLS a real broker needed 1.3 times the processor time for the same records

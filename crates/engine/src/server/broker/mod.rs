@@ -54,6 +54,7 @@ mod verification;
 pub use config::BrokerConfig;
 pub(crate) use config::broker_settings;
 pub use disk::Capacity;
+pub use disk::log_dir;
 pub use flush::LostTail;
 pub use isr::{IsrProposal, ProposalOutcome};
 pub use replica::{Readable, Replica, ReplicaChange, Surroundings, Truncation};

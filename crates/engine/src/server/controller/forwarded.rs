@@ -1,12 +1,13 @@
 //! The requests of administrators that brokers have forwarded (KIP-590, `ControllerApis`).
 
 use super::Controller;
-use crate::base::{ErrorCode, Limits};
+use crate::base::{BrokerId, ErrorCode, Limits};
 use crate::node::{Ctx, NewTopic, ReplyTo};
 use crate::server::coordinator::is_internal_topic;
 use crate::wire::{
     AdminRefusal, AdminRequest, ConfigChange, ConfigDefinition, ConfigEntry, Configs, CreatableTopic, Envelope,
-    ForwardedRequest, ResponseBody, check_configs, check_new_topic, check_topic_config,
+    ForwardedRequest, ResponseBody, check_configs, check_minimum_with_elr, check_new_partitions, check_new_topic,
+    check_topic_config,
 };
 use std::sync::Arc;
 
@@ -33,6 +34,10 @@ impl Controller {
             }
             ForwardedRequest::CreatePartitions { topic, count, replicas } => {
                 check_not_internal(topic)?;
+                let copies: Vec<usize> = replicas.iter().map(Vec::len).collect();
+                let by_hand = Some(&copies[..]).filter(|copies| !copies.is_empty());
+                check_new_partitions(topic, (*count).into(), by_hand, &self.image)?;
+                self.check_registered(replicas.iter().flatten())?;
                 let before = self.image.topic(topic).map_or(*count, |(_, state)| state.partitions);
                 self.check_room(count.saturating_sub(before).into())?;
                 AdminRequest::CreatePartitions {
@@ -55,6 +60,7 @@ impl Controller {
                 return Ok(self.elect_among(&|id| id == *partition, *unclean, ctx)?);
             }
             ForwardedRequest::Reassign { partition, replicas } => {
+                self.check_registered(replicas.iter().flatten())?;
                 match (replicas, self.image.topics.get(&partition.topic)) {
                     (Some(replicas), Some(topic)) => AdminRequest::Reassign {
                         topic: topic.name.clone(),
@@ -79,6 +85,7 @@ impl Controller {
         if topic.replicas.iter().any(|list| list.len() != topic.replicas[0].len()) {
             return Err(ErrorCode::InvalidReplicaAssignment.into());
         }
+        self.check_registered(topic.replicas.iter().flatten())?;
         let configs = topic.config_entries();
         self.check_entries(&configs)?;
         let partitions = topic.partitions.map_or(topic.replicas.len(), usize::from);
@@ -92,12 +99,11 @@ impl Controller {
         };
         match self.create_topic(&new, ctx) {
             ErrorCode::None => Ok(self.alter_dynamic_configs(&configs, ctx)?),
-            error @ ErrorCode::InvalidReplicationFactor => {
-                let (copies, brokers) = (new.replication_factor, self.image.brokers.len());
-                let message = format!("Unable to replicate the partition {copies} time(s) on {brokers} broker(s).");
-                Err(AdminRefusal::new(error, message))
-            }
-            error => Err(error.into()),
+            error => Err(AdminRefusal::of_placement(
+                error,
+                new.replication_factor.into(),
+                &self.image,
+            )),
         }
     }
 
@@ -113,6 +119,13 @@ impl Controller {
             name: name.into(),
             value,
         };
+        if let Some(topic) = resource
+            .strip_prefix("topics/")
+            .filter(|name| self.image.topic(name).is_none())
+        {
+            let message = format!("The topic '{topic}' does not exist.");
+            return Err(AdminRefusal::new(ErrorCode::UnknownTopicOrPartition, message));
+        }
         let mut entries = Vec::new();
         for (name, _) in self.image.configs.of(resource).filter(|_| replaces_all) {
             if changes.iter().all(|(changed, _)| **changed != *name) {
@@ -121,6 +134,9 @@ impl Controller {
         }
         for (name, change) in changes {
             entries.push(entry(name, self.changed_value(resource, name, change)?));
+        }
+        if let Some(broker) = resource.strip_prefix("brokers/") {
+            self.check_for_broker(broker, &entries)?;
         }
         self.check_entries(&entries)?;
         self.alter_dynamic_configs(&entries, ctx)?;
@@ -173,6 +189,32 @@ impl Controller {
         }
         let message = format!("Partitura stores at most {} configs.", Configs::MOST);
         Err(AdminRefusal::new(ErrorCode::PolicyViolation, message))
+    }
+
+    /// Kafka stores a name that it does not know, because a plugin may read it. Here nothing would.
+    fn check_for_broker(&self, broker: &str, entries: &[ConfigEntry]) -> Result<(), AdminRefusal> {
+        let is_dynamic = |name: &str| ConfigDefinition::of_brokers().any(|definition| definition.synonym() == name);
+        let set = entries.iter().filter(|entry| entry.value.is_some());
+        let fixed: Vec<&str> = set.map(|entry| &*entry.name).filter(|name| !is_dynamic(name)).collect();
+        if !fixed.is_empty() {
+            return Err(AdminRefusal::of_static_configs(&fixed.join(", ")));
+        }
+        let has_elr = self
+            .image
+            .eligible_leader_replicas
+            .unwrap_or(self.config.eligible_leader_replicas);
+        match entries.iter().find(|entry| &*entry.name == "min.insync.replicas") {
+            Some(entry) if has_elr => check_minimum_with_elr(broker, entry.value.is_none()),
+            _ => Ok(()),
+        }
+    }
+
+    fn check_registered<'a>(&self, mut brokers: impl Iterator<Item = &'a BrokerId>) -> Result<(), AdminRefusal> {
+        match brokers.all(|broker| self.image.brokers.contains_key(broker)) {
+            true => Ok(()),
+            // Only the gateway knows the number that a client has for it.
+            false => Err(AdminRefusal::of_unknown_broker("a broker")),
+        }
     }
 
     fn check_room(&self, more_partitions: usize) -> Result<(), AdminRefusal> {

@@ -1,0 +1,105 @@
+//! Kafka's checks and messages for requests about topics, for the controller and for the console's tools
+//! (`ReplicationControlManager`, `LogValidator`).
+
+use super::{AdminRefusal, MetadataImage};
+use crate::base::ErrorCode;
+use std::fmt::Display;
+
+/// Checks whether a topic can grow to `count` partitions. `copies_by_hand` has the number of replicas in each list of
+/// a manual assignment for the new ones, and is `None` without one.
+///
+/// # Errors
+/// Kafka's error and message.
+pub fn check_new_partitions(
+    topic: &str,
+    count: i64,
+    copies_by_hand: Option<&[usize]>,
+    image: &MetadataImage,
+) -> Result<(), AdminRefusal> {
+    let (id, state) = image.topic(topic).ok_or(ErrorCode::UnknownTopicOrPartition)?;
+    let before = i64::from(state.partitions);
+    if count <= before {
+        let message = match count == before {
+            true => format!("Topic already has {count} partition(s)."),
+            false => {
+                format!("The topic {topic} currently has {before} partition(s); {count} would not be an increase.")
+            }
+        };
+        return Err(AdminRefusal::new(ErrorCode::InvalidPartitions, message));
+    }
+    let Some(lists) = copies_by_hand else { return Ok(()) };
+    let copies = image
+        .partitions_of(id)
+        .next()
+        .map_or(0, |(_, first)| first.replicas.len());
+    let (wanted, given) = (count - before, lists.len() as i64);
+    let message = if given != wanted {
+        format!("Attempted to add {wanted} additional partition(s), but only {given} assignment(s) were specified.")
+    } else if let Some(other) = lists.iter().find(|given| **given != copies) {
+        format!(
+            "The manual partition assignment includes a partition with {other} replica(s), but this is not consistent \
+             with previous partitions, which have {copies} replica(s)."
+        )
+    } else {
+        return Ok(());
+    };
+    Err(AdminRefusal::new(ErrorCode::InvalidReplicaAssignment, message))
+}
+
+impl AdminRefusal {
+    /// The refusal for an error in placing that many replicas of each new partition.
+    pub fn of_placement(error: ErrorCode, copies: i64, image: &MetadataImage) -> Self {
+        match error {
+            ErrorCode::InvalidReplicationFactor => {
+                let why = too_few_brokers(copies, image.brokers.len());
+                Self::new(
+                    error,
+                    format!("Unable to replicate the partition {copies} time(s): {why}"),
+                )
+            }
+            ErrorCode::InvalidPartitions => {
+                Self::new(error, "Number of partitions was set to an invalid non-positive value.")
+            }
+            _ => error.into(),
+        }
+    }
+
+    /// A manual assignment names a broker that the controller does not know, such as `broker 7`.
+    pub fn of_unknown_broker(broker: &str) -> Self {
+        let message = format!("The manual partition assignment includes {broker}, but no such broker is registered.");
+        Self::new(ErrorCode::InvalidReplicaAssignment, message)
+    }
+
+    /// A request wants to change configs that a broker only reads at its start (`DynamicBrokerConfig`).
+    pub fn of_static_configs(names: &str) -> Self {
+        let message = format!("Cannot update these configs dynamically: [{names}]");
+        Self::new(ErrorCode::InvalidRequest, message)
+    }
+}
+
+/// Checks a change of `min.insync.replicas` for one broker, or for all if `broker` is empty, while the cluster has
+/// eligible leader replicas (KIP-966, `ConfigurationControlManager`).
+///
+/// # Errors
+/// Kafka's error and message.
+pub fn check_minimum_with_elr(broker: &str, is_removed: bool) -> Result<(), AdminRefusal> {
+    let message = match (broker, is_removed) {
+        ("", false) => return Ok(()),
+        ("", true) => "Cluster-level min.insync.replicas cannot be removed while ELR is enabled.",
+        _ => "Broker-level min.insync.replicas cannot be altered while ELR is enabled.",
+    };
+    Err(AdminRefusal::new(ErrorCode::InvalidConfig, message))
+}
+
+/// The message of `StripedReplicaPlacer` for more replicas than brokers.
+pub fn too_few_brokers(copies: i64, brokers: usize) -> String {
+    format!(
+        "The target replication factor of {copies} cannot be reached because only {brokers} broker(s) are registered \
+         or some brokers have all their log directories cordoned."
+    )
+}
+
+/// The message for a record without a key. `partition` is a name such as `orders-0`.
+pub fn key_is_required(partition: impl Display) -> String {
+    format!("Compacted topic cannot accept message without key in topic partition {partition}")
+}
