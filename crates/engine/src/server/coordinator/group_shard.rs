@@ -70,6 +70,9 @@ impl Shard for GroupShard {
             RequestBody::JoinGroup(request) => group.join_classic(reply_to, *request, turn),
             RequestBody::SyncGroup(request) => group.sync(reply_to, request, turn),
             RequestBody::Heartbeat(request) => group.heartbeat(reply_to, &request, turn),
+            RequestBody::LeaveGroup(request) if group.consumer_protocol.is_some() => {
+                group.remove_consumer(reply_to, &request, turn);
+            }
             RequestBody::LeaveGroup(request) => group.leave(reply_to, &request, turn),
             RequestBody::OffsetCommit(request) => group.commit(reply_to, request, turn),
             RequestBody::TxnOffsetCommit(request) => group.commit_in_transaction(reply_to, *request, turn),

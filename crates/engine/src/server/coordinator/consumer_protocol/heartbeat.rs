@@ -118,7 +118,7 @@ impl ConsumerGroup {
         Ok(())
     }
 
-    fn static_member(&self, instance: &Arc<str>) -> Option<&ConsumerGroupMember> {
+    pub(super) fn static_member(&self, instance: &Arc<str>) -> Option<&ConsumerGroupMember> {
         self.members
             .values()
             .find(|member| member.instance_id.as_ref() == Some(instance))

@@ -9,7 +9,8 @@ use crate::server::coordinator::group::Group;
 use crate::server::coordinator::records::{Stored, length};
 use crate::server::coordinator::responses::{heartbeat_error, join_error};
 use crate::server::coordinator::runtime::Turn;
-use crate::wire::{ConsumerGroupHeartbeatRequest, JoinGroupRequest, ResponseBody};
+use crate::trace::EpochWhy;
+use crate::wire::{ConsumerGroupHeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, ResponseBody};
 
 impl Group {
     /// Handles a ConsumerGroupHeartbeat. An empty classic group becomes a consumer group; one with members does not (as
@@ -60,6 +61,33 @@ impl Group {
         }
         self.consumer_protocol = None;
         self.join(reply_to, request, turn);
+    }
+
+    /// Handles a LeaveGroup, with which an administrator removes a member (`classicGroupLeaveToConsumerGroup`).
+    pub(in crate::server::coordinator) fn remove_consumer(
+        &mut self,
+        reply_to: ReplyTo,
+        request: &LeaveGroupRequest,
+        turn: &mut Turn,
+    ) {
+        let Some(group) = &mut self.consumer_protocol else {
+            return;
+        };
+        let member = match &request.instance {
+            Some(instance) => group.static_member(instance),
+            None => group.members.get(&request.member),
+        };
+        let Some(id) = member.map(|member| member.id.clone()) else {
+            return turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::UnknownMemberId));
+        };
+        if !request.member.is_empty() && request.member != id {
+            return turn.reply(reply_to, ResponseBody::LeaveGroup(ErrorCode::FencedInstanceId));
+        }
+        let (before, mut changes) = (group.clone(), Changes::default());
+        group.fence(&id, EpochWhy::MemberLeft, &mut changes, turn);
+        group.update_state(turn);
+        let response = (reply_to, ResponseBody::LeaveGroup(ErrorCode::None));
+        self.store_changes(changes, before, Some(response), turn);
     }
 
     pub(in crate::server::coordinator) fn consumer_session_alarm(&mut self, member: u32, turn: &mut Turn) {
