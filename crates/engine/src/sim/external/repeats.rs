@@ -2,23 +2,40 @@
 //!
 //! It has the key, the value and the timestamp of an earlier record of its topic. Some clients, such as kafkajs, give
 //! each attempt a new timestamp. So equal key and value are enough if the client never learned that the earlier record
-//! is stored.
+//! is stored. Equal records of one transaction are no repeat: its producer cannot store a retry twice.
 
-use crate::base::{Offset, PartitionId, TopicId};
+use crate::base::{Offset, PartitionId, ProducerEpoch, ProducerId, TopicId};
 use crate::log::{Batch, LogEntry, Timestamp};
 use std::collections::BTreeMap;
 
 /// A record by its topic, the hash of its key and value, and its timestamp.
 type Content = (u64, TopicId, Timestamp);
 
+/// The batch that has a record.
+#[derive(Debug, Clone, Copy, Default)]
+struct Place {
+    partition: u16,
+    base_offset: Offset,
+    /// The producer, if the batch is transactional.
+    transaction: Option<(ProducerId, ProducerEpoch)>,
+}
+
+impl Place {
+    /// Whether an equal record there comes from another write.
+    fn is_apart_from(self, other: Self) -> bool {
+        (self.partition, self.base_offset) != (other.partition, other.base_offset)
+            && (self.transaction.is_none() || self.transaction != other.transaction)
+    }
+}
+
 /// The records that a new one is compared with.
 #[derive(Debug, Clone, Default)]
 pub(super) struct RecentRecords {
-    /// The last committed records, each with its partition's index and the base offset of its batch.
-    stored: Generations<(u16, Offset)>,
+    /// The last committed records.
+    stored: Generations<Place>,
     /// The last records whose write has failed, or has had no response for long. Each has its place once it is known
     /// to be stored, so a retry is recognized however many other records have come since.
-    unconfirmed: Generations<Option<(u16, Offset)>>,
+    unconfirmed: Generations<Option<Place>>,
 }
 
 /// A map that forgets its older half when it is full.
@@ -53,9 +70,15 @@ impl RecentRecords {
 
     /// Notes a committed batch. Returns the offsets of the records in it that an earlier batch has.
     pub(super) fn store(&mut self, partition: PartitionId, entry: &LogEntry) -> Vec<Offset> {
-        let (here, mut again) = ((partition.index, entry.base_offset), Vec::new());
+        let sequence = entry.batch.transaction().and(entry.batch.sequence);
+        let here = Place {
+            partition: partition.index,
+            base_offset: entry.base_offset,
+            transaction: sequence.map(|own| (own.producer_id, own.epoch)),
+        };
+        let mut again = Vec::new();
         for (place, content) in contents(partition.topic, &entry.batch) {
-            let is_equal = self.stored.get(&content).is_some_and(|there| *there != here);
+            let is_equal = self.stored.get(&content).is_some_and(|there| there.is_apart_from(here));
             if self.take_unconfirmed(content, here) || is_equal {
                 again.push(entry.offset_at(place));
             }
@@ -70,14 +93,14 @@ impl RecentRecords {
     }
 
     /// Removes an unconfirmed record with that key and value that is stored in another batch, if there is one.
-    fn take_unconfirmed(&mut self, (fingerprint, topic, _): Content, here: (u16, Offset)) -> bool {
+    fn take_unconfirmed(&mut self, (fingerprint, topic, _): Content, here: Place) -> bool {
         self.unconfirmed.0.iter_mut().filter(|map| !map.is_empty()).any(|map| {
             let alike = map.range((fingerprint, topic, Timestamp::MIN)..=(fingerprint, topic, Timestamp::MAX));
             // An application that writes the same key and value all the time must not make this slow.
             let stored = alike
                 .rev()
                 .take(100)
-                .find(|(_, there)| there.is_some_and(|there| there != here));
+                .find(|(_, there)| there.is_some_and(|there| there.is_apart_from(here)));
             let first = stored.map(|(content, _)| *content);
             first.is_some_and(|content| map.remove(&content).is_some())
         })
@@ -85,8 +108,8 @@ impl RecentRecords {
 
     /// Forgets the records of a partition from an offset on, because its new leader does not have them.
     pub(super) fn truncate(&mut self, partition: PartitionId, to: Offset) {
-        let is_gone = |content: &Content, (index, offset): (u16, Offset)| {
-            content.1.partition_at(index) == partition && offset >= to
+        let is_gone = |content: &Content, there: Place| {
+            content.1.partition_at(there.partition) == partition && there.base_offset >= to
         };
         for map in &mut self.stored.0 {
             map.retain(|content, there| !is_gone(content, *there));
