@@ -31,7 +31,7 @@ pub use shrink::shrink;
 
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::node::Bug;
-use partitura_engine::setup::Setup;
+use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::QuotaType;
@@ -116,10 +116,17 @@ impl Storm {
             }
         }
         // The leader of a group may have computed its assignment from older metadata than it has now, because a
-        // response was lost. It then does not notice the new partitions. The next rebalance assigns them.
+        // response was lost, or because it has come back as a static member
+        // (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. The next
+        // rebalance assigns them.
         let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
         if self.faults.iter().any(adds) {
-            let resize = |group| setup.addressed(Command::Consumers(Self::HELPED_TO), group);
+            // All groups together have a limit, and a group that cannot grow would get no rebalance.
+            let share = Limits::MAX_CONSUMERS / u8::try_from(setup.groups.len()).unwrap_or(u8::MAX);
+            let resize = |group: usize| {
+                let count = Self::HELPED_TO.min(share).max(setup.groups[group].consumers + 1);
+                setup.addressed(Command::Consumers(count), group)
+            };
             let more: Vec<Command> = (0..setup.groups.len()).map(resize).collect();
             let at = self.calm_us + Self::HELPED_AFTER_US;
             setup.commands.extend(more.into_iter().map(|command| (at, command)));
