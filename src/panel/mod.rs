@@ -5,6 +5,7 @@ mod read;
 mod result;
 mod settings;
 mod tabs;
+mod verdict;
 
 pub use settings::search_settings;
 
@@ -12,8 +13,9 @@ use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, PageLayout, PageState, PanelTab, RunContext, use_run};
 use partitura_run::intent::Intent;
-use partitura_run::{On, Side};
+use partitura_run::{On, Run, Side};
 use partitura_scene::lesson::points::Pointed;
+use partitura_scene::real_clients::has_only_real_producers;
 use tabs::Tabs;
 use yew::prelude::*;
 
@@ -27,36 +29,47 @@ pub fn Panel() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
     let fold = |is_folded| context.on_change(move |page, _| page.layout.is_panel_folded = is_folded);
+    let tabs = tabs_of(page.panel_run());
     if page.layout.is_panel_folded {
         let unfold = button("ghost", "fold-panel").title("Open the panel").folded();
         return html! {
             <aside class="panel right rail" aria-label="Panel, closed">
-                { unfold.on(fold(false)).html(html! { <>{ sign(Icon::FoldLeft) }<span>{ "Settings" }</span></> }) }
+                { unfold.on(fold(false)).html(html! { <>{ sign(Icon::FoldLeft) }<span>{ tabs[0].row() }</span></> }) }
             </aside>
         };
     }
-    let body = match page.layout.tab {
-        PanelTab::Settings if page.playback.run().is_live() => html! {
-            <div class="panel-body">
-                <p class="panel-lead">
-                    { "Your clients have their own settings. To change the cluster, use an admin client, or start \
-                       the server with " }<code>{ "--set NAME=VALUE" }</code>{ ". Click a broker for a fault." }
-                </p>
-            </div>
-        },
+    let open = Some(page.layout.tab)
+        .filter(|tab| tabs.contains(tab))
+        .unwrap_or(tabs[0]);
+    let body = match open {
         PanelTab::Settings => html! { <settings::SettingsPanel /> },
         PanelTab::Read => html! { <read::ReadPanel /> },
         PanelTab::Events => html! { <events::EventsPanel /> },
+        PanelTab::Result if page.playback.run().is_live() => html! {
+            <div class="verdict-stack">
+                <verdict::VerdictPanel />
+                if !has_only_real_producers(page.panel_run().focus()) { <result::ResultPanel /> }
+            </div>
+        },
         PanelTab::Result => html! { <result::ResultPanel /> },
     };
     let on_open = context.on_change(|page, tab| page.layout.tab = tab);
     html! {
         <aside class="panel right" aria-label="Settings, events and result">
-            <Tabs open={page.layout.tab} {on_open} on_fold={fold(true)}>
+            <Tabs {tabs} {open} {on_open} on_fold={fold(true)}>
                 if page.playback.is_comparing() { { choice_of_side(&context, &page) } }
                 { body }
             </Tabs>
         </aside>
+    }
+}
+
+/// Real clients have their own settings, and no broker knows what they have processed.
+fn tabs_of(run: &Run) -> &'static [PanelTab] {
+    match run.is_live() {
+        false => &PanelTab::ALL,
+        true if run.focus().own_apps().next().is_none() => &[PanelTab::Result, PanelTab::Events],
+        true => &[PanelTab::Result, PanelTab::Read, PanelTab::Events],
     }
 }
 

@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TabsProps {
+    pub tabs: &'static [PanelTab],
     pub open: PanelTab,
     pub on_open: Callback<PanelTab>,
     pub on_fold: Callback<MouseEvent>,
@@ -38,7 +39,8 @@ pub(super) fn Tabs(props: &TabsProps) -> Html {
             >{ tab.row() }</button>
         }
     };
-    let (open, count, on_open) = (props.open as usize, PanelTab::ALL.len(), props.on_open.clone());
+    let (tabs, count, on_open) = (props.tabs, props.tabs.len(), props.on_open.clone());
+    let open = tabs.iter().position(|tab| *tab == props.open).unwrap_or(0);
     let on_key = move |event: KeyboardEvent| {
         let next = match event.key().as_str() {
             "ArrowRight" => (open + 1) % count,
@@ -49,7 +51,7 @@ pub(super) fn Tabs(props: &TabsProps) -> Html {
         };
         event.prevent_default();
         event.stop_propagation();
-        let next = PanelTab::ALL[next];
+        let next = tabs[next];
         on_open.emit(next);
         focus(&id(next));
     };
@@ -61,7 +63,7 @@ pub(super) fn Tabs(props: &TabsProps) -> Html {
             <div class="side-head">
                 <h2 class="visually-hidden">{ "Panel" }</h2>
                 <div class="tabs" role="tablist" aria-label="Panel" onkeydown={on_key}>
-                    { for PanelTab::ALL.map(tab) }
+                    { for tabs.iter().copied().map(tab) }
                 </div>
                 { fold.on(props.on_fold.clone()).icon(Icon::FoldRight) }
             </div>

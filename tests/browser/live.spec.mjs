@@ -7,6 +7,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { test as base, expect } from "@playwright/test";
 import { Kafka, logLevel, Partitioners } from "kafkajs";
+import { QUICK } from "./brokers.mjs";
 import { id } from "./support.mjs";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -30,7 +31,7 @@ async function serve(...more) {
 const test = base.extend({
   /** A server, with its page open. No exception may happen there. */
   server: async ({ page }, use) => {
-    const server = await serve("--set", "num.partitions=3");
+    const server = await serve("--set", "num.partitions=3", ...QUICK);
     const exceptions = [];
     page.on("pageerror", (error) => exceptions.push(error.message));
     await page.goto(server.address);
@@ -46,7 +47,7 @@ const test = base.extend({
     const producer = kafka("shop").producer({ createPartitioner: Partitioners.DefaultPartitioner });
     const consumer = kafka("clerk").consumer({ groupId: "billing", maxWaitTimeInMs: 200 });
     const message = (key) => ({ key, value: `order of ${key}`, headers: { source: "till" } });
-    const send = () => producer.send({ topic: "sales", messages: ["anna", "ben"].map(message) });
+    const send = (acks = -1) => producer.send({ topic: "sales", acks, messages: ["anna", "ben"].map(message) });
     await producer.connect();
     await send();
     await consumer.connect();
@@ -107,6 +108,22 @@ test("a click crashes a broker of the server, and the picture can go back while 
   await expect(id(page, "broker-B2")).toContainText("crashed");
   await expectAgreement(page, server);
   expect(page.url()).toBe(server.address);
+});
+
+test("the result names a lost record, with its value and its cause", async ({ page, server, clients }) => {
+  await fetch(new URL("/api/actions", server.address), { method: "POST", body: "leader:isolate" });
+  await clients.send(1);
+  const lost = id(page, "verdict-rows-lost").getByRole("listitem").first();
+  await lost.getByTitle("Show its value").click();
+  await expect(id(page, "real-record")).toContainText(/order of (anna|ben)/);
+  await page.keyboard.press("Escape");
+  const verdict = await (await fetch(new URL("/api/verdict", server.address))).json();
+  await expect(id(page, "verdict-lost")).toHaveAttribute("data-value", String(verdict.lost));
+  await expect(id(page, "verdict-clients")).toContainText("shopwrote 6 records");
+  await id(lost, "verdict-why").click();
+  await expect(id(page, "why")).toContainText(/fenced broker.*You cut the network/);
+  await fetch(new URL("/api/actions", server.address), { method: "POST", body: "recover" });
+  await expectAgreement(page, server);
 });
 
 test("the page waits for the first topic, says when the server is gone, and follows the next one", async ({

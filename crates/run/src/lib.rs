@@ -42,6 +42,7 @@ pub mod pair;
 pub mod plan;
 pub mod playback;
 pub mod player;
+pub mod real_client;
 mod record_name;
 mod scripted;
 mod side;

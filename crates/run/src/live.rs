@@ -76,6 +76,14 @@ impl Feed {
         Ok(Some(run))
     }
 
+    /// Whether an action has come through the API at that moment. Those of the script are not in the journal.
+    pub fn has_action_at(&self, at_us: Micros) -> bool {
+        let entries = &self.0.borrow().entries;
+        let later = &entries[entries.partition_point(|entry| entry.at_us < at_us)..];
+        let mut then = later.iter().take_while(|entry| entry.at_us == at_us);
+        then.any(|entry| matches!(entry.input, JournalInput::Action(_)))
+    }
+
     /// The moment of the entry at that place, if it has arrived.
     pub(crate) fn moment_of(&self, place: usize) -> Option<Micros> {
         self.0.borrow().entries.get(place).map(|entry| entry.at_us)

@@ -25,7 +25,7 @@ pub mod palette;
 pub mod panel;
 pub mod process;
 pub mod queue;
-mod real_clients;
+pub mod real_clients;
 mod regions;
 pub mod retries;
 mod schemas;

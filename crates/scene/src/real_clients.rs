@@ -1,4 +1,4 @@
-//! The names of real clients in a picture.
+//! What a picture can say about real clients.
 
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
@@ -16,6 +16,12 @@ pub(crate) fn client_name(client_id: &str) -> String {
 /// The `client.id` of a real consumer, or the number of a simulated one.
 pub(crate) fn consumer_name(client_id: Option<&str>, node: NodeId) -> String {
     client_id.map_or_else(|| format!("consumer {}", node.number()), client_name)
+}
+
+/// Whether no simulated producer writes to the topic. No broker knows the buffer or the partitioner of a real one.
+#[must_use]
+pub fn has_only_real_producers(topic: Focus) -> bool {
+    topic.setup().serves_clients && topic.topic().producers == 0
 }
 
 /// The real clients that have written to the topic: `shop and 2 more`. `None` if there are none.

@@ -75,8 +75,7 @@ impl PageState {
             view_id: Some(self.layout.view),
             ..PagePlace::default()
         });
-        // The picture needs the room, and most settings are those of simulated clients.
-        (self.layout.tab, self.layout.is_panel_folded) = (PanelTab::Events, true);
+        (self.layout.tab, self.layout.is_panel_folded) = (PanelTab::Result, is_narrower(TWO_PANELS_PX));
     }
 
     /// Closes the run, and shows the start page.

@@ -59,6 +59,9 @@ pub fn search_settings(context: &RunContext, selection: Selection) {
 
 /// Opens the panel at that setting.
 pub(super) fn show_setting(context: &RunContext, name: &'static str) {
+    if context.read().playback.run().is_live() {
+        return context.say(format!("To change it, start the server with --set {name}=VALUE."));
+    }
     context.dispatch().reduce_mut(|state: &mut SettingsState| {
         state.sought = Some((name, state.sought.map_or(0, |(_, times)| times + 1)));
     });

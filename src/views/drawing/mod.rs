@@ -134,7 +134,7 @@ fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
             .on(context.callback(|context, _| context.execute(Intent::FollowRecord)))
             .text("Follow a record")
     });
-    html! { <>{ follow }{ for scenes.map(way) }{ sizing.text("How big?") }</> }
+    html! { <>{ follow }{ for scenes.map(way) }if !page.run(side).is_live() { { sizing.text("How big?") } }</> }
 }
 
 /// A click in a part of the board opens its card, which also leads to the menu of the thing that was clicked.

@@ -24,6 +24,7 @@ use partitura_run::{RecordName, Side};
 use partitura_scene::brokers::Target;
 use partitura_scene::destination::Destination;
 use partitura_scene::flow::{FlowModel, FlowRequest, FlowScene, FlowTarget, dots};
+use partitura_scene::real_clients::has_only_real_producers;
 use std::rc::Rc;
 use tools::FlowTools;
 use yew::prelude::*;
@@ -71,7 +72,9 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
             share_group: choices.share_group.as_deref().filter(|_| !playback.is_lesson()),
         }))
     });
-    let has_tools = page.layout.is_lab && !page.layout.is_presenting && !playback.is_comparing();
+    // The tools try things with simulated clients.
+    let is_simulated = !has_only_real_producers(page.run(side).focus());
+    let has_tools = is_simulated && page.layout.is_lab && !page.layout.is_presenting && !playback.is_comparing();
     let has_hash = shown.details.has(Detail::Hash) && !playback.is_comparing();
     html! {
         <div class="flow-view" data-testid="flow">

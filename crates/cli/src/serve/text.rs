@@ -1,7 +1,7 @@
 //! The verdict of a server, for a person.
 
 use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
-use partitura_run::format::counted;
+use partitura_run::real_client;
 use partitura_serve::ServeVerdict;
 
 /// The most records that are named in a line of their own.
@@ -58,28 +58,10 @@ fn named(records: &[ExternalRecordReport], all: u64) -> impl Iterator<Item = Str
 }
 
 fn client(client: &ExternalClientReport) -> String {
-    let (seconds, mut parts) = (|ms: u64| format!("{:.1} s", ms as f64 / 1_000.0), Vec::new());
-    if client.sent > 0 {
-        parts.push(format!("sent {}", counted(client.sent, "record")));
-    }
-    if client.acknowledged > 0 && client.unanswered_for_ms < Some(client.longest_stall_ms) {
-        parts.push(format!(
-            "could not write for at most {}",
-            seconds(client.longest_stall_ms)
-        ));
-    }
-    parts.extend(
-        client
-            .unanswered_for_ms
-            .map(|ms| format!("has got no acknowledgement in the last {}", seconds(ms))),
-    );
-    if client.fetched > 0 {
-        parts.push(format!("fetched {}", counted(client.fetched, "record")));
-    }
     let id = if client.client_id.is_empty() {
         "(no id)"
     } else {
         &client.client_id
     };
-    format!("client         {id}: {}", parts.join(", "))
+    format!("client         {id}: {}", real_client::summary(client))
 }

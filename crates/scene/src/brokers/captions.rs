@@ -8,7 +8,7 @@ use super::rolling::RollingFacts;
 use crate::alerts::Lamp;
 use crate::brokers::{Captions, Target};
 use crate::lesson::points::pointed;
-use crate::real_clients::{client_name, producer_names};
+use crate::real_clients::{client_name, has_only_real_producers, producer_names};
 use crate::shown::ShownRun;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::ClusterView;
@@ -45,8 +45,7 @@ pub fn captions(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Capti
             (_, strategy) => strategy.map_or("", |strategy| strategy.name()).to_owned(),
         },
         drains: world.drain(),
-        // No broker knows the buffer of a real client.
-        buffer_memory: match world.setup().serves_clients && world.topic().producers == 0 {
+        buffer_memory: match has_only_real_producers(world) {
             true => 0,
             false => world.topic().producer.buffer_memory,
         },
@@ -86,6 +85,7 @@ impl Captions {
             .map_or(&[][..], |step| &step.highlight);
         let run = playback.runs().or_left(side);
         let mut pinned = pointed(pointers, &shown.view, run.world().dictionary(), |_, _| None).targets;
+        parts.buffer &= !has_only_real_producers(run.focus());
         pinned.extend(selected.filter(|_| !parts.close_up));
         pinned.sort_unstable();
         pinned.dedup();

@@ -90,8 +90,11 @@ pub fn event_rows(run: &Run, filter: EventFilter, about: Option<Target>) -> Rc<[
 
 /// Whether the person did that, and not the scenario.
 fn is_yours(event: &Event, run: &Run) -> bool {
-    let acted = run.plan().actions.iter().any(|action| action.at_us == event.at);
-    acted && matches!((event.node, event.fact), (NodeId::User, Fact::Commanded(_)))
+    let acted = || match run.feed() {
+        Some(feed) => feed.has_action_at(event.at),
+        None => run.plan().actions.iter().any(|action| action.at_us == event.at),
+    };
+    matches!((event.node, event.fact), (NodeId::User, Fact::Commanded(_))) && acted()
 }
 
 fn row(event: &Event, run: &Run) -> EventRow {

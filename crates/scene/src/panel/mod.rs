@@ -12,3 +12,4 @@ pub mod setting_forms;
 pub mod setting_search;
 pub mod setting_sections;
 pub mod settings;
+pub mod verdict;

@@ -36,8 +36,6 @@ pub(super) struct PartitionLedger {
 #[derive(Debug, Clone)]
 pub(super) struct Acknowledged {
     pub(super) batch: Rc<Batch>,
-    /// The acknowledgement.
-    pub(super) event: EventId,
     /// The event after which the authoritative log has lacked it; `None` while it is there.
     pub(super) lost_by: Option<EventId>,
 }
@@ -92,7 +90,7 @@ impl PartitionLedger {
         self.figures.acknowledged += records;
         self.figures.lost += if is_lost { records } else { 0 };
         let lost_by = is_lost.then_some(event);
-        self.acknowledged.insert(key, Acknowledged { batch, event, lost_by });
+        self.acknowledged.insert(key, Acknowledged { batch, lost_by });
         true
     }
 

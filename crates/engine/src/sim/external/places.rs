@@ -1,7 +1,7 @@
 //! Finds the bytes of a record that a picture shows.
 
 use crate::base::{BrokerId, KeyId, Offset, PartitionId};
-use crate::log::PayloadId;
+use crate::log::{Batch, PayloadId};
 use crate::sim::World;
 
 /// Where a real record is.
@@ -15,18 +15,24 @@ pub struct RealRecordPlace {
     pub payload: (PayloadId, u32),
 }
 
+impl RealRecordPlace {
+    /// `None` if no real client has written the batch.
+    pub(super) fn new(partition: PartitionId, offset: Offset, batch: &Batch, place: usize) -> Option<Self> {
+        Some(Self {
+            partition,
+            offset,
+            payload: (batch.payload()?.id, batch.offset_delta(place)),
+        })
+    }
+}
+
 impl World {
     /// The real record at an offset of a broker's replica, if there is one.
     #[must_use]
     pub fn real_record_at(&self, partition: PartitionId, broker: BrokerId, offset: Offset) -> Option<RealRecordPlace> {
         let entry = self.replica_at(broker, partition)?.log().entries_from(offset).next()?;
         let (place, _) = entry.record_at(offset)?;
-        let payload = (entry.batch.payload()?.id, entry.batch.offset_delta(place));
-        Some(RealRecordPlace {
-            partition,
-            offset,
-            payload,
-        })
+        RealRecordPlace::new(partition, offset, &entry.batch, place)
     }
 
     /// The real record with that subject and number in each topic that is drawn. Reads the leaders' logs.
@@ -35,13 +41,9 @@ impl World {
         let in_log = |partition: PartitionId| {
             let (_, log) = self.speaker(partition, self.image().partitions.get(&partition)?)?;
             log.entries_backwards().find_map(|entry| {
-                let (id, mut records) = (entry.batch.payload()?.id, entry.batch.records().iter());
+                let mut records = entry.batch.records().iter();
                 let place = records.position(|record| (record.subject, record.sequence) == (subject, sequence))?;
-                Some(RealRecordPlace {
-                    partition,
-                    offset: entry.offset_at(place),
-                    payload: (id, entry.batch.offset_delta(place)),
-                })
+                RealRecordPlace::new(partition, entry.offset_at(place), &entry.batch, place)
             })
         };
         let topics = self.topics();

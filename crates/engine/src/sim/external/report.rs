@@ -1,8 +1,9 @@
 //! The verdict on real clients: what the brokers know, and the applications cannot.
 
+use super::RealRecordPlace;
 use super::ledger::PartitionLedger;
 use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
-use crate::log::{Batch, LogEntry, PayloadId};
+use crate::log::{Batch, LogEntry};
 use crate::sim::World;
 use serde::Serialize;
 use std::collections::BTreeMap;
@@ -106,15 +107,15 @@ pub struct ExternalRecordReport {
     pub key: Option<String>,
     /// The `client.id` of its producer.
     pub client_id: String,
-    /// The bytes of its batch, and its place there.
+    /// Where its bytes are.
     #[serde(skip)]
-    pub payload: Option<(PayloadId, u32)>,
-    /// Its subject, and its number within the subject.
+    pub place: Option<RealRecordPlace>,
+    /// Its key, or what stands for it in a picture.
     #[serde(skip)]
-    pub identity: Option<(KeyId, u32)>,
-    /// For a lost record, its acknowledgement, and the event after which it was missing.
+    pub subject: Option<KeyId>,
+    /// For a lost record, the event after which it was missing.
     #[serde(skip)]
-    pub events: Option<(EventId, EventId)>,
+    pub lost_by: Option<EventId>,
 }
 
 impl World {
@@ -190,7 +191,7 @@ impl World {
             for place in (0..batch.records().len()).take(ExternalReport::LISTED - report.lost_records.len()) {
                 let offset = base_offset + u64::from(batch.offset_delta(place));
                 report.lost_records.push(ExternalRecordReport {
-                    events: own.lost_by.map(|lost_by| (own.event, lost_by)),
+                    lost_by: own.lost_by,
                     ..self.record_report((partition, offset), client, Some((batch, place)))
                 });
             }
@@ -224,9 +225,9 @@ impl World {
             offset,
             key: record.and_then(|record| Some(self.dictionary.key_text(record.key?).to_string())),
             client_id: self.dictionary.client_id(client.number()).to_string(),
-            payload: found.and_then(|(batch, place)| Some((batch.payload()?.id, batch.offset_delta(place)))),
-            identity: record.map(|record| (record.subject, record.sequence)),
-            events: None,
+            place: found.and_then(|(batch, place)| RealRecordPlace::new(partition, offset, batch, place)),
+            subject: record.map(|record| record.subject),
+            lost_by: None,
         }
     }
 }

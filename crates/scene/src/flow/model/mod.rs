@@ -210,6 +210,7 @@ impl FlowModel {
     pub(super) fn partitioner(&self) -> String {
         match self.is_keyless {
             true => "no key".to_owned(),
+            false if self.has_real_records => "partitioner".to_owned(),
             false => format!("hash mod {}", self.partitions),
         }
     }

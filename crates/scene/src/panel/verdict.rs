@@ -1,0 +1,141 @@
+//! What became of the records of real clients, for the panel *Result*. It has only what a broker can know.
+
+use crate::palette::{KeyMark, Palette};
+use crate::real_clients::client_name;
+use partitura_engine::base::EventId;
+use partitura_engine::sim::{ExternalFigures, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
+use partitura_run::real_client;
+
+/// The verdict of `partitura serve`, at the moment of the picture.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Verdict {
+    /// The sums over all topics.
+    pub lines: Vec<VerdictLine>,
+    /// The sums of each topic. Empty if there is only one.
+    pub topics: Vec<ExternalTopicReport>,
+    /// The name of each client, and what it has done.
+    pub clients: Vec<(String, String)>,
+}
+
+/// One figure of a [`Verdict`].
+#[derive(Debug, Clone, PartialEq)]
+pub struct VerdictLine {
+    /// Its field in the verdict's JSON.
+    pub id: &'static str,
+    /// Its label.
+    pub name: &'static str,
+    /// What it counts.
+    pub about: &'static str,
+    /// Number of records.
+    pub count: u64,
+    /// Whether that is bad news.
+    pub is_fault: bool,
+    /// The first of these records, if they can be listed.
+    pub records: Vec<VerdictRecord>,
+}
+
+/// A record that was lost or stored again.
+#[derive(Debug, Clone, PartialEq)]
+pub struct VerdictRecord {
+    /// The letters and the colour of its key.
+    pub mark: Option<KeyMark>,
+    /// Its key, or `no key`.
+    pub key: String,
+    /// Such as `orders-2 @ 41`.
+    pub place: String,
+    /// Its bytes, unless the log no longer knows them.
+    pub content: Option<RealRecordPlace>,
+    /// The event after which it was lost.
+    pub lost_by: Option<EventId>,
+}
+
+impl Verdict {
+    /// Reads a world.
+    #[must_use]
+    pub fn new(world: &World, palette: &Palette) -> Self {
+        let report = world.external_report();
+        let listed = |all: &[ExternalRecordReport]| all.iter().map(|one| VerdictRecord::new(one, palette)).collect();
+        let clients = report.clients.iter();
+        let clients = clients.map(|client| (client_name(&client.client_id), real_client::summary(client)));
+        Self {
+            lines: lines(
+                report.figures,
+                listed(&report.lost_records),
+                listed(&report.records_stored_again),
+            ),
+            clients: clients.collect(),
+            topics: Some(report.topics)
+                .filter(|topics| topics.len() > 1)
+                .unwrap_or_default(),
+        }
+    }
+}
+
+fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, again: Vec<VerdictRecord>) -> Vec<VerdictLine> {
+    let line = |id, name, about, count| VerdictLine {
+        id,
+        name,
+        about,
+        count,
+        is_fault: false,
+        records: Vec::new(),
+    };
+    let fault = |line: VerdictLine, records| VerdictLine {
+        is_fault: line.count > 0,
+        records,
+        ..line
+    };
+    let mut lines = vec![
+        line(
+            "acknowledged",
+            "acknowledged",
+            "the answer has reached the client",
+            figures.acknowledged,
+        ),
+        fault(line("lost", "lost", "acknowledged, and gone", figures.lost), lost),
+        fault(
+            line(
+                "stored_again",
+                "stored again",
+                "the log had them already",
+                figures.stored_again,
+            ),
+            again,
+        ),
+        line(
+            "never_fetched",
+            "not fetched",
+            "no consumer has got them",
+            figures.never_fetched,
+        ),
+    ];
+    if figures.sent_without_acks > 0 {
+        lines.extend([
+            line(
+                "sent_without_acks",
+                "sent with acks=0",
+                "the client asks for no answer",
+                figures.sent_without_acks,
+            ),
+            line(
+                "missing_without_acks",
+                "of these, not stored",
+                "on their way, or gone",
+                figures.missing_without_acks,
+            ),
+        ]);
+    }
+    lines
+}
+
+impl VerdictRecord {
+    fn new(record: &ExternalRecordReport, palette: &Palette) -> Self {
+        Self {
+            mark: record.subject.map(|subject| palette.mark(subject)),
+            key: record.key.clone().unwrap_or_else(|| "no key".to_owned()),
+            place: format!("{}-{} @ {}", record.topic, record.partition, record.offset),
+            content: record.place,
+            lost_by: record.lost_by,
+        }
+    }
+}
