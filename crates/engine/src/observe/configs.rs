@@ -1,7 +1,7 @@
 //! The value of each config, and where it comes from (`ConfigHelper.describeConfigs`).
 
 use crate::log::LogConfig;
-use crate::setup::Setup;
+use crate::setup::{Setting, Setup};
 use crate::wire::{ALL_BROKERS, ConfigDefinition, MetadataImage};
 
 const DEFAULT: &str = "DEFAULT_CONFIG";
@@ -140,6 +140,31 @@ impl ConfigSources<'_> {
             )
         };
         ConfigDefinition::of_groups().map(config).collect()
+    }
+
+    /// The configs from a broker's file that clients and frameworks look up.
+    pub fn static_of_broker(self) -> Vec<DescribedConfig> {
+        const NAMES: [&str; 10] = [
+            "auto.create.topics.enable",
+            "default.replication.factor",
+            "group.initial.rebalance.delay.ms",
+            "num.partitions",
+            "offsets.topic.num.partitions",
+            "offsets.topic.replication.factor",
+            "replica.lag.time.max.ms",
+            "transaction.state.log.min.isr",
+            "transaction.state.log.num.partitions",
+            "transaction.state.log.replication.factor",
+        ];
+        let config = |setting: &Setting| {
+            let source = (
+                "STATIC_BROKER_CONFIG",
+                setting.name.to_owned(),
+                setting.read(self.setup),
+            );
+            DescribedConfig::new(setting.name, "", vec![source])
+        };
+        NAMES.into_iter().filter_map(Setting::find).map(config).collect()
     }
 
     /// The configs of a broker that can be changed. Without an id, the defaults of the cluster.

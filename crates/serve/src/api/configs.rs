@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
 };
 use partitura_engine::base::ErrorCode;
 use partitura_engine::observe::{ConfigSources, DescribedConfig};
-use partitura_engine::wire::{ConfigChange, ForwardedRequest, MetadataImage};
+use partitura_engine::wire::{ConfigChange, ConfigDefinition, ForwardedRequest, MetadataImage};
 use std::sync::Arc;
 
 /// The numbers of `ConfigResource.Type`.
@@ -68,7 +68,7 @@ pub(super) fn describe(mut request: DescribeConfigsRequest, _: &mut Context) -> 
             let configs = match wanted.resource_type {
                 TOPIC if image.topic(name).is_none() => Err(ErrorCode::UnknownTopicOrPartition),
                 TOPIC => Ok(topic_configs(name, image, cx)),
-                BROKER => Ok(sources.of_broker(name)),
+                BROKER => Ok([sources.of_broker(name), sources.static_of_broker()].concat()),
                 GROUP => Ok(sources.of_group(name)),
                 _ => Err(ErrorCode::InvalidRequest),
             };
@@ -111,7 +111,21 @@ fn described(config: &DescribedConfig, with_synonyms: bool) -> DescribeConfigsRe
         .with_value((config.value != "null").then(|| text(&config.value)))
         .with_config_source(source_code(config.source()))
         .with_synonyms(synonyms.collect())
+        .with_config_type(type_code(&config.name))
         .with_documentation(None)
+}
+
+/// The number of a config's `ConfigType`; 0 if it is unknown.
+fn type_code(name: &str) -> i8 {
+    const TYPES: [&str; 9] = [
+        "BOOLEAN", "STRING", "INT", "SHORT", "LONG", "DOUBLE", "LIST", "CLASS", "PASSWORD",
+    ];
+    let own = ConfigDefinition::of_topics()
+        .chain(ConfigDefinition::of_groups())
+        .find(|own| own.name == name);
+    let definition = own.or_else(|| ConfigDefinition::of_brokers().find(|own| own.synonym() == name));
+    let place = definition.and_then(|definition| TYPES.iter().position(|kind| *kind == definition.kind));
+    place.map_or(0, |place| place as i8 + 1)
 }
 
 pub(super) fn alter(request: AlterConfigsRequest, _: &mut Context) -> Call<AlterConfigsResponse> {

@@ -66,6 +66,9 @@ fn subscription(
     Ok((is_said || has_changed).then_some(ids))
 }
 
+/// Kafka would convert the group while it runs, unless `group.consumer.migration.policy` is `disabled`.
+const IS_CLASSIC: &str = "The group has members of the classic protocol, and Partitura does not mix the two protocols.";
+
 pub(super) fn heartbeat(
     request: ConsumerGroupHeartbeatRequest,
     cx: &mut Context,
@@ -97,6 +100,7 @@ pub(super) fn heartbeat(
     let owned = request
         .topic_partitions
         .map(|topics| cx.partitions(topics.iter().map(|own| (cx.topic_with(own.topic_id), &own.partitions))));
+    let joins = request.member_epoch == wire::JOIN_EPOCH;
     let heartbeat = wire::ConsumerGroupHeartbeatRequest {
         group: shared(&request.group_id),
         member: shared(&request.member_id),
@@ -109,7 +113,7 @@ pub(super) fn heartbeat(
     };
     Call::new(
         [ExternalRequest::ConsumerGroupHeartbeat(Box::new(heartbeat))],
-        |mut responses, cx| {
+        move |mut responses, cx| {
             let beat = next!(responses, ConsumerGroupHeartbeat);
             let assignment = beat.assignment.map(|partitions| {
                 let topics = by_topic(&partitions).into_iter();
@@ -122,6 +126,7 @@ pub(super) fn heartbeat(
             });
             Ok(ConsumerGroupHeartbeatResponse::default()
                 .with_error_code(beat.error as i16)
+                .with_error_message((joins && beat.error == ErrorCode::GroupIdNotFound).then(|| IS_CLASSIC.into()))
                 .with_member_id((beat.error == ErrorCode::None).then(|| text(&beat.member)))
                 .with_member_epoch(beat.member_epoch)
                 .with_heartbeat_interval_ms((beat.heartbeat_interval_us / 1_000) as i32)

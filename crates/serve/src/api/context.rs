@@ -1,6 +1,7 @@
 //! What each translation needs: the names and numbers of the wire, and the ids of the engine.
 
 use super::consumer_group::Subscriptions;
+use super::fetch_session::FetchSessions;
 use crate::Endpoint;
 use crate::gateway::Storage;
 use kafka_protocol::messages::{self, TopicName};
@@ -18,6 +19,7 @@ pub(crate) struct ConnectionState {
     pub(crate) endpoint: Endpoint,
     pub(crate) client_id: Arc<str>,
     pub(super) subscriptions: Subscriptions,
+    pub(super) fetch_sessions: FetchSessions,
 }
 
 impl ConnectionState {
@@ -26,6 +28,7 @@ impl ConnectionState {
             endpoint,
             client_id: Arc::default(),
             subscriptions: Subscriptions::default(),
+            fetch_sessions: FetchSessions::default(),
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::consumer_protocol::{assignment_bytes, subscription_bytes};
 use super::context::{by_topic, shared, text};
+use super::operations::{ON_GROUP, if_asked};
 use super::{Call, Context};
 use kafka_protocol::messages::consumer_group_describe_response as consumer;
 use kafka_protocol::messages::delete_groups_response::DeletableGroupResult;
@@ -63,21 +64,28 @@ fn client_id(member: &MemberDescription, cx: &Context) -> StrBytes {
     }
 }
 
+fn not_found(group: &str) -> StrBytes {
+    // A text on the wire is short.
+    format!("Group {} not found.", &group[..group.floor_char_boundary(1_000)]).into()
+}
+
 pub(super) fn describe_classic(request: DescribeGroupsRequest, _: &mut Context) -> Call<DescribeGroupsResponse> {
     Call::new(describing(&request.groups), move |mut responses, cx| {
         let mut response = DescribeGroupsResponse::default();
         for id in request.groups {
-            let message = format!("Group {} not found.", id.as_str());
+            let message = Some(not_found(&id));
             let described = DescribedGroup::default().with_group_id(id);
             response
                 .groups
                 .push(match of_protocol(next!(responses, DescribeGroups), true) {
-                    Ok(group) => classic(&group, described, cx),
+                    Ok(group) => classic(&group, described, cx)
+                        .with_authorized_operations(if_asked(request.include_authorized_operations, ON_GROUP)),
                     // The error came with version 6 (KIP-1043).
                     Err(ErrorCode::GroupIdNotFound) if cx.version < 6 => described.with_group_state("Dead".into()),
                     Err(error @ ErrorCode::GroupIdNotFound) => described
+                        .with_group_state("Dead".into())
                         .with_error_code(error as i16)
-                        .with_error_message(Some(message.into())),
+                        .with_error_message(message),
                     Err(error) => described.with_error_code(error as i16),
                 });
         }
@@ -116,12 +124,16 @@ pub(super) fn describe_consumer(
     Call::new(describing(&request.group_ids), move |mut responses, cx| {
         let mut response = ConsumerGroupDescribeResponse::default();
         for id in request.group_ids {
+            let message = Some(not_found(&id));
             let described = consumer::DescribedGroup::default().with_group_id(id);
             response
                 .groups
                 .push(match of_protocol(next!(responses, DescribeGroups), false) {
-                    Err(error) => described.with_error_code(error as i16),
+                    Err(error) => described
+                        .with_error_code(error as i16)
+                        .with_error_message(message.filter(|_| error == ErrorCode::GroupIdNotFound)),
                     Ok(group) => described
+                        .with_authorized_operations(if_asked(request.include_authorized_operations, ON_GROUP))
                         .with_group_state(group.state.into())
                         .with_group_epoch(group.generation.cast_signed())
                         .with_assignment_epoch(group.assignment_epoch.unwrap_or(0))

@@ -28,11 +28,13 @@ fn isolation(level: i8) -> IsolationLevel {
     }
 }
 
-/// The broker opens no fetch session, so clients send all their partitions each time (KIP-227).
-pub(super) fn fetch(request: FetchRequest, cx: &mut Context) -> Call<FetchResponse> {
-    if request.session_id != 0 && request.session_epoch > 0 {
-        return Call::answered(FetchResponse::default().with_error_code(ResponseError::FetchSessionIdNotFound.code()));
-    }
+pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchResponse> {
+    // The session of an earlier connection is unlikely to have this id.
+    let fresh_id = (cx.world.now() % i32::MAX as u64) as i32;
+    let session = match cx.state.fetch_sessions.complete(&mut request, fresh_id) {
+        Ok(id) => id,
+        Err(error) => return Call::answered(FetchResponse::default().with_error_code(error.code())),
+    };
     let (has_ids, bytes) = (cx.version >= 13, |bytes: i32| optional(bytes).unwrap_or(0));
     let mut partitions = Vec::new();
     for topic in &request.topics {
@@ -83,6 +85,9 @@ pub(super) fn fetch(request: FetchRequest, cx: &mut Context) -> Call<FetchRespon
                     .with_partitions(partitions),
             );
         }
+        cx.state
+            .fetch_sessions
+            .shorten(session, request.session_epoch == 0, &mut response);
         Ok(response)
     })
 }

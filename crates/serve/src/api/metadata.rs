@@ -1,6 +1,7 @@
 //! Metadata, DescribeCluster, DescribeTopicPartitions and FindCoordinator.
 
 use super::context::{shared, text};
+use super::operations::{ON_CLUSTER, ON_TOPIC, if_asked};
 use super::{Call, Context};
 use base64::Engine as _;
 use kafka_protocol::ResponseError;
@@ -44,14 +45,18 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
                 .with_port(cx.port(id))
                 .with_rack(rack)
         };
-        let topics = match wanted {
+        let mut topics: Vec<_> = match wanted {
             None => image.topics.keys().map(|id| known_topic(*id, &image, cx)).collect(),
             Some(topics) => topics
                 .into_iter()
                 .map(|topic| wanted_topic(topic, &image, cx))
                 .collect(),
         };
+        for topic in topics.iter_mut().filter(|topic| topic.error_code == 0) {
+            topic.topic_authorized_operations = if_asked(request.include_topic_authorized_operations, ON_TOPIC);
+        }
         Ok(MetadataResponse::default()
+            .with_cluster_authorized_operations(if_asked(request.include_cluster_authorized_operations, ON_CLUSTER))
             .with_brokers(unfenced(&image).map(broker).collect())
             .with_cluster_id(Some(cluster_id(cx)))
             .with_controller_id(controller_id(&image, cx))
@@ -145,7 +150,9 @@ pub(super) fn describe_topic_partitions(
             names.extend(image.topics.values().map(|topic| &*topic.name));
         }
         let topic = |name: &str| {
-            let topic = DescribeTopicPartitionsResponseTopic::default().with_name(Some(text(name).into()));
+            let topic = DescribeTopicPartitionsResponseTopic::default()
+                .with_topic_authorized_operations(ON_TOPIC)
+                .with_name(Some(text(name).into()));
             let Some((id, _)) = image.topic(name) else {
                 return topic.with_error_code(missing_topic(name));
             };
@@ -189,6 +196,7 @@ pub(super) fn describe_cluster(request: DescribeClusterRequest, _: &mut Context)
                 .with_is_fenced(state.fenced)
         });
         DescribeClusterResponse::default()
+            .with_cluster_authorized_operations(if_asked(request.include_cluster_authorized_operations, ON_CLUSTER))
             .with_cluster_id(cluster_id(cx))
             .with_controller_id(controller_id(image, cx))
             .with_brokers(brokers.collect())

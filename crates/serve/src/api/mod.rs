@@ -20,8 +20,11 @@ mod consumer_protocol;
 mod context;
 mod describe_groups;
 mod fetch;
+mod fetch_session;
+mod log_dirs;
 mod metadata;
 mod offsets;
+mod operations;
 mod produce;
 mod topics;
 mod transactions;
@@ -127,6 +130,7 @@ apis! {
     TxnOffsetCommit 0..=5 => transactions::commit_offsets,
     DescribeConfigs 1..=4 => configs::describe,
     AlterConfigs 0..=2 => configs::alter,
+    DescribeLogDirs 1..=4 => log_dirs::describe,
     CreatePartitions 0..=3 => topics::create_partitions,
     DeleteGroups 0..=2 => describe_groups::delete,
     ElectLeaders 0..=2 => topics::elect_leaders,

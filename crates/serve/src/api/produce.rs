@@ -11,7 +11,9 @@ use kafka_protocol::messages::{ProduceRequest, ProduceResponse};
 use partitura_engine::base::{ErrorCode, PartitionId};
 use partitura_engine::log::ExternalBatch;
 use partitura_engine::server::broker::Replica;
-use partitura_engine::wire::{Acks, ExternalProduce, ExternalRequest, ProducedPartition, Transactional};
+use partitura_engine::wire::{
+    Acks, ExternalProduce, ExternalRequest, ProducedPartition, Transactional, key_is_required,
+};
 
 /// From this version on, a request has topic ids instead of names.
 const WITH_TOPIC_IDS: i16 = 13;
@@ -87,8 +89,18 @@ pub(super) fn produce(request: ProduceRequest, cx: &mut Context) -> Call<Produce
                 .record_errors
                 .iter()
                 .filter(|(partition, _)| *partition == own.partition);
+            // A timestamp is the only other reason to refuse single records, and it has an error of its own.
+            let name = || {
+                format!(
+                    "{}-{}",
+                    cx.world.names().topic(own.partition.topic),
+                    own.partition.index
+                )
+            };
+            let message = (own.error == ErrorCode::InvalidRecord).then(|| key_is_required(name()).into());
+            let error = BatchIndexAndErrorMessage::default().with_batch_index_error_message(message);
             result.record_errors = places
-                .map(|(_, place)| BatchIndexAndErrorMessage::default().with_batch_index(place.cast_signed()))
+                .map(|(_, place)| error.clone().with_batch_index(place.cast_signed()))
                 .collect();
         }
         Ok(response.with_throttle_time_ms(produced.throttle_ms.try_into().unwrap_or(i32::MAX)))

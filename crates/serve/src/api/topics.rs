@@ -8,6 +8,7 @@ use kafka_protocol::messages::alter_partition_reassignments_response::{
     ReassignablePartitionResponse, ReassignableTopicResponse,
 };
 use kafka_protocol::messages::create_partitions_response::CreatePartitionsTopicResult;
+use kafka_protocol::messages::create_topics_request::CreatableTopic as WantedTopic;
 use kafka_protocol::messages::create_topics_response::{CreatableTopicConfigs, CreatableTopicResult};
 use kafka_protocol::messages::delete_records_response::{DeleteRecordsPartitionResult, DeleteRecordsTopicResult};
 use kafka_protocol::messages::delete_topics_response::DeletableTopicResult;
@@ -23,7 +24,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::ErrorCode;
-use partitura_engine::wire::{CreatableTopic, Envelope, ExternalRequest, ForwardedRequest};
+use partitura_engine::wire::{CreatableTopic, Envelope, ExternalRequest, ForwardedRequest, check_topic_config};
 
 pub(super) fn forwarded(request: ForwardedRequest, validate_only: bool) -> ExternalRequest {
     ExternalRequest::Envelope(Box::new(Envelope { request, validate_only }))
@@ -60,33 +61,59 @@ pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Call
         forwarded(ForwardedRequest::CreateTopic(new), request.validate_only)
     });
     Call::new(Vec::from_iter(creations), move |mut responses, cx| {
-        let (mut response, image) = (CreateTopicsResponse::default(), cx.world.metadata());
+        let mut response = CreateTopicsResponse::default();
         for topic in request.topics {
             let (error, message) = outcome(&mut responses)?;
             let mut result = CreatableTopicResult::default()
                 .with_error_code(error)
                 .with_error_message(message);
-            if let Some((id, state)) = image.topic(&topic.name).filter(|_| error == 0) {
-                let copies = image
-                    .partitions_of(id)
-                    .next()
-                    .map_or(0, |(_, first)| first.replicas.len());
-                let configs = topic_configs(&topic.name, image, cx).into_iter().map(|config| {
-                    CreatableTopicConfigs::default()
-                        .with_config_source(source_code(config.source()))
-                        .with_name(config.name.into())
-                        .with_value(Some(config.value.into()))
-                });
-                result = result
-                    .with_topic_id(cx.uuid(id))
-                    .with_num_partitions(state.partitions.into())
-                    .with_replication_factor(copies as i16)
-                    .with_configs(Some(configs.collect()));
+            if error == 0 {
+                result = with_details(result, &topic, cx);
             }
             response.topics.push(result.with_name(topic.name));
         }
         Ok(response)
     })
+}
+
+/// Adds what a new topic has. One that was only validated does not exist, so its request says what it would have.
+fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context) -> CreatableTopicResult {
+    let (image, defaults) = (cx.world.metadata(), &cx.world.setup().broker);
+    let (partitions, copies) = match (
+        wanted.assignments.first(),
+        wanted.num_partitions,
+        wanted.replication_factor,
+    ) {
+        (Some(first), ..) => (wanted.assignments.len() as i32, first.broker_ids.len() as i16),
+        (None, partitions, copies) => (
+            if partitions == -1 {
+                defaults.num_partitions.into()
+            } else {
+                partitions
+            },
+            if copies == -1 {
+                defaults.default_replication_factor.into()
+            } else {
+                copies
+            },
+        ),
+    };
+    let configs = topic_configs(&wanted.name, image, cx).into_iter().map(|config| {
+        let own = wanted.configs.iter().rfind(|own| *own.name == *config.name);
+        let (source, value) = match own.and_then(|own| check_topic_config(&config.name, own.value.as_ref()?).ok()) {
+            Some(value) => ("DYNAMIC_TOPIC_CONFIG", value),
+            None => (config.source(), config.value),
+        };
+        CreatableTopicConfigs::default()
+            .with_config_source(source_code(source))
+            .with_name(config.name.into())
+            .with_value(Some(value.into()))
+    });
+    result
+        .with_topic_id(cx.topic(&wanted.name).map(|id| cx.uuid(id)).unwrap_or_default())
+        .with_num_partitions(partitions)
+        .with_replication_factor(copies)
+        .with_configs(Some(configs.collect()))
 }
 
 pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<DeleteTopicsResponse> {
@@ -106,6 +133,11 @@ pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<Del
                 .with_name(topic.name.or_else(by_id))
                 .with_topic_id(topic.topic_id),
         );
+    }
+    for result in &mut results {
+        if let Some(id) = result.name.as_ref().and_then(|name| cx.topic(name)) {
+            result.topic_id = cx.uuid(id);
+        }
     }
     let names = results.iter().filter_map(|result| result.name.as_ref());
     let deletions = Vec::from_iter(names.map(|name| forwarded(ForwardedRequest::DeleteTopic(shared(name)), false)));

@@ -4,7 +4,9 @@ use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
 use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use kafka_protocol::messages::produce_response::PartitionProduceResponse;
-use kafka_protocol::messages::{FetchRequest, ProduceRequest, RequestHeader, ResponseHeader, TopicName};
+use kafka_protocol::messages::{
+    FetchRequest, FindCoordinatorRequest, ProduceRequest, RequestHeader, ResponseHeader, TopicName,
+};
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, Request, StrBytes};
 use kafka_protocol::records::{
     Compression, Record, RecordBatchDecoder, RecordBatchEncoder, RecordEncodeOptions, TimestampType,
@@ -78,23 +80,45 @@ impl Cluster {
     /// Sends a frame on a new connection, and waits a second for what comes of it.
     pub(crate) fn exchange(&mut self, broker: u8, frame: Vec<u8>) -> Option<Outgoing> {
         let socket = self.connect(broker);
+        let outgoing = self.exchange_on(socket, frame);
+        self.gateway.close(socket, None);
+        outgoing
+    }
+
+    fn exchange_on(&mut self, socket: SocketId, frame: Vec<u8>) -> Option<Outgoing> {
         self.gateway.receive(socket, frame.into());
         let outgoing = (0..200).find_map(|_| {
             self.wait_ms(5);
             self.gateway.take_outgoing().into_iter().find(|(to, _)| *to == socket)
         });
-        self.gateway.close(socket, None);
         outgoing.map(|(_, outgoing)| outgoing)
     }
 
     /// `None` if there is no response.
     pub(crate) fn call<Q: Request>(&mut self, broker: u8, request: &Q, version: i16) -> Option<Q::Response> {
-        let Outgoing::Response(response) = self.exchange(broker, frame(request, version).unwrap())? else {
+        let socket = self.connect(broker);
+        let response = self.call_on(socket, request, version);
+        self.gateway.close(socket, None);
+        response
+    }
+
+    pub(crate) fn call_on<Q: Request>(&mut self, socket: SocketId, request: &Q, version: i16) -> Option<Q::Response> {
+        let Outgoing::Response(response) = self.exchange_on(socket, frame(request, version).unwrap())? else {
             return None;
         };
         let mut bytes = response.slice(4..);
         ResponseHeader::decode(&mut bytes, Q::Response::header_version(version)).unwrap();
         Some(Q::Response::decode(&mut bytes, version).unwrap())
+    }
+
+    /// The coordinator of a group (0) or of a transactional id (1). The first request creates its topic.
+    pub(crate) fn coordinator(&mut self, key_type: i8, key: &StrBytes) -> u8 {
+        let request = FindCoordinatorRequest::default()
+            .with_key_type(key_type)
+            .with_key(key.clone());
+        self.call(1, &request, 3);
+        self.wait_ms(2_000);
+        self.call(1, &request, 3).unwrap().node_id.0.try_into().unwrap()
     }
 
     pub(crate) fn write(&mut self, broker: u8, acks: i16, records: &[Record]) -> Option<PartitionProduceResponse> {

@@ -1,6 +1,8 @@
 //! The gateway with a client of our own, in virtual time. Real clients are in `tests/clients` of the project.
 
+mod admin;
 mod client;
+mod fetch_sessions;
 mod fuzz;
 mod records;
 mod samples;

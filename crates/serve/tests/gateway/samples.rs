@@ -14,6 +14,7 @@ macro_rules! with {
         message
     }};
 }
+pub(crate) use with;
 
 /// What a client has learned from earlier responses.
 #[derive(Default)]
@@ -43,7 +44,7 @@ pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
             or_empty(&produce(-1, batch(&[record])).with_transactional_id(Some(x.into())), v)
         }
         ApiKey::Produce => or_empty(&produce(v % 3 - 1, batch(&[record(b"k", "v", 0), record(b"l", "w", 9)])), v),
-        ApiKey::Fetch => or_empty(&fetch().with_isolation_level(v as i8 % 2), v),
+        ApiKey::Fetch => or_empty(&fetch().with_isolation_level(v as i8 % 2).with_session_epoch(if v < 7 { -1 } else { i32::from(v % 3) - 1 }), v),
         ApiKey::ListOffsets => or_empty(&with!(m::ListOffsetsRequest { topics: [with!(m::list_offsets_request::ListOffsetsTopic { name: topic(), partitions: [with!(m::list_offsets_request::ListOffsetsPartition { timestamp: v % 5 - 3 })] })] }), v),
         ApiKey::Metadata => or_empty(&with!(m::MetadataRequest { topics: Some(vec![with!(m::metadata_request::MetadataRequestTopic { name: topic() })]) }), v),
         ApiKey::OffsetCommit => or_empty(&with!(m::OffsetCommitRequest { group_id: g, member_id: member, generation_id_or_member_epoch: generation, topics: [with!(m::offset_commit_request::OffsetCommitRequestTopic { name: topic(), partitions: [Default::default()] })] }), v),
@@ -77,6 +78,7 @@ pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
         ApiKey::AlterPartitionReassignments => or_empty(&with!(m::AlterPartitionReassignmentsRequest { topics: [with!(m::alter_partition_reassignments_request::ReassignableTopic { name: topic(), partitions: [with!(m::alter_partition_reassignments_request::ReassignablePartition { replicas: Some(vec![m::BrokerId(1), m::BrokerId(3)]) })] })] }), v),
         ApiKey::ListPartitionReassignments => or_empty(&m::ListPartitionReassignmentsRequest::default(), v),
         ApiKey::OffsetDelete => or_empty(&with!(m::OffsetDeleteRequest { group_id: g, topics: [with!(m::offset_delete_request::OffsetDeleteRequestTopic { name: topic(), partitions: [Default::default()] })] }), v),
+        ApiKey::DescribeLogDirs => or_empty(&with!(m::DescribeLogDirsRequest { topics: None }), v),
         ApiKey::DescribeCluster => or_empty(&m::DescribeClusterRequest::default(), v),
         ApiKey::ConsumerGroupHeartbeat => or_empty(&with!(m::ConsumerGroupHeartbeatRequest { group_id: StrBytes::from("h"), member_id: "m", member_epoch: generation % 3, rebalance_timeout_ms: 100, subscribed_topic_regex: StrBytes::from("[tu]"), topic_partitions: Some(Vec::new()) }), v),
         ApiKey::ConsumerGroupDescribe => or_empty(&with!(m::ConsumerGroupDescribeRequest { group_ids: [StrBytes::from("h").into(), g.into()] }), v),

@@ -1,6 +1,9 @@
 //! What the server says about records under faults.
 
-use crate::client::{Cluster, record};
+use crate::client::{Cluster, batch, produce, record};
+use crate::samples::with;
+use kafka_protocol::messages as m;
+use kafka_protocol::protocol::StrBytes;
 use kafka_protocol::records::Record;
 use partitura_serve::ActionError;
 
@@ -106,4 +109,43 @@ fn an_action_that_is_not_done_says_why() {
         cluster.gateway.act("start:b1"),
         Err(ActionError::NotNow("it runs already".to_owned()))
     );
+}
+
+#[test]
+fn equal_records_are_a_repeat_only_in_two_transactions() {
+    let (mut cluster, id) = (Cluster::new(&[]), m::TransactionalId(StrBytes::from("x")));
+    let coordinator = cluster.coordinator(1, &id);
+    let init = with!(m::InitProducerIdRequest {
+        transactional_id: id.clone(),
+        transaction_timeout_ms: 60_000
+    });
+    let again = [(); 2].map(|()| {
+        // The coordinator may still wait for its producer ids.
+        let mut tries = (0..10).map(|_| cluster.call(coordinator, &init, 5).unwrap());
+        let own = tries.find(|own| own.error_code == 0).unwrap();
+        for sequence in 0..2 {
+            let record = Record {
+                transactional: true,
+                producer_id: own.producer_id.0,
+                producer_epoch: own.producer_epoch,
+                sequence,
+                ..record(b"a", "1", 0)
+            };
+            cluster.call(
+                1,
+                &produce(-1, batch(&[record])).with_transactional_id(Some(id.clone())),
+                12,
+            );
+        }
+        let end = with!(m::EndTxnRequest {
+            transactional_id: id.clone(),
+            producer_id: own.producer_id,
+            producer_epoch: own.producer_epoch,
+            committed: true,
+        });
+        assert_eq!(cluster.call(coordinator, &end, 5).unwrap().error_code, 0);
+        cluster.wait_ms(1_000);
+        cluster.gateway.verdict().report.figures.stored_again
+    });
+    assert_eq!(again, [0, 2]);
 }

@@ -1,0 +1,168 @@
+//! Fetch sessions (KIP-227, `FetchManager`): a client names only the partitions that have changed, and gets only those
+//! with news. The broker always sees the whole request. A session ends with its connection, and a client then opens
+//! another one, as it does when Kafka has evicted it.
+
+use super::context::text;
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
+use kafka_protocol::messages::fetch_response::PartitionData;
+use kafka_protocol::messages::{FetchRequest, FetchResponse, TopicName};
+use std::collections::BTreeMap;
+use uuid::Uuid;
+
+/// The epochs that open a session, and that close one.
+const INITIAL_EPOCH: i32 = 0;
+const FINAL_EPOCH: i32 = -1;
+/// The most sessions of a connection, and the most partitions in all of them. Beyond that, a client gets none.
+const MOST_SESSIONS: usize = 16;
+const MOST_PARTITIONS: usize = 1_000;
+const LONGEST_TOPIC_NAME: usize = 249;
+
+/// A topic by its name or, from version 13 on, by its id; and the number of a partition.
+type Key = (TopicName, Uuid, i32);
+
+/// The sessions of one connection, by their ids.
+#[derive(Debug, Default)]
+pub(super) struct FetchSessions(BTreeMap<i32, Session>);
+
+#[derive(Debug, Default)]
+struct Session {
+    next_epoch: i32,
+    partitions: BTreeMap<Key, Cached>,
+    last_turn: u64,
+}
+
+#[derive(Debug, Default)]
+struct Cached {
+    wanted: FetchPartition,
+    /// The high watermark and the log start offset that the client knows.
+    told: Option<(i64, i64)>,
+    /// Its place in the order of reading. One that has had records goes to the end, so that none starves.
+    turn: u64,
+}
+
+impl FetchSessions {
+    /// Makes a request whole. Returns the id of its session, or 0 without one. A new one gets an id near `fresh_id`.
+    ///
+    /// # Errors
+    /// Kafka's error for an unknown session or a wrong epoch.
+    pub(super) fn complete(&mut self, request: &mut FetchRequest, fresh_id: i32) -> Result<i32, ResponseError> {
+        let earlier = self.0.remove(&request.session_id);
+        let (id, mut session) = match (request.session_epoch, earlier) {
+            (FINAL_EPOCH, _) => return Ok(0),
+            (INITIAL_EPOCH, _) => {
+                let mut ids = (fresh_id.max(1)..=i32::MAX).chain(1..);
+                (ids.find(|id| !self.0.contains_key(id)).unwrap_or(1), Session::default())
+            }
+            (_, None) => return Err(ResponseError::FetchSessionIdNotFound),
+            (epoch, Some(own)) if epoch != own.next_epoch => return Err(ResponseError::InvalidFetchSessionEpoch),
+            (_, Some(own)) => (request.session_id, own),
+        };
+        if !self.has_room_for(&session, request) {
+            return match request.session_epoch {
+                INITIAL_EPOCH => Ok(0),
+                _ => Err(ResponseError::FetchSessionIdNotFound),
+            };
+        }
+        session.update(request);
+        if request.session_epoch != INITIAL_EPOCH {
+            request.topics = session.topics();
+        }
+        self.0.insert(id, session);
+        Ok(id)
+    }
+
+    fn has_room_for(&self, session: &Session, request: &FetchRequest) -> bool {
+        let cached: usize = self.0.values().chain([session]).map(|own| own.partitions.len()).sum();
+        let is_new = |topic: &FetchTopic, own: &FetchPartition| {
+            !session
+                .partitions
+                .contains_key(&(topic.topic.clone(), topic.topic_id, own.partition))
+        };
+        let topics = request.topics.iter();
+        let new = topics.flat_map(|topic| topic.partitions.iter().filter(move |own| is_new(topic, own)));
+        self.0.len() < MOST_SESSIONS
+            && cached + new.count() <= MOST_PARTITIONS
+            && request
+                .topics
+                .iter()
+                .all(|topic| topic.topic.len() <= LONGEST_TOPIC_NAME)
+    }
+
+    /// Notes what a response tells. Unless it is the first of its session, only the partitions with news stay in it.
+    pub(super) fn shorten(&mut self, id: i32, is_first: bool, response: &mut FetchResponse) {
+        let Some(session) = self.0.get_mut(&id) else { return };
+        // The client takes an empty first response as throttled, and keeps no session.
+        if is_first && response.responses.is_empty() {
+            self.0.remove(&id);
+            return;
+        }
+        response.session_id = id;
+        for topic in &mut response.responses {
+            let (name, topic_id) = (&topic.topic, topic.topic_id);
+            topic
+                .partitions
+                .retain(|data| session.tell(&(name.clone(), topic_id, data.partition_index), data) || is_first);
+        }
+        response.responses.retain(|topic| !topic.partitions.is_empty());
+    }
+}
+
+impl Session {
+    fn update(&mut self, request: &FetchRequest) {
+        self.next_epoch = self.next_epoch.checked_add(1).unwrap_or(1);
+        for topic in &request.topics {
+            // A copy, so that the session does not keep the bytes of the request alive.
+            let name = TopicName(text(&topic.topic));
+            for wanted in &topic.partitions {
+                let key = (name.clone(), topic.topic_id, wanted.partition);
+                let cached = self.partitions.entry(key).or_insert_with(|| {
+                    self.last_turn += 1;
+                    Cached {
+                        turn: self.last_turn,
+                        ..Cached::default()
+                    }
+                });
+                cached.wanted = wanted.clone().with_unknown_tagged_fields(BTreeMap::new());
+            }
+        }
+        for topic in &request.forgotten_topics_data {
+            for index in &topic.partitions {
+                self.partitions.remove(&(topic.topic.clone(), topic.topic_id, *index));
+            }
+        }
+    }
+
+    /// All its partitions, in the order of reading.
+    fn topics(&self) -> Vec<FetchTopic> {
+        let mut all = Vec::from_iter(&self.partitions);
+        all.sort_by_key(|(_, cached)| cached.turn);
+        let topics = all.chunk_by(|(a, _), (b, _)| (&a.0, a.1) == (&b.0, b.1)).map(|own| {
+            let (name, id, _) = own[0].0;
+            FetchTopic::default()
+                .with_topic(name.clone())
+                .with_topic_id(*id)
+                .with_partitions(own.iter().map(|(_, cached)| cached.wanted.clone()).collect())
+        });
+        topics.collect()
+    }
+
+    /// Returns whether the client must get this (`CachedPartition.maybeUpdateResponseData`).
+    fn tell(&mut self, key: &Key, data: &PartitionData) -> bool {
+        let Some(cached) = self.partitions.get_mut(key) else {
+            return true;
+        };
+        let has_records = data.records.as_ref().is_some_and(|records| !records.is_empty());
+        if has_records {
+            self.last_turn += 1;
+            cached.turn = self.last_turn;
+        }
+        let told = (data.error_code == 0).then_some((data.high_watermark, data.log_start_offset));
+        let has_changed = std::mem::replace(&mut cached.told, told) != told;
+        has_records
+            || has_changed
+            || told.is_none()
+            || data.preferred_read_replica.0 >= 0
+            || data.diverging_epoch.epoch >= 0
+    }
+}
