@@ -1,6 +1,7 @@
 // `partitura serve` with a real client, kafkajs. These tests open no page.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync, writeFileSync } from "node:fs";
 import { get } from "node:http";
 import { connect } from "node:net";
 import { expect } from "@playwright/test";
@@ -116,6 +117,47 @@ test("with acks=1 an isolated leader loses what it has acknowledged, and the sta
   expect(verdict).toMatchObject({ acknowledged: 4, lost: 3 });
   expect(verdict.lost_records.map((record) => record.key)).toEqual(["key-0", "key-1", "key-2"]);
   expect(status).toBe(1);
+});
+
+test("an answer to a client that has hung up is no acknowledgement", async ({ serve }) => {
+  const server = await serve();
+  const impatient = new kafkajs.Kafka({ clientId: "test", brokers: server.brokers, logLevel: 0, requestTimeout: 3000 });
+  await write(await server.producer(), ["first"]);
+  const producer = await server.connect(impatient.producer({ retry: { retries: 0 } }));
+  await write(producer, ["second"]);
+  await server.act(`cut:b${await leader(server)}:app`);
+  // These are more than the server reads without an answer.
+  await Promise.allSettled(numbers(0, 100).map((value) => write(producer, [value], 1)));
+  await producer.disconnect();
+  await expect.poll(async () => (await server.get("verdict")).clients[0].sent).toBe(102);
+  await server.act("heal");
+  expect((await server.stop()).verdict).toMatchObject({ acknowledged: 2, lost: 0 });
+});
+
+test("SIGTERM reaches the command, and the verdict has a line of its own", async ({ start }) => {
+  const script = `process.on("SIGTERM", () => process.stdout.write("cleaned up", () => process.exit(0)));
+    setInterval(() => {}, 1000); console.log("waiting");`;
+  const server = await start("--port", "0", "--", process.execPath, "-e", script).ready();
+  await expect.poll(() => server.output).toContain("waiting");
+  server.process.kill("SIGTERM");
+  expect(await server.ended).toMatchObject({ verdict: { lost: 0 } });
+  expect(server.output).toContain("cleaned up\n");
+});
+
+test("a server that cannot start leaves its files alone", async ({ serve, start }) => {
+  const [journal, verdict] = ["run.journal", "verdict.json"].map((name) => test.info().outputPath(name));
+  writeFileSync(verdict, "earlier");
+  const first = await serve("--journal", journal);
+  expect((await start("--port", first.brokers[0].split(":")[1], "--verdict", verdict).ended).status).toBe(2);
+  expect(readFileSync(verdict, "utf8")).toBe("earlier");
+  expect((await start("--port", "0", "--journal", journal).ended).errors).toContain("a server writes it already");
+});
+
+test("each error of the API is JSON", async ({ serve }) => {
+  const server = await serve();
+  for (const path of ["nothing", "actions", "records/x/y", "records/0/0", "journal?from=x"]) {
+    expect(await server.get(path)).toEqual({ error: expect.stringMatching(/./) });
+  }
 });
 
 test("a command gets the addresses, and its status is the server's", async ({ start }) => {

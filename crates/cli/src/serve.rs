@@ -7,9 +7,9 @@ use crate::end::Failure;
 use partitura_run::journal::{JournalHeader, Replay};
 use partitura_serve::{Ready, ServeLimits, ServeOptions, ServeVerdict};
 use std::ffi::OsString;
-use std::fs::File;
+use std::fs::{File, TryLockError};
 use std::io::{self, Read as _, Write as _};
-use std::net::IpAddr;
+use std::net::{IpAddr, Ipv4Addr};
 use std::path::{Path, PathBuf};
 
 /// Start brokers that real Kafka clients connect to, and say what became of their records
@@ -30,7 +30,7 @@ pub(crate) struct Args {
     #[arg(long, default_value_t = 9092)]
     port: u16,
     /// The address to listen on; with 0.0.0.0, everyone on the network can read and write records
-    #[arg(long, default_value = "127.0.0.1")]
+    #[arg(long, default_value = "127.0.0.1", value_parser = parse_host)]
     host: IpAddr,
     /// The host name that the brokers tell their clients; the address that a client has connected to, if not given
     #[arg(long, value_name = "HOST")]
@@ -88,10 +88,19 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         },
         command: args.command.clone(),
     };
-    let served = partitura_serve::serve(options, greet).map_err(Failure::BadInput)?;
+    let on_ready = |ready: &Ready| {
+        // An old verdict must not pass for that of this run. A device cannot be cut, and needs no cut.
+        _ = verdict_file.as_ref().map(|file| file.set_len(0));
+        greet(ready);
+    };
+    let served = partitura_serve::serve(options, on_ready).map_err(Failure::BadInput)?;
     if let Some(file) = verdict_file {
         serde_json::to_writer_pretty(file, &served.verdict)
             .map_err(|error| Failure::writing("the file of the verdict", error.into()))?;
+    }
+    if served.status.is_some() {
+        // The command's output may end in the middle of a line.
+        _ = writeln!(io::stdout());
     }
     let printed = print(&served.verdict, args.json);
     match served.status.filter(|status| !status.success()) {
@@ -113,14 +122,23 @@ fn greet(ready: &Ready) {
     );
 }
 
+/// Opens a file for output. It keeps its content until the server has started.
 fn create(path: &Path) -> Result<File, Failure> {
-    let file = File::options()
-        .read(true)
-        .write(true)
-        .create(true)
-        .truncate(true)
-        .open(path);
-    file.map_err(|error| Failure::writing(&path.display().to_string(), error))
+    let bad = |why: String| Failure::BadInput(format!("{}: {why}", path.display()));
+    let mut options = File::options();
+    let file = options.read(true).write(true).create(true).truncate(false).open(path);
+    let file = file.map_err(|error| bad(format!("cannot write it: {error}")))?;
+    match file.try_lock() {
+        Err(TryLockError::WouldBlock) if path.is_file() => Err(bad("a server writes it already".to_owned())),
+        _ => Ok(file),
+    }
+}
+
+fn parse_host(host: &str) -> Result<IpAddr, String> {
+    match host {
+        "localhost" => Ok(Ipv4Addr::LOCALHOST.into()),
+        _ => host.parse().map_err(|_| "write an IP address, or localhost".to_owned()),
+    }
 }
 
 fn page(given: Option<&Path>) -> Result<Option<PathBuf>, Failure> {

@@ -2,7 +2,7 @@
 
 use crate::end::Failure;
 use crate::input::{mistakes, read_text};
-use partitura_engine::setup::ScopedSetting;
+use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting};
 use partitura_lesson::Scenario;
 use std::path::Path;
 
@@ -43,7 +43,13 @@ pub(super) fn read(
     };
     let text = match file {
         None => include_str!("cluster.toml").to_owned(),
-        Some(path) => shipped(path).map_or_else(|| read_text(path), |(_, text)| Ok((*text).to_owned()))?,
+        Some(path) if let Some((_, text)) = shipped(path) => (*text).to_owned(),
+        Some(path) if !path.exists() => {
+            let names = SHIPPED.map(|(name, _)| name).join(", ");
+            let message = format!("{}: there is no such file. These are built in: {names}", path.display());
+            return Err(Failure::BadInput(message));
+        }
+        Some(path) => read_text(path)?,
     };
     let name = file.map(|path| path.display().to_string()).unwrap_or_default();
     let setup = Scenario::parse(&text)
@@ -62,16 +68,52 @@ pub(super) fn read(
                 .map(|name| (name.to_owned(), brokers.to_string())),
         );
     }
+    let creates_topics = setup.topics.iter().any(|topic| !topic.is_created_by_client)
+        || changes.iter().any(|change| change.contains("created.by"));
     for change in changes {
         let bad = |message: String| Failure::BadInput(format!("--set {change}: {message}"));
         let (name, value) = change
             .split_once('=')
             .ok_or_else(|| bad("write it as NAME=VALUE".to_owned()))?;
-        ScopedSetting::named(name.trim())
-            .and_then(|scoped| scoped.setting.canonical(value))
-            .map_err(bad)?;
+        let setting = ScopedSetting::named(name.trim()).map_err(bad)?.setting;
+        setting.canonical(value).map_err(bad)?;
+        if let Some(instead) = instead_of(setting).filter(|_| !creates_topics) {
+            return Err(bad(format!(
+                "this has no effect, because your clients create the topics. {instead}"
+            )));
+        }
         settings.retain(|(other, _)| other != name.trim());
         settings.push((name.trim().to_owned(), value.to_owned()));
     }
     Ok((text, settings))
+}
+
+/// What to use instead of a setting that only counts when the scenario creates a topic.
+fn instead_of(setting: &Setting) -> Option<&'static str> {
+    match setting.name {
+        "partitions" => Some("Use num.partitions"),
+        "replication.factor" | "replica.assignment" => Some("Use default.replication.factor"),
+        _ if setting.area == Area::Log && setting.scope() == Scope::Topic => {
+            Some("Give it to the topic, as with kafka-topics --config")
+        }
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_setting_of_a_topic_that_nobody_creates_is_refused() {
+        let is_taken =
+            |changes: &[&str]| read(None, None, &Vec::from_iter(changes.iter().map(|own| (*own).to_owned()))).is_ok();
+        assert!(!is_taken(&["partitions=6"]) && !is_taken(&["retention.ms=5000"]));
+        assert!(is_taken(&[
+            "num.partitions=6",
+            "min.insync.replicas=1",
+            "log.retention.check.interval.ms=100"
+        ]));
+        assert!(is_taken(&["partitions=6", "created.by=scenario"]));
+    }
 }

@@ -50,8 +50,15 @@ impl JournalFile {
         }
     }
 
-    pub(super) fn flush(&mut self) {
+    pub(crate) fn flush(&mut self) {
+        if self.buffer.is_empty() {
+            return;
+        }
         let buffer = std::mem::take(&mut self.buffer);
+        if self.written == 0 {
+            // A server that could not start leaves the file as it was. A device cannot be cut, and needs no cut.
+            _ = self.file.set_len(0);
+        }
         let end = self.file.seek(SeekFrom::Start(self.written));
         match end.and_then(|_| self.file.write_all(&buffer)) {
             Ok(()) => self.written += buffer.len() as u64,

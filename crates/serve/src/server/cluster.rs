@@ -131,6 +131,8 @@ impl Cluster {
             (self.next_round_us, self.notices) = (self.wall_us() + ROUND_US, 0);
             let used = memory_stats::memory_stats().map_or(0, |stats| stats.physical_mem as u64);
             self.gateway.set_memory(used);
+            // A server that is killed leaves a journal that can be replayed.
+            self.gateway.storage.journal.flush();
             self.ports
                 .set_short_of_memory(used >= self.gateway.storage.limits.memory_bytes);
         }

@@ -5,10 +5,10 @@ use super::ports::Ports;
 use super::visitors::Visitors;
 use crate::{ActionError, Gateway};
 use axum::extract::{ConnectInfo, DefaultBodyLimit, Path, Query, Request, State};
-use axum::http::{HeaderMap, HeaderValue, StatusCode};
+use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
-use axum::routing::{get, post};
+use axum::routing::{any, get, post};
 use axum::{Json, Router};
 use partitura_engine::log::PayloadId;
 use serde::Deserialize;
@@ -54,7 +54,12 @@ pub(super) fn router(orders: mpsc::Sender<Order>, visitors: Visitors, page: Opti
         .route("/api/verdict", get(verdict))
         .route("/api/journal", get(journal))
         .route("/api/records/{payload}/{place}", get(record))
+        .route(
+            "/api/{*other}",
+            any(async || (StatusCode::NOT_FOUND, "the API has no such path")),
+        )
         .layer(DefaultBodyLimit::max(64 << 10))
+        .route_layer(middleware::map_response(with_json_error))
         .route_layer(middleware::from_fn_with_state(api.clone(), only_own_page))
         .with_state(api);
     let router = match page {
@@ -74,6 +79,21 @@ pub(super) fn router(orders: mpsc::Sender<Order>, visitors: Visitors, page: Opti
         }
         response
     }))
+}
+
+/// Gives the errors of the web framework the form of our own.
+async fn with_json_error(response: Response) -> Response {
+    let (status, kind) = (response.status(), response.headers().get(header::CONTENT_TYPE));
+    if status.is_success() || kind.is_some_and(|kind| kind == "application/json") {
+        return response;
+    }
+    let text = axum::body::to_bytes(response.into_body(), 64 << 10)
+        .await
+        .unwrap_or_default();
+    match str::from_utf8(&text) {
+        Ok(text) if !text.is_empty() => failure(status, text),
+        _ => failure(status, status.canonical_reason().unwrap_or_default()),
+    }
 }
 
 async fn only_own_page(State(api): State<Arc<Api>>, request: Request, next: Next) -> Response {
@@ -98,7 +118,9 @@ async fn act(
     let response = api.ask(move |gateway, _| match gateway.act(action.trim()) {
         Ok(()) => Json(json!({ "done": action.trim() })).into_response(),
         Err(ActionError::Invalid(why)) => failure(StatusCode::BAD_REQUEST, &why),
-        Err(ActionError::NotNow(why)) => failure(StatusCode::CONFLICT, &why),
+        Err(ActionError::NotNow(why)) => {
+            failure(StatusCode::CONFLICT, &format!("{} is not done: {why}", action.trim()))
+        }
     });
     let response = response.await;
     // The ports follow the brokers between two orders. So after one more, the caller finds the port as it should be.

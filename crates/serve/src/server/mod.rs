@@ -2,6 +2,7 @@
 
 mod cluster;
 mod http;
+mod interruption;
 mod ports;
 mod socket;
 mod status;
@@ -9,6 +10,7 @@ mod visitors;
 
 use crate::{Gateway, ServeLimits, ServeVerdict};
 use cluster::{Cluster, Order};
+use interruption::Interruption;
 use ports::Ports;
 use std::ffi::OsString;
 use std::fs::File;
@@ -19,7 +21,7 @@ use std::time::Duration;
 use tokio::process::{Child, Command};
 use tokio::sync::mpsc;
 
-/// How long a command gets to end by itself after Ctrl+C, which it has got, too.
+/// How long a command gets to end by itself after a signal.
 const GRACE: Duration = Duration::from_secs(2);
 
 /// What to serve, and where.
@@ -108,7 +110,7 @@ async fn run(options: ServeOptions, on_ready: impl FnOnce(&Ready)) -> Result<Ser
     };
     let api = http::router(orders.clone(), visitors, options.page).into_make_service_with_connect_info::<SocketAddr>();
     tokio::spawn(axum::serve(listener, api).into_future());
-    let interrupted = interruption().map_err(|error| format!("Ctrl+C cannot be caught: {error}"))?;
+    let interrupted = Interruption::catch().map_err(|error| format!("Ctrl+C cannot be caught: {error}"))?;
     on_ready(&ready);
     let child = start(&options.command, &ready)?;
     let end = async {
@@ -136,35 +138,19 @@ fn start(command: &[OsString], ready: &Ready) -> Result<Option<Child>, String> {
         .map_err(|error| format!("{} cannot be started: {error}", program.display()))
 }
 
-async fn wait(child: Option<Child>, interrupted: impl Future<Output = ()>) -> Option<ExitStatus> {
+async fn wait(child: Option<Child>, interrupted: impl Future<Output = Interruption>) -> Option<ExitStatus> {
     let Some(mut child) = child else {
         interrupted.await;
         return None;
     };
     tokio::select! {
         _ = child.wait() => {}
-        () = interrupted => if tokio::time::timeout(GRACE, child.wait()).await.is_err() {
-            _ = child.kill().await;
+        interruption = interrupted => {
+            interruption.pass_on(&child);
+            if tokio::time::timeout(GRACE, child.wait()).await.is_err() {
+                _ = child.kill().await;
+            }
         }
     }
     child.wait().await.ok()
-}
-
-/// Catches Ctrl+C and SIGTERM from this call on.
-#[cfg(unix)]
-fn interruption() -> std::io::Result<impl Future<Output = ()>> {
-    use tokio::signal::unix::{SignalKind, signal};
-    let (mut interrupt, mut terminate) = (signal(SignalKind::interrupt())?, signal(SignalKind::terminate())?);
-    Ok(async move {
-        tokio::select! {
-            _ = interrupt.recv() => {}
-            _ = terminate.recv() => {}
-        }
-    })
-}
-
-#[cfg(not(unix))]
-fn interruption() -> std::io::Result<impl Future<Output = ()>> {
-    let mut interrupt = tokio::signal::windows::ctrl_c()?;
-    Ok(async move { _ = interrupt.recv().await })
 }

@@ -43,6 +43,18 @@ fn listen(address: SocketAddr) -> io::Result<TcpListener> {
     socket.listen(1_024)
 }
 
+/// Each connection is an open file, and a process gets only 256 or 1 024 unless it asks for more.
+fn allow_all_connections() {
+    #[cfg(unix)]
+    {
+        use nix::sys::resource::{Resource, getrlimit, setrlimit};
+        let wanted = 2 * crate::ServeLimits::CONNECTIONS as nix::sys::resource::rlim_t;
+        if let Ok((now, most)) = getrlimit(Resource::RLIMIT_NOFILE) {
+            _ = setrlimit(Resource::RLIMIT_NOFILE, wanted.min(most).max(now), most);
+        }
+    }
+}
+
 impl Ports {
     /// Opens the ports of that many brokers. With 0 as the first port, it looks for free ones.
     pub(super) async fn open(
@@ -56,6 +68,7 @@ impl Ports {
                 "--port {first} leaves no room for the ports of the other brokers"
             ));
         }
+        allow_all_connections();
         let mut this = Self {
             host,
             advertised,
@@ -71,7 +84,11 @@ impl Ports {
             }
             let bind = |port| {
                 listen((host, port).into()).map_err(|error| {
-                    format!("port {port} of {host} cannot be opened: {error}. Choose others with --port")
+                    let advice = match error.kind() {
+                        io::ErrorKind::AddrNotAvailable => "--host must be an address of this machine",
+                        _ => "Choose others with --port",
+                    };
+                    format!("port {port} of {host} cannot be opened: {error}. {advice}")
                 })
             };
             tries -= 1;

@@ -8,7 +8,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicUsize, Ordering};
 use std::time::Duration;
-use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader};
+use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader, Interest};
 use tokio::net::TcpStream;
 use tokio::net::tcp::{ReadHalf, WriteHalf};
 use tokio::sync::Semaphore;
@@ -16,6 +16,8 @@ use tokio::sync::mpsc::{self, Sender, UnboundedReceiver, UnboundedSender};
 
 /// A request up to this size is read even when the memory is short, so that a client gets Kafka's error for its write.
 const SMALL_REQUEST_BYTES: usize = 2 << 20;
+/// The time between two looks at a connection whose requests are not read, because too many are open.
+const HANG_UP_INTERVAL: Duration = Duration::from_millis(20);
 /// How long a client may take to read one response.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -96,8 +98,14 @@ pub(super) async fn serve(mut stream: TcpStream, peer: SocketAddr, endpoint: End
 
 /// Reads until the connection ends. Returns a reason if the client has made a mistake.
 async fn read(mut stream: BufReader<ReadHalf<'_>>, id: SocketId, flow: &Flow, shared: &Shared) -> Option<String> {
+    let mut hint = ". This port speaks Kafka's protocol, without TLS";
     loop {
-        flow.requests.acquire().await.ok()?.forget();
+        tokio::select! {
+            biased;
+            permit = flow.requests.acquire() => permit.ok()?.forget(),
+            // No answer can reach it now. The cluster must learn that, so the rest is read without a wait.
+            () = hung_up(stream.get_ref()) => {}
+        }
         let size = stream.read_u32().await.ok()? as usize;
         let most = if shared.is_short_of_memory.load(Ordering::Relaxed) {
             SMALL_REQUEST_BYTES
@@ -106,15 +114,27 @@ async fn read(mut stream: BufReader<ReadHalf<'_>>, id: SocketId, flow: &Flow, sh
         };
         if size > most {
             return Some(format!(
-                "it announces a request of {size} bytes, and at most {most} are taken now. This port speaks Kafka's protocol, without TLS"
+                "it announces a request of {size} bytes, and at most {most} are taken now{hint}"
             ));
         }
+        hint = "";
         // Memory is taken as the bytes come, not as they are announced.
         let mut frame = Vec::with_capacity(size.min(64 << 10));
         if (&mut stream).take(size as u64).read_to_end(&mut frame).await.ok()? < size {
             return None;
         }
         shared.orders.send(Order::Frame(id, frame.into())).await.ok()?;
+    }
+}
+
+/// Returns once the client has closed the connection, even if requests from before are not read yet.
+async fn hung_up(stream: &ReadHalf<'_>) {
+    while stream
+        .ready(Interest::READABLE)
+        .await
+        .is_ok_and(|ready| !ready.is_read_closed())
+    {
+        tokio::time::sleep(HANG_UP_INTERVAL).await;
     }
 }
 

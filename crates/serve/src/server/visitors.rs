@@ -33,7 +33,8 @@ impl Visitors {
             .filter(|(_, port)| port.parse::<u16>().is_ok())
             .map_or(host, |(name, _)| name);
         let is_address = name.trim_matches(['[', ']']).parse::<IpAddr>().is_ok();
-        if !is_address && name != "localhost" && Some(name) != self.advertised_host.as_deref() {
+        let mut own_names = ["localhost"].into_iter().chain(self.advertised_host.as_deref());
+        if !is_address && !own_names.any(|own| own.eq_ignore_ascii_case(name)) {
             return Err("this server does not have that host name: use its address, or see --advertise");
         }
         let is_own = value(header::ORIGIN.as_str()).is_none_or(|origin| origin.strip_prefix("http://") == Some(host))
@@ -65,7 +66,7 @@ mod tests {
         let visitors = Visitors::new(Some("teacher".to_owned())).unwrap();
         let gets_in = |all: &[_]| visitors.check_page(&headers(all)).is_ok();
         assert!(
-            ["localhost:9192", "127.0.0.1:9192", "[::1]:9192", "teacher"]
+            ["localhost:9192", "127.0.0.1:9192", "[::1]:9192", "Teacher"]
                 .iter()
                 .all(|host| gets_in(&[("host", host)]))
         );
