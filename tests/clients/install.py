@@ -72,6 +72,16 @@ def go():
     return [TARGET / "franz-go"]
 
 
+@functools.cache
+def kcat():
+    """kcat from conda-forge. Without micromamba, it is the one that the system has."""
+    if shutil.which("kcat") and not shutil.which("micromamba"):
+        return ["kcat"]
+    pins = HERE / "kcat.txt"
+    create = ["micromamba", "create", "--yes", "--override-channels", "--channel", "conda-forge", "--file", pins]
+    return [installed("kcat", pins, lambda folder: call(*create, "--prefix", folder / "env")) / "env/bin/kcat"]
+
+
 def kafkajs(script):
     """A script of the example. Node.js looks for packages beside the script, so it runs from a copy."""
     project = EXAMPLES / "kafkajs"

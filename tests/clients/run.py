@@ -2,12 +2,13 @@
 
 import re
 import sys
+import tempfile
 import time
 import traceback
 from concurrent.futures import ThreadPoolExecutor
 
 import install
-from install import EXAMPLES, HERE, go, java, kafkajs, python, spring
+from install import EXAMPLES, HERE, go, java, kafkajs, kcat, python, spring
 from server import PATIENCE_S, QUICK, Server
 
 TESTS = {}
@@ -30,7 +31,7 @@ def own_check(client, words, name):
     TESTS[f"{client}_{name}"] = check
 
 
-for name in ["codecs", "classic_group", "consumer_group", "transactions", "crash"]:
+for name in ["codecs", "classic_group", "consumer_group", "transactions", "crash", "streams"]:
     own_check("java", lambda: [*java(), "Checks"], name)
 for name in ["codecs", "classic_group", "consumer_group", "transactions"]:
     own_check("librdkafka", lambda: [*python(), HERE / "librdkafka.py"], name)
@@ -81,6 +82,20 @@ def kafka_consumer_groups():
         assert consumer.wait_for(r"^read order (\d+)")[1] == "5", consumer.output()
         has(groups("--list --state"), r"^shipping\s+Stable")
         has(groups("--group shipping --describe --members"), r"^shipping\s+shipping-\S+\s+\S+\s+shipping\s+1\b")
+
+
+@test
+def kcat_modes():
+    with Server() as server, tempfile.NamedTemporaryFile("w") as lines:
+        # Log lines would mix with the records.
+        run = lambda words: server.run(*kcat(), "-b", server.bootstrap, "-q", "-X", "log_level=0", *words.split())
+        print("anna:tea", "ben:", sep="\n", file=lines, flush=True)
+        run(f"-P -t orders -K : -Z -H shop=1 -H shop=2 -X transactional.id=till -l {lines.name}")
+        has(run("-L -t orders"), r"partition 0, leader \d, replicas: \d,\d,\d, isrs: \d,\d,\d")
+        read = run("-C -t orders -c 2 -Z -f %o/%k/%s/%h;")
+        assert read == "0/anna/tea/shop=1,shop=2;1/ben/NULL/shop=1,shop=2;", read
+        has(run("-Q -t orders:0:1"), r"^orders \[0\] offset 0$")
+        has(run("-G billing -X auto.offset.reset=earliest -c 1 -f %k ^ord.*"), "^anna$")
 
 
 def example(words):

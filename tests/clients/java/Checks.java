@@ -125,6 +125,7 @@ public class Checks extends Clients {
             case "consumer_group" -> group("group.protocol=consumer");
             case "transactions" -> transactions();
             case "crash" -> crash();
+            case "streams" -> WordCount.check();
             default -> throw new IllegalArgumentException("There is no check " + arguments[0]);
         }
     }
