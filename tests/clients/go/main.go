@@ -4,13 +4,10 @@ package main
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"log"
 	"os"
 	"reflect"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -102,25 +99,7 @@ func transactions() {
 	equal(values(client(kgo.ConsumeTopics("orders")), 3), "first aborted third")
 }
 
-// Writes and prints as the producers in examples/ do, with default settings. For faults.py.
-func write() {
-	seconds, err := strconv.Atoi(os.Getenv("SECONDS"))
-	must(err)
-	producer := client()
-	for number := 1; number <= seconds*10; number++ {
-		producer.Produce(ctx, kgo.StringRecord(fmt.Sprint("order ", number)), func(record *kgo.Record, err error) {
-			if err == nil {
-				fmt.Printf("sent %s\n", record.Value)
-			} else {
-				fmt.Printf("failed %s: %v\n", record.Value, err)
-			}
-		})
-		time.Sleep(100 * time.Millisecond)
-	}
-	must(producer.Flush(ctx))
-}
-
 func main() {
 	create()
-	map[string]func(){"codecs": codecs, "group": group, "transactions": transactions, "write": write}[os.Args[1]]()
+	map[string]func(){"codecs": codecs, "group": group, "transactions": transactions}[os.Args[1]]()
 }
