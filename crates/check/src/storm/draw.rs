@@ -135,6 +135,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     clients::add(&mut setup, calm_us, &mut faults);
     timestamps::add(&mut setup);
     retries::add(&mut setup);
+    pipelines::fit_transactions(&mut setup);
     let patience_us = Storm::PATIENCE_US + systems::extra_patience_us(&setup);
     removals::add(&mut setup, calm_us, &mut faults);
     Storm {

@@ -68,6 +68,24 @@ fn trouble(consumer: u8, setup: &Setup, draw: &mut Draw) -> String {
     }
 }
 
+/// Gives the transactions of applications the time that slow brokers need. After a fault, an application sends all of
+/// its backlog in one transaction. If the brokers cannot take that within `transaction.timeout.ms`, the coordinator
+/// aborts each attempt (`TransactionCoordinator.abortTimedOutTransactions`), and the application never gets further.
+pub(super) fn fit_transactions(setup: &mut Setup) {
+    const LEAST_MS: u64 = 15_000;
+    if setup.broker.records_per_s == 0 && setup.broker.bytes_per_s == 0 {
+        return;
+    }
+    for group in 0..setup.groups.len() {
+        let input = &setup.topics[setup.topics_of(group)[0]];
+        if setup.groups[group].application.has_transactions()
+            && input.producer.transaction_timeout_us < LEAST_MS * 1_000
+        {
+            set(setup, &input.name.clone(), "transaction.timeout.ms", &LEAST_MS);
+        }
+    }
+}
+
 /// Adds a topic that keeps all its records. Without producers, only applications write it.
 fn add_topic(topic: &str, has_producers: bool, setup: &mut Setup, draw: &mut Draw) {
     logs::add_topic(topic, setup, draw);
