@@ -1,6 +1,6 @@
 //! What the server says about records under faults.
 
-use crate::client::{Cluster, batch, produce, record};
+use crate::client::{Cluster, batch, frame, produce, record};
 use crate::samples::with;
 use kafka_protocol::messages as m;
 use kafka_protocol::protocol::StrBytes;
@@ -148,4 +148,30 @@ fn equal_records_are_a_repeat_only_in_two_transactions() {
         cluster.gateway.verdict().report.figures.stored_again
     });
     assert_eq!(again, [0, 2]);
+}
+
+#[test]
+fn the_late_answer_of_a_former_leader_loses_only_what_was_not_sent_again() {
+    let mut cluster = Cluster::new(&[]);
+    cluster.gateway.act("pause:b1").unwrap();
+    let socket = cluster.connect(1);
+    for value in ["sent again", "waited for"] {
+        let request = frame(&produce(1, batch(&[record(b"k", value, 0)])), 9).unwrap();
+        cluster.gateway.receive(socket, request.into());
+    }
+    cluster.wait_ms(15_000);
+    assert_eq!(
+        cluster
+            .write(2, -1, &[record(b"k", "sent again", 15_000)])
+            .unwrap()
+            .error_code,
+        0
+    );
+    // Without the controller, the old leader does not learn of its successor.
+    for action in ["cut:b1:ctrl1", "resume:b1"] {
+        cluster.gateway.act(action).unwrap();
+    }
+    cluster.wait_ms(1_000);
+    let figures = cluster.finish().report.figures;
+    assert_eq!((figures.acknowledged, figures.lost, figures.stored_again), (2, 1, 0));
 }

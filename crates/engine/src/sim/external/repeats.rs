@@ -92,6 +92,14 @@ impl RecentRecords {
         again
     }
 
+    /// Whether the topic has key and value of each of the batch's records, with the same timestamp or a later one.
+    pub(super) fn has_retry_of(&self, topic: TopicId, batch: &Batch) -> bool {
+        contents(topic, batch).all(|(_, first @ (fingerprint, ..))| {
+            let later = || first..=(fingerprint, topic, Timestamp::MAX);
+            self.stored.0.iter().any(|map| map.range(later()).next().is_some())
+        })
+    }
+
     /// Removes an unconfirmed record with that key and value that is stored in another batch, if there is one.
     fn take_unconfirmed(&mut self, (fingerprint, topic, _): Content, here: Place) -> bool {
         self.unconfirmed.0.iter_mut().filter(|map| !map.is_empty()).any(|map| {
