@@ -91,7 +91,14 @@ impl FetchSessions {
 
     /// Notes what a response tells. Unless it is the first of its session, only the partitions with news stay in it.
     pub(super) fn shorten(&mut self, id: i32, is_first: bool, response: &mut FetchResponse) {
-        let Some(session) = self.0.get_mut(&id) else { return };
+        let Some(session) = self.0.get_mut(&id) else {
+            // The client has closed the session while this fetch waited, and wants nothing more.
+            if id != 0 && !is_first {
+                response.session_id = id;
+                response.responses.clear();
+            }
+            return;
+        };
         // The client takes an empty first response as throttled, and keeps no session.
         if is_first && response.responses.is_empty() {
             self.0.remove(&id);

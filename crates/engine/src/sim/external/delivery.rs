@@ -1,6 +1,5 @@
 //! The messages of brokers to real clients.
 
-use super::ledger::is_missing;
 use super::{Externals, OpenWrite};
 use crate::base::{ErrorCode, EventId, Micros, NodeId};
 use crate::sim::World;
@@ -116,15 +115,6 @@ impl World {
                 if !result.error.is_retriable() {
                     self.externals.client(number).stalls.given_up(partition);
                 }
-                continue;
-            }
-            // A former leader wakes up and answers. The client has given up on that long ago, as its retry shows.
-            let is_too_late = write.is_overdue
-                && self.with_ledger(partition, |_, recent, log| {
-                    log.is_some_and(|(log, _)| is_missing(log, base_offset, batch))
-                        && recent.has_retry_of(partition.topic, batch)
-                });
-            if is_too_late {
                 continue;
             }
             let fact = Fact::BatchAcknowledged {

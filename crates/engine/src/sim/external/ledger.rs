@@ -59,14 +59,6 @@ fn presence(log: &Log, (base_offset, digest): (Offset, u64)) -> Presence<'_> {
     }
 }
 
-/// Whether the log has other records where a batch was written, or ends before.
-pub(super) fn is_missing(log: &Log, base_offset: Offset, batch: &Batch) -> bool {
-    matches!(
-        presence(log, (base_offset, digest_of(batch).unwrap_or(0))),
-        Presence::Missing
-    )
-}
-
 fn digest_of(batch: &Batch) -> Option<u64> {
     batch.payload().map(|payload| payload.digest)
 }
@@ -93,7 +85,7 @@ impl PartitionLedger {
             return false;
         }
         // A former leader can still acknowledge, until it learns of its successor.
-        let is_lost = log.is_some_and(|log| is_missing(log, offset, batch));
+        let is_lost = log.is_some_and(|log| matches!(presence(log, key), Presence::Missing));
         let (batch, records) = (batch.clone(), u64::from(batch.len()));
         self.figures.acknowledged += records;
         self.figures.lost += if is_lost { records } else { 0 };
