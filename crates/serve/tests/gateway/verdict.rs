@@ -155,7 +155,7 @@ fn the_late_answer_of_a_former_leader_loses_only_what_was_not_sent_again() {
     let mut cluster = Cluster::new(&[]);
     cluster.gateway.act("pause:b1").unwrap();
     let socket = cluster.connect(1);
-    for value in ["sent again", "waited for"] {
+    for value in ["sent again", "waited for", "sent again later"] {
         let request = frame(&produce(1, batch(&[record(b"k", value, 0)])), 9).unwrap();
         cluster.gateway.receive(socket, request.into());
     }
@@ -172,6 +172,26 @@ fn the_late_answer_of_a_former_leader_loses_only_what_was_not_sent_again() {
         cluster.gateway.act(action).unwrap();
     }
     cluster.wait_ms(1_000);
+    assert_eq!(cluster.gateway.verdict().report.figures.lost, 2);
+    cluster.write(2, -1, &[record(b"k", "sent again later", 16_000)]);
     let figures = cluster.finish().report.figures;
-    assert_eq!((figures.acknowledged, figures.lost, figures.stored_again), (2, 1, 0));
+    assert_eq!((figures.acknowledged, figures.lost, figures.stored_again), (3, 1, 0));
+}
+
+#[test]
+fn an_idempotent_producer_may_write_the_same_value_after_a_lost_answer() {
+    let tick = |producer_epoch, sequence, after_ms| Record {
+        producer_id: 7,
+        producer_epoch,
+        sequence,
+        ..record(b"k", "tick", after_ms)
+    };
+    let mut cluster = Cluster::new(&[]);
+    cluster.gateway.act("lose-answer").unwrap();
+    assert!(cluster.write(1, -1, &[tick(0, 0, 0)]).is_none());
+    for record in [tick(0, 1, 20), tick(0, 0, 0), tick(1, 0, 40)] {
+        assert_eq!(cluster.write(1, -1, &[record]).unwrap().error_code, 0);
+    }
+    let figures = cluster.finish().report.figures;
+    assert_eq!((figures.acknowledged, figures.stored_again), (3, 0));
 }

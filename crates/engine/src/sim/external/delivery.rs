@@ -1,6 +1,6 @@
 //! The messages of brokers to real clients.
 
-use super::{Externals, OpenWrite};
+use super::{Externals, LateAnswer, OpenWrite};
 use crate::base::{ErrorCode, EventId, Micros, NodeId};
 use crate::sim::World;
 use crate::trace::Fact;
@@ -108,6 +108,7 @@ impl World {
         response: &ProduceResponse,
         cause: EventId,
     ) {
+        let is_late = write.sent_us + OVERDUE_US <= self.now;
         for ((partition, batch), result) in write.batches.iter().zip(&response.partitions) {
             let (partition, base_offset) = (*partition, result.base_offset);
             if result.error != ErrorCode::None {
@@ -127,12 +128,27 @@ impl World {
             let is_new = self.with_ledger(partition, |ledger, _, log| {
                 ledger.acknowledge(base_offset, batch, event, log.map(|(log, _)| log))
             });
+            // A client without idempotence may have given up on this answer, and may still send the records again.
+            if batch.sequence.is_some() {
+                self.externals.recent.confirm(partition, base_offset, batch);
+            }
             let client = self.externals.client(number);
             client.acknowledged += if is_new { u64::from(batch.len()) } else { 0 };
             client.stalls.acknowledged(partition, write.sent_us, self.now);
             if let Some(socket) = self.externals.sockets.get_mut(&id) {
                 socket.acknowledged_us.insert(partition, self.now);
             }
+            if is_new && is_late {
+                self.externals.late_answers.push(LateAnswer {
+                    partition,
+                    base_offset,
+                    batch: batch.clone(),
+                    at_us: self.now,
+                });
+            }
+        }
+        if is_late {
+            self.withdraw_late_answers();
         }
     }
 }

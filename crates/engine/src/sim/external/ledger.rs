@@ -94,6 +94,18 @@ impl PartitionLedger {
         true
     }
 
+    pub(super) fn is_lost(&self, base_offset: Offset, batch: &Batch) -> bool {
+        let own = self.acknowledged.get(&(base_offset, digest_of(batch).unwrap_or(0)));
+        own.is_some_and(|own| own.lost_by.is_some())
+    }
+
+    /// Forgets the acknowledgement of a lost batch.
+    pub(super) fn withdraw(&mut self, base_offset: Offset, batch: &Batch) {
+        self.acknowledged.remove(&(base_offset, digest_of(batch).unwrap_or(0)));
+        self.figures.acknowledged -= u64::from(batch.len());
+        self.figures.lost -= u64::from(batch.len());
+    }
+
     /// Looks for each acknowledged batch in the log, after an event that may have changed which log counts.
     fn compare(&mut self, log: &Log, event: EventId) {
         self.acknowledged.retain(|key, own| {
@@ -244,7 +256,7 @@ impl World {
         }
         grown.extend(changed.keys());
         grown.retain(|partition| self.externals.ledgers.contains_key(partition));
-        for partition in grown {
+        for &partition in &grown {
             self.with_ledger(partition, |ledger, recent, log| {
                 let Some((log, high_watermark)) = log else { return };
                 if let Some(event) = changed.get(&partition) {
@@ -254,6 +266,9 @@ impl World {
                     ledger.read(partition, (log, high_watermark), recent);
                 }
             });
+        }
+        if !grown.is_empty() {
+            self.withdraw_late_answers();
         }
     }
 

@@ -6,6 +6,7 @@
 mod adoption;
 mod delivery;
 mod faults;
+mod late_answers;
 mod ledger;
 mod members;
 mod names;
@@ -28,6 +29,7 @@ use crate::wire::{
     Acks, Channel, Credentials, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, Message,
     ProduceRequest, Request, RequestBody, SocketId,
 };
+use late_answers::LateAnswer;
 use ledger::PartitionLedger;
 use names::RecordNames;
 use repeats::RecentRecords;
@@ -45,6 +47,7 @@ pub(crate) struct Externals {
     names: RecordNames,
     ledgers: BTreeMap<PartitionId, PartitionLedger>,
     recent: RecentRecords,
+    late_answers: Vec<LateAnswer>,
     /// By client and partition of a topic that is drawn: the end of the last records that it has got.
     fetched_to: BTreeMap<(NodeId, PartitionId), Offset>,
     /// The last event that the ledgers have seen.

@@ -16,15 +16,21 @@ type Content = (u64, TopicId, Timestamp);
 struct Place {
     partition: u16,
     base_offset: Offset,
-    /// The producer, if the batch is transactional.
-    transaction: Option<(ProducerId, ProducerEpoch)>,
+    /// The producer, if it is idempotent.
+    producer: Option<(ProducerId, ProducerEpoch)>,
+    is_transactional: bool,
 }
 
 impl Place {
     /// Whether an equal record there comes from another write.
     fn is_apart_from(self, other: Self) -> bool {
         (self.partition, self.base_offset) != (other.partition, other.base_offset)
-            && (self.transaction.is_none() || self.transaction != other.transaction)
+            && !(self.is_transactional && self.has_producer_of(other))
+    }
+
+    /// The broker recognizes the retries of an idempotent producer, as long as its epoch stays.
+    fn has_producer_of(self, other: Self) -> bool {
+        self.producer.is_some() && self.producer == other.producer
     }
 }
 
@@ -68,13 +74,26 @@ impl RecentRecords {
         }
     }
 
+    /// Notes that a client has learned where its batch is stored, also if an earlier answer was lost.
+    pub(super) fn confirm(&mut self, partition: PartitionId, base_offset: Offset, batch: &Batch) {
+        let is_here = |there: Place| (there.partition, there.base_offset) == (partition.index, base_offset);
+        for map in self.unconfirmed.0.iter_mut().filter(|map| !map.is_empty()) {
+            for (_, last @ (fingerprint, topic, _)) in contents(partition.topic, batch) {
+                let mut alike = map.range((fingerprint, topic, Timestamp::MIN)..=last).rev().take(100);
+                if let Some((&content, _)) = alike.find(|(_, there)| there.is_some_and(is_here)) {
+                    map.remove(&content);
+                }
+            }
+        }
+    }
+
     /// Notes a committed batch. Returns the offsets of the records in it that an earlier batch has.
     pub(super) fn store(&mut self, partition: PartitionId, entry: &LogEntry) -> Vec<Offset> {
-        let sequence = entry.batch.transaction().and(entry.batch.sequence);
         let here = Place {
             partition: partition.index,
             base_offset: entry.base_offset,
-            transaction: sequence.map(|own| (own.producer_id, own.epoch)),
+            producer: entry.batch.sequence.map(|own| (own.producer_id, own.epoch)),
+            is_transactional: entry.batch.transaction().is_some(),
         };
         let mut again = Vec::new();
         for (place, content) in contents(partition.topic, &entry.batch) {
@@ -105,10 +124,8 @@ impl RecentRecords {
         self.unconfirmed.0.iter_mut().filter(|map| !map.is_empty()).any(|map| {
             let alike = map.range((fingerprint, topic, Timestamp::MIN)..=(fingerprint, topic, Timestamp::MAX));
             // An application that writes the same key and value all the time must not make this slow.
-            let stored = alike
-                .rev()
-                .take(100)
-                .find(|(_, there)| there.is_some_and(|there| there.is_apart_from(here)));
+            let is_first_try = |there: Place| there.is_apart_from(here) && !there.has_producer_of(here);
+            let stored = alike.rev().take(100).find(|(_, there)| there.is_some_and(is_first_try));
             let first = stored.map(|(content, _)| *content);
             first.is_some_and(|content| map.remove(&content).is_some())
         })
