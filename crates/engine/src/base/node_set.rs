@@ -3,6 +3,7 @@
 use super::BrokerIds;
 use crate::base::NodeId;
 use std::fmt;
+use std::hash::{Hash, Hasher};
 
 /// A kind of node that a set can hold.
 pub(crate) struct NodeKind {
@@ -15,8 +16,20 @@ pub(crate) struct NodeKind {
 
 /// A set of nodes, such as `b1,b3`, or `p` for all producers. Consumers above 64 share one bit. A consumer's
 /// relay always belongs to the same sets. All real clients share one bit, too: `app`.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct NodeSet([u64; 2]);
+
+const BROKER_BITS: u64 = 0x7fff << 8;
+const APP_BIT: u64 = 1 << 23;
+
+/// Links carry digests, and in those the set of all brokers has the bit of `app`, too.
+impl Hash for NodeSet {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let [low, high] = self.0;
+        let has_all_brokers = low & BROKER_BITS == BROKER_BITS;
+        [if has_all_brokers { low | APP_BIT } else { low }, high].hash(state);
+    }
+}
 
 impl NodeSet {
     /// All nodes.
@@ -45,7 +58,7 @@ impl NodeSet {
             NodeId::Controller(n) => [bit(n, 7), 0],
             NodeId::Consumer(65..) | NodeId::Relay(65..) => [1 << 7, 0],
             NodeId::Broker(n) => [bit(n, 15) << 8, 0],
-            NodeId::External(_) => [1 << 23, 0],
+            NodeId::External(_) => [APP_BIT, 0],
             NodeId::Producer(n) => [bit(n, 24) << 24, 0],
             NodeId::ShareConsumer(n) => [bit(n, 16) << 48, 0],
             NodeId::Consumer(n) | NodeId::Relay(n) => [0, bit(n, 64)],
