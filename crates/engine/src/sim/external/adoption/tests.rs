@@ -11,6 +11,7 @@ impl Client {
     fn new() -> Self {
         let mut setup = Setup::new(1, "none");
         setup.serves_clients = true;
+        setup.broker.min_insync_replicas = 2;
         (setup.topics[0].is_created_by_client, setup.topics[0].producers) = (true, 0);
         setup.groups[0].consumers = 0;
         let mut world = World::new(&setup);
