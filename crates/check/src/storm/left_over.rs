@@ -1,6 +1,5 @@
 //! Groups that Kafka leaves without an owner for a partition until the next rebalance.
 
-use super::Storm;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::consumer::Protocol;
@@ -26,14 +25,14 @@ fn left_over(world: &World) -> Vec<String> {
         .collect()
 }
 
-/// The commands that trigger a rebalance of those groups, with their times. An ordinary group gets more consumers for a
-/// while. In a group that reads a retry topic, one consumer is away for longer than its session timeout.
+/// The commands that trigger a rebalance of those groups, with their times. An ordinary group gets one more consumer.
+/// In a group that reads a retry topic, one consumer is away for longer than its session timeout.
 pub(super) fn help(world: &World, now: Micros) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
     for group in left_over(world) {
         let beside = world.consumer_apps_of(&group).find(|(_, app)| app.role() != Role::Main);
         let Some((number, app)) = beside else {
-            let consumers = Storm::HELPED_TO;
+            let consumers = u8::try_from(world.consumers_of(&group).count() + 1).unwrap_or(u8::MAX);
             commands.push((now, Command::Group { group, consumers }));
             continue;
         };

@@ -31,7 +31,7 @@ pub use shrink::shrink;
 
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::node::Bug;
-use partitura_engine::setup::{Limits, Setup};
+use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::QuotaType;
@@ -63,9 +63,6 @@ impl Storm {
     /// When dead letters are sent back, in µs after the calm has begun.
     const REDRIVEN_AFTER_US: [Micros; 3] = [12_000_000, 25_000_000, Self::LAST_REDRIVEN_AFTER_US];
     const LAST_REDRIVEN_AFTER_US: Micros = 40_000_000;
-
-    /// More consumers than any group of a storm has at the start.
-    const HELPED_TO: u8 = 7;
 
     /// The storm with that seed.
     pub fn from_seed(seed: u64) -> Self {
@@ -121,13 +118,8 @@ impl Storm {
         // rebalance assigns them.
         let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
         if self.faults.iter().any(adds) {
-            // All groups together have a limit, and a group that cannot grow would get no rebalance.
-            let share = Limits::MAX_CONSUMERS / u8::try_from(setup.groups.len()).unwrap_or(u8::MAX);
-            let resize = |group: usize| {
-                let count = Self::HELPED_TO.min(share).max(setup.groups[group].consumers + 1);
-                setup.addressed(Command::Consumers(count), group)
-            };
-            let more: Vec<Command> = (0..setup.groups.len()).map(resize).collect();
+            let grow = |group| groups::one_more(&setup, group);
+            let more: Vec<Command> = (0..setup.groups.len()).map(grow).collect();
             let at = self.calm_us + Self::HELPED_AFTER_US;
             setup.commands.extend(more.into_iter().map(|command| (at, command)));
         }
