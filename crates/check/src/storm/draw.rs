@@ -5,7 +5,9 @@ use super::applications::Applications;
 use super::groups::Groups;
 use super::keys::Keys;
 use super::sharing::Sharing;
-use super::{Storm, aim, clients, faults, logs, machines, pipelines, removals, retries, systems, timestamps, topics};
+use super::{
+    Storm, aim, clients, faults, groups, logs, machines, pipelines, removals, retries, systems, timestamps, topics,
+};
 use partitura_engine::apps::workload::{KeyRule, Rate};
 use partitura_engine::assignor::Strategy;
 use partitura_engine::base::{Micros, Random};
@@ -136,6 +138,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     timestamps::add(&mut setup);
     retries::add(&mut setup);
     pipelines::fit_transactions(&mut setup);
+    groups::fit_brokers(&mut setup);
     let patience_us = Storm::PATIENCE_US + systems::extra_patience_us(&setup);
     removals::add(&mut setup, calm_us, &mut faults);
     Storm {

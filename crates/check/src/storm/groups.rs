@@ -60,6 +60,17 @@ impl Groups {
     }
 }
 
+/// Gives many consumers brokers that can copy the groups' log. Each commit and each rebalance is a write to that log.
+/// A write that times out is still copied, and its consumer tries again. So once the slowest brokers of a storm are
+/// behind, many consumers keep them there.
+pub(super) fn fit_brokers(setup: &mut Setup) {
+    const MANY: u32 = 12;
+    let consumers: u32 = setup.groups.iter().map(|group| u32::from(group.consumers)).sum();
+    if consumers >= MANY && setup.broker.records_per_s > 0 {
+        setup.broker.records_per_s = setup.broker.records_per_s.max(1_000);
+    }
+}
+
 /// The command that gives a group one more consumer than it has had in `setup`, so that it rebalances. More than one
 /// would only be load: each commits its offsets, and all groups together have a limit.
 pub(super) fn one_more(setup: &Setup, group: usize) -> Command {
