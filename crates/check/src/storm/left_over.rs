@@ -71,13 +71,18 @@ fn lacks_an_owner(group: &GroupView, world: &World) -> bool {
     topics.any(|(topic, _)| image.partitions_of(topic).any(|(id, _)| !given(id)))
 }
 
-/// Whether a static member has returned since the group last changed its state.
+/// Whether a static member has returned since the group last became stable. Other states do not count, because a former
+/// coordinator may still change the state of its own copy of the group.
 fn has_come_back(id: &str, world: &World) -> bool {
     let key = world.dictionary().find_key(id);
     let mut came_back = false;
     for event in world.trace().since(0) {
         match event.fact {
-            Fact::GroupState { group, .. } if group == key => came_back = false,
+            Fact::GroupState {
+                group,
+                state: GroupStateName::Stable,
+                ..
+            } if group == key => came_back = false,
             Fact::StaticMemberReplaced { consumer, .. }
                 if world.group_of(consumer).is_some_and(|group| **group == *id) =>
             {
