@@ -277,6 +277,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/proposed-and-dropped-in-one-step.toml"),
         // A client sent records without a key. The count dropped them, so no total had them: a false alarm.
         include_str!("storms/no-key-and-no-total.toml"),
+        // A deposed leader's log was longer than the new one, and had one record at the same offset: a false alarm.
+        include_str!("storms/fetched-beyond-the-end-of-the-new-log.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

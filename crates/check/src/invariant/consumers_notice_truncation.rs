@@ -39,10 +39,13 @@ impl ReaderProgress {
     /// Whether its last fetch was answered from a log that an unclean election has replaced. The new log can have one
     /// of those records at the same offset by chance, from an earlier attempt of its producer.
     fn is_of_former_log(&self, history: &PartitionHistory) -> bool {
-        let there = self.fetched.checked_sub(1).and_then(|last| history.committed_at(last));
-        there
-            .zip(self.epoch)
-            .is_some_and(|(entry, epoch)| entry.leader_epoch < epoch)
+        let Some(epoch) = self.epoch else { return false };
+        let epoch_before = |end: Offset| Some(history.committed_at(end.checked_sub(1)?)?.leader_epoch);
+        match epoch_before(self.fetched) {
+            Some(there) => there < epoch,
+            // The former log was longer than the new one.
+            None => epoch_before(history.committed_end()).is_some_and(|last| last != epoch),
+        }
     }
 }
 
