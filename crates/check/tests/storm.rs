@@ -279,6 +279,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/no-key-and-no-total.toml"),
         // A deposed leader's log was longer than the new one, and had one record at the same offset: a false alarm.
         include_str!("storms/fetched-beyond-the-end-of-the-new-log.toml"),
+        // A lock from a broker's earlier epoch expired when it led again, and that write was fenced: a false alarm.
+        include_str!("storms/a-lock-from-an-earlier-epoch.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

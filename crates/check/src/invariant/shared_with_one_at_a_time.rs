@@ -18,7 +18,8 @@ pub(super) struct Rule {
     limit: u16,
     /// The group of each member, from the first member on.
     group_of: Vec<u8>,
-    held: BTreeMap<(NodeId, u8, PartitionId, Offset), NodeId>,
+    /// The records that a broker has handed out since it leads, and that are not done, with the member that has them now.
+    held: BTreeMap<(NodeId, u8, PartitionId, Offset), Option<NodeId>>,
     done: BTreeMap<(u8, PartitionId), Intervals>,
 }
 
@@ -48,7 +49,7 @@ impl Rule {
             let key = (event.node, group, fact.partition, offset);
             match fact.step {
                 ShareStep::Acquired => {
-                    if let Some(other) = self.held.insert(key, fact.member) {
+                    if let Some(Some(other)) = self.held.insert(key, Some(fact.member)) {
                         return Err(format!("offset {offset} goes to {}, and {other} has it", fact.member));
                     }
                     let done = self.done.get(&(group, fact.partition));
@@ -59,15 +60,15 @@ impl Rule {
                     }
                 }
                 ShareStep::Accepted | ShareStep::Rejected | ShareStep::Archived => {
-                    self.held.remove(&key);
-                    // The next leader need not know what a deposed leader marks as done.
-                    if leads(moment, event.node, fact.partition) {
+                    // The next leader need not know what a deposed leader marks as done. A lock from an earlier epoch of
+                    // this same broker is no better: the write of its state is fenced.
+                    if self.held.remove(&key).is_some() && leads(moment, event.node, fact.partition) {
                         let done = self.done.entry((group, fact.partition)).or_default();
                         done.add(narrow(offset)..narrow(offset) + 1);
                     }
                 }
                 ShareStep::Released | ShareStep::LockExpired | ShareStep::SessionEnded => {
-                    self.held.remove(&key);
+                    self.held.entry(key).and_modify(|member| *member = None);
                 }
                 ShareStep::Renewed
                 | ShareStep::AcknowledgeRefused
