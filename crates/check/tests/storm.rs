@@ -281,6 +281,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/fetched-beyond-the-end-of-the-new-log.toml"),
         // A lock from a broker's earlier epoch expired when it led again, and that write was fenced: a false alarm.
         include_str!("storms/a-lock-from-an-earlier-epoch.toml"),
+        // A broker got a new partition and stopped in one step, and the checker did not know its topic: a false alarm.
+        include_str!("storms/a-new-partition-on-a-broker-that-stops.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

@@ -387,7 +387,9 @@ impl History {
         };
         let Some(replica) = broker.replica(id) else { return };
         let partition = self.partitions.entry(id).or_insert_with(|| {
-            let topic = broker.image().topics.get(&id.topic);
+            // A broker that gets a new replica and stops in one step has no metadata any more.
+            let images = [broker.image(), world.authoritative_image()];
+            let topic = images.into_iter().find_map(|image| image.topics.get(&id.topic));
             let name = topic.map(|topic| topic.name.clone()).unwrap_or_default();
             let script = self.script.topic(&name).clone();
             PartitionHistory::new(name, script, Promise::new(self.eligible_leaders, self.min_isr))

@@ -128,8 +128,17 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
         .own_apps()
         .filter(|(number, _)| merge.is_there(NodeId::Consumer(*number)));
     let stores = running.flat_map(|(_, app)| app.stores());
-    if stores.flat_map(|store| store.counts.clone()).collect::<Totals>() != right {
-        return Some(format!("{name} has other totals than its counts have records"));
+    let own: Totals = stores.flat_map(|store| store.counts.clone()).collect();
+    if let Some(key) = own
+        .keys()
+        .chain(right.keys())
+        .find(|key| own.get(key) != right.get(key))
+    {
+        let subject = merge.world().dictionary().key_text(key.1);
+        let [own, right] = [&own, &right].map(|totals| totals.get(key).copied().unwrap_or(0));
+        return Some(format!(
+            "{name} has other totals than its counts have records: {own} and {right} for {subject}"
+        ));
     }
     let mut outputs = application.output_topics().filter(|_| application.has_transactions());
     let wrong = outputs.find(|topic| last_totals(topic, windows, history) != right)?;
