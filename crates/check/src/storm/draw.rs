@@ -267,12 +267,16 @@ fn consumers(setup: &mut Setup, draw: &mut Draw) {
     let groups = &mut setup.broker.groups;
     groups.initial_rebalance_delay_us = draw.millis(0, 500);
     groups.min_session_timeout_us = 1_000;
+    // All clients get the producer's `request.timeout.ms`. An empty fetch must be back by then, or the consumer closes
+    // the connection, with all requests behind that fetch (`NetworkClient.handleTimedOutRequests`).
+    let link = &setup.network.client;
+    let longest_wait_us = setup.stormy_topic().producer.request_timeout_us - 3 * (link.latency_us + link.jitter_us);
     let consumer = &mut setup.stormy_group_mut().consumer;
     consumer.heartbeat_interval_us = draw.millis(200, 600);
     consumer.session_timeout_us = consumer.heartbeat_interval_us * draw.between(3, 8);
     consumer.max_poll_interval_us = draw.millis(3_000, 6_000);
     consumer.max_poll_records = draw.one_of(&[5, 20, 500]);
-    consumer.fetch_max_wait_us = draw.millis(50, 500);
+    consumer.fetch_max_wait_us = draw.millis(50, 500).min(longest_wait_us / 1000 * 1000);
     consumer.request_timeout_us = draw.millis(1_000, 5_000);
     consumer.default_api_timeout_us = 4 * consumer.request_timeout_us;
     consumer.retry_backoff_us = draw.millis(50, 200);
