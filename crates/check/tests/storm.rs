@@ -294,7 +294,7 @@ fn storms_that_once_failed_pass() {
 fn seeds_that_once_failed_pass() {
     for seed in [
         20_163, 23_646, 1_004_070, 1_005_423, 1_005_780, 1_012_430, 1_027_578, 11_266_939, 11_303_182, 11_508_528,
-        11_615_491, 29_007_100, 29_100_336,
+        11_615_491, 11_918_433, 11_921_594, 29_007_100, 29_100_336,
     ] {
         assert_eq!(Storm::run(seed, None).violation, None, "seed {seed}");
     }

@@ -4,7 +4,7 @@
 use super::aim::StormTarget;
 use super::draw::Draw;
 use partitura_engine::base::{Micros, NodeId};
-use partitura_engine::setup::{Scope, Setup};
+use partitura_engine::setup::Setup;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::ProcessFault;
 
@@ -69,17 +69,6 @@ pub(super) fn fit_brokers(setup: &mut Setup) {
     if consumers >= MANY && setup.broker.records_per_s > 0 {
         setup.broker.records_per_s = setup.broker.records_per_s.max(1_000);
     }
-}
-
-/// The command that gives a group one more consumer than it has had in `setup`, so that it rebalances. More than one
-/// would only be load: each commits its offsets, and all groups together have a limit.
-pub(super) fn one_more(setup: &Setup, group: usize) -> Command {
-    let resized = setup.commands.iter().filter_map(|(_, command)| match command.split() {
-        (name, Command::Consumers(count)) if setup.addressee(Scope::Group, name) == Some(group) => Some(*count),
-        _ => None,
-    });
-    let most = resized.fold(setup.groups[group].consumers, u8::max);
-    setup.addressed(Command::Consumers(most + 1), group)
 }
 
 /// Ends all trouble of consumers.

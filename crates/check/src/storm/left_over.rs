@@ -1,5 +1,6 @@
 //! Groups that Kafka leaves without an owner for a partition until the next rebalance.
 
+use super::Storm;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::consumer::Protocol;
@@ -27,13 +28,21 @@ fn left_over(world: &World) -> Vec<String> {
 
 /// The commands that trigger a rebalance of those groups, with their times. An ordinary group gets one more consumer.
 /// In a group that reads a retry topic, one consumer is away for longer than its session timeout.
-pub(super) fn help(world: &World, now: Micros) -> Vec<(Micros, Command)> {
+///
+/// If the storm has added partitions, each group gets one more consumer. Its leader may have computed the assignment
+/// from older metadata than it has now, because a response was lost, or because it has come back as a static member
+/// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions.
+pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
+    let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
+    if storm.faults.iter().any(adds) {
+        let groups = storm.calm_setup.groups.iter();
+        commands.extend(groups.map(|group| (now, one_more(group.name(), world))));
+    }
     for group in left_over(world) {
         let beside = world.consumer_apps_of(&group).find(|(_, app)| app.role() != Role::Main);
         let Some((number, app)) = beside else {
-            let consumers = u8::try_from(world.consumers_of(&group).count() + 1).unwrap_or(u8::MAX);
-            commands.push((now, Command::Group { group, consumers }));
+            commands.push((now, one_more(&group, world)));
             continue;
         };
         let node = NodeId::Consumer(number);
@@ -42,6 +51,18 @@ pub(super) fn help(world: &World, now: Micros) -> Vec<(Micros, Command)> {
         commands.extend([(now, fault(ProcessFault::Crash)), (back_at, fault(ProcessFault::Start))]);
     }
     commands
+}
+
+/// One more than the group has ever had, because a fault can bring a removed consumer back. Many more would only be
+/// load, and all groups together have a limit.
+fn one_more(group: &str, world: &World) -> Command {
+    let own = world
+        .consumer_apps_of(group)
+        .filter(|(_, app)| app.role() == Role::Main);
+    Command::Group {
+        group: group.to_owned(),
+        consumers: u8::try_from(own.count() + 1).unwrap_or(u8::MAX),
+    }
 }
 
 fn is_static_and_cooperative(group: &str, world: &World) -> bool {

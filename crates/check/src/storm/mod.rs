@@ -112,17 +112,6 @@ impl Storm {
                 setup.commands.push((self.calm_us + Self::HELPED_AFTER_US, elect));
             }
         }
-        // The leader of a group may have computed its assignment from older metadata than it has now, because a
-        // response was lost, or because it has come back as a static member
-        // (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. The next
-        // rebalance assigns them.
-        let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
-        if self.faults.iter().any(adds) {
-            let grow = |group| groups::one_more(&setup, group);
-            let more: Vec<Command> = (0..setup.groups.len()).map(grow).collect();
-            let at = self.calm_us + Self::HELPED_AFTER_US;
-            setup.commands.extend(more.into_iter().map(|command| (at, command)));
-        }
         setup.commands.sort_by_key(|(at, _)| *at);
         setup
     }

@@ -123,7 +123,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
         }
         if let Some(now) = help_at.filter(|help_at| world.next_event_at().is_some_and(|at| at > *help_at)) {
             help_at = None;
-            for (at, command) in left_over::help(world, now) {
+            for (at, command) in left_over::help(storm, world, now) {
                 world.schedule(at, command);
             }
         }
