@@ -71,16 +71,23 @@ fn trouble(consumer: u8, setup: &Setup, draw: &mut Draw) -> String {
 /// Gives the transactions of applications the time that slow brokers need. After a fault, an application sends all of
 /// its backlog in one transaction. If the brokers cannot take that within `transaction.timeout.ms`, the coordinator
 /// aborts each attempt (`TransactionCoordinator.abortTimedOutTransactions`), and the application never gets further.
+/// The backlog can also be one request. If that takes longer than `request.timeout.ms`, no attempt gets its answer.
 pub(super) fn fit_transactions(setup: &mut Setup) {
     const LEAST_MS: u64 = 15_000;
+    const BACKLOG_RECORDS: u64 = 2_000;
     if setup.broker.records_per_s == 0 && setup.broker.bytes_per_s == 0 {
         return;
     }
     for group in 0..setup.groups.len() {
         let input = &setup.topics[setup.topics_of(group)[0]];
-        if setup.groups[group].application.has_transactions()
-            && input.producer.transaction_timeout_us < LEAST_MS * 1_000
-        {
+        if !setup.groups[group].application.has_transactions() {
+            continue;
+        }
+        if setup.broker.records_per_s > 0 {
+            let least = BACKLOG_RECORDS * 1_000_000 / input.producer.request_timeout_us.max(1);
+            setup.broker.records_per_s = setup.broker.records_per_s.max(least);
+        }
+        if input.producer.transaction_timeout_us < LEAST_MS * 1_000 {
             set(setup, &input.name.clone(), "transaction.timeout.ms", &LEAST_MS);
         }
     }
