@@ -23,7 +23,7 @@ use crate::landmark::{Landmark, Landmarks};
 use crate::trouble::TroubleWatch;
 use crate::why::Words;
 use clients::ClientActivity;
-use fetches::Fetch;
+use fetches::Fetches;
 use milestones::{Milestones, mark_of};
 use other_brokers::OtherBrokerHistories;
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
@@ -88,6 +88,7 @@ pub struct Account {
     /// Records that were acknowledged and then lost.
     lost: u64,
     lag: Lag,
+    fetches: Fetches,
     spells: Spells,
     headline: Option<Headline>,
     absorbed: EventId,
@@ -120,6 +121,7 @@ impl Account {
             *self = Self {
                 absorbed: self.absorbed,
                 fenced: std::mem::take(&mut self.fenced),
+                fetches: std::mem::take(&mut self.fetches),
                 watch: std::mem::take(&mut self.watch),
                 clients: std::mem::take(&mut self.clients),
                 requests: std::mem::take(&mut self.requests),
@@ -143,7 +145,7 @@ impl Account {
         self.traffic.prepare(world, story);
         self.system.trails.expect(story, world.dictionary());
         for event in world.trace().since(self.absorbed) {
-            if event.node.is_external() && !self.absorb_real(event, world) {
+            if world.setup().serves_clients && !self.absorb_real(event, world) {
                 continue;
             }
             self.watch.absorb(event, world.world());
@@ -214,14 +216,14 @@ impl Account {
 
     /// Counts what a real client has fetched. Returns `false` if it names a partition that does not exist.
     fn absorb_real(&mut self, event: &Event, world: Focus) -> bool {
-        for fetch in Fetch::all_of(event, world.world()) {
+        if let Some(fetch) = self.fetches.absorb(event, world.world()) {
             self.system.fetched(event, &fetch, world.world());
             if fetch.group == world.group && Some(fetch.partition.topic) == self.topic {
                 self.traffic.fetched(event, &fetch, world.world());
             }
         }
         let exists = |id| world.authoritative_image().partitions.contains_key(&id);
-        event.fact.partition().is_none_or(exists)
+        !event.node.is_external() || event.fact.partition().is_none_or(exists)
     }
 
     /// The last `LeaderElected` or `LeaderLost` event of that partition of the shown topic; `None` before the first.

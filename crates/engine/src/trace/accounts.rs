@@ -102,6 +102,12 @@ impl Accounts {
         self.reads.iter().find(|reads| reads.of == (topic, group))
     }
 
+    /// The groups that read a topic, ascending.
+    pub(crate) fn groups_reading(&self, topic: usize) -> impl Iterator<Item = usize> {
+        let own = self.reads.iter().filter(move |reads| reads.of.0 == topic);
+        own.map(|reads| reads.of.1)
+    }
+
     /// The topic of a producer.
     #[inline]
     pub(crate) fn topic_of(&self, node: NodeId) -> Option<usize> {

@@ -1,12 +1,13 @@
 //! The records that a real client has fetched. They stand for those that a simulated consumer has processed.
 
 use super::traffic::RecordId;
-use partitura_engine::base::{Micros, NodeId, Offset, PartitionId};
-use partitura_engine::sim::World;
+use partitura_engine::base::{GroupId, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::sim::{RealMember, World};
 use partitura_engine::trace::{Event, Fact};
+use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// What one member of a group has got of one partition with one response.
+/// What one member of a group has got of one partition at a time.
 pub(super) struct Fetch {
     /// The index of the group in the setup.
     pub(super) group: usize,
@@ -16,28 +17,62 @@ pub(super) struct Fetch {
     pub(super) offsets: Range<Offset>,
 }
 
-impl Fetch {
-    /// A fetch names no group, so it counts for each group in which its client has the partition.
-    pub(super) fn all_of(event: &Event, world: &World) -> Vec<Self> {
-        let Fact::FetchedExternally {
-            partition,
-            from,
-            offsets,
-        } = event.fact
-        else {
-            return Vec::new();
+/// Finds the group that has got a record.
+///
+/// A fetch names no group. If one `client.id` has a partition in several groups, their commits stand for their fetches.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Fetches {
+    /// By group and partition that a real member has: the end of the records that are counted.
+    counted_to: BTreeMap<(GroupId, PartitionId), Offset>,
+}
+
+impl Fetches {
+    /// Returns the records that a real member has got, if the event shows any.
+    pub(super) fn absorb(&mut self, event: &Event, world: &World) -> Option<Fetch> {
+        let (Fact::FetchedExternally { partition, .. } | Fact::OffsetCommitted { partition, .. }) = event.fact else {
+            return None;
         };
-        let members = world.real_members().into_iter();
-        let owners = members.filter(|member| member.client == event.node && member.partitions.contains(&partition));
-        let fetches = owners.map(|member| Self {
+        let members = world.real_members();
+        let mut owners = members.iter().filter(|member| member.partitions.contains(&partition));
+        let is_shared = |member: &RealMember| world.groups_fetching(member.client, partition).len() > 1;
+        let (member, offsets) = match event.fact {
+            Fact::FetchedExternally { from, offsets, .. } => {
+                let member = owners.find(|member| member.client == event.node && !is_shared(member))?;
+                let to = from.saturating_add(offsets.into());
+                self.count_to(to, member, partition, &members);
+                (member, from..to)
+            }
+            Fact::OffsetCommitted { group, offset, .. } => {
+                let is_its = |member: &RealMember| world.group_key(member.at_coordinator.id()) == group;
+                let member = owners.find(|member| is_its(member) && is_shared(member))?;
+                // The first commit does not show where the group has begun.
+                let from = self.count_to(offset, member, partition, &members)?;
+                (from < offset).then_some((member, from..offset))?
+            }
+            _ => return None,
+        };
+        Some(Fetch {
             group: member.group,
             consumer: NodeId::Consumer(member.number),
             partition,
-            offsets: from..from.saturating_add(offsets.into()),
-        });
-        fetches.collect()
+            offsets,
+        })
     }
 
+    /// Returns how far it had counted before. A new entry makes it forget the partitions that have no owner any more.
+    fn count_to(&mut self, end: Offset, of: &RealMember, partition: PartitionId, all: &[RealMember]) -> Option<Offset> {
+        let before = self.counted_to.insert((of.at_coordinator.id().clone(), partition), end);
+        if before.is_none() {
+            self.counted_to.retain(|(group, partition), _| {
+                all.iter()
+                    .any(|member| member.at_coordinator.id() == group && member.partitions.contains(partition))
+            });
+        }
+        before
+    }
+}
+
+impl Fetch {
     /// Its records, each with its offset and the moment of its sending.
     pub(super) fn records<'w>(&self, world: &'w World) -> impl Iterator<Item = (Offset, RecordId, Micros)> + use<'w> {
         let (offsets, leader) = (self.offsets.clone(), world.authoritative_image().leader(self.partition));

@@ -95,8 +95,13 @@ impl World {
                 offsets: u32::try_from(to.saturating_sub(from)).unwrap_or(u32::MAX),
             };
             self.trace.record(self.now, client, cause, fact);
-            if self.trace.accounts.topic_with(partition.topic).is_some() {
-                self.externals.fetched_to.insert((client, partition), to);
+            let groups = self.groups_fetching(client, partition);
+            let positions = &mut self.externals.fetched_to;
+            match groups[..] {
+                [only] => _ = positions.insert((only, client, partition), to),
+                _ => groups
+                    .iter()
+                    .for_each(|group| _ = positions.remove(&(*group, client, partition))),
             }
         }
     }

@@ -53,18 +53,29 @@ impl World {
         shown.take(Limits::MAX_CONSUMERS.into()).collect()
     }
 
-    /// The offset after the last record of a partition that has reached a real client. A fetch names no group, so
-    /// groups whose members share a `client.id` share this, too.
+    /// The indexes of the setup's groups in which a real client has a partition. A fetch names no group, so it only
+    /// counts for a group if there is no other. All consumers of kafkajs or librdkafka have one `client.id` by default.
     #[must_use]
-    pub fn fetched_to(&self, client: NodeId, partition: PartitionId) -> Option<Offset> {
-        self.externals.fetched_to.get(&(client, partition)).copied()
+    pub fn groups_fetching(&self, client: NodeId, partition: PartitionId) -> Vec<usize> {
+        let Some(topic) = self.trace.accounts.topic_with(partition.topic) else {
+            return Vec::new();
+        };
+        let has_it = |group: &usize| {
+            self.group_named(self.setup.groups[*group].name())
+                .is_some_and(|(_, own)| {
+                    own.members()
+                        .any(|(node, _, all)| node == client && all.contains(&partition))
+                })
+        };
+        self.trace.accounts.groups_reading(topic).filter(has_it).collect()
     }
 
-    /// How far a member has fetched a partition. Before its first records, that is its group's commit.
+    /// How far a member has fetched a partition. If none of its fetches [counts](World::groups_fetching), that is its
+    /// group's commit.
     #[must_use]
     pub fn position_of(&self, member: &RealMember, partition: PartitionId) -> Option<Offset> {
-        let fetched = self.fetched_to(member.client, partition);
-        fetched.or_else(|| member.at_coordinator.committed(partition))
+        let fetched = self.externals.fetched_to.get(&(member.group, member.client, partition));
+        fetched.copied().or_else(|| member.at_coordinator.committed(partition))
     }
 }
 

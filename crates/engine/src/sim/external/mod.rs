@@ -48,8 +48,8 @@ pub(crate) struct Externals {
     ledgers: BTreeMap<PartitionId, PartitionLedger>,
     recent: RecentRecords,
     late_answers: Vec<LateAnswer>,
-    /// By client and partition of a topic that is drawn: the end of the last records that it has got.
-    fetched_to: BTreeMap<(NodeId, PartitionId), Offset>,
+    /// By group of the setup, client and partition: the end of the last records that the client has got for the group.
+    fetched_to: BTreeMap<(usize, NodeId, PartitionId), Offset>,
     /// The last event that the ledgers have seen.
     absorbed: EventId,
     /// Number of the deleted topics that the ledgers know of.

@@ -75,7 +75,7 @@ impl Client {
             codec: Codec::None,
             size_bytes: 100,
             plain_bytes: 100,
-            base_timestamp_ms: 0,
+            base_timestamp_ms: self.0.setup().start_ms,
             records: keys.iter().map(record).collect(),
         };
         let produce = ExternalProduce {
@@ -85,6 +85,28 @@ impl Client {
             batches: vec![(partition, batch)],
         };
         self.ask_leader(partition, ExternalRequest::Produce(produce));
+    }
+
+    fn fetch(&mut self, partition: PartitionId) {
+        let wanted = FetchPartition {
+            partition,
+            fetch_offset: 0,
+            current_leader_epoch: None,
+            last_fetched_epoch: None,
+            log_start: 0,
+            max_bytes: 1_000_000,
+            is_idle: false,
+        };
+        let fetch = FetchRequest {
+            replica: None,
+            rack: None,
+            isolation: IsolationLevel::ReadUncommitted,
+            max_wait_us: 0,
+            min_bytes: 0,
+            max_bytes: 1_000_000,
+            partitions: vec![wanted],
+        };
+        self.ask_leader(partition, ExternalRequest::Fetch(fetch));
     }
 
     fn coordinator(&mut self, group: &str) -> BrokerId {
@@ -211,6 +233,26 @@ fn a_real_group_takes_the_place_of_the_stand_in_with_its_member_and_its_lag() {
         "no broker knows what it has processed"
     );
     assert_eq!(client.0.on_topic(1).view().group.id, "billing");
+}
+
+#[test]
+fn a_fetch_moves_no_position_if_its_client_id_has_the_partition_in_two_groups() {
+    let mut client = Client::new();
+    let orders = client.create("orders", 1);
+    let positions = |world: &World| -> Vec<_> {
+        let members = world.real_members();
+        members.iter().map(|own| world.position_of(own, orders)).collect()
+    };
+    client.write(orders, &["a", "b", "c"]);
+    client.commit("billing", orders, 2);
+    client.commit("audit", orders, 1);
+    client.join("billing", orders);
+    client.fetch(orders);
+    assert_eq!(positions(&client.0), [Some(3)]);
+    client.join("audit", orders);
+    assert_eq!(positions(&client.0), [Some(3), Some(1)]);
+    client.fetch(orders);
+    assert_eq!(positions(&client.0), [Some(2), Some(1)]);
 }
 
 #[test]
