@@ -35,20 +35,22 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let group = card.focus;
     let (name, application, troubles) = (group.group().name(), &group.group().application, card.troubles(group));
     let (positions, view) = (positions(group), card.sheet.shown.view.clone());
+    let waiting_for = |number: u8| -> u64 {
+        let own = positions
+            .iter()
+            .filter(|(.., owner)| shares_a_topic && *owner == number);
+        let behind = own.filter_map(|(id, position, _)| {
+            let end = longest_log(group.world(), *id)?.high_watermark();
+            Some(end.saturating_sub(*position))
+        });
+        behind.sum()
+    };
     let member = |(number, app): (u8, &ConsumerApp)| {
         let node = NodeId::Consumer(number);
-        let own = || positions.iter().filter(move |(.., owner)| *owner == number);
-        let passages: Vec<&Passage> = own()
+        let own = positions.iter().filter(|(.., owner)| *owner == number);
+        let passages: Vec<&Passage> = own
             .filter_map(|(id, ..)| card.traffic.passage(Party::Group(group.group), *id))
             .collect();
-        let behind = |(id, position, _): &(_, u64, _)| {
-            Some(
-                longest_log(group.world(), *id)?
-                    .high_watermark()
-                    .saturating_sub(*position),
-            )
-        };
-        let waiting: u64 = own().filter(|_| shares_a_topic).filter_map(behind).sum();
         let known = view
             .consumers
             .iter()
@@ -69,7 +71,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
         Member {
             look,
             passages,
-            waiting,
+            waiting: waiting_for(number),
         }
     };
     let mut members: Vec<Member> = group.own_apps().map(member).collect();
@@ -85,6 +87,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             .iter()
             .filter_map(|id| card.traffic.passage(Party::Group(group.group), *id));
         member.passages = passages.collect();
+        member.waiting = waiting_for(real.number);
         members.push(member);
     }
     let (count, mut room) = (members.len(), card.body);
