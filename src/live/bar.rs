@@ -4,7 +4,7 @@ use super::connection::ServerState;
 use crate::components::button::button;
 use crate::context::{Pace, PageState, address, use_run};
 use partitura_engine::base::Micros;
-use partitura_run::format::seconds;
+use partitura_run::format::{counted, seconds};
 use partitura_run::intent::Intent;
 use partitura_run::live::Feed;
 use yew::prelude::*;
@@ -46,6 +46,7 @@ pub fn LiveBar() -> Html {
     };
     let to_now = button("quiet", "live-now").on(context.on_intent().reform(|_| Intent::GoToPresent));
     let bootstrap = server.bootstrap.as_ref().filter(|_| server.problem.is_none());
+    let undrawn = feed.map_or(0, |_| playback.run().world().undrawn_topics());
     html! {
         <>
             <div
@@ -56,6 +57,11 @@ pub fn LiveBar() -> Html {
             >
                 <b role="status">{ title }</b>
                 <span>{ words }</span>
+                if undrawn > 0 {
+                    <b title="The picture has room for 12 topics and 128 partitions. The result counts them all.">
+                        { format!("No room to draw {}.", counted(undrawn as u64, "more topic")) }
+                    </b>
+                }
                 if feed.is_some() && !playback.is_at_present() { { to_now.text("Back to now") } }
                 if let Some(bootstrap) = bootstrap { <code title="bootstrap.servers">{ bootstrap }</code> }
             </div>

@@ -28,6 +28,9 @@ async function serve(...more) {
   return { bootstrap, address, port: new URL(address).port, stop };
 }
 
+const connect = (server, clientId) =>
+  new Kafka({ clientId, brokers: server.bootstrap.split(","), logLevel: logLevel.NOTHING });
+
 const test = base.extend({
   /** A server, with its page open. No exception may happen there. */
   server: async ({ page }, use) => {
@@ -42,10 +45,8 @@ const test = base.extend({
 
   /** A producer "shop" that has written the keys anna and ben, and a consumer "clerk" of the group "billing". */
   clients: async ({ server }, use) => {
-    const kafka = (clientId) =>
-      new Kafka({ clientId, brokers: server.bootstrap.split(","), logLevel: logLevel.NOTHING });
-    const producer = kafka("shop").producer({ createPartitioner: Partitioners.DefaultPartitioner });
-    const consumer = kafka("clerk").consumer({ groupId: "billing", maxWaitTimeInMs: 200 });
+    const producer = connect(server, "shop").producer({ createPartitioner: Partitioners.DefaultPartitioner });
+    const consumer = connect(server, "clerk").consumer({ groupId: "billing", maxWaitTimeInMs: 200 });
     const message = (key) => ({ key, value: `order of ${key}`, headers: { source: "till" } });
     const send = (acks = -1) => producer.send({ topic: "sales", acks, messages: ["anna", "ben"].map(message) });
     await producer.connect();
@@ -123,6 +124,23 @@ test("the result names a lost record, with its value and its cause", async ({ pa
   await id(lost, "verdict-why").click();
   await expect(id(page, "why")).toContainText(/fenced broker.*You cut the network/);
   await fetch(new URL("/api/actions", server.address), { method: "POST", body: "recover" });
+  await expectAgreement(page, server);
+});
+
+test("a new topic takes the place of a deleted one, and the page counts those without a place", async ({
+  page,
+  server,
+}) => {
+  const admin = connect(server).admin();
+  const create = (...names) => admin.createTopics({ topics: names.map((topic) => ({ topic, numPartitions: 1 })) });
+  await admin.connect();
+  await create(...Array.from({ length: 13 }, (_, number) => `test-${number}`));
+  await expect(id(page, "live")).toContainText("No room to draw 1 more topic.");
+  await admin.deleteTopics({ topics: ["test-0", "test-12"] });
+  await create("sales");
+  await admin.disconnect();
+  await expect(id(page, "part-sales")).toBeVisible();
+  await expect(id(page, "live")).not.toContainText("No room");
   await expectAgreement(page, server);
 });
 

@@ -179,7 +179,8 @@ impl Setup {
     pub fn groups_of(&self, topic: usize) -> impl Iterator<Item = usize> {
         let all = move || (0..self.groups.len()).filter(move |group| self.topics_of(*group).contains(&topic));
         let is_stand_in = |group: &usize| self.groups[*group].is_stand_in;
-        all().filter(move |group| !is_stand_in(group) || all().all(|other| is_stand_in(&other)))
+        let is_needed = move |group: &usize| all().next() == Some(*group) && all().all(|other| is_stand_in(&other));
+        all().filter(move |group| !is_stand_in(group) || is_needed(group))
     }
 
     /// Whether the run has that system at its start, or gets it by an action that changes `service.writes`.

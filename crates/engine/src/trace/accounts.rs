@@ -61,6 +61,16 @@ impl Accounts {
         }
     }
 
+    /// Takes a topic away from a group that has no consumers, if it reads it.
+    pub(crate) fn unsubscribe(&mut self, topic: usize, group: usize) {
+        if let Some(place) = self.reads.iter().position(|reads| reads.of == (topic, group)) {
+            self.reads.remove(place);
+            for part in self.consumers.iter_mut().filter(|part| part.start > place) {
+                *part = part.start - 1..part.end - 1;
+            }
+        }
+    }
+
     /// Adds the next consumer. Those of a group's retry topics and dead-letter topic work for that group.
     pub(crate) fn add_consumer(&mut self, group: usize) {
         let before = |group| self.reads.partition_point(|reads| reads.of.1 < group);

@@ -4,7 +4,7 @@
 
 use crate::base::{KeyId, TopicId};
 use crate::server::coordinator::is_internal_topic;
-use crate::setup::{Limits, Setup};
+use crate::setup::Limits;
 use crate::sim::World;
 use crate::sim::accounts::audit::Audit;
 use crate::sim::apps::source::Source;
@@ -36,12 +36,25 @@ impl World {
                 self.audits[topic] = Audit::default();
                 topic
             }
-            None if self.setup.has_room_for_topic(partitions) && !self.is_of_scenario(name) => self.add_topic(name),
+            None if self.has_room_for(self.setup.topics.len(), partitions) && !self.is_of_scenario(name) => {
+                match self.take_over_deleted_topic(name).or_else(|| self.add_topic(name)) {
+                    Some(topic) => topic,
+                    None => return,
+                }
+            }
             _ => return,
         };
         let setup = Arc::make_mut(&mut self.setup);
         setup.topics[topic].partitions = partitions;
         setup.topics[topic].replication_factor = u8::try_from(replicas).unwrap_or(u8::MAX);
+    }
+
+    /// Number of the topics of real clients for which the picture has no room.
+    #[must_use]
+    pub fn undrawn_topics(&self) -> usize {
+        let topics = self.image().topics.iter();
+        let unlisted = topics.filter(|(id, topic)| !self.is_listed(**id) && !is_internal_topic(&topic.name));
+        unlisted.filter(|(_, topic)| !self.is_of_scenario(&topic.name)).count()
     }
 
     /// Retry topics and those of the systems around Kafka are drawn with their owners.
@@ -57,24 +70,25 @@ impl World {
         (group.consumer.group, group.consumer.topics) = (stand_in.into(), vec![name.into()]);
         group.is_stand_in = true;
         self.start_group(0);
+        self.externals.adopted.topics.push((0, 0));
         0
     }
 
-    fn add_topic(&mut self, name: &str) -> usize {
+    fn add_topic(&mut self, name: &str) -> Option<usize> {
+        let topic = self.setup.topics.len();
+        let group = self.place_for_group(true).filter(|_| topic < Limits::MAX_TOPICS)?;
         let setup = Arc::make_mut(&mut self.setup);
-        let (topic, group) = (setup.topics.len(), setup.groups.len());
         let own = setup.topics.add(name);
         (own.producers, own.is_created_by_client) = (0, true);
         own.share_groups.clear();
-        setup.add_real_group(&setup.spare_group_name(name), topic);
-        setup.groups[group].is_stand_in = true;
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         self.sources.push(source);
         self.audits.push(Audit::default());
         self.trace.accounts.add_topic(0);
-        self.open_group();
-        self.start_group(group);
-        topic
+        self.put_stand_in(group, topic);
+        self.externals.adopted.groups.retain(|own| *own != group);
+        self.externals.adopted.topics.push((topic, group));
+        Some(topic)
     }
 
     /// Adopts a group for each topic that its real members have partitions of.
@@ -107,30 +121,16 @@ impl World {
                     topics.map(|own| setup.topics[own].name.as_str().into()).collect();
                 self.trace.accounts.subscribe_later(topic, group);
             }
-            None if self.setup.groups.len() < Limits::MAX_GROUPS && !self.setup.has_group_called(&name) => {
-                Arc::make_mut(&mut self.setup).add_real_group(&name, topic);
-                self.open_group();
-                self.start_group(self.setup.groups.len() - 1);
+            None if !self.setup.has_group_called(&name) => {
+                if let Some(group) = self.place_for_group(self.has_members(&name)) {
+                    self.put_group(group, &name, topic);
+                    let groups = &mut self.externals.adopted.groups;
+                    groups.retain(|own| *own != group);
+                    groups.push(group);
+                }
             }
             _ => {}
         }
-    }
-}
-
-impl Setup {
-    fn has_room_for_topic(&self, partitions: u16) -> bool {
-        let all: u16 = self.topics.iter().map(|topic| topic.partitions).sum();
-        self.topics.len() < Limits::MAX_TOPICS
-            && self.groups.len() < Limits::MAX_GROUPS
-            && all + partitions <= Limits::MAX_PARTITIONS
-    }
-
-    /// The scenario's application would bring consumers of its own, for retries and dead letters.
-    fn add_real_group(&mut self, name: &str, topic: usize) {
-        let group = self.groups.len();
-        self.add_group_on(name, topic);
-        let own = &mut self.groups[group];
-        (own.application, own.downstream) = Default::default();
     }
 }
 

@@ -275,10 +275,12 @@ impl World {
     /// Lets go of the records of deleted topics. What was lost before stays in the report.
     fn forget_deleted_topics(&mut self) {
         let mut ledgers = std::mem::take(&mut self.externals.ledgers);
+        let mut positions = std::mem::take(&mut self.externals.fetched_to);
         let image = self.image();
         for (_, ledger) in ledgers.iter_mut().filter(|(id, _)| image.is_deleted(id.topic)) {
             ledger.acknowledged.retain(|_, own| own.lost_by.is_some());
         }
-        self.externals.ledgers = ledgers;
+        positions.retain(|(.., partition), _| !image.is_deleted(partition.topic));
+        (self.externals.ledgers, self.externals.fetched_to) = (ledgers, positions);
     }
 }

@@ -14,6 +14,7 @@ mod places;
 mod repeats;
 mod report;
 mod stalls;
+mod vacancies;
 
 pub use members::RealMember;
 pub use places::RealRecordPlace;
@@ -37,6 +38,7 @@ use stalls::Stalls;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::sync::Arc;
+use vacancies::Adopted;
 
 /// The real clients of a world, and what became of their records.
 #[derive(Debug, Clone, Default)]
@@ -48,6 +50,7 @@ pub(crate) struct Externals {
     ledgers: BTreeMap<PartitionId, PartitionLedger>,
     recent: RecentRecords,
     late_answers: Vec<LateAnswer>,
+    adopted: Adopted,
     /// By group of the setup, client and partition: the end of the last records that the client has got for the group.
     fetched_to: BTreeMap<(usize, NodeId, PartitionId), Offset>,
     /// The last event that the ledgers have seen.

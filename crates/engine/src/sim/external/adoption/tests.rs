@@ -1,7 +1,7 @@
 use crate::base::{Assignment, BrokerId, NodeId, OffsetAndMetadata, PartitionId, Subscription};
 use crate::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
 use crate::setup::{Limits, Setup, parse_action};
-use crate::sim::World;
+use crate::sim::{Focus, World};
 use crate::wire::*;
 
 /// A real client that is played by hand. It has a connection to each broker.
@@ -268,6 +268,67 @@ fn topics_and_groups_beyond_the_limits_are_not_drawn() {
         (Limits::MAX_TOPICS, Limits::MAX_GROUPS)
     );
     assert!(client.0.topics().all(|topic| topic.view().partitions.len() == 1));
+    assert_eq!(client.0.undrawn_topics(), 3);
+}
+
+/// Each topic that is drawn, with its groups.
+fn drawn(world: &World) -> Vec<String> {
+    let line = |topic: Focus| {
+        let groups: Vec<_> = topic.view().groups.iter().map(|group| group.id.to_string()).collect();
+        assert_eq!(groups[0], topic.group().name());
+        format!("{}: {}", topic.topic().name, groups.join(", "))
+    };
+    world.topics().map(line).collect()
+}
+
+#[test]
+fn a_new_topic_takes_the_place_of_a_deleted_one() {
+    let mut client = Client::new();
+    let orders = client.create("orders", 1);
+    client.commit("audit", orders, 0);
+    for number in 0..30 {
+        let name = format!("test-{number}");
+        let partition = client.create(&name, 100);
+        client.write(partition, &["a"]);
+        client.commit("audit", partition, 1);
+        client.commit(&format!("group-{number}"), partition, 1);
+        assert_eq!(drawn(&client.0)[1], format!("{name}: audit, group-{number}"));
+        client.administer(ForwardedRequest::DeleteTopic(name.into()));
+    }
+    client.create("sales", 2);
+    assert_eq!(drawn(&client.0), ["orders: audit", "sales: sales-readers"]);
+    let sales = client.0.on_topic(1);
+    assert_eq!((sales.writes().sent, sales.partition_count()), (0, 2));
+    assert_eq!((client.0.setup().groups.len(), client.0.undrawn_topics()), (4, 0));
+}
+
+#[test]
+fn a_deleted_topic_keeps_its_place_while_a_simulated_consumer_reads_it() {
+    let mut client = Client::new();
+    client.create("orders", 1);
+    client.0.command(&parse_action("consumers:1").unwrap());
+    client.administer(ForwardedRequest::DeleteTopic("orders".into()));
+    client.create("sales", 1);
+    assert_eq!(drawn(&client.0), ["orders: orders-readers", "sales: sales-readers"]);
+}
+
+#[test]
+fn in_a_full_picture_the_oldest_empty_group_makes_room_for_a_group_with_members_or_for_a_topic() {
+    let mut client = Client::new();
+    let orders = client.create("orders", 1);
+    (0..30).for_each(|number| client.commit(&format!("g{number}"), orders, 0));
+    let is_drawn = |world: &World, names: [&str; 4]| names.map(|name| world.setup().find_group(name).is_some());
+    assert_eq!(
+        is_drawn(&client.0, ["g0", "g1", "g22", "g23"]),
+        [true, true, true, false]
+    );
+    client.join("billing", orders);
+    client.create("sales", 1);
+    assert_eq!(
+        is_drawn(&client.0, ["g0", "g1", "g2", "billing"]),
+        [false, false, true, true]
+    );
+    assert_eq!(drawn(&client.0)[1], "sales: sales-readers");
 }
 
 #[test]
