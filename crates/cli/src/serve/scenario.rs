@@ -3,6 +3,7 @@
 use crate::end::Failure;
 use crate::input::{mistakes, read_text};
 use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting};
+use partitura_engine::wire::ConfigDefinition;
 use partitura_lesson::Scenario;
 use std::path::Path;
 
@@ -75,7 +76,8 @@ pub(super) fn read(
         let (name, value) = change
             .split_once('=')
             .ok_or_else(|| bad("write it as NAME=VALUE".to_owned()))?;
-        let setting = ScopedSetting::named(name.trim()).map_err(bad)?.setting;
+        let unknown = |message| bad(how_to_set_default(name.trim()).unwrap_or(message));
+        let setting = ScopedSetting::named(name.trim()).map_err(unknown)?.setting;
         setting.canonical(value).map_err(bad)?;
         if let Some(instead) = instead_of(setting).filter(|_| !creates_topics) {
             return Err(bad(format!(
@@ -100,6 +102,15 @@ fn instead_of(setting: &Setting) -> Option<&'static str> {
     }
 }
 
+/// How to change a config of brokers that is the default for topics, such as `log.retention.ms`.
+fn how_to_set_default(name: &str) -> Option<String> {
+    let of_topic = ConfigDefinition::from_synonym(name)?.name;
+    Some(format!(
+        "this cannot be set at the start. Give {of_topic} to the topic, or set {name} on the running brokers with \
+         kafka-configs --entity-type brokers --entity-default"
+    ))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -115,5 +126,13 @@ mod tests {
             "log.retention.check.interval.ms=100"
         ]));
         assert!(is_taken(&["partitions=6", "created.by=scenario"]));
+    }
+
+    #[test]
+    fn a_default_for_topics_is_refused_with_two_ways_that_work() {
+        let Err(Failure::BadInput(message)) = read(None, None, &["log.retention.ms=5000".to_owned()]) else {
+            panic!("it is taken");
+        };
+        assert!(message.contains("Give retention.ms to the topic") && message.contains("kafka-configs"));
     }
 }
