@@ -274,7 +274,7 @@ fn topics_and_groups_beyond_the_limits_are_not_drawn() {
 /// Each topic that is drawn, with its groups.
 fn drawn(world: &World) -> Vec<String> {
     let line = |topic: Focus| {
-        let groups: Vec<_> = topic.view().groups.iter().map(|group| group.id.to_string()).collect();
+        let groups: Vec<_> = topic.view().groups.iter().map(|group| group.id.clone()).collect();
         assert_eq!(groups[0], topic.group().name());
         format!("{}: {}", topic.topic().name, groups.join(", "))
     };
