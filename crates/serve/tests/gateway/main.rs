@@ -4,6 +4,7 @@ mod admin;
 mod client;
 mod fetch_sessions;
 mod fuzz;
+mod reading;
 mod records;
 mod samples;
 mod verdict;

@@ -16,6 +16,11 @@ macro_rules! with {
 }
 pub(crate) use with;
 
+/// To the topic `t`, in the bytes of the consumer protocol.
+pub(crate) const SUBSCRIPTION: &[u8] = b"\0\0\0\0\0\x01\0\x01t\xff\xff\xff\xff";
+/// Of its partition 0.
+pub(crate) const ASSIGNMENT: &[u8] = b"\0\0\0\0\0\x01\0\x01t\0\0\0\x01\0\0\0\0\xff\xff\xff\xff";
+
 /// What a client has learned from earlier responses.
 #[derive(Default)]
 pub(crate) struct Known {
@@ -35,8 +40,6 @@ fn or_empty<Q: Request + Default>(request: &Q, version: i16) -> Vec<u8> {
 pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
     let (g, x, member, generation) = (StrBytes::from("g"), StrBytes::from("x"), known.member.clone(), known.generation);
     let ((id, epoch), new) = (known.producer, m::TopicName(StrBytes::from("u")));
-    let subscription = bytes::Bytes::from_static(b"\0\0\0\0\0\x01\0\x01t\xff\xff\xff\xff");
-    let assignment = bytes::Bytes::from_static(b"\0\0\0\0\0\x01\0\x01t\0\0\0\x01\0\0\0\0\xff\xff\xff\xff");
     let (name, value) = (StrBytes::from("retention.ms"), Some(StrBytes::from("5000")));
     match key {
         ApiKey::Produce if v % 2 == 0 => {
@@ -52,8 +55,8 @@ pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
         ApiKey::OffsetFetch => or_empty(&with!(m::OffsetFetchRequest { groups: [with!(m::offset_fetch_request::OffsetFetchRequestGroup { group_id: g, topics: None })] }), v),
         ApiKey::FindCoordinator if v < 4 => or_empty(&with!(m::FindCoordinatorRequest { key: g }), v),
         ApiKey::FindCoordinator => or_empty(&with!(m::FindCoordinatorRequest { key_type: 1, coordinator_keys: [x] }), v),
-        ApiKey::JoinGroup => or_empty(&with!(m::JoinGroupRequest { group_id: g, member_id: member, session_timeout_ms: 6_000, rebalance_timeout_ms: 100, protocol_type: "consumer", protocols: [with!(m::join_group_request::JoinGroupRequestProtocol { name: "range", metadata: subscription })] }), v),
-        ApiKey::SyncGroup => or_empty(&with!(m::SyncGroupRequest { group_id: g, member_id: member.clone(), generation_id: generation, assignments: [with!(m::sync_group_request::SyncGroupRequestAssignment { member_id: member, assignment: assignment })] }), v),
+        ApiKey::JoinGroup => or_empty(&with!(m::JoinGroupRequest { group_id: g, member_id: member, session_timeout_ms: 6_000, rebalance_timeout_ms: 100, protocol_type: "consumer", protocols: [with!(m::join_group_request::JoinGroupRequestProtocol { name: "range", metadata: SUBSCRIPTION })] }), v),
+        ApiKey::SyncGroup => or_empty(&with!(m::SyncGroupRequest { group_id: g, member_id: member.clone(), generation_id: generation, assignments: [with!(m::sync_group_request::SyncGroupRequestAssignment { member_id: member, assignment: ASSIGNMENT })] }), v),
         ApiKey::Heartbeat => or_empty(&with!(m::HeartbeatRequest { group_id: g, member_id: member, generation_id: generation }), v),
         ApiKey::LeaveGroup if v < 3 => or_empty(&with!(m::LeaveGroupRequest { group_id: g, member_id: member }), v),
         ApiKey::LeaveGroup => or_empty(&with!(m::LeaveGroupRequest { group_id: g, members: [with!(m::leave_group_request::MemberIdentity { member_id: member })] }), v),
