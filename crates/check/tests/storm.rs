@@ -283,6 +283,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-lock-from-an-earlier-epoch.toml"),
         // A broker got a new partition and stopped in one step, and the checker did not know its topic: a false alarm.
         include_str!("storms/a-new-partition-on-a-broker-that-stops.toml"),
+        // Retention hid where a follower diverged, and it led before it had moved its log start offset. Kafka does so, too.
+        include_str!("storms/a-leader-with-a-batch-that-retention-hid.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

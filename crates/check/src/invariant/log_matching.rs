@@ -3,6 +3,7 @@
 use crate::history::partition::is_same;
 use crate::{Broken, Invariant, Moment, PartitionHistory};
 use partitura_engine::base::{BrokerId, Offset, PartitionId};
+use partitura_engine::log::LogEntry;
 use partitura_engine::server::broker::Replica;
 use std::collections::BTreeMap;
 
@@ -66,9 +67,16 @@ fn mismatch(history: &PartitionHistory, replica: &Replica, from: Offset) -> Opti
         if entry.end_offset() > below {
             break;
         }
+        // A replica may lead before a fetch has told it its leader's log start offset. Two batches
+        // of one epoch never differ.
+        let is_left_over = |committed: &LogEntry| {
+            entry.base_offset < history.deleted_before() && entry.leader_epoch != committed.leader_epoch
+        };
         let same = history
             .committed_at(entry.base_offset)
-            .map_or(history.unseen().is_some(), |committed| is_same(committed, entry));
+            .map_or(history.unseen().is_some(), |committed| {
+                is_same(committed, entry) || is_left_over(committed)
+            });
         if !same {
             return Some(at);
         }
