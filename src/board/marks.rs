@@ -4,7 +4,7 @@ use super::card::{ANCHOR, PartCard};
 use super::{BoardState, close_card};
 use crate::context::{Pace, use_run};
 use partitura_run::board::{Offer, PartId};
-use partitura_scene::brokers::geometry::Rect;
+use partitura_scene::views::brokers::geometry::Rect;
 use yew::prelude::*;
 use yewdux::use_store_value;
 

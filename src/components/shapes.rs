@@ -1,8 +1,8 @@
 //! The shapes of the view *Flow* as SVG.
 
 use crate::components::svg::px;
-use partitura_scene::brokers::label::Align;
-use partitura_scene::flow::{Ink, Outline, Paint, Shape};
+use partitura_scene::views::brokers::label::Align;
+use partitura_scene::views::flow::{Ink, Outline, Paint, Shape};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! Plain shapes in SVG.
 
-use partitura_scene::brokers::geometry::{Point, Rect};
-use partitura_scene::brokers::label::{Align, Label};
+use partitura_scene::views::brokers::geometry::{Point, Rect};
+use partitura_scene::views::brokers::label::{Align, Label};
 use std::fmt::Write;
 use yew::{AttrValue, Classes, Html, classes, html};
 

@@ -7,10 +7,10 @@ use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_library::handbook::HandbookAddress;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
-use partitura_scene::brokers::Target;
-use partitura_scene::log::scene::OpenedCopy;
 use partitura_scene::menu::Submenu;
 use partitura_scene::menu::parts::SystemPart;
+use partitura_scene::views::brokers::Target;
+use partitura_scene::views::log::scene::OpenedCopy;
 
 #[derive(Default)]
 pub struct PageLayout {

@@ -1,12 +1,12 @@
 //! One run at one moment, as all views and panels start from it.
 
-use crate::brokers::captions::captions;
-use crate::brokers::consumers::show_group;
-use crate::brokers::{Captions, Tagged, Target};
 use crate::details::ShownDetails;
-use crate::flow::Ink;
 use crate::lesson::points::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
+use crate::views::brokers::captions::captions;
+use crate::views::brokers::consumers::show_group;
+use crate::views::brokers::{Captions, Tagged, Target};
+use crate::views::flow::Ink;
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;

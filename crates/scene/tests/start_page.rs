@@ -4,11 +4,11 @@
 use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, SUBJECTS, Scenario};
 use partitura_run::Side;
 use partitura_run::link::{Link, MovedLink};
-use partitura_scene::brokers::geometry::Rect;
-use partitura_scene::brokers::label::Align;
-use partitura_scene::flow::{FlowScene, Ink, Motion, Outline, Paint, Shape};
 use partitura_scene::lesson::live;
 use partitura_scene::shown::ShownRun;
+use partitura_scene::views::brokers::geometry::Rect;
+use partitura_scene::views::brokers::label::Align;
+use partitura_scene::views::flow::{FlowScene, Ink, Motion, Outline, Paint, Shape};
 use std::fmt::Write as _;
 use std::fs;
 use std::rc::Rc;

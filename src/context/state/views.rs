@@ -6,8 +6,8 @@ use partitura_engine::base::BrokerId;
 use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
-use partitura_scene::brokers::Target;
 use partitura_scene::destination::Destination;
+use partitura_scene::views::brokers::Target;
 
 impl RunContext {
     /// Opens a view, or a thing in it: `open_view(ViewId::Groups)`, `open_view(Destination::PartitionLog(3))`.

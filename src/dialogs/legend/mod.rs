@@ -4,7 +4,7 @@ use crate::components::dialog::Dialog;
 use crate::components::shapes::Shapes;
 use crate::components::svg::px;
 use crate::context::RunContext;
-use partitura_scene::flow::{LEGEND_SAMPLE, legend};
+use partitura_scene::views::flow::{LEGEND_SAMPLE, legend};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::Element;

@@ -11,7 +11,7 @@ use crate::context::{MenuOf, Pace, RunContext, use_run};
 use crate::panel::events::show_causes_by_id;
 use flights::FlightHandle;
 use partitura_run::Side;
-use partitura_scene::brokers::{Captions, Counts};
+use partitura_scene::views::brokers::{Captions, Counts};
 use picture::BrokersPicture;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -3,8 +3,8 @@
 use super::failover::gliding;
 use crate::components::shapes::Shapes;
 use crate::components::svg::text;
-use partitura_scene::brokers::geometry::Point;
-use partitura_scene::brokers::rolling::RollingLayout;
+use partitura_scene::views::brokers::geometry::Point;
+use partitura_scene::views::brokers::rolling::RollingLayout;
 use yew::prelude::*;
 
 /// A handle and an open jaw, in a circle with a radius of 8.

@@ -1,7 +1,7 @@
 //! The blocks that stand for records. They move by the rules in `disks.css`.
 
 use crate::components::svg::px;
-use partitura_scene::disks::{BlockState, RecordBlock};
+use partitura_scene::views::disks::{BlockState, RecordBlock};
 use yew::prelude::*;
 
 /// With `is_live`, a new block travels from the place that its records came from.

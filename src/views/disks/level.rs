@@ -2,8 +2,8 @@
 
 use super::machine::colour;
 use crate::components::svg::{path, px, rect};
-use partitura_scene::brokers::geometry::Rect;
-use partitura_scene::disks::{DiskLevel, Stratum};
+use partitura_scene::views::brokers::geometry::Rect;
+use partitura_scene::views::disks::{DiskLevel, Stratum};
 use yew::prelude::*;
 
 /// With `is_alone` it stands for the records. Otherwise it is pale, and their blocks are in front of it.

@@ -1,7 +1,7 @@
 //! The steps from a key to its partition, below the picture.
 
 use crate::components::svg::path;
-use partitura_scene::flow::{HashBox, HashChain};
+use partitura_scene::views::flow::{HashBox, HashChain};
 use std::fmt::Write;
 use yew::prelude::*;
 

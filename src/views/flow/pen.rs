@@ -1,8 +1,8 @@
 //! The shapes of a scene on a canvas.
 
 use crate::browser::{clear, context_of, theme_values};
-use partitura_scene::brokers::label::Align;
-use partitura_scene::flow::{Dot, Ink, Outline, Paint, Shape};
+use partitura_scene::views::brokers::label::Align;
+use partitura_scene::views::flow::{Dot, Ink, Outline, Paint, Shape};
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsValue;

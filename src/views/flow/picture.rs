@@ -6,7 +6,7 @@ use super::travellers::Travellers;
 use crate::components::button::button;
 use crate::components::trouble_badge::trouble_badge;
 use crate::views::mark_area::mark_areas;
-use partitura_scene::flow::{ColumnHead, FlowModel, FlowScene, FlowTarget, FlowThing, describe};
+use partitura_scene::views::flow::{ColumnHead, FlowModel, FlowScene, FlowTarget, FlowThing, describe};
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! What can be clicked in a picture, or chosen with the keyboard, and its tooltip.
 
 use crate::components::svg::px;
-use partitura_scene::brokers::focus::FocusStep;
-use partitura_scene::brokers::geometry::Rect;
-use partitura_scene::flow::{FlowTarget, FlowThing, next_thing};
+use partitura_scene::views::brokers::focus::FocusStep;
+use partitura_scene::views::brokers::geometry::Rect;
+use partitura_scene::views::flow::{FlowTarget, FlowThing, next_thing};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, SvgElement};

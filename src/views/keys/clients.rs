@@ -4,7 +4,7 @@ use super::explorer::{Explorer, ExplorerMsg};
 use crate::components::icon::{Icon, sign};
 use partitura_keys::consumer_groups::{self, by_assignor};
 use partitura_keys::{OneTopic, about_sometimes, by_language, one_topic};
-use partitura_scene::keys::clients::{self, ClientRow, PlaceRow};
+use partitura_scene::views::keys::clients::{self, ClientRow, PlaceRow};
 use web_sys::HtmlInputElement;
 use yew::{Context, Html, InputEvent, TargetCast, html};
 

@@ -4,11 +4,11 @@ use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
 use partitura_engine::sim::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
 use partitura_run::intent::Intent;
-use partitura_scene::keys::change::{PartitionCountChange, change};
-use partitura_scene::keys::figures::{LoadFigures, figures};
-use partitura_scene::keys::run_load::RunLoad;
-use partitura_scene::keys::{MOST_PARTITIONS, use_own};
 use partitura_scene::palette::KeyMark;
+use partitura_scene::views::keys::change::{PartitionCountChange, change};
+use partitura_scene::views::keys::figures::{LoadFigures, figures};
+use partitura_scene::views::keys::run_load::RunLoad;
+use partitura_scene::views::keys::{MOST_PARTITIONS, use_own};
 use std::rc::Rc;
 use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
 
@@ -128,7 +128,7 @@ impl Explorer {
         };
         let keys = self.keys(props);
         let (figures, change) = (figures(keys, n, &tile), change(keys, n, m, &tile));
-        self.apart = partitura_scene::keys::clients::apart(keys, n);
+        self.apart = partitura_scene::views::keys::clients::apart(keys, n);
         (self.figures, self.change) = (Rc::new(figures), Rc::new(change));
     }
 

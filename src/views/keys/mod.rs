@@ -15,7 +15,7 @@ use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
 use partitura_run::{Plan, Run, Side};
-use partitura_scene::keys::run_load::{MadeFor, RunLoad};
+use partitura_scene::views::keys::run_load::{MadeFor, RunLoad};
 use std::rc::Rc;
 use yew::prelude::*;
 

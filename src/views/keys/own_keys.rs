@@ -8,7 +8,7 @@ use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::icon::{Icon, sign};
 use partitura_keys::{Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
 use partitura_run::format::{counted, grouped, shortened};
-use partitura_scene::keys::use_own;
+use partitura_scene::views::keys::use_own;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{Context, Html, InputEvent, TargetCast, html};

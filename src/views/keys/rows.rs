@@ -9,11 +9,11 @@ use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_run::format::{counted, grouped};
-use partitura_scene::keys::MOST_PARTITIONS;
-use partitura_scene::keys::change::{self, MoveRow};
-use partitura_scene::keys::figures::{Heat, LoadFigures, PartitionLoad, TopKey};
-use partitura_scene::keys::words::both_ends;
 use partitura_scene::palette::KeyMark;
+use partitura_scene::views::keys::MOST_PARTITIONS;
+use partitura_scene::views::keys::change::{self, MoveRow};
+use partitura_scene::views::keys::figures::{Heat, LoadFigures, PartitionLoad, TopKey};
+use partitura_scene::views::keys::words::both_ends;
 use web_sys::{Event, HtmlInputElement};
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 

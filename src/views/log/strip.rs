@@ -8,11 +8,11 @@ use crate::components::trouble_badge::trouble_badge;
 use crate::views::mark_area::mark_area;
 use partitura_engine::base::Offset;
 use partitura_run::format::grouped;
-use partitura_scene::log::files::HEADS;
-use partitura_scene::log::lifetimes::{Beyond, Lifetime};
-use partitura_scene::log::readers::{Reader, ReaderCount};
-use partitura_scene::log::scene::{CopyPlace, LogCopy, OpenedCopy, Topic};
-use partitura_scene::log::strip::{COLUMNS, ColumnContent, StripColumn};
+use partitura_scene::views::log::files::HEADS;
+use partitura_scene::views::log::lifetimes::{Beyond, Lifetime};
+use partitura_scene::views::log::readers::{Reader, ReaderCount};
+use partitura_scene::views::log::scene::{CopyPlace, LogCopy, OpenedCopy, Topic};
+use partitura_scene::views::log::strip::{COLUMNS, ColumnContent, StripColumn};
 use std::ops::Range;
 use yew::{Callback, Html, classes, html};
 

@@ -9,7 +9,7 @@ use partitura_run::intent::Intent;
 use partitura_run::why::node;
 use partitura_scene::palette::KeyMark;
 use partitura_scene::palette::RecordMark;
-use partitura_scene::queue::hand::{HANDS, Hand};
+use partitura_scene::views::queue::hand::{HANDS, Hand};
 use yew::{Callback, Html, classes, html};
 
 /// A band with a title, a one-sentence explanation and its content.

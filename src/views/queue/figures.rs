@@ -3,7 +3,7 @@
 use crate::components::band::Band;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::figure::{Figure, FigureForm};
-use partitura_scene::queue::figures::{QueueFigure, QueueFigureRow};
+use partitura_scene::views::queue::figures::{QueueFigure, QueueFigureRow};
 use std::iter::once;
 use yew::{Html, html};
 

@@ -12,7 +12,7 @@ use crate::context::{Pace, use_run};
 use figures::figures;
 use partitura_run::On;
 use partitura_run::intent::Intent;
-use partitura_scene::queue::scene::QueueScene;
+use partitura_scene::views::queue::scene::QueueScene;
 use share::shares;
 use topic::topic;
 use work::work;

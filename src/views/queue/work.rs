@@ -4,7 +4,7 @@ use super::band::{band, cell, hands, lane, times, without};
 use crate::components::figure::Figure;
 use partitura_run::format::{grouped, seconds};
 use partitura_run::intent::Intent;
-use partitura_scene::queue::work::{Held, Queued, WorkBand};
+use partitura_scene::views::queue::work::{Held, Queued, WorkBand};
 use yew::{Callback, Html, html};
 
 pub(super) fn work(queue: Option<&WorkBand>, on: &Callback<Intent>) -> Html {

@@ -10,8 +10,8 @@ use partitura_engine::sim::Command;
 use partitura_run::RecordName;
 use partitura_run::format::moment;
 use partitura_run::intent::Intent;
-use partitura_scene::retries::followed::{Followed, RecordEvent, RecordPlace};
-use partitura_scene::retries::scene::RetriesScene;
+use partitura_scene::views::retries::followed::{Followed, RecordEvent, RecordPlace};
+use partitura_scene::views::retries::scene::RetriesScene;
 use yew::{Callback, Html, html};
 
 pub(super) fn followed(scene: &RetriesScene, on: &Callback<Msg>) -> Html {

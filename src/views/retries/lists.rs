@@ -11,9 +11,9 @@ use partitura_run::format::{counted, grouped, moment};
 use partitura_run::intent::Intent;
 use partitura_scene::palette::RecordMark;
 use partitura_scene::panel::result::Trial;
-use partitura_scene::retries::cost::Cost;
-use partitura_scene::retries::scene::RetriesScene;
-use partitura_scene::retries::standing::{LetterRow, SkippedRow, StandRow};
+use partitura_scene::views::retries::cost::Cost;
+use partitura_scene::views::retries::scene::RetriesScene;
+use partitura_scene::views::retries::standing::{LetterRow, SkippedRow, StandRow};
 use yew::{Callback, Html, html};
 
 /// A record at the start of a row, which can be followed.

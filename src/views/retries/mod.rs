@@ -17,8 +17,8 @@ use partitura_run::intent::Intent;
 use partitura_run::{RecordName, Side};
 use partitura_scene::palette::RecordMark;
 use partitura_scene::panel::result::Trial;
-use partitura_scene::retries::followed;
-use partitura_scene::retries::scene::RetriesScene;
+use partitura_scene::views::retries::followed;
+use partitura_scene::views::retries::scene::RetriesScene;
 use switches::{head, invitation};
 use yew::{Callback, Html, Properties, component, html};
 

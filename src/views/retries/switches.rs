@@ -4,7 +4,7 @@ use super::Msg;
 use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, sign};
 use partitura_run::intent::Intent;
-use partitura_scene::retries::switches::{POLICIES, Switches};
+use partitura_scene::views::retries::switches::{POLICIES, Switches};
 use yew::{Callback, Html, html};
 
 pub(super) fn head(switches: &Switches, is_one: bool, on: &Callback<Msg>) -> Html {

@@ -1,10 +1,10 @@
 //! The column of the lamps, and their wires.
 
 use super::Lamp;
-use crate::brokers::geometry::{Point, Rect};
-use crate::brokers::label::{Label, LabelTone};
-use crate::flow::shape::{PathData, words_at};
-use crate::flow::{Ink, Shape};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::brokers::label::{Label, LabelTone};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{Ink, Shape};
 use partitura_engine::base::EventId;
 use std::f64::consts::PI;
 use std::rc::Rc;

@@ -1,13 +1,13 @@
 //! The lamps say what the monitoring does, and fit beside both views.
 
 use super::*;
-use crate::brokers::Captions;
-use crate::brokers::geometry::Rect;
-use crate::brokers::label::Label;
-use crate::brokers::layout::Layout;
-use crate::disks::{DisksScene, Stratum};
-use crate::flow::tests::{SIZES, go_to, open, open_step};
 use crate::shown::ShownRun;
+use crate::views::brokers::Captions;
+use crate::views::brokers::geometry::Rect;
+use crate::views::brokers::label::Label;
+use crate::views::brokers::layout::Layout;
+use crate::views::disks::{DisksScene, Stratum};
+use crate::views::flow::tests::{SIZES, go_to, open, open_step};
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::Metric;
 use partitura_run::Side;

@@ -1,7 +1,7 @@
 //! The line in the middle of a band.
 
-use crate::brokers::geometry::Point;
-use crate::flow::shape::{PathData, between, on_curve};
+use crate::views::brokers::geometry::Point;
+use crate::views::flow::shape::{PathData, between, on_curve};
 
 /// One piece of the line in the middle of a band.
 #[derive(Debug, Clone, Copy, PartialEq)]

@@ -2,10 +2,10 @@
 
 use super::course::Course;
 use super::sheet::Sheet;
-use crate::brokers::geometry::Point;
-use crate::flow::shape::PathData;
-use crate::flow::{Dot, Ink, Shape};
 use crate::palette::Colour;
+use crate::views::brokers::geometry::Point;
+use crate::views::flow::shape::PathData;
+use crate::views::flow::{Dot, Ink, Shape};
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::RecordId;
 

@@ -2,11 +2,11 @@
 
 use super::Drawing;
 use super::sheet::Sheet;
-use crate::brokers::geometry::Rect;
-use crate::brokers::{Tagged, Target};
-use crate::flow::{Ink, Shape, TagPlaces};
 use crate::lesson::marks::MarkPlace;
 use crate::shown::ShownRun;
+use crate::views::brokers::geometry::Rect;
+use crate::views::brokers::{Tagged, Target};
+use crate::views::flow::{Ink, Shape, TagPlaces};
 
 impl Drawing {
     /// The places of the things that a step marks, as far as the page needs them now.

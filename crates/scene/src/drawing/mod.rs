@@ -16,10 +16,10 @@ pub(crate) mod tests;
 
 pub use pictures::{PICTURES, Picture};
 
-use crate::brokers::geometry::Rect;
-use crate::flow::{Animated, Dot, FlowThing, Layer, Motion, Shape, Sprites, Tile};
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::{Animated, Dot, FlowThing, Layer, Motion, Shape, Sprites, Tile};
 use edge::Stream;
 use partitura_engine::base::Micros;
 use partitura_run::board::PartId;

@@ -1,7 +1,7 @@
 //! The table of the pictures.
 
 use super::sheet::Sheet;
-use crate::{controllers, join, other_brokers, outbox, regions, schemas, security, system, windows};
+use crate::views::{controllers, join, other_brokers, outbox, regions, schemas, security, system, windows};
 use partitura_engine::sim::World;
 use partitura_run::view_id::ViewId;
 

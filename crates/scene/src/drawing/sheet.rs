@@ -1,12 +1,12 @@
 //! A drawing while it is made: what it is drawn from, and how a picture adds to it.
 
 use super::{Drawing, DrawingRequest};
-use crate::brokers::geometry::{Point, Rect};
-use crate::flow::Shape;
-use crate::flow::shape::words_at;
-use crate::flow::{FlowTarget, FlowThing, Ink, Layer, Motion, Mover, Tile, virtual_per_wall};
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::Shape;
+use crate::views::flow::shape::words_at;
+use crate::views::flow::{FlowTarget, FlowThing, Ink, Layer, Motion, Mover, Tile, virtual_per_wall};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::account::traffic::RecordId;

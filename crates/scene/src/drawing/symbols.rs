@@ -1,8 +1,8 @@
 //! The shapes that say what a part is, and how it is doing. They are the same in all pictures.
 
-use crate::brokers::geometry::{Point, Rect};
-use crate::flow::shape::{PathData, around};
-use crate::flow::{Ink, Shape};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around};
+use crate::views::flow::{Ink, Shape};
 use partitura_run::trouble::Severity;
 
 /// The box of a part. One that is down is dashed, and has a cross on its corner.

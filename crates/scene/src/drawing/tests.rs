@@ -1,8 +1,8 @@
 //! Each step that shows a drawing, at each size: no two texts overlap, and all that the step marks is in view.
 
 use super::*;
-use crate::flow::Ink;
-use crate::flow::tests::{SIZES, go_to, open_step};
+use crate::views::flow::Ink;
+use crate::views::flow::tests::{SIZES, go_to, open_step};
 use partitura_lesson::{BUILT_IN, Scenario};
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! The small picture on the start page: the pile of a hot key grows, the key is salted, and the pile drains.
 
-use crate::flow::{FlowModel, FlowRequest};
 use crate::shown::ShownRun;
+use crate::views::flow::{FlowModel, FlowRequest};
 use partitura_engine::base::Micros;
 use partitura_lesson::{Scenario, Speed, Step};
 use partitura_run::playback::Playback;

@@ -5,10 +5,10 @@
 //! A broker has its place among the brokers in it, and not its id.
 
 use super::points::Pointed;
-use crate::brokers::geometry::Rect;
-use crate::brokers::{Tagged, Target};
-use crate::flow::Tile;
 use crate::palette::Palette;
+use crate::views::brokers::geometry::Rect;
+use crate::views::brokers::{Tagged, Target};
+use crate::views::flow::Tile;
 use partitura_run::account::traffic::RecordId;
 
 /// A thing that a step can mark: its name, and its place in the picture in CSS pixels.

@@ -1,7 +1,7 @@
 //! Finds on the page what a step points at.
 
 use super::marks::StepMark;
-use crate::brokers::{Tagged, Target};
+use crate::views::brokers::{Tagged, Target};
 use partitura_engine::base::{BrokerId, Dictionary, KeyId};
 use partitura_engine::observe::ClusterView;
 use partitura_lesson::{self as lesson, Pointer, Step};

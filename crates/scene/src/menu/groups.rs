@@ -1,10 +1,10 @@
 //! Menus of consumers and groups: process faults, calls by the application, and administrative commands.
 
 use super::{Entry, Menu, MenuAction, Submenu, act, entry};
-use crate::brokers::Target;
-use crate::brokers::consumer_box::number;
-use crate::brokers::label::{brief, grouped};
 use crate::process::ProcessStatus;
+use crate::views::brokers::Target;
+use crate::views::brokers::consumer_box::number;
+use crate::views::brokers::label::{brief, grouped};
 use partitura_engine::base::NodeId;
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, PartitionView};

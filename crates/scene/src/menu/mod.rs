@@ -6,9 +6,9 @@ mod groups;
 pub mod more;
 pub mod parts;
 
-use crate::brokers::Target;
 use crate::destination::Destination;
 use crate::process::ProcessStatus;
+use crate::views::brokers::Target;
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};

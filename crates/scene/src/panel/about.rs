@@ -1,6 +1,6 @@
 //! Finds the events that concern an element of the picture.
 
-use crate::brokers::Target;
+use crate::views::brokers::Target;
 use partitura_engine::base::{BrokerIds, NodeId, TopicId};
 use partitura_engine::trace::{CommandFact, Event, Fact};
 use partitura_engine::wire::Api;

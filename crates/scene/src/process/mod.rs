@@ -2,7 +2,7 @@
 
 pub mod history;
 
-use crate::brokers::label::LabelTone;
+use crate::views::brokers::label::LabelTone;
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};

@@ -1,5 +1,5 @@
 use super::*;
-use crate::brokers::sample;
+use crate::views::brokers::sample;
 use partitura_engine::base::NodeSet;
 use partitura_engine::sim::CutView;
 

@@ -2,7 +2,7 @@
 
 use super::layout::{self, Curves};
 use crate::panel::events::said;
-use crate::retries;
+use crate::views::retries;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::MarkKind;
 use partitura_lesson::Symptom;

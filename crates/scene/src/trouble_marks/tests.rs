@@ -3,8 +3,8 @@
 mod intended;
 mod looks;
 
-use crate::flow::{Layer, Shape};
 use crate::shown::ShownRun;
+use crate::views::flow::{Layer, Shape};
 use looks::{Moment, VIEWS};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::parse_action;
@@ -176,7 +176,10 @@ fn without_brokers_the_records_stay_and_the_consumers_wait() {
     let (before, moment) = (moment(&before), moment(&playback));
     let (queue, groups) = (moment.queue().topic, moment.groups());
     assert_eq!((queue.kept, before.queue().topic.kept), (170, 170));
-    assert_eq!(queue.rows[1].cells.iter().flatten().count(), crate::queue::topic::CELLS);
+    assert_eq!(
+        queue.rows[1].cells.iter().flatten().count(),
+        crate::views::queue::topic::CELLS
+    );
     assert_eq!(queue.marks.title.unwrap().label, "611 wait in producers");
     assert_eq!(groups.mark.unwrap().label, "611 wait in producers");
     assert_eq!(groups.figures[0].note, "no coordinator");

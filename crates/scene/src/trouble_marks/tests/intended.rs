@@ -3,10 +3,10 @@
 use super::looks::{Moment, VIEWS};
 use crate::drawing::PICTURES;
 use crate::drawing::tests::drawing;
-use crate::flow::tests::{WIDE, go_to, open_step};
-use crate::flow::{Ink, Shape};
 use crate::shown::ShownRun;
 use crate::timeline::scene::TimelineScene;
+use crate::views::flow::tests::{WIDE, go_to, open_step};
+use crate::views::flow::{Ink, Shape};
 use partitura_engine::trace::MarkKind;
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::headline::HeadlineTone;

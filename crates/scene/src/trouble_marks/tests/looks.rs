@@ -1,20 +1,20 @@
 //! How each view looks: the worst mark or tone in its scene. Counts of what has happened in the past are left out.
 
-use crate::brokers::Captions;
-use crate::brokers::label::LabelTone;
-use crate::brokers::layout::Layout;
-use crate::clients::ClientsScene;
-use crate::disks::DisksScene;
 use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
-use crate::flow::{FlowModel, FlowRequest, FlowScene, Ink, Motion, Shape};
-use crate::groups::GroupsScene;
-use crate::groups::chart::Chart;
-use crate::log::scene::LogScene;
-use crate::queue::QueueScene;
-use crate::retries::scene::RetriesScene;
 use crate::shown::ShownRun;
 use crate::trouble_marks::{TopicMarks, TroubleMark};
+use crate::views::brokers::Captions;
+use crate::views::brokers::label::LabelTone;
+use crate::views::brokers::layout::Layout;
+use crate::views::clients::ClientsScene;
+use crate::views::disks::DisksScene;
+use crate::views::flow::{FlowModel, FlowRequest, FlowScene, Ink, Motion, Shape};
+use crate::views::groups::GroupsScene;
+use crate::views::groups::chart::Chart;
+use crate::views::log::scene::LogScene;
+use crate::views::queue::QueueScene;
+use crate::views::retries::scene::RetriesScene;
 use partitura_run::Run;
 use partitura_run::Side;
 use partitura_run::playback::Playback;

@@ -1,0 +1,249 @@
+//! Explains in two lines how the partitioner found the partition of the last record.
+
+use crate::views::brokers::captions::signed;
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::{Dictionary, KeyId, NodeId};
+use partitura_engine::client::producer::key_hash::{Algorithm, KeyHash, Sign};
+use partitura_engine::client::producer::keyless::Keyless;
+use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_engine::observe::{ClusterView, LastSentView};
+use partitura_engine::sim::Focus;
+use partitura_run::format::{grouped, shortened};
+
+/// Longer keys are shortened, in characters.
+const MOST_LETTERS: usize = 24;
+
+/// The lines for the last record of all producers; empty before the first one. If that record has a key,
+/// the key of the subject `about` replaces it.
+#[must_use]
+pub fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
+    let sent = view
+        .producers
+        .iter()
+        .filter_map(|producer| Some((producer.node, producer.last?)));
+    let Some((node, last)) = sent.max_by_key(|(_, last)| last.at_us) else {
+        return Vec::new();
+    };
+    let setup = &world.topic().producer;
+    let class = match node {
+        NodeId::Producer(number) => world.partitioner_of(number),
+        _ => PartitionerClass::default(),
+    };
+    let ignores = class.is_built_in() && setup.partitioner_ignore_keys;
+    let sent = Sent {
+        last,
+        partitions: u32::try_from(view.partitions.len()).unwrap_or(u32::MAX),
+        texts: world.dictionary(),
+    };
+    match last.key.filter(|_| !ignores) {
+        Some(_) => about
+            .and_then(|subject| key_of(subject, view, world.key_rule()))
+            .and_then(|key| sent.as_if(key, &class))
+            .unwrap_or(sent)
+            .with_key(&class),
+        None => sent.without_key(&class, if ignores { IGNORED } else { "no key" }),
+    }
+}
+
+/// The key that a record about that subject was sent with. With a salt or a second part it is not the subject itself,
+/// so it is taken from the newest such record; `None` if none is in sight.
+fn key_of(subject: KeyId, view: &ClusterView, rule: &KeyRule) -> Option<KeyId> {
+    if *rule == KeyRule::Subject {
+        return Some(subject);
+    }
+    let stored = view.replicas.iter().flat_map(|replica| &replica.last);
+    stored
+        .filter(|record| record.subject == subject)
+        .max_by_key(|record| record.sent_us)?
+        .key
+}
+
+const IGNORED: &str = "the key is ignored";
+
+/// The last record sent, with the partition count at that time.
+#[derive(Clone, Copy)]
+struct Sent<'w> {
+    last: LastSentView,
+    partitions: u32,
+    texts: &'w Dictionary,
+}
+
+impl Sent<'_> {
+    /// The same record with another key. `None` if the partition does not follow from the key and
+    /// the partition count alone.
+    fn as_if(self, key: KeyId, class: &PartitionerClass) -> Option<Self> {
+        let partition_of = |key: KeyId| {
+            let part = class.part_of(self.texts.key_text(key));
+            u16::try_from(class.by_key().hash()?.partition(part.as_bytes(), self.partitions)?).ok()
+        };
+        let follows = partition_of(self.last.key?) == Some(self.last.partition);
+        let partition = partition_of(key).filter(|_| follows)?;
+        let last = LastSentView {
+            key: Some(key),
+            partition,
+            ..self.last
+        };
+        Some(Self { last, ..self })
+    }
+
+    fn to(&self) -> String {
+        format!("→ P{}", self.last.partition)
+    }
+
+    fn stays(&self) -> String {
+        format!("→ P{} for this batch", self.last.partition)
+    }
+
+    fn without_key(&self, class: &PartitionerClass, why: &str) -> Vec<String> {
+        let (how, stays) = match class.without_key() {
+            Keyless::StickyByBatchSize => ("sticky partitioner", true),
+            Keyless::StickyByBatch => ("sticky until a batch is full", true),
+            Keyless::StickyBy64KiB => ("sticky until 64 KiB are sent", true),
+            Keyless::InTurn | Keyless::InTurnFromAny => ("round-robin", false),
+            Keyless::StickyByTime => ("random, for up to 10 ms", false),
+            Keyless::Random => ("random for each record", false),
+            Keyless::First => ("always P0", false),
+            Keyless::AsEmptyKey => ("treated as an empty key", false),
+            Keyless::LeastBytes => ("the one with the fewest bytes", false),
+            Keyless::Refused | Keyless::ByApplication => ("the application chooses", false),
+        };
+        let to = if stays { self.stays() } else { self.to() };
+        vec![format!("{why}: {how}"), to]
+    }
+
+    fn with_key(&self, class: &PartitionerClass) -> Vec<String> {
+        let key = self.last.key.map_or("", |key| &**self.texts.key_text(key));
+        let Some(hash) = class.by_key().hash() else {
+            return self.without_key(class, IGNORED);
+        };
+        // There is no computation to show if the application chose the partition, or if the
+        // partition count has changed.
+        let hashed = self.hashed(hash, class.part_of(key), key);
+        hashed.unwrap_or_else(|| vec![format!("\"{}\"", shortened(key, MOST_LETTERS)), self.to()])
+    }
+
+    /// The hash of `part`, the treatment of its sign, and the remainder. `None` if the result is
+    /// not the record's partition.
+    fn hashed(&self, rule: KeyHash, part: &str, key: &str) -> Option<Vec<String>> {
+        let found = rule.partition(part.as_bytes(), self.partitions)?;
+        if found != u32::from(self.last.partition) {
+            return None;
+        }
+        let hash = rule.algorithm.hash(part.as_bytes());
+        let is_negative = hash > i32::MAX as u32;
+        let number = match rule.sign {
+            Sign::Unsigned => grouped(hash.into()),
+            Sign::Dropped | Sign::Absolute => signed(hash.cast_signed()),
+        };
+        let sign = match rule.sign {
+            // `Utils.toPositive` clears the sign bit, which is visible for negative hashes only.
+            Sign::Dropped if is_negative => "& 0x7fffffff = ",
+            Sign::Absolute if is_negative => "without its sign ",
+            _ => "",
+        };
+        let shown = shortened(part, MOST_LETTERS);
+        let of = if part == key { "" } else { " of the key" };
+        // The SHA-1 hash is divided as a whole. Its 49 digits would not help the reader.
+        let (number, divided) = match rule.algorithm {
+            Algorithm::Sha1 => ("160 bits".to_owned(), "the hash".to_owned()),
+            _ => (number, grouped(rule.sign.of(hash).into())),
+        };
+        Some(vec![
+            format!("{}(\"{shown}\"{of}) = {number}", rule.algorithm.name()),
+            format!("{sign}{divided} mod {} = {found} {}", self.partitions, self.to()),
+        ])
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_engine::base::murmur2::partition_for_key;
+    use partitura_engine::client::producer::key_hash::{crc32, fnv1a};
+
+    /// The lines for a key and a partitioner, with ordinary spaces.
+    fn said(class: &str, key: &str, partition: u32) -> Vec<String> {
+        let mut texts = Dictionary::default();
+        let key = texts.key(key);
+        let last = LastSentView {
+            at_us: 0,
+            key,
+            subject: key.unwrap(),
+            partition: partition as u16,
+        };
+        let sent = Sent {
+            last,
+            partitions: 6,
+            texts: &texts,
+        };
+        let lines = sent.with_key(&PartitionerClass::parse(class).unwrap());
+        lines.iter().map(|line| line.replace('\u{202f}', " ")).collect()
+    }
+
+    #[test]
+    fn the_computation_shows_the_sign_bit_that_is_cleared() {
+        let at = |key: &str| partition_for_key(key.as_bytes(), 6);
+        let negative = said("default", "match-4", at("match-4"));
+        assert_eq!(negative[0], "murmur2(\"match-4\") = −1 533 637 136");
+        assert!(
+            negative[1].starts_with("& 0x7fffffff = 613 846 512 mod 6"),
+            "{negative:?}"
+        );
+        assert!(!said("default", "match-7", at("match-7"))[1].starts_with('&'));
+    }
+
+    #[test]
+    fn each_partitioner_shows_its_own_computation() {
+        let crc = said("consistent_random", "match-7", crc32(b"match-7") % 6);
+        assert!(
+            crc[0].starts_with("CRC-32(\"match-7\") = ") && crc[1].contains("mod 6"),
+            "{crc:?}"
+        );
+        let fnv = fnv1a(b"match-7").cast_signed().unsigned_abs() % 6;
+        assert!(said("fnv1a_random", "match-7", fnv)[0].starts_with("FNV-1a("));
+        let mat = partition_for_key(b"mat", 6);
+        assert!(said("prefix:3", "match-7", mat)[0].starts_with("murmur2(\"mat\" of the key) = "));
+        let region = partition_for_key(b"region-2", 6);
+        assert!(said("part:|:1", "ad-1|region-2", region)[0].starts_with("murmur2(\"region-2\" of the key) = "));
+        assert_eq!(said("round-robin", "match-7", 3)[1], "→ P3");
+        assert_eq!(said("uniform-sticky", "match-7", 3)[1], "→ P3 for this batch");
+        assert_eq!(said("kafka-node", "match-7", 0)[0], "the key is ignored: always P0");
+        let unsigned = said("platformatic", "user-2", 4);
+        assert!(
+            unsigned[0].starts_with("murmur2(\"user-2\") = ") && !unsigned[1].starts_with('&'),
+            "{unsigned:?}"
+        );
+        assert_eq!(said("pykafka-hashing", "user-1", 4)[1], "the hash mod 6 = 4 → P4");
+    }
+
+    #[test]
+    fn a_computation_that_gives_another_partition_is_hidden() {
+        let other = (partition_for_key(b"match-7", 6) + 1) % 6;
+        assert_eq!(
+            said("default", "match-7", other),
+            ["\"match-7\"".to_owned(), format!("→ P{other}")]
+        );
+    }
+
+    #[test]
+    fn a_subject_stands_for_its_salted_key() {
+        let mut view = crate::views::brokers::sample::view(1, 1, 0, 1);
+        let keys = crate::views::brokers::sample::keys().1;
+        let (subject, salted) = (keys[18], keys[19]);
+        let salt = KeyRule::Salt {
+            shards: 8,
+            only: Vec::new(),
+        };
+        assert_eq!(key_of(subject, &view, &KeyRule::Subject), Some(subject));
+        assert_eq!(key_of(subject, &view, &salt), None, "its salt is not known");
+        (view.replicas[0].last[0].subject, view.replicas[0].last[0].key) = (subject, Some(salted));
+        assert_eq!(key_of(subject, &view, &salt), Some(salted));
+    }
+
+    #[test]
+    fn a_salted_key_is_hashed_with_its_salt() {
+        let at = partition_for_key(b"ad-1#3", 6);
+        let lines = said("default", "ad-1#3", at);
+        assert!(lines[0].starts_with("murmur2(\"ad-1#3\") = "), "{lines:?}");
+    }
+}

@@ -1,0 +1,275 @@
+//! A rolling restart, laid over the grid. The operator moves along a track above the brokers. Each broker shows its
+//! version, and each copy that is not in sync shows how much it lacks.
+
+mod facts;
+mod signs;
+#[cfg(test)]
+mod tests;
+
+pub use facts::RollingFacts;
+pub use signs::Barrier;
+
+use super::cells::ReplicaCell;
+use super::geometry::{Point, Rect};
+use super::grid::Grid;
+use super::label::{Label, LabelTone};
+use crate::drawing::symbols::tick_sign;
+use crate::views::flow::shape::{PathData, around, words_at};
+use crate::views::flow::{Ink, Shape};
+use partitura_engine::base::BrokerId;
+use partitura_engine::observe::{ClusterView, ReplicaView};
+use partitura_engine::sim::Rolled;
+use std::rc::Rc;
+
+/// The shapes of a rolling restart, in units of the grid.
+#[derive(Debug, Clone, PartialEq)]
+pub struct RollingLayout {
+    /// The track with its barriers, the versions, and the bars of the copies.
+    pub shapes: Rc<[Shape]>,
+    /// What the operator does, and the names of the versions.
+    pub labels: Vec<Label>,
+    /// Where the operator is: one place, or several if it stops all brokers at once. None when it is done.
+    pub operators: Vec<Point>,
+    /// The radius of the operator's sign.
+    pub radius: f64,
+    /// One between each two brokers.
+    pub barriers: Vec<Barrier>,
+    /// For each copy that is not in sync: its partition, its broker, and the bar of the records that it lacks.
+    pub lacks: Vec<(u16, BrokerId, Rect)>,
+    /// The places that the labels of a step keep clear of.
+    pub(super) taken: Vec<Rect>,
+}
+
+/// What the parts are made from.
+struct Track<'a> {
+    facts: &'a RollingFacts,
+    view: &'a ClusterView,
+    grid: &'a Grid,
+    /// The height of its line.
+    y: f64,
+    radius: f64,
+}
+
+impl RollingLayout {
+    /// `None` if the grid has no place for it. `rate` is the records per second of the topic.
+    pub(super) fn new(
+        facts: &RollingFacts,
+        (view, rate): (&ClusterView, u32),
+        grid: &Grid,
+        cells: &[ReplicaCell],
+    ) -> Option<Self> {
+        let (band, first, last) = (grid.rolling?, grid.columns.first()?, grid.columns.last()?);
+        let track = Track {
+            facts,
+            view,
+            grid,
+            y: band.centre().y,
+            radius: (band.h * 0.42).min(first.w * 0.3),
+        };
+        let (operators, barriers) = (track.operators(), track.barriers());
+        let line = |to: f64| PathData::lines(&[(first.x, track.y), (to, track.y)]);
+        let reached = operators.last().map_or(last.right(), |at| at.x.max(first.x));
+        let mut shapes = vec![
+            Ink::Line.stroke(4.0).path(line(last.right())),
+            Ink::Ok.stroke(4.0).path(line(reached)),
+        ];
+        for (barrier, pair) in barriers.iter().zip(grid.columns.windows(2)) {
+            let centre = Point::new(f64::midpoint(pair[0].right(), pair[1].x), track.y);
+            shapes.extend(barrier.shapes(centre, track.radius * 2.2));
+        }
+        let mut labels = Vec::new();
+        let mut taken = vec![around(band.centre(), band.w, 2.0 * track.radius)];
+        for (broker, column) in track.columns() {
+            shapes.extend(track.station(broker, column));
+            shapes.extend(track.version_in_head(broker, column, &mut labels, &mut taken));
+        }
+        track.say_what_it_does(&operators, &mut shapes, &mut labels);
+        let lacks = track.lacks(cells, rate, &mut shapes);
+        Some(Self {
+            shapes: shapes.into(),
+            labels,
+            operators,
+            radius: track.radius,
+            barriers,
+            lacks,
+            taken,
+        })
+    }
+}
+
+impl Track<'_> {
+    fn columns(&self) -> impl Iterator<Item = (BrokerId, Rect)> + Clone {
+        let brokers = self.view.brokers.iter().map(|broker| broker.id);
+        brokers.zip(self.grid.columns.iter().copied())
+    }
+
+    fn is_in_sync(&self, broker: BrokerId) -> bool {
+        let mut copies = self.view.replicas.iter().filter(|copy| copy.broker == broker);
+        copies.all(|copy| copy.in_sync)
+    }
+
+    fn operators(&self) -> Vec<Point> {
+        let (facts, waits_after) = (self.facts, self.facts.waits_after(self.view));
+        let place = |(broker, column): (BrokerId, Rect)| match broker {
+            _ if facts.has_turn(broker) => Some(column.centre().x),
+            _ if waits_after == Some(broker) => Some(column.right() - self.radius * 1.1),
+            BrokerId(1) if facts.brokers.is_empty() => Some(column.x),
+            _ => None,
+        };
+        self.columns()
+            .filter_map(place)
+            .map(|x| Point::new(x, self.y))
+            .collect()
+    }
+
+    fn barriers(&self) -> Vec<Barrier> {
+        let (facts, waits_after) = (self.facts, self.facts.waits_after(self.view));
+        let barrier = |before: BrokerId, next: BrokerId| match facts.of(next) {
+            _ if facts.has_turn(next) && !self.is_in_sync(before) => Barrier::Broken,
+            Rolled::Waiting if waits_after == Some(before) => Barrier::Holding,
+            Rolled::Waiting => Barrier::Closed,
+            _ => Barrier::Open,
+        };
+        let pairs = self.view.brokers.windows(2);
+        pairs.map(|pair| barrier(pair[0].id, pair[1].id)).collect()
+    }
+
+    fn version(&self, broker: BrokerId, centre: Point, radius: f64) -> Vec<Shape> {
+        let times = (self.view.now_us, self.facts.down_us);
+        signs::version(centre, radius, self.facts.of(broker), times)
+    }
+
+    /// Only the head of a close-up has space for a version.
+    fn has_version_in_head(&self, column: Rect) -> bool {
+        self.facts.is_upgrade && self.grid.parts.close_up && !self.grid.parts.heartbeats && column.w >= 170.0
+    }
+
+    /// The place of a broker on the track. A wedge ties the operator to the broker whose turn it is.
+    fn station(&self, broker: BrokerId, column: Rect) -> Vec<Shape> {
+        let (centre, radius) = (Point::new(column.centre().x, self.y), self.radius);
+        if self.facts.has_turn(broker) {
+            let (left, right) = ((column.x + 8.0, column.y), (column.right() - 8.0, column.y));
+            let wedge = PathData::lines(&[(centre.x, centre.y), left, right]);
+            vec![
+                Ink::Text.fill().faded(0.16).path(wedge),
+                Ink::Text.stroke(3.0).path(PathData::lines(&[left, right])),
+            ]
+        } else if self.facts.is_upgrade && !self.has_version_in_head(column) {
+            self.version(broker, centre, radius)
+        } else if self.facts.of(broker) == Rolled::Started && self.is_in_sync(broker) {
+            tick_sign(centre, radius * 0.6).to_vec()
+        } else {
+            vec![Ink::Paper.fill().edged(Ink::Edge, 2.0).circle(centre, radius * 0.35)]
+        }
+    }
+
+    fn version_in_head(
+        &self,
+        broker: BrokerId,
+        column: Rect,
+        labels: &mut Vec<Label>,
+        taken: &mut Vec<Rect>,
+    ) -> Vec<Shape> {
+        let (state, header) = (self.facts.of(broker), self.grid.header);
+        let mut shapes = Vec::new();
+        if self.facts.is_upgrade && state == Rolled::Started {
+            let head = Rect::new(column.x, column.y, column.w, header);
+            shapes.push(signs::new_ink().fill().faded(0.16).rect(head, 10.0));
+            shapes.push(signs::new_ink().stroke(2.0).rect(column, 10.0));
+        }
+        if self.has_version_in_head(column) {
+            let radius = header * 0.38;
+            let centre = Point::new(column.right() - radius - 12.0, column.y + header * 0.52);
+            shapes.extend(self.version(broker, centre, radius));
+            taken.push(around(centre, 2.0 * radius, 2.0 * radius));
+            let word = match state {
+                Rolled::Started => Some("new"),
+                Rolled::Waiting => Some("old"),
+                _ => None,
+            };
+            let label = |word| words_at(centre.x - radius - 6.0, centre.y, 12.0, word).end();
+            labels.extend(word.filter(|_| column.w >= 200.0).map(label));
+        }
+        shapes
+    }
+
+    /// An hourglass while the operator waits, and words beside it if they fit.
+    fn say_what_it_does(&self, operators: &[Point], shapes: &mut Vec<Shape>, labels: &mut Vec<Label>) {
+        let Some((_, column)) = self.columns().next() else {
+            return;
+        };
+        let waits_after = self
+            .facts
+            .waits_after(self.view)
+            .filter(|_| column.w >= 8.0 * self.radius);
+        if let (Some(_), [at]) = (waits_after, operators) {
+            shapes.extend(signs::hourglass(
+                Point::new(at.x - 2.0 * self.radius, at.y),
+                self.radius,
+            ));
+        }
+        let Some((broker, own)) = self.columns().find(|(broker, _)| self.facts.has_turn(*broker)) else {
+            return;
+        };
+        let word = match self.facts.of(broker) {
+            Rolled::Stopping => "stops it",
+            _ if self.facts.is_upgrade => "installs",
+            _ => "restarts",
+        };
+        let label = words_at(own.centre().x + self.radius + 8.0, self.y - 11.0, 12.0, word).tone(LabelTone::Soft);
+        labels.extend(Some(label).filter(|label| label.width() + 2.0 * self.radius + 8.0 <= column.w / 2.0));
+    }
+
+    /// A bar in each copy that is not in sync. A full one is what a partition gets while a broker is away.
+    fn lacks(&self, cells: &[ReplicaCell], rate: u32, shapes: &mut Vec<Shape>) -> Vec<(u16, BrokerId, Rect)> {
+        /// A handover and a start take about this long.
+        const AROUND_S: f64 = 4.0;
+        let replicas = &self.view.replicas;
+        let behind = |copy: &ReplicaView| {
+            let same = replicas.iter().filter(|other| other.partition == copy.partition);
+            same.map(|other| other.log_end)
+                .max()
+                .unwrap_or(0)
+                .saturating_sub(copy.log_end) as f64
+        };
+        let late = || replicas.iter().filter(|copy| !copy.in_sync);
+        let away_s = self.facts.down_us as f64 / 1e6 + AROUND_S;
+        let usual = f64::from(rate) * away_s / self.view.partitions.len().max(1) as f64;
+        let full = late().map(behind).fold(usual.max(1.0), f64::max);
+        let bar = |copy: &ReplicaView| {
+            let is_own = |cell: &&ReplicaCell| (cell.partition, cell.broker) == (copy.partition, copy.broker);
+            let cell = cells.iter().find(is_own).filter(|_| !self.facts.is_done)?;
+            let tiles = cell
+                .tiles
+                .iter()
+                .map(|tile| tile.rect)
+                .chain(cell.empty_slots.iter().copied());
+            let slots = tiles
+                .reduce(|all, tile| all.union(&tile))
+                .filter(|_| self.grid.parts.close_up);
+            let rect = cell.rect;
+            let whole = slots.unwrap_or(Rect::new(rect.x + 3.0, rect.bottom() - 4.0, rect.w - 6.0, 3.0));
+            let width = whole.w * behind(copy) / full;
+            let lack = Rect::new(whole.right() - width, whole.y, width, whole.h);
+            shapes.extend(gap(lack));
+            Some((copy.partition, copy.broker, lack))
+        };
+        late().filter_map(bar).collect()
+    }
+}
+
+/// A hatched hole in a log.
+fn gap(rect: Rect) -> [Shape; 3] {
+    const PITCH: f64 = 9.0;
+    let mut hatching = PathData::default();
+    for place in 1..=(rect.w / PITCH) as u32 {
+        let x = rect.right() - PITCH * f64::from(place);
+        hatching.add_lines(&[(x, rect.bottom()), (x + PITCH, rect.y)]);
+    }
+    let hole = rect.inset(if rect.w > 1.0 { -1.0 } else { 0.0 });
+    [
+        Ink::Paper.fill().rect(hole, 3.0),
+        Ink::Warn.stroke(1.5).faded(0.7).path(hatching),
+        Ink::Warn.stroke(2.0).rect(hole, 3.0),
+    ]
+}

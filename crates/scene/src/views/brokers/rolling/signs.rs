@@ -1,0 +1,97 @@
+//! The shapes of a rolling restart: a version, a barrier, an hourglass.
+
+use crate::drawing::symbols::{cross_sign, ring};
+use crate::palette::Colour;
+use crate::views::brokers::geometry::Point;
+use crate::views::flow::shape::{PathData, around};
+use crate::views::flow::{Ink, Shape};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::Rolled;
+use std::f64::consts::PI;
+
+/// What stands between the turns of two brokers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Barrier {
+    /// The operator has not come to it.
+    Closed,
+    /// The operator waits there.
+    Holding,
+    /// The operator has passed it, and the broker before it is in sync.
+    Open,
+    /// The next broker has its turn, although the one before is not in sync.
+    Broken,
+}
+
+/// The colour of the new version.
+pub(super) fn new_ink() -> Ink {
+    Ink::Key(Colour::from_rank(6))
+}
+
+/// A circle for the old version, and a star for the new one. In between, a ring runs down around an empty star.
+pub(super) fn version(centre: Point, radius: f64, state: Rolled, (now_us, down_us): (Micros, Micros)) -> Vec<Shape> {
+    match state {
+        Rolled::Started => vec![new_ink().fill().path(star(centre, radius * 1.15))],
+        Rolled::Down(until_us) => {
+            let left = until_us.saturating_sub(now_us) as f64 / down_us.max(1) as f64;
+            let mut shapes = ring(centre, radius * 0.9, left, new_ink()).to_vec();
+            shapes.push(new_ink().stroke(1.2).path(star(centre, radius * 0.55)));
+            shapes
+        }
+        Rolled::Waiting | Rolled::Stopping => vec![Ink::Edge.fill().circle(centre, radius * 0.75)],
+        Rolled::Removed => Vec::new(),
+    }
+}
+
+fn star(centre: Point, radius: f64) -> PathData {
+    let corner = |place: u8| {
+        let (angle, reach) = (
+            f64::from(place) * PI / 5.0,
+            [radius, radius * 0.48][usize::from(place % 2)],
+        );
+        (centre.x + reach * angle.sin(), centre.y - reach * angle.cos())
+    };
+    let mut path = PathData::lines(&Vec::from_iter((0..10).map(corner)));
+    path.add('z', &[]);
+    path
+}
+
+impl Barrier {
+    /// Across the track, and that high.
+    pub(super) fn shapes(self, centre: Point, height: f64) -> Vec<Shape> {
+        let (width, half) = (height * 0.2, height / 2.0);
+        let arms = |ink: Ink, from: f64, bent: f64| {
+            let mut path = PathData::default();
+            for side in [-1.0, 1.0] {
+                let tip = (centre.x + bent, centre.y + side * from);
+                path.add_lines(&[(centre.x, centre.y + side * (half - width / 3.0)), tip]);
+            }
+            ink.stroke(width * 0.7).path(path)
+        };
+        let striped = |ink: Ink| {
+            let stripe = |place: f64| around(Point::new(centre.x, centre.y + place * height), width, height * 0.16);
+            let stripes = [-0.2, 0.2].map(|place| Ink::Paper.fill().faded(0.75).rect(stripe(place), 0.0));
+            let bar = ink.fill().rect(around(centre, width, height), 2.0);
+            [bar].into_iter().chain(stripes).collect()
+        };
+        match self {
+            Self::Closed => striped(Ink::Edge),
+            Self::Holding => striped(Ink::Warn),
+            Self::Open => vec![arms(Ink::Ok, half * 0.7, half * 0.7)],
+            Self::Broken => {
+                let cross = cross_sign(centre, half * 0.55, Ink::Bad);
+                [arms(Ink::Bad, half * 0.4, half)].into_iter().chain(cross).collect()
+            }
+        }
+    }
+}
+
+pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
+    let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
+    let mut glass = PathData::lines(&[at(-0.6, -0.85), at(0.6, -0.85), at(-0.6, 0.85), at(0.6, 0.85)]);
+    glass.add('z', &[]);
+    let sand = PathData::lines(&[at(0.0, 0.15), at(0.55, 0.85), at(-0.55, 0.85)]);
+    [
+        Ink::Paper.fill().edged(Ink::Warn, 2.0).path(glass),
+        Ink::Warn.fill().path(sand),
+    ]
+}

@@ -1,0 +1,107 @@
+//! The view *Clients*: what follows from who a client is. It has three pictures: the quota of its `client.id`, the
+//! holder of its `transactional.id`, and the traffic between its zone and the others.
+
+mod quotas;
+mod sheet;
+#[cfg(test)]
+mod tests;
+mod transactional_ids;
+mod zones;
+
+use crate::lesson::marks::MarkPlace;
+use crate::shown::ShownRun;
+use crate::trouble_marks::TroubleMark;
+use crate::views::flow::Shape;
+use partitura_engine::setup::Setup;
+use partitura_run::Side;
+use partitura_run::playback::Playback;
+use sheet::Sheet;
+
+/// A picture of the view.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ClientsPicture {
+    /// A gate for each `client.id`, between the clients and the brokers.
+    Quotas,
+    /// The transactions of each producer over time, and who holds each id.
+    TransactionalIds,
+    /// The zones, and the records that travel within and between them.
+    Zones,
+}
+
+impl ClientsPicture {
+    /// Each picture with the text of its button.
+    pub const ALL: [(Self, &str); 3] = [
+        (Self::Quotas, "Quotas"),
+        (Self::TransactionalIds, "Transactional ids"),
+        (Self::Zones, "Zones"),
+    ];
+
+    /// The picture that says the most about a run.
+    pub fn from_setup(setup: &Setup) -> Self {
+        let mut producers = setup.topics.iter().map(|topic| &topic.producer);
+        if setup.broker.is_rack_aware {
+            Self::Zones
+        } else if producers.any(|producer| !producer.transactional_id.is_empty()) {
+            Self::TransactionalIds
+        } else if setup.racks.is_empty() {
+            Self::Quotas
+        } else {
+            Self::Zones
+        }
+    }
+}
+
+/// One picture at one moment.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ClientsScene {
+    /// Which picture it is.
+    pub picture: ClientsPicture,
+    /// Width and height in pixels. It is higher than its place if it has many rows.
+    pub size: (f64, f64),
+    /// The bands and lines, at the back.
+    pub bands: Vec<Shape>,
+    /// The records that have just travelled over the bands. Reduced motion leaves them out.
+    pub parcels: Vec<Shape>,
+    /// All other shapes.
+    pub shapes: Vec<Shape>,
+    /// What the open step points at.
+    pub labels: Vec<Shape>,
+    /// All that a step can mark.
+    pub targets: Vec<MarkPlace>,
+    /// The picture in words, in whole sentences.
+    pub sentences: Vec<String>,
+    /// The worst trouble of the run.
+    pub mark: Option<TroubleMark>,
+}
+
+impl ClientsScene {
+    /// The scene for a place of that size in pixels. Without a `picture`, the run chooses one.
+    pub fn new(
+        playback: &Playback,
+        side: Side,
+        shown: &ShownRun,
+        picture: Option<ClientsPicture>,
+        size: (f64, f64),
+    ) -> Self {
+        let run = playback.runs().or_left(side);
+        let picture = picture.unwrap_or_else(|| ClientsPicture::from_setup(run.focus().setup()));
+        let scene = Self {
+            picture,
+            size,
+            bands: Vec::new(),
+            parcels: Vec::new(),
+            shapes: Vec::new(),
+            labels: Vec::new(),
+            targets: Vec::new(),
+            sentences: Vec::new(),
+            mark: TroubleMark::from_worst(&shown.marked_troubles()),
+        };
+        let mut sheet = Sheet::new(scene, run, shown, playback.speed());
+        match picture {
+            ClientsPicture::Quotas => quotas::draw(&mut sheet),
+            ClientsPicture::TransactionalIds => transactional_ids::draw(&mut sheet),
+            ClientsPicture::Zones => zones::draw(&mut sheet),
+        }
+        sheet.scene
+    }
+}

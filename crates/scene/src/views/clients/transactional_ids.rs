@@ -1,0 +1,246 @@
+//! The picture of transactional ids: a lane for each producer, with its transactions of the last seconds.
+//!
+//! An id is a key. It lies at the end of the lane of the producer that has its newest epoch, and its line shows who had
+//! it before. Producers with one id take the key from each other.
+
+use super::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::Ink;
+use crate::views::flow::shape::{PathData, around};
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::client::producer::{Producer, ProducerTransactionState};
+use partitura_lesson::Symptom;
+use partitura_run::account::clients::{IdTaken, TransactionOutcome};
+
+const MARGIN: f64 = 12.0;
+const LEAST_ROW: f64 = 84.0;
+const MOST_ROW: f64 = 230.0;
+/// The height of the axis and the legend.
+const FOOT: f64 = 52.0;
+/// How far back the lanes go.
+const SHOWN_US: Micros = 10_000_000;
+
+/// The place of a producer's transactions.
+struct Lane {
+    producer: u8,
+    rect: Rect,
+}
+
+impl Lane {
+    fn x(&self, at_us: Micros, now: Micros) -> f64 {
+        self.rect.right() - self.rect.w * now.saturating_sub(at_us).min(SHOWN_US) as f64 / SHOWN_US as f64
+    }
+
+    /// The y of the line of its id.
+    fn key_y(&self) -> f64 {
+        self.rect.y + 0.24 * self.rect.h
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet) {
+    let world = sheet.world.world();
+    let producers = (1..=u8::MAX).map_while(|number| Some((number, world.producer(number)?)));
+    let producers: Vec<(u8, &Producer)> = producers.filter(|(_, own)| own.transaction().is_some()).collect();
+    if producers.is_empty() {
+        return sheet.nothing_to_show("No producer has a transactional.id.");
+    }
+    let ((width, height), rows) = (sheet.scene.size, producers.len() as f64);
+    let row = ((height - FOOT - MARGIN) / rows).clamp(LEAST_ROW, MOST_ROW);
+    sheet.scene.size.1 = height.max(rows * row + FOOT + MARGIN);
+    let top = (sheet.scene.size.1 - FOOT - rows * row) / 2.0;
+    let (card, key) = ((0.18 * width).max(86.0), (0.15 * width).max(72.0));
+    let (left, high) = (MARGIN + card + 8.0, 0.74 * row);
+    let lanes = producers.iter().zip(0..).map(|((producer, _), place)| Lane {
+        producer: *producer,
+        rect: Rect::new(
+            left,
+            top + row * f64::from(place) + (row - high) / 2.0,
+            width - left - key,
+            high,
+        ),
+    });
+    let lanes: Vec<Lane> = lanes.collect();
+    for lane in &lanes {
+        sheet.scene.bands.push(Ink::Cell.fill().rect(lane.rect, 8.0));
+        draw_transactions(sheet, lane);
+    }
+    let holders = draw_id_lines(sheet, &lanes);
+    for (lane, (_, producer)) in lanes.iter().zip(&producers) {
+        let place = Rect::new(MARGIN, lane.rect.y, card, lane.rect.h);
+        draw_producer(sheet, lane, producer, place, holders.contains(&lane.producer));
+    }
+    if let Some(last) = lanes.last() {
+        draw_foot(sheet, last.rect);
+    }
+}
+
+fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
+    let (now, rect) = (sheet.now, lane.rect);
+    for span in sheet
+        .activity
+        .transactions(lane.producer)
+        .into_iter()
+        .flat_map(|own| &own.spans)
+    {
+        let (from, until) = (
+            lane.x(span.from_us, now),
+            lane.x(span.end.map_or(now, |(at_us, _)| at_us), now),
+        );
+        if until > rect.x {
+            let block = Rect::new(
+                from,
+                rect.y + 0.45 * rect.h,
+                (until - from - 1.0).max(2.0),
+                0.42 * rect.h,
+            );
+            draw_block(sheet, block, span.end.map(|(_, outcome)| outcome));
+        }
+    }
+}
+
+/// A transaction: full with a tick if it has committed, crossed out if it has not, and dashed while it is open.
+fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome>) {
+    let (Point { x, y }, size) = (block.centre(), (0.28 * block.w.min(block.h)).min(9.0));
+    let failed = sheet.shown.ink_of(Symptom::Aborted);
+    let shapes = &mut sheet.scene.shapes;
+    match outcome {
+        None => shapes.push(Ink::Soft.stroke(1.5).dashed().rect(block, 4.0)),
+        Some(TransactionOutcome::Committed) => {
+            shapes.push(Ink::Ok.fill().rect(block, 4.0));
+            let tick = PathData::lines(&[
+                (x - size, y),
+                (x - 0.3 * size, y + 0.7 * size),
+                (x + size, y - 0.7 * size),
+            ]);
+            shapes.extend((size >= 3.0).then(|| Ink::Paper.stroke(2.0).path(tick)));
+        }
+        Some(outcome) => {
+            let ink = if outcome == TransactionOutcome::Failed {
+                failed
+            } else {
+                Ink::Soft
+            };
+            shapes.push(ink.stroke(2.0).rect(block, 4.0));
+            shapes.push(ink.stroke(2.5).path(PathData::cross(block.centre(), size.max(3.5))));
+        }
+    }
+}
+
+/// Draws the way of each id through the lanes. Returns the producers that hold one now.
+fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
+    let now = sheet.now;
+    let mut all: Vec<(IdTaken, &Lane)> = Vec::new();
+    for lane in lanes {
+        let history = sheet.activity.transactions(lane.producer);
+        all.extend(
+            history
+                .into_iter()
+                .flat_map(|own| &own.taken)
+                .map(|taken| (*taken, lane)),
+        );
+    }
+    all.sort_by_key(|(taken, _)| taken.at_us);
+    let (mut line, mut holders) = (PathData::default(), Vec::new());
+    for (place, (taken, lane)) in all.iter().enumerate() {
+        let is_same_id = |other: &IdTaken| other.producer_id == taken.producer_id;
+        let mut later = all[place + 1..].iter();
+        let next = later.find(|(other, by)| is_same_id(other) || by.producer == lane.producer);
+        let (from, y) = (lane.x(taken.at_us, now), lane.key_y());
+        match next {
+            None => {
+                line.add_lines(&[(from, y), (lane.rect.right() + 10.0, y)]);
+                holders.push(lane.producer);
+            }
+            Some((next, _)) if next.at_us + SHOWN_US <= now => {}
+            Some((next, by)) => {
+                let until = lane.x(next.at_us, now);
+                line.add_lines(&[(from, y), (until, y)]);
+                if is_same_id(next) && by.producer != lane.producer {
+                    line.add('L', &[until, by.key_y()]);
+                    line.add_arrow(Point::new(until, y), Point::new(until, by.key_y()), 8.0);
+                }
+            }
+        }
+    }
+    if !line.is_empty() {
+        sheet.scene.shapes.push(Ink::Focus.stroke(3.0).path(line));
+    }
+    holders
+}
+
+fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rect, took_id_last: bool) {
+    let Some((id, state)) = producer.transaction() else {
+        return;
+    };
+    let node = NodeId::Producer(lane.producer);
+    let has_started = sheet.activity.transactions(lane.producer).is_some();
+    let has_id = took_id_last && state != ProducerTransactionState::FatalError;
+    let (ink, status) = match state {
+        ProducerTransactionState::Uninitialized => (Ink::Faint, "not started"),
+        ProducerTransactionState::Initializing => (Ink::Soft, "starts"),
+        ProducerTransactionState::FatalError if took_id_last => (Ink::Bad, "failed"),
+        _ if has_id => (Ink::Ok, "writes"),
+        _ => (Ink::Bad, "fenced"),
+    };
+    let (centre, line) = (place.centre(), sheet.font + 4.0);
+    sheet.card(node, place, if ink == Ink::Bad { ink } else { Ink::Edge });
+    sheet.title(Point::new(centre.x, centre.y - line), place.w, sheet.name(node));
+    sheet.text(Ink::Soft, centre, place.w, sheet.purpose(node));
+    sheet.text(ink, Point::new(centre.x, centre.y + line), place.w, status);
+
+    let room = sheet.scene.size.0 - lane.rect.right();
+    let size = (0.13 * room).min(0.16 * lane.rect.h);
+    let (x, y) = (lane.rect.right() + 10.0 + size, lane.key_y());
+    let (pen, tip) = (
+        if has_id {
+            Ink::Focus.stroke(4.0)
+        } else {
+            Ink::Edge.stroke(1.5).dashed()
+        },
+        x + 4.0 * size,
+    );
+    let mut blade = PathData::lines(&[(x + size, y), (tip, y), (tip, y + 0.9 * size)]);
+    blade.add_lines(&[(tip - size, y), (tip - size, y + 0.7 * size)]);
+    sheet
+        .scene
+        .shapes
+        .extend([pen.circle(Point::new(x, y), size), pen.path(blade)]);
+    let below = Point::new(lane.rect.right() + room / 2.0, y + size + line);
+    sheet.title(below, room, id.to_string());
+    let epoch = producer
+        .producer_epoch()
+        .filter(|_| has_started)
+        .map(|(_, epoch)| format!("epoch {epoch}"));
+    if let Some(epoch) = epoch {
+        sheet.text(Ink::Soft, Point::new(below.x, below.y + line), room, epoch);
+    }
+    sheet.scene.sentences.push(format!(
+        "{} with the transactional id {id}: {status}.",
+        sheet.name(node)
+    ));
+}
+
+/// The axis of time, and what the blocks mean.
+fn draw_foot(sheet: &mut Sheet, lane: Rect) {
+    let y = lane.bottom() + 14.0;
+    sheet.text(
+        Ink::Faint,
+        Point::new(lane.x + 30.0, y),
+        90.0,
+        format!("{} s ago", SHOWN_US / 1_000_000),
+    );
+    sheet.text(Ink::Faint, Point::new(lane.right() - 14.0, y), 60.0, "now");
+    let kinds = [
+        (Some(TransactionOutcome::Committed), "committed"),
+        (Some(TransactionOutcome::Failed), "failed"),
+        (None, "open"),
+    ];
+    let step = 8.0 * sheet.font + 16.0;
+    let mut x = sheet.scene.size.0 / 2.0 - 1.4 * step;
+    for (outcome, name) in kinds {
+        draw_block(sheet, around(Point::new(x, y + 24.0), 18.0, 18.0), outcome);
+        let width = 0.62 * sheet.font * name.len() as f64;
+        sheet.text(Ink::Soft, Point::new(x + 14.0 + width / 2.0, y + 24.0), step, name);
+        x += step;
+    }
+}

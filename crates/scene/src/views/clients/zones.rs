@@ -1,0 +1,331 @@
+//! The picture of zones: a column for each, with its producers, brokers and consumers from top to bottom.
+//!
+//! A rate is the width of a band. A band that leaves its zone adds to the bar below the columns.
+
+use super::sheet::{Sheet, highest_load, per_second};
+use crate::drawing::course::Course;
+use crate::palette::Colour;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::Ink;
+use crate::views::flow::shape::{PathData, around};
+use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::client::consumer::Consumer;
+use partitura_lesson::Symptom;
+use partitura_run::format::{grouped, lasted};
+use std::collections::BTreeSet;
+
+const MARGIN: f64 = 8.0;
+const LEAST_HEIGHT: f64 = 245.0;
+/// A lower picture has a thin bar, and leaves out the groups of its consumers.
+const FULL_HEIGHT: f64 = 330.0;
+/// The height of the words above the bar, with the space around both.
+const BAR_WORDS: f64 = 30.0;
+/// The most nodes of one kind in a zone, and the most partitions in a broker. The bar counts the others, too.
+const MOST_NODES: usize = 3;
+const MOST_PARTITIONS: usize = 4;
+/// The last offsets of a partition that are drawn.
+const TILES: u64 = 6;
+/// The delay that fills the bar of a consumer.
+const LONGEST_DELAY_US: Micros = 600_000;
+/// The kinds of traffic, in the order of a record's way.
+const KINDS: [&str; 3] = ["writes", "copies", "reads"];
+
+pub(super) fn draw(sheet: &mut Sheet) {
+    let world = sheet.world.world();
+    let zones = world.setup().rack_names();
+    if zones.is_empty() {
+        return sheet.nothing_to_show("The brokers have no racks. Set racks to 3.");
+    }
+    sheet.scene.size.1 = sheet.scene.size.1.max(LEAST_HEIGHT);
+    let (width, height) = sheet.scene.size;
+    let step = (width - MARGIN) / zones.len() as f64;
+    let mut places = Vec::new();
+    for (zone, column) in zones.iter().zip(0..) {
+        let rect = Rect::new(
+            MARGIN + step * f64::from(column),
+            MARGIN,
+            step - MARGIN,
+            height - bar_height(sheet) - BAR_WORDS - MARGIN,
+        );
+        sheet.scene.bands.push(Ink::Cell.fill().rect(rect, 12.0));
+        sheet.text(
+            Ink::Soft,
+            Point::new(rect.centre().x, rect.y + 14.0),
+            rect.w,
+            format!("Zone {zone}"),
+        );
+        places.extend(place_nodes(sheet, zone, rect));
+    }
+    let crossing = draw_bands(sheet, &places, (0.06 * height).min(0.14 * step));
+    for (node, rect) in places {
+        match node {
+            NodeId::Broker(number) => draw_broker(sheet, BrokerId(number), rect),
+            NodeId::Consumer(number) => draw_consumer(sheet, number, rect),
+            _ => {
+                sheet.card(node, rect, Ink::Edge);
+                sheet.title(rect.centre(), rect.w, sheet.name(node));
+            }
+        }
+    }
+    draw_bar(sheet, crossing);
+}
+
+fn is_low(sheet: &Sheet) -> bool {
+    sheet.scene.size.1 < FULL_HEIGHT
+}
+
+fn bar_height(sheet: &Sheet) -> f64 {
+    if is_low(sheet) { 14.0 } else { 24.0 }
+}
+
+/// The lines of text in the box of a consumer.
+fn consumer_lines(sheet: &Sheet) -> f64 {
+    if is_low(sheet) { 2.0 } else { 3.0 }
+}
+
+/// The nodes of the shown topic in a zone.
+fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
+    let (world, line) = (sheet.world, sheet.font + 4.0);
+    let producers = world.setup().producers_of(world.topic).map(NodeId::Producer);
+    let consumers = (1..=u8::MAX).take(world.consumer_count()).map(NodeId::Consumer);
+    let consumers = consumers.filter(|node| world.shows(*node) && world.is_there(*node));
+    let brokers = world.brokers().map(|broker| broker.id().into());
+    let consumer_high = consumer_lines(sheet) * line + 18.0;
+    let padding = if is_low(sheet) { 4.0 } else { 12.0 };
+    let rows: [(Vec<NodeId>, f64, f64); 3] = [
+        (
+            producers.collect(),
+            rect.y + 24.0 + padding + line / 2.0,
+            line + padding,
+        ),
+        (
+            brokers.collect(),
+            rect.y + 0.47 * rect.h,
+            (0.2 * rect.h).max(2.0 * line + 18.0 + padding),
+        ),
+        (
+            consumers.collect(),
+            rect.bottom() - 0.7 * padding - consumer_high / 2.0,
+            consumer_high,
+        ),
+    ];
+    let mut places = Vec::new();
+    for (mut nodes, y, high) in rows {
+        nodes.retain(|node| world.zone_of(*node) == Some(zone));
+        nodes.truncate(MOST_NODES);
+        let step = rect.w / nodes.len().max(1) as f64;
+        let wide = (step - 6.0).min((0.6 * rect.w).max(92.0));
+        for (node, place) in nodes.into_iter().zip(0..) {
+            places.push((
+                node,
+                around(Point::new(rect.x + step * (f64::from(place) + 0.5), y), wide, high),
+            ));
+        }
+    }
+    places
+}
+
+/// Returns the bytes per second that leave their zone, for each of [`KINDS`].
+fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
+    let (world, now, activity) = (sheet.world, sheet.now, sheet.activity);
+    let writes = activity
+        .transfers()
+        .filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
+    let rates = writes.map(|(_, _, transfers)| transfers.bytes_per_s(now));
+    let most = rates.fold(highest_load(world).max(1), u64::max) as f64;
+    let place = |node| places.iter().find(|(own, _)| *own == node).map(|(_, rect)| *rect);
+    let mut crossing = [0; 3];
+    for (from, to, transfers) in activity.transfers() {
+        let rate = transfers.bytes_per_s(now);
+        let Some((source, target)) = world.zone_of(from).zip(world.zone_of(to)).filter(|_| rate > 0) else {
+            continue;
+        };
+        let kind = match (from, to) {
+            (NodeId::Broker(_), NodeId::Broker(_)) => 1,
+            (NodeId::Broker(_), _) => 2,
+            _ => 0,
+        };
+        crossing[kind] += if source == target { 0 } else { rate };
+        let Some((start, end)) = place(from).zip(place(to)) else {
+            continue;
+        };
+        let ink = if source == target { Ink::Ok } else { Ink::Warn };
+        let width = (widest * rate as f64 / most).clamp(2.5, 2.0 * widest);
+        sheet.band(&[course(start, end)], width, ink, transfers);
+    }
+    // A consumer fetches also while it gets nothing.
+    for (node, end) in places.iter().filter(|(node, _)| matches!(node, NodeId::Consumer(_))) {
+        for start in read_replicas(sheet, node.number()).into_iter().filter_map(place) {
+            let line = Ink::Soft.stroke(1.5).dashed().path(course(start, *end).path());
+            sheet.scene.bands.push(line);
+        }
+    }
+    crossing
+}
+
+/// The way from one box to another.
+fn course(start: Rect, end: Rect) -> Course {
+    let (a, b) = (start.centre(), end.centre());
+    if start.bottom() < end.y {
+        let lean = (b.x - a.x).clamp(-0.3 * start.w, 0.3 * start.w);
+        Course::Upright(Point::new(a.x + lean, start.bottom()), Point::new(b.x, end.y))
+    } else if (b.x - a.x).abs() > 2.2 * start.w {
+        // It leads over a broker in between.
+        Course::Arc(a, b, 0.9 * start.h)
+    } else {
+        Course::Level(a, b)
+    }
+}
+
+/// The brokers that a consumer fetches from.
+fn read_replicas(sheet: &Sheet, consumer: u8) -> BTreeSet<NodeId> {
+    let owned = sheet.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
+    owned.filter_map(|owned| Some(owned.read_replica?.into())).collect()
+}
+
+/// A broker with the ends of its logs. A record is hollow until the broker's own high watermark has passed it.
+fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
+    let (shown, line, x) = (sheet.shown, sheet.font + 4.0, rect.centre().x);
+    let replicas: Vec<_> = shown
+        .view
+        .replicas
+        .iter()
+        .filter(|replica| replica.broker == id)
+        .collect();
+    let leads = replicas.iter().filter(|replica| replica.is_leader).count();
+    let (ink, role) = match leads {
+        _ if replicas.is_empty() => (Ink::Faint, "no copy".to_owned()),
+        _ if replicas.iter().any(|replica| !replica.in_sync) => (Ink::Bad, "out of sync".to_owned()),
+        0 => (Ink::Soft, "follower".to_owned()),
+        _ if leads == replicas.len() => (Ink::Text, "leader".to_owned()),
+        _ => (Ink::Text, format!("leads {leads}")),
+    };
+    sheet.card(
+        id.into(),
+        rect,
+        if matches!(ink, Ink::Bad | Ink::Text) {
+            ink
+        } else {
+            Ink::Edge
+        },
+    );
+    sheet.title(Point::new(x, rect.y + 0.75 * line), rect.w, sheet.name(id.into()));
+    sheet.text(ink, Point::new(x, rect.bottom() - 0.7 * line), rect.w, role);
+    let logs = Rect::new(rect.x + 6.0, rect.y + 1.4 * line, rect.w - 12.0, rect.h - 2.7 * line);
+    let row = logs.h / replicas.len().clamp(1, MOST_PARTITIONS) as f64;
+    let step = (logs.w / TILES as f64).min(row);
+    let (mut readable, mut stored) = (PathData::default(), PathData::default());
+    for (replica, place) in replicas.iter().take(MOST_PARTITIONS).zip(0..) {
+        let copies = shown
+            .view
+            .replicas
+            .iter()
+            .filter(|other| other.partition == replica.partition);
+        let first = copies.map(|copy| copy.log_end).max().unwrap_or(0).saturating_sub(TILES);
+        for offset in first.max(replica.log_start)..replica.log_end {
+            let along = (offset - first) as f64 + 0.5 - TILES as f64 / 2.0;
+            let centre = Point::new(x + step * along, logs.y + row * (f64::from(place) + 0.5));
+            let path = if offset < replica.high_watermark {
+                &mut readable
+            } else {
+                &mut stored
+            };
+            path.add_box(around(centre, 0.8 * step, 0.8 * step), 2.0);
+        }
+    }
+    let ink = Ink::Key(Colour::from_rank(1));
+    let tiles = [(ink.fill(), readable), (ink.stroke(1.5), stored)].into_iter();
+    sheet.scene.shapes.extend(
+        tiles
+            .filter(|(_, path)| !path.is_empty())
+            .map(|(paint, path)| paint.path(path)),
+    );
+}
+
+/// A consumer, with the delay of its last record as a bar, and a pile of the records that it has not got.
+fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
+    /// A consumer that keeps up has fewer unread records.
+    const BEHIND: u64 = 30;
+    let (node, line, x) = (NodeId::Consumer(number), sheet.font + 4.0, rect.centre().x);
+    let unread = sheet.unread(number);
+    let high = if is_low(sheet) { 14.0 } else { 50.0 };
+    sheet.pile(
+        Rect::new(rect.x, rect.y - high - 4.0, rect.w, high),
+        unread,
+        Ink::Key(Colour::from_rank(1)),
+    );
+    let behind = sheet.shown.ink_of(Symptom::Lag);
+    sheet.card(node, rect, if unread >= BEHIND { behind } else { Ink::Edge });
+    sheet.title(Point::new(x, rect.y + 0.75 * line), rect.w, sheet.name(node));
+    if !is_low(sheet) {
+        sheet.text(
+            Ink::Soft,
+            Point::new(x, rect.y + 1.7 * line),
+            rect.w,
+            sheet.purpose(node),
+        );
+    }
+    let last = Point::new(x, rect.y + (consumer_lines(sheet) - 0.35) * line);
+    if unread >= BEHIND {
+        sheet.text(behind, last, rect.w, format!("{} unread", grouped(unread)));
+    } else if let Some(delay_us) = sheet.activity.last_latency_us(number, sheet.now) {
+        let share = (delay_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
+        let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);
+        let ink = if share > 0.5 { Ink::Warn } else { Ink::Soft };
+        sheet.text(ink, last, rect.w, format!("delay {} ms", grouped(delay_us / 1_000)));
+        let bar = Rect {
+            w: (track.w * share).max(2.0),
+            ..track
+        };
+        sheet
+            .scene
+            .shapes
+            .extend([Ink::Line.fill().rect(track, 3.0), ink.fill().rect(bar, 3.0)]);
+    }
+    let world = sheet.world;
+    let sources: BTreeSet<&str> = read_replicas(sheet, number)
+        .into_iter()
+        .filter_map(|broker| world.world().zone_of(broker))
+        .collect();
+    if let Some(zone) = world.zone_of(node).filter(|_| !sources.is_empty()) {
+        let delay = sheet
+            .activity
+            .last_latency_us(number, sheet.now)
+            .map(|us| format!(" Its last record took {}.", lasted(us)));
+        sheet.scene.sentences.push(format!(
+            "Consumer {number} in zone {zone} reads from zone {}, and has {} unread records.{}",
+            Vec::from_iter(sources).join(" and "),
+            grouped(unread),
+            delay.unwrap_or_default()
+        ));
+    }
+}
+
+/// The bytes that cross zones, as a bar with a part for each kind.
+fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
+    let ((width, height), world) = (sheet.scene.size, sheet.world);
+    let total: u64 = crossing.iter().sum();
+    // Each record crosses at most once to its leader, to each other copy, and to each group.
+    let crossings = u64::from(world.topic().replication_factor) + world.groups().count() as u64;
+    let most = (highest_load(world) * crossings).max(total).max(1);
+    let high = bar_height(sheet);
+    let track = Rect::new(MARGIN, height - high - 4.0, width - 2.0 * MARGIN, high);
+    let heading = format!("Between zones: {}", per_second(total));
+    sheet.title(Point::new(width / 2.0, track.y - 12.0), width, heading);
+    sheet.scene.shapes.push(Ink::Cell.fill().rect(track, 4.0));
+    let mut x = track.x;
+    for (kind, rate) in KINDS.into_iter().zip(crossing).filter(|(_, rate)| *rate > 0) {
+        let part = Rect::new(x, track.y, track.w * rate as f64 / most as f64, track.h);
+        sheet
+            .scene
+            .shapes
+            .push(Ink::Warn.fill().edged(Ink::Paper, 2.0).rect(part, 4.0));
+        if part.w > 4.2 * sheet.font {
+            sheet.text(Ink::Paper, part.centre(), part.w, kind);
+        }
+        x = part.right();
+    }
+    let [writes, copies, reads] = crossing.map(per_second);
+    let sentence = format!("Between zones travel {writes} of writes, {copies} of copies, and {reads} of reads.");
+    sheet.scene.sentences.push(sentence);
+}

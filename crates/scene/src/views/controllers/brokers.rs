@@ -1,0 +1,186 @@
+//! The brokers: each with its session, the metadata that it has fetched, and its copy of the partition.
+
+use super::crown::crown;
+use super::log::{LogCopy, MetadataLog};
+use super::places::{Places, strip};
+use super::quorum::log_strip;
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{card, cross_sign, ring};
+use crate::process::ProcessStatus;
+use crate::views::brokers::failover::facts::FailoverFacts;
+use crate::views::brokers::failover::heartbeats::is_cut;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use partitura_engine::base::NodeId;
+use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
+use partitura_run::format::counted;
+
+/// Brokers are numbered from here among the parts that move.
+const FIRST_PART: u32 = 100;
+
+pub(super) fn draw<'r>(
+    sheet: &mut Sheet<'r>,
+    view: &ClusterView,
+    partition: &PartitionView,
+    places: &Places,
+    log: &mut MetadataLog<'r>,
+) {
+    let facts = FailoverFacts::new(sheet.run, &sheet.shown.troubles, false);
+    let active = view.active_controller.and_then(|number| places.controller(number));
+    let placed = view
+        .brokers
+        .iter()
+        .filter_map(|broker| Some((broker, places.broker(broker.id)?)));
+    for (broker, rect) in placed {
+        let (status, id) = (ProcessStatus::from_broker(broker, view), broker.id);
+        let fetched = sheet.world.broker_of(id).map_or(0, |own| own.image().offset);
+        let copy = LogCopy {
+            part: FIRST_PART + u32::from(id.0),
+            rect: strip(rect, 0.36, 0.57),
+            entries: &log.entries[..log.entries.len().min(fetched as usize)],
+            committed: fetched,
+            source: active.map(log_strip),
+            runs: status.runs(),
+        };
+        let mut shapes = wire(view, broker, rect, places);
+        shapes.extend(card(rect, !status.runs(), None));
+        shapes.extend(head(sheet, view, broker, &facts, strip(rect, 0.04, 0.32)));
+        shapes.extend(log.shapes(sheet, &copy));
+        shapes.extend(replica(sheet, view, partition, broker, replica_place(rect)));
+        sheet.layer(format!("broker-{}", id.0), shapes);
+        let (name, state) = (view.broker_ids.of(id), status.broker_words(broker));
+        let role = match partition.leader {
+            Some(leader) if leader == id => "leads",
+            _ if partition.isr.contains(&id) => "is in the ISR of",
+            _ => "is not in the ISR of",
+        };
+        let words = format!("Broker {name}: {state}. It {role} P{}.", partition.index);
+        sheet.say(words.clone());
+        sheet.target(format!("broker {}", id.0), rect);
+        sheet
+            .thing(format!("broker-{}", id.0), rect, words, FlowTarget::Broker(id))
+            .value = Some(fetched);
+    }
+    leader(sheet, view, partition, places);
+    let left_out = view.brokers.len() - places.brokers.len();
+    if left_out > 0 {
+        sheet.say(format!("Not drawn: {}.", counted(left_out as u64, "broker")));
+    }
+}
+
+fn replica_place(card: Rect) -> Rect {
+    strip(card, 0.65, 0.94)
+}
+
+fn is_heard(view: &ClusterView, broker: &BrokerView) -> bool {
+    let reaches = |number| !is_cut(view, broker.id.into(), NodeId::Controller(number));
+    ProcessStatus::from(broker.process).runs() && view.active_controller.is_some_and(reaches)
+}
+
+/// From the active controller to the broker. Without one, it ends at the quorum.
+fn wire(view: &ClusterView, broker: &BrokerView, rect: Rect, places: &Places) -> Vec<Shape> {
+    let end = Point::new(rect.centre().x, rect.y - 2.0);
+    let active = view.active_controller.and_then(|number| places.controller(number));
+    let start = active.map_or(Point::new(end.x, places.quorum.bottom()), |card| {
+        let across = (end.x - places.quorum.centre().x) / places.quorum.w;
+        Point::new(card.centre().x + across * card.w * 0.6, card.bottom())
+    });
+    let course = Course::Upright(start, end);
+    if is_heard(view, broker) {
+        let mut path = course.path();
+        path.add_arrow(course.at(0.97), end, 7.0);
+        return vec![Ink::Ok.stroke(2.0).path(path)];
+    }
+    let cross = cross_sign(course.at(0.5), ((end.y - start.y) * 0.2).clamp(5.0, 9.0), Ink::Bad);
+    [Ink::Edge.stroke(1.5).dashed().path(course.path())]
+        .into_iter()
+        .chain(cross)
+        .collect()
+}
+
+/// The ring of its session, its name and its state.
+fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, facts: &FailoverFacts, room: Rect) -> Vec<Shape> {
+    let radius = (room.h * 0.38).min(room.w * 0.13);
+    let centre = Point::new(room.x + radius * 1.2, room.centre().y);
+    let silence_us = facts.silence_us(broker.id, view.now_us).filter(|_| broker.unfenced);
+    let left = silence_us.map_or(0.0, |us| 1.0 - us as f64 / facts.session_timeout_us.max(1) as f64);
+    let mut shapes = ring(
+        centre,
+        radius,
+        left,
+        if is_heard(view, broker) { Ink::Ok } else { Ink::Bad },
+    )
+    .to_vec();
+    if !broker.unfenced {
+        shapes.push(Ink::Bad.stroke(2.0).path(PathData::cross(centre, radius * 0.4)));
+    }
+    let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
+    let (start, size) = (centre.x + radius * 1.2 + 4.0, sheet.font.min(room.h * 0.45).max(10.0));
+    let state = status.notice().filter(|_| room.h >= 22.0);
+    let line = |down: f64, text: String| words_at(start, centre.y + down * size, size, text);
+    let (up, width) = (if state.is_some() { -0.55 } else { 0.0 }, room.right() - start);
+    let name = line(up, format!("Broker {id}")).strong();
+    shapes.push(Ink::Text.text(name.or(line(up, format!("B{id}")).strong(), width)));
+    let state = state.map(|word| line(0.55, status.broker_words(broker)).or(line(0.55, word), width));
+    shapes.extend(state.map(|label| if status.runs() { Ink::Warn } else { Ink::Bad }.text(label)));
+    shapes
+}
+
+fn crown_place(cell: Rect) -> (Point, f64) {
+    let width = (cell.h * 0.75).min(cell.w * 0.25);
+    (Point::new(cell.x + width * 0.7, cell.centre().y), width)
+}
+
+/// Its last records as dots. A copy in the ISR has a green outline.
+fn replica(
+    sheet: &Sheet,
+    view: &ClusterView,
+    partition: &PartitionView,
+    broker: &BrokerView,
+    cell: Rect,
+) -> Vec<Shape> {
+    let copies = || view.replicas.iter().filter(|copy| copy.partition == partition.index);
+    let Some(own) = copies().find(|copy| copy.broker == broker.id) else {
+        return Vec::new();
+    };
+    let mut shapes = vec![Ink::Cell.fill().rect(cell, 7.0)];
+    if own.in_sync {
+        shapes.extend([
+            Ink::Ok.fill().faded(0.14).rect(cell, 7.0),
+            Ink::Ok.stroke(2.5).rect(cell, 7.0),
+        ]);
+    }
+    let (left, radius) = (cell.x + crown_place(cell).1 * 1.4, (cell.h * 0.2).min(6.0));
+    let places = ((cell.right() - 4.0 - left) / (2.5 * radius)) as u64;
+    let places = places.min(own.last.len() as u64);
+    let first = copies()
+        .map(|copy| copy.log_end)
+        .max()
+        .unwrap_or(0)
+        .saturating_sub(places);
+    for record in own.last.iter().filter(|record| record.offset >= first) {
+        let centre = Point::new(
+            left + radius * (1.25 + 2.5 * (record.offset - first) as f64),
+            cell.centre().y,
+        );
+        let ink = Ink::without_letters(sheet.shown.palette.colour(record.subject));
+        shapes.push(ink.fill().circle(centre, radius));
+    }
+    shapes
+}
+
+fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, places: &Places) {
+    let leader = view.brokers.iter().find(|broker| Some(broker.id) == partition.leader);
+    let Some((leader, rect)) = leader.and_then(|broker| Some((broker, places.broker(broker.id)?))) else {
+        return;
+    };
+    let (centre, width) = crown_place(replica_place(rect));
+    let centre = Point::new(sheet.ease(0, "leader", centre.x), centre.y);
+    sheet.layer(
+        "leader",
+        vec![crown(centre, width, ProcessStatus::from(leader.process).runs())],
+    );
+    sheet.target(format!("partition {}", partition.index), replica_place(rect));
+}

@@ -1,0 +1,142 @@
+//! The last entries of the metadata log. Each copy shows the same offsets, so one that is behind has empty places.
+
+use super::crown;
+use crate::drawing::sheet::Sheet;
+use crate::palette::Colour;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{around, between, words_at};
+use crate::views::flow::{Ink, Shape};
+use partitura_engine::base::{BrokerIds, Micros, Offset};
+use partitura_engine::wire::{MetadataEntry, MetadataRecord};
+
+/// The offsets that all copies show, and the entries that are on their way to one.
+pub(super) struct MetadataLog<'r> {
+    /// The log of the active controller, or else the longest one.
+    pub(super) entries: &'r [MetadataEntry],
+    /// The offset in the first place. It is no whole number while the entries move up.
+    first: f64,
+    slots: usize,
+    flights: Vec<Shape>,
+}
+
+/// One copy of the log.
+pub(super) struct LogCopy<'r> {
+    /// Its number among the parts that move.
+    pub(super) part: u32,
+    pub(super) rect: Rect,
+    pub(super) entries: &'r [MetadataEntry],
+    /// Entries from this offset on are not known to be committed, and are hollow.
+    pub(super) committed: Offset,
+    /// The place of the copy that its entries come from; `None` for the active controller.
+    pub(super) source: Option<Rect>,
+    pub(super) runs: bool,
+}
+
+/// Outside of a lesson, an entry stands out for this long.
+const FRESH_US: Micros = 10_000_000;
+/// Offsets move as hundredths, because a small change is no movement.
+const FINE: f64 = 100.0;
+
+impl<'r> MetadataLog<'r> {
+    pub(super) fn new(sheet: &mut Sheet<'r>, slots: usize) -> Self {
+        let world = sheet.world.world();
+        let active = world.active_controller();
+        let best = world
+            .controllers()
+            .max_by_key(|one| (Some(one.number()) == active, one.log_end()));
+        let entries = best.map_or(&[][..], |controller| controller.metadata_log());
+        let first = entries.len().saturating_sub(slots) as f64;
+        Self {
+            entries,
+            first: sheet.ease(0, "first offset", first * FINE) / FINE,
+            slots,
+            flights: Vec::new(),
+        }
+    }
+
+    /// The controllers that were elected, the last one first.
+    pub(super) fn leaders(&self) -> impl Iterator<Item = u8> {
+        self.entries.iter().rev().filter_map(|entry| match entry.record {
+            MetadataRecord::LeaderChange { leader, .. } => Some(leader),
+            _ => None,
+        })
+    }
+
+    fn slot(&self, strip: Rect, place: f64) -> Rect {
+        let pitch = strip.w / self.slots as f64;
+        let x = strip.x + pitch * (place.clamp(0.0, self.slots as f64 - 1.0) + 0.5);
+        around(Point::new(x, strip.centre().y), pitch * 0.88, strip.h.min(pitch * 1.2))
+    }
+
+    /// The shapes of the entries that have arrived. The others wait for [`MetadataLog::draw_flights`].
+    pub(super) fn shapes(&mut self, sheet: &mut Sheet, copy: &LogCopy) -> Vec<Shape> {
+        let arrived = sheet.ease(copy.part, "log end", copy.entries.len() as f64 * FINE) / FINE;
+        let empty = |place: usize| {
+            Ink::Edge
+                .stroke(1.0)
+                .faded(0.5)
+                .rect(self.slot(copy.rect, place as f64), 3.0)
+        };
+        let mut shapes: Vec<Shape> = (0..self.slots).map(empty).collect();
+        let shown = copy.entries.iter().enumerate().skip(self.first.round() as usize);
+        for (offset, entry) in shown.take(self.slots + 1) {
+            let (place, share) = (offset as f64 - self.first, (arrived - offset as f64).min(1.0));
+            if share <= 0.0 || place > self.slots as f64 {
+                continue;
+            }
+            let own = self.slot(copy.rect, place);
+            let above = Point::new(own.centre().x, own.y - own.h);
+            let from = copy.source.map_or(above, |source| self.slot(source, place).centre());
+            let rect = around(between(from, own.centre(), share), own.w, own.h);
+            let opacity = if copy.runs && is_fresh(sheet, entry) { 1.0 } else { 0.4 };
+            let look = ((offset as Offset) < copy.committed, opacity);
+            let tile = tile(entry, rect, look, &sheet.shown.view.broker_ids);
+            if share < 0.999 { &mut self.flights } else { &mut shapes }.extend(tile);
+        }
+        shapes
+    }
+
+    pub(super) fn draw_flights(self, sheet: &mut Sheet) {
+        sheet.layer("entries-in-flight", self.flights);
+    }
+}
+
+/// Whether it was written in the open step, or a moment ago.
+fn is_fresh(sheet: &Sheet, entry: &MetadataEntry) -> bool {
+    let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
+    let since_us = step.map_or(sheet.now.saturating_sub(FRESH_US), |step| step.at_us);
+    let cause = sheet.world.world().trace().since(entry.cause.saturating_sub(1)).next();
+    cause.is_some_and(|event| event.id == entry.cause && event.at >= since_us)
+}
+
+/// An entry has the colour of its epoch, and says what it is about.
+fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64), ids: &BrokerIds) -> Vec<Shape> {
+    let ink = Ink::Key(Colour::from_rank([4, 6, 7][entry.epoch as usize % 3]));
+    let (paint, sign) = if is_committed {
+        (ink.fill().faded(opacity), Ink::OnKey)
+    } else {
+        (Ink::Paper.fill().edged(ink, 2.0), Ink::Text)
+    };
+    let sign = if opacity < 1.0 { Ink::Soft } else { sign };
+    let mut shapes = vec![Ink::Paper.fill().rect(rect, 3.0), paint.rect(rect, 3.0)];
+    let text = match &entry.record {
+        MetadataRecord::LeaderChange { .. } => {
+            shapes.push(
+                sign.fill()
+                    .path(crown::outline(rect.centre(), rect.w.min(rect.h) * 0.7)),
+            );
+            return shapes;
+        }
+        MetadataRecord::Partition { partition, .. } => format!("P{}", partition.index),
+        MetadataRecord::RegisterBroker { broker, .. }
+        | MetadataRecord::BrokerRegistrationChange { broker, .. }
+        | MetadataRecord::UnregisterBroker { broker } => format!("B{}", ids.of(*broker)),
+        MetadataRecord::Topic { .. } | MetadataRecord::RemoveTopic(_) => "T".to_owned(),
+        MetadataRecord::ProducerIds { .. } => "id".to_owned(),
+        _ => "set".to_owned(),
+    };
+    let size = (rect.h * 0.4).clamp(10.0, 14.0);
+    let label = words_at(rect.centre().x, rect.centre().y, size, text).strong().middle();
+    shapes.extend((label.width() + 2.0 <= rect.w && rect.h >= 13.0).then(|| sign.text(label)));
+    shapes
+}

@@ -1,0 +1,108 @@
+//! Where the parts of the scene are: the controllers above the brokers, and the clients left and right of those.
+
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::Rect;
+use partitura_engine::base::BrokerId;
+use partitura_engine::observe::{ClusterView, PartitionView};
+
+pub(super) struct Places {
+    /// Around all controllers.
+    pub(super) quorum: Rect,
+    /// In the order of the view.
+    pub(super) controllers: Vec<Rect>,
+    /// As many as fit. Those with a copy of the partition come first when they are chosen.
+    pub(super) brokers: Vec<(BrokerId, Rect)>,
+    pub(super) producer: Rect,
+    pub(super) consumer: Rect,
+    /// The y of the way of the records, below the brokers.
+    pub(super) way: f64,
+    /// The number of entries that a log shows.
+    pub(super) slots: usize,
+    /// The sketch of a cluster with ZooKeeper.
+    pub(super) past: Option<Rect>,
+}
+
+const NARROWEST_BROKER: f64 = 62.0;
+
+impl Places {
+    pub(super) fn new(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, has_past: bool) -> Self {
+        let margin = if sheet.is_narrow() { 5.0 } else { 14.0 };
+        let all = Rect::new(margin, 6.0, sheet.size.0 - 2.0 * margin, sheet.size.1 - 12.0);
+        let (room, past) = match (has_past, sheet.is_narrow()) {
+            (false, _) => (all, None),
+            (true, false) => {
+                let (width, rest) = (all.w * 0.25, all.w * 0.75 - margin);
+                (
+                    Rect { w: rest, ..all },
+                    Some(Rect::new(all.right() - width, all.y, width, all.h)),
+                )
+            }
+            (true, true) => {
+                let (height, rest) = (all.h * 0.26, all.h * 0.74 - margin);
+                (
+                    Rect { h: rest, ..all },
+                    Some(Rect::new(all.x, all.bottom() - height, all.w, height)),
+                )
+            }
+        };
+        let room = Rect {
+            w: sheet.ease(0, "width", room.w),
+            ..room
+        };
+        let gap = (room.w * 0.022).clamp(4.0, 22.0);
+        let quorum = Rect {
+            h: room.h * 0.37,
+            ..room
+        };
+        let seats = Rect::new(room.x + gap, room.y + room.h * 0.1, room.w - 2.0 * gap, room.h * 0.245);
+        let controllers = row(seats, view.controllers.len(), gap, 320.0);
+        let (client, top) = ((room.w * 0.13).clamp(46.0, 130.0), room.y + room.h * 0.49);
+        let middle = Rect::new(room.x + client + gap, top, room.w - 2.0 * (client + gap), room.h * 0.39);
+        let mut ids: Vec<BrokerId> = view.brokers.iter().map(|broker| broker.id).collect();
+        ids.sort_by_key(|id| (partition.leader != Some(*id), !partition.replicas.contains(id)));
+        ids.truncate((((middle.w + gap) / (NARROWEST_BROKER + gap)) as usize).max(1));
+        ids.sort_unstable();
+        let (cards, client_top) = (row(middle, ids.len(), gap, 260.0), top + room.h * 0.08);
+        let client_at = |x: f64| Rect::new(x, client_top, client, room.bottom() - client_top);
+        let narrowest = controllers.iter().map(|card| card.w).fold(room.w, f64::min);
+        Self {
+            quorum,
+            slots: ((narrowest / 30.0) as usize).clamp(3, 6),
+            controllers,
+            brokers: ids.into_iter().zip(cards).collect(),
+            producer: client_at(room.x),
+            consumer: client_at(room.right() - client),
+            way: room.bottom() - room.h * 0.04,
+            past,
+        }
+    }
+
+    /// `None` for a broker that has no place.
+    pub(super) fn broker(&self, id: BrokerId) -> Option<Rect> {
+        self.brokers.iter().find(|(own, _)| *own == id).map(|(_, rect)| *rect)
+    }
+
+    /// Controllers count from 1.
+    pub(super) fn controller(&self, number: u8) -> Option<Rect> {
+        self.controllers.get(usize::from(number).wrapping_sub(1)).copied()
+    }
+}
+
+/// Cards of equal width, centred in the room.
+fn row(room: Rect, count: usize, gap: f64, widest: f64) -> Vec<Rect> {
+    let pitch = ((room.w + gap) / count.max(1) as f64).min(widest + gap);
+    let left = room.centre().x - (pitch * count as f64 - gap) / 2.0;
+    let card = |place: usize| Rect::new(left + pitch * place as f64, room.y, pitch - gap, room.h);
+    (0..count).map(card).collect()
+}
+
+/// A strip of a card, between two shares of its height.
+pub(super) fn strip(card: Rect, from: f64, to: f64) -> Rect {
+    let pad = (card.w * 0.05).clamp(3.0, 10.0);
+    Rect::new(
+        card.x + pad,
+        card.y + card.h * from,
+        card.w - 2.0 * pad,
+        card.h * (to - from),
+    )
+}

@@ -1,0 +1,183 @@
+//! The controllers: who is active, who follows, and who asks for votes.
+
+use super::crown::crown;
+use super::log::{LogCopy, MetadataLog};
+use super::places::{Places, strip};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{card, cross_sign};
+use crate::process::ProcessStatus;
+use crate::views::brokers::failover::heartbeats::is_cut;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use partitura_engine::base::NodeId;
+use partitura_engine::observe::{ClusterView, ControllerView};
+use partitura_engine::wire::QuorumRole;
+
+pub(super) fn log_strip(card: Rect) -> Rect {
+    strip(card, 0.5, 0.92)
+}
+
+fn runs(controller: &ControllerView) -> bool {
+    ProcessStatus::from(controller.process).runs()
+}
+
+fn asks_for_votes(controller: &ControllerView) -> bool {
+    runs(controller) && matches!(controller.role, QuorumRole::Prospective | QuorumRole::Candidate)
+}
+
+pub(super) fn draw<'r>(sheet: &mut Sheet<'r>, view: &ClusterView, places: &Places, log: &mut MetadataLog<'r>) {
+    frame(sheet, view, places.quorum);
+    let pairs = view
+        .controllers
+        .iter()
+        .flat_map(|from| view.controllers.iter().map(move |to| (from, to)));
+    let links = pairs.flat_map(|(from, to)| link(view, places, from, to));
+    sheet.layer("links", links.collect());
+    let active = view.active_controller.and_then(|number| places.controller(number));
+    let all = view.controllers.iter().zip(sheet.world.world().controllers());
+    for ((seen, controller), &rect) in all.zip(&places.controllers) {
+        let copy = LogCopy {
+            part: seen.number.into(),
+            rect: log_strip(rect),
+            entries: controller.metadata_log(),
+            // A process that has ended or just started has forgotten what is committed.
+            committed: Some(seen.high_watermark)
+                .filter(|known| *known > 0)
+                .unwrap_or(seen.log_end),
+            source: active.filter(|active| *active != rect).map(log_strip),
+            runs: runs(seen),
+        };
+        let mut shapes = head(sheet, view, seen, rect);
+        shapes.extend(log.shapes(sheet, &copy));
+        sheet.layer(format!("controller-{}", seen.number), shapes);
+    }
+    crowns(sheet, view, places, log);
+}
+
+/// Green while a controller is active, and red while too few run to elect one.
+fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
+    let (running, all) = (
+        view.controllers.iter().filter(|one| runs(one)).count(),
+        view.controllers.len(),
+    );
+    let (ink, state) = match view.active_controller {
+        Some(number) => (Ink::Ok, format!("Controller {number} is active")),
+        None if 2 * running > all => (Ink::Warn, "No controller is active".to_owned()),
+        None => (Ink::Bad, "That is no majority, so no controller is active".to_owned()),
+    };
+    let edge = ink.stroke(2.0).dashed_if(ink != Ink::Ok);
+    sheet.layer(
+        "quorum",
+        vec![ink.fill().faded(0.1).rect(rect, 14.0), edge.rect(rect, 14.0)],
+    );
+    let words = format!("{running} of {all} controllers run. {state}.");
+    sheet.part("quorum", rect, words, FlowTarget::Nothing);
+}
+
+/// An arrow from the active controller to one that follows it, or a request for a vote.
+fn link(view: &ClusterView, places: &Places, from: &ControllerView, to: &ControllerView) -> Vec<Shape> {
+    let [sender, receiver] = [from, to].map(|one| NodeId::Controller(one.number));
+    let is_reached = runs(to) && !is_cut(view, sender, receiver);
+    let leads = view.active_controller == Some(from.number) && to.role == QuorumRole::Follower && is_reached;
+    let ends = places.controller(from.number).zip(places.controller(to.number));
+    let Some((start, end)) = ends.filter(|_| sender != receiver && (leads || asks_for_votes(from))) else {
+        return Vec::new();
+    };
+    let (side, is_far) = ((end.x - start.x).signum(), from.number.abs_diff(to.number) > 1);
+    let inwards = side * start.w * if is_far { 0.0 } else { 0.2 };
+    let rise = (start.y - places.quorum.y) * if is_far { 0.85 } else { 0.5 };
+    let [start, end] =
+        [(start, inwards), (end, -inwards)].map(|(card, by)| Point::new(card.centre().x + by, card.y - 3.0));
+    let course = Course::Arc(start, end, rise);
+    let mut arrow = PathData::default();
+    arrow.add_arrow(course.at(0.95), end, 8.0);
+    let paint = if leads {
+        Ink::Ok.stroke(2.5)
+    } else {
+        Ink::Warn.stroke(2.0)
+    };
+    let mut shapes = vec![paint.dashed_if(!leads).path(course.path()), paint.path(arrow)];
+    let size = (rise * 0.7).clamp(12.0, 20.0);
+    if !leads {
+        shapes.extend(ballot(course.at(0.3), size));
+    }
+    if !is_reached {
+        shapes.extend(cross_sign(course.at(0.8), size * 0.45, Ink::Bad));
+    }
+    shapes
+}
+
+/// A slip of paper with a tick.
+fn ballot(centre: Point, size: f64) -> [Shape; 2] {
+    let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
+    let tick = PathData::lines(&[at(-0.25, 0.0), at(-0.05, 0.2), at(0.27, -0.22)]);
+    let slip = around(centre, size, size);
+    [
+        Ink::Paper.fill().edged(Ink::Warn, 1.5).rect(slip, 2.0),
+        Ink::Warn.stroke(2.0).path(tick),
+    ]
+}
+
+fn crown_place(card: Rect) -> (Point, f64) {
+    let room = strip(card, 0.06, 0.46);
+    let width = (room.h * 1.05).min(room.w * 0.24);
+    (Point::new(room.x + width / 2.0, room.centre().y), width)
+}
+
+fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect: Rect) -> Vec<Shape> {
+    let (status, number) = (ProcessStatus::from(controller.process), controller.number);
+    let (role, ink) = match view.active_controller {
+        _ if !status.runs() => (status.words(), Ink::Bad),
+        Some(active) if active == number => ("active".to_owned(), Ink::Ok),
+        _ if asks_for_votes(controller) => ("asks for votes".to_owned(), Ink::Warn),
+        Some(_) => ("follows".to_owned(), Ink::Soft),
+        None => ("waits".to_owned(), Ink::Warn),
+    };
+    let (centre, crown) = crown_place(rect);
+    let left = centre.x + crown * 0.65;
+    let (width, size) = (rect.right() - 5.0 - left, sheet.font.min(rect.h * 0.2).max(10.0));
+    let line = |down: f64, text: &str| words_at(left, centre.y + down * size, size, text);
+    let name = line(-0.55, &format!("Controller {number}")).strong();
+    let name = name.clone().or(name.text(format!("Ctrl {number}")), width);
+    let short = role.rsplit(' ').next().unwrap_or_default();
+    let mut shapes = card(rect, !status.runs(), None);
+    shapes.extend([
+        Ink::Text.text(name),
+        ink.text(line(0.55, &role).or(line(0.55, short), width)),
+    ]);
+    let words = format!(
+        "Controller {number}: {role}. Its metadata log has {} entries.",
+        controller.log_end
+    );
+    sheet.say(words.clone());
+    let thing = sheet.thing(
+        format!("controller-{number}"),
+        rect,
+        words,
+        FlowTarget::Controller(number),
+    );
+    thing.value = Some(controller.log_end);
+    shapes
+}
+
+/// The crown moves to the winner of an election. A hollow one stays with an earlier winner that is still down.
+fn crowns(sheet: &mut Sheet, view: &ClusterView, places: &Places, log: &MetadataLog) {
+    let Some(wearer) = view.active_controller.or(log.leaders().next()) else {
+        return;
+    };
+    let is_down = |number: &u8| view.controllers.iter().any(|one| one.number == *number && !runs(one));
+    let before = log.leaders().find(|number| *number != wearer).filter(is_down);
+    let place = |number| places.controller(number).map(crown_place);
+    let mut shapes = Vec::from_iter(
+        before
+            .and_then(place)
+            .map(|(centre, width)| crown(centre, width, false)),
+    );
+    if let Some((centre, width)) = place(wearer) {
+        let centre = Point::new(sheet.ease(0, "crown", centre.x), centre.y);
+        shapes.push(crown(centre, width, view.active_controller.is_some()));
+    }
+    sheet.layer("crowns", shapes);
+}

@@ -1,0 +1,149 @@
+//! The way of the records: from the producers to the leader, and from there to the consumers.
+
+use super::places::Places;
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{card, cross_sign};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use partitura_engine::base::Micros;
+use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_run::account::traffic::Samples;
+use partitura_run::format::{counted, grouped};
+use partitura_run::trouble::{Severity, TroubleKind};
+
+/// An edge is live for this long after a record.
+const LIVE_US: Micros = 1_000_000;
+/// A full producer has the records of this many seconds.
+const FULL_S: u64 = 36;
+
+pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, places: &Places) {
+    let (traffic, index) = (&sheet.run.account().traffic, partition.index);
+    let troubles = sheet.shown.marked_troubles();
+    let is_stuck = troubles
+        .all_of_partition(index)
+        .any(|one| one.kind == TroubleKind::RecordsWait);
+    let leader = partition.leader.and_then(|id| places.broker(id));
+    let (x, bottom) = leader.map_or((places.quorum.centre().x, places.way - 14.0), |card| {
+        (card.centre().x, card.bottom())
+    });
+    let (x, y) = (sheet.ease(0, "way", x), places.way);
+    let bend = y - bottom;
+    let (start, end) = (Point::new(places.producer.right(), y), Point::new(places.consumer.x, y));
+    let [before, after] = [-1.0, 1.0].map(|side| Point::new(x + side * (bend + 8.0), y));
+    let [inlet, outlet] = [-8.0, 8.0].map(|side| Point::new(x + side, bottom));
+    let inwards = [Course::Arc(start, before, 0.0), Course::Arc(before, inlet, -bend / 4.0)];
+    let outwards = [Course::Arc(outlet, after, -bend / 4.0), Course::Arc(after, end, 0.0)];
+    let mut shapes = edge(sheet, &inwards, Some(&traffic.sent).filter(|_| !is_stuck), index);
+    shapes.extend(edge(sheet, &outwards, Some(&traffic.processed), index));
+    if is_stuck {
+        shapes.extend(cross_sign(before, (bend * 0.4).clamp(6.0, 11.0), Ink::Bad));
+    }
+    sheet.layer("way", shapes);
+    producers(
+        sheet,
+        places.producer,
+        index,
+        is_stuck.then(|| traffic.unanswered(index)),
+    );
+    consumers(sheet, view, places.consumer, index);
+}
+
+fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partition: u16) -> Vec<Shape> {
+    // A dot takes about four seconds of wall time.
+    let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * 4.0;
+    let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
+    let passed = |level| {
+        let all = samples.into_iter().flat_map(move |samples| samples.newest(level));
+        all.filter(move |sample| sample.partition == partition)
+    };
+    let is_live = passed(0).next().is_some_and(|last| sheet.now < last.at_us + LIVE_US);
+    let width = if is_live {
+        (sheet.size.1 * 0.035).clamp(8.0, 16.0)
+    } else {
+        0.0
+    };
+    if is_live {
+        sheet.stream(courses, width, passed(level).map(|sample| (sample.at_us, sample.id)));
+    }
+    sheet.edge(courses, width)
+}
+
+/// The box of a client with its name, and the room below the name.
+fn client(sheet: &Sheet, rect: Rect, [long, short]: [&str; 2], trouble: Option<Severity>) -> (Vec<Shape>, Rect) {
+    let size = sheet.font.min(rect.w / 6.0).max(10.0);
+    let name = |text: &str| words_at(rect.centre().x, rect.y + size, size, text).strong().middle();
+    let mut shapes = card(rect, false, trouble);
+    shapes.push(Ink::Text.text(name(long).or(name(short), rect.w - 2.0)));
+    let top = rect.y + 3.2 * size;
+    (
+        shapes,
+        Rect::new(rect.x + 6.0, top, rect.w - 12.0, rect.bottom() - 6.0 - top),
+    )
+}
+
+/// The centres of dots that fill the room from the bottom, and their radius.
+fn heap(room: Rect) -> (impl ExactSizeIterator<Item = Point>, f64) {
+    let columns = (room.w / 12.0).floor().max(1.0);
+    let pitch = room.w / columns;
+    let centre = move |place: u32| {
+        let (row, column) = ((f64::from(place) / columns).floor(), f64::from(place) % columns);
+        Point::new(room.x + pitch * (column + 0.5), room.bottom() - pitch * (row + 0.5))
+    };
+    (
+        (0..(columns * (room.h / pitch).floor()) as u32).map(centre),
+        pitch * 0.4,
+    )
+}
+
+/// `waiting` is `None` unless records are held up.
+fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>) {
+    let (mut shapes, room) = client(sheet, rect, ["Producer", "Prod."], waiting.map(|_| Severity::Fault));
+    if let Some(waiting) = waiting {
+        let (centres, radius) = heap(room);
+        let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);
+        let count = (waiting * centres.len() as u64).div_ceil(full);
+        let mut pile = PathData::default();
+        for centre in centres.take(count as usize) {
+            pile.add_box(Rect::new(centre.x, centre.y, 0.0, 0.0).inset(-radius), radius);
+        }
+        let line = |text: String| words_at(rect.centre().x, room.y - 9.0, 11.0, text).strong().middle();
+        let label = line(format!("{} wait", grouped(waiting))).or(line(grouped(waiting)), rect.w - 2.0);
+        shapes.extend([Ink::Bad.fill().path(pile), Ink::Bad.text(label)]);
+    }
+    sheet.layer("producers", shapes);
+    let words = match waiting {
+        Some(waiting) => format!(
+            "The producers wait with {} for P{partition}.",
+            counted(waiting, "record")
+        ),
+        None => format!("No records wait for P{partition}."),
+    };
+    sheet.say(words.clone());
+    sheet.target("producers", rect);
+    sheet
+        .thing("producers".to_owned(), rect, words, FlowTarget::Nothing)
+        .value = Some(waiting.unwrap_or(0));
+}
+
+/// The consumers show the records of the last second.
+fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) {
+    let (mut shapes, room) = client(sheet, rect, ["Consumer", "Cons."], None);
+    let processed = sheet.run.account().traffic.processed.newest(0);
+    let recent = processed.take_while(|sample| sheet.now < sample.at_us + LIVE_US);
+    let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
+    let (centres, radius) = heap(room);
+    for (sample, centre) in recent.iter().zip(centres) {
+        let ink = Ink::without_letters(sheet.shown.palette.colour(sample.id.0));
+        shapes.push(ink.fill().circle(centre, radius));
+    }
+    sheet.layer("consumers", shapes);
+    let gets = if recent.is_empty() { "gets no" } else { "reads" };
+    let words = format!("The group {} {gets} records of P{partition}.", view.group.id);
+    sheet.say(words.clone());
+    sheet.target("group", rect);
+    sheet
+        .thing("consumers".to_owned(), rect, words, FlowTarget::Nothing)
+        .value = Some(recent.len() as u64);
+}

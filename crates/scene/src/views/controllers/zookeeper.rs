@@ -1,0 +1,152 @@
+//! A sketch of a cluster before KRaft: two systems. It is grey and does not move, because ZooKeeper is not simulated.
+
+use super::crown::crown;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use std::f64::consts::PI;
+
+const WORDS: &str = "Before Kafka 4.0, not played: ZooKeeper is a second system with servers of its own. It keeps the \
+                     metadata as a tree, and a session for each broker. One of the brokers is the controller.";
+
+pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
+    let is_upright = room.h > room.w;
+    let (size, pad) = (sheet.font - 1.0, if is_upright { 10.0 } else { 5.0 });
+    let line = |down: f64, text: &str| words_at(room.centre().x, room.y + down * size, size, text).middle();
+    let mut shapes = vec![Ink::Edge.stroke(1.5).dashed().rect(room, 14.0)];
+    let head = if is_upright {
+        shapes.push(Ink::Soft.text(line(1.2, "Before Kafka 4.0").strong()));
+        shapes.push(Ink::Faint.text(line(2.4, "not played")));
+        3.4 * size
+    } else {
+        shapes.push(Ink::Soft.text(line(0.9, "Before Kafka 4.0, not played").strong()));
+        1.7 * size
+    };
+    let inner = Rect::new(room.x + pad, room.y + head, room.w - 2.0 * pad, room.h - head - pad);
+    let [keeper, kafka] = if is_upright {
+        [(0.0, 0.5), (0.7, 0.3)]
+            .map(|(from, part)| Rect::new(inner.x, inner.y + inner.h * from, inner.w, inner.h * part))
+    } else {
+        [0.0, 0.6].map(|from| Rect::new(inner.x + inner.w * from, inner.y, inner.w * 0.4, inner.h))
+    };
+    shapes.extend(sessions(keeper, kafka, is_upright));
+    let (frame, below) = system(keeper, "ZooKeeper", size);
+    shapes.extend(frame.into_iter().chain(ensemble(below, is_upright)));
+    let (frame, below) = system(kafka, "Kafka", size);
+    shapes.extend(frame.into_iter().chain(brokers(below)));
+    sheet.layer("zookeeper", shapes);
+    sheet.part("zookeeper", room, WORDS.to_owned(), FlowTarget::Nothing);
+}
+
+/// A frame with a name, and the room below the name.
+fn system(rect: Rect, name: &str, size: f64) -> ([Shape; 2], Rect) {
+    let label = words_at(rect.centre().x, rect.y + size, size, name).strong().middle();
+    let room = Rect::new(
+        rect.x + 5.0,
+        rect.y + 1.8 * size,
+        rect.w - 10.0,
+        rect.h - 1.8 * size - 5.0,
+    );
+    (
+        [
+            Ink::Cell.fill().edged(Ink::Edge, 1.5).rect(rect, 8.0),
+            Ink::Soft.text(label),
+        ],
+        room,
+    )
+}
+
+fn thirds(room: Rect) -> [Point; 3] {
+    [1.0, 3.0, 5.0].map(|sixths| Point::new(room.x + room.w * sixths / 6.0, room.centre().y))
+}
+
+/// Three servers, and their tree of nodes.
+fn ensemble(room: Rect, is_upright: bool) -> Vec<Shape> {
+    let [servers, nodes] = if is_upright {
+        [(0.0, 0.4), (0.48, 0.5)].map(|(from, part)| Rect::new(room.x, room.y + room.h * from, room.w, room.h * part))
+    } else {
+        [(0.0, 0.55), (0.6, 0.4)].map(|(from, part)| Rect::new(room.x + room.w * from, room.y, room.w * part, room.h))
+    };
+    let radius = (servers.h / 2.0).min(servers.w / 7.0);
+    let hexagon = |centre: Point| {
+        let corner = |place: u8| {
+            let angle = f64::from(place) * PI / 3.0;
+            (centre.x + radius * angle.cos(), centre.y + radius * angle.sin())
+        };
+        let outline = PathData::lines(&Vec::from_iter((0..=6).map(corner)));
+        Ink::Paper.fill().edged(Ink::Soft, 1.5).path(outline)
+    };
+    thirds(servers).map(hexagon).into_iter().chain(tree(nodes)).collect()
+}
+
+fn tree(room: Rect) -> Vec<Shape> {
+    /// Each node with its place in the room, and its parent.
+    const NODES: [(f64, f64, usize); 8] = [
+        (0.5, 0.1, 0),
+        (0.28, 0.5, 0),
+        (0.72, 0.5, 0),
+        (0.12, 0.9, 1),
+        (0.28, 0.9, 1),
+        (0.44, 0.9, 1),
+        (0.64, 0.9, 2),
+        (0.82, 0.9, 2),
+    ];
+    let places = NODES.map(|(x, y, _)| Point::new(room.x + room.w * x, room.y + room.h * y));
+    let mut branches = PathData::default();
+    for (place, (.., parent)) in places.iter().zip(NODES) {
+        branches.add_lines(&[(place.x, place.y), (places[parent].x, places[parent].y)]);
+    }
+    let nodes = places.map(|place| Ink::Soft.fill().circle(place, (room.h * 0.08).clamp(2.0, 5.0)));
+    [Ink::Edge.stroke(1.5).path(branches)]
+        .into_iter()
+        .chain(nodes)
+        .collect()
+}
+
+/// The first of them is the controller.
+fn brokers(room: Rect) -> Vec<Shape> {
+    let (centres, width) = (thirds(room), room.w * 0.27);
+    let height = room.h.min(width * 1.2);
+    let boxes = centres.map(|centre| {
+        Ink::Paper
+            .fill()
+            .edged(Ink::Soft, 1.5)
+            .rect(around(centre, width, height), 5.0)
+    });
+    let controller = crown(centres[0], width.min(height) * 0.7, false);
+    boxes.into_iter().chain([controller]).collect()
+}
+
+/// A line for each broker's session, with `zookeeper.session.timeout.ms`.
+fn sessions(keeper: Rect, kafka: Rect, is_upright: bool) -> Vec<Shape> {
+    let mut lines = PathData::default();
+    for share in [0.17, 0.5, 0.83] {
+        let (x, y) = (keeper.x + keeper.w * share, keeper.y + keeper.h * share);
+        let upright = [(x, keeper.bottom()), (x, kafka.y)];
+        lines.add_lines(&if is_upright {
+            upright
+        } else {
+            [(keeper.right(), y), (kafka.x, y)]
+        });
+    }
+    let (centre, gap) = if is_upright {
+        (
+            Point::new(keeper.centre().x, f64::midpoint(keeper.bottom(), kafka.y)),
+            kafka.y - keeper.bottom(),
+        )
+    } else {
+        (
+            Point::new(f64::midpoint(keeper.right(), kafka.x), keeper.centre().y),
+            keeper.h,
+        )
+    };
+    vec![
+        Ink::Edge.stroke(1.5).dashed().path(lines),
+        Ink::Paper
+            .fill()
+            .edged(Ink::Edge, 3.0)
+            .circle(centre, (gap * 0.36).clamp(17.0, 24.0)),
+        Ink::Soft.text(words_at(centre.x, centre.y, 11.0, "18\u{a0}s").strong().middle()),
+    ]
+}

@@ -1,0 +1,31 @@
+//! The lamps beside the machines: that of the disks, and all others while they are lit.
+
+use super::Machine;
+use crate::alerts::{Lamp, LampPanel};
+use crate::views::brokers::geometry::{Point, Rect};
+use partitura_engine::sim::Metric;
+
+/// The wire of a full disk begins at its limit. That of a missing copy begins on top of its machine.
+pub(super) fn panel(lamps: &[Lamp], machines: &[Machine], room: Rect) -> LampPanel {
+    let shown = lamps
+        .iter()
+        .rev()
+        .filter(|lamp| lamp.metric == Metric::Disk || lamp.alert.is_some());
+    let wires_of = |lamp: &Lamp| {
+        let wire = |machine: &Machine| {
+            let (frame, limit) = (
+                machine.places.frame,
+                machine.level.as_ref().and_then(|level| level.limit),
+            );
+            if let Some(y) = limit.filter(|_| lamp.metric == Metric::Disk) {
+                return vec![Point::new(machine.places.disk.right(), y), Point::new(room.x, y)];
+            }
+            let step = 4.0 * f64::from(lamp.metric as u8);
+            let (x, y) = (frame.right() - 12.0 - 2.0 * step, frame.y - 6.0 - step);
+            vec![Point::new(x, frame.y), Point::new(x, y), Point::new(room.x, y)]
+        };
+        let meant = machines.iter().filter(|machine| lamp.brokers.contains(&machine.broker));
+        meant.map(wire).collect()
+    };
+    LampPanel::new(&Vec::from_iter(shown.cloned()), room, wires_of)
+}

@@ -1,0 +1,85 @@
+//! How full a disk of limited size is, as a level in its cylinder.
+
+use super::machine::{MachinePlaces, replica_of};
+use crate::views::brokers::geometry::Rect;
+use partitura_engine::base::BrokerId;
+use partitura_engine::observe::PartitionView;
+use partitura_engine::sim::{Command, Focus, Metric};
+
+/// What takes a part of a disk.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Stratum {
+    /// The files of deleted segments, which are still there.
+    Deleted,
+    /// The log of a partition that is drawn; `None` for all other logs.
+    Log(Option<u16>),
+}
+
+/// The used part of a disk.
+#[derive(Debug, Clone, PartialEq)]
+pub struct DiskLevel {
+    /// From 0 to 100.
+    pub percent: u64,
+    /// The part of that which deleted files take.
+    pub deleted_percent: u64,
+    /// From the bottom up. The height of each is its bytes.
+    pub strata: Vec<(Stratum, Rect)>,
+    /// The y of its upper edge.
+    pub surface: f64,
+    /// The y at which the alert fires; `None` in a run without alerts.
+    pub limit: Option<f64>,
+    /// Whether records arrive.
+    pub is_filling: bool,
+}
+
+impl DiskLevel {
+    /// `None` if the disks have no limit.
+    pub(super) fn new(world: Focus, id: BrokerId, partitions: &[PartitionView], disk: Rect) -> Option<Self> {
+        let (percent, broker) = (world.disk_percent(id)?, world.broker_of(id)?);
+        let (size, used) = (world.setup().broker.disk_bytes, broker.stored_bytes(world.now()));
+        let in_logs: u64 = broker.replicas().map(|(_, replica)| replica.log().bytes()).sum();
+        let of_row = |row: &PartitionView| {
+            let bytes = replica_of(&world, id, row.index)?.log().bytes();
+            Some((Stratum::Log(Some(row.index)), bytes))
+        };
+        let own: Vec<(Stratum, u64)> = partitions.iter().filter_map(of_row).collect();
+        let deleted = used.saturating_sub(in_logs);
+        let others = in_logs.saturating_sub(own.iter().map(|(_, bytes)| bytes).sum());
+        let inner = Rect::new(disk.x + 2.0, disk.y + 2.0, disk.w - 4.0, disk.h - 5.0);
+        let mut surface = inner.bottom();
+        let mut stack = |(kind, bytes): (Stratum, u64)| {
+            let height = inner.h * bytes as f64 / size.max(used) as f64;
+            surface -= height;
+            (kind, Rect::new(inner.x, surface, inner.w, height))
+        };
+        let parts = [(Stratum::Deleted, deleted), (Stratum::Log(None), others)];
+        let strata = parts.into_iter().chain(own).map(&mut stack).collect();
+        let limit = inner.bottom() - inner.h * Metric::DISK_LIMIT_PERCENT as f64 / 100.0;
+        Some(Self {
+            percent,
+            deleted_percent: (deleted * 100 / size).min(percent),
+            strata,
+            surface,
+            limit: world.setup().systems.has_alerts.then_some(limit),
+            is_filling: world.rate() > 0 && world.is_running(id.into()),
+        })
+    }
+}
+
+impl MachinePlaces {
+    /// If the script gives the brokers larger disks later, the cylinder leaves space for them.
+    pub(super) fn with_disk_of(&self, world: Focus) -> Self {
+        let size = world.setup().broker.disk_bytes;
+        let later = world.setup().commands.iter().filter_map(|(_, command)| match command {
+            Command::DiskSize(bytes) => Some(*bytes),
+            _ => None,
+        });
+        let largest = later.fold(size, u64::max);
+        if size == 0 || self.memory.is_some() {
+            return *self;
+        }
+        let height = self.disk.h * (size as f64 / largest as f64).max(0.4);
+        let disk = Rect::new(self.disk.x, self.disk.bottom() - height, self.disk.w, height);
+        Self { disk, ..*self }
+    }
+}

@@ -1,0 +1,312 @@
+//! One broker's machine: its memory above its disk, and a lane for each copy that it has.
+
+use super::blocks::{BlockGrid, BlockState, RecordBlock};
+use super::level::DiskLevel;
+use crate::lesson::marks::MarkPlace;
+use crate::process::ProcessStatus;
+use crate::shown::ShownRun;
+use crate::views::brokers::Target;
+use crate::views::brokers::geometry::{Point, Rect};
+use partitura_engine::base::{BrokerId, Offset};
+use partitura_engine::observe::{BrokerView, PartitionView};
+use partitura_engine::server::broker::Replica;
+use partitura_engine::sim::{Focus, ProcessState};
+
+/// A broker, and what it stores.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Machine {
+    /// The broker.
+    pub broker: BrokerId,
+    /// `Broker 2`.
+    pub name: String,
+    /// The state of its process.
+    pub status: ProcessStatus,
+    /// The same in words, as in the view *Brokers*: `cut off, fenced`.
+    pub state: String,
+    /// How full its disk is; `None` if the disk has no limit.
+    pub level: Option<DiskLevel>,
+    /// Its places.
+    pub places: MachinePlaces,
+    /// Its copies of the topic, and then those of all other topics.
+    pub lanes: Vec<CopyLane>,
+    /// How records get from its memory to its disk; `None` while none are on that way.
+    pub way_to_disk: Option<WayToDisk>,
+    /// Whether the step points at it.
+    pub is_pointed: bool,
+    /// What the step writes on it.
+    pub label: Option<String>,
+}
+
+/// The parts of a machine.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct MachinePlaces {
+    /// The whole machine. Its name is at the top.
+    pub frame: Rect,
+    /// The page cache, if it is drawn. Without it, all records are drawn on the disk.
+    pub memory: Option<Rect>,
+    /// The disk.
+    pub disk: Rect,
+}
+
+/// How records reach the disk.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub enum WayToDisk {
+    /// Each write is flushed.
+    Flushed,
+    /// The operating system writes them back, after this share of its longest wait: from 1 down to 0.
+    WrittenBack(f64),
+}
+
+/// What a copy is in its partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum CopyRole {
+    /// It leads.
+    Leader,
+    /// It follows, or its broker is down.
+    Follower,
+    /// It runs, but is not in sync: a new copy, or one that was away.
+    CatchingUp,
+}
+
+/// A copy of a partition. It has the same place in each machine.
+#[derive(Debug, Clone, PartialEq)]
+pub struct CopyLane {
+    /// `None` for the copies of all other topics. Each of them is one block.
+    pub partition: Option<u16>,
+    /// Its role.
+    pub role: CopyRole,
+    /// Its place on the disk. Its name is below.
+    pub rect: Rect,
+    /// Its records, oldest first.
+    pub blocks: Vec<RecordBlock>,
+    /// The number of its records on the disk, in memory only, and lost in the power cut that still lasts.
+    pub records: [u64; 3],
+}
+
+/// What all machines of a picture have in common.
+pub(super) struct MachineScale {
+    pub(super) lanes: usize,
+    pub(super) records_per_block: u64,
+    pub(super) grid: BlockGrid,
+}
+
+/// The offsets at which a copy starts, leaves the disk, ends, and ended before the power cut that still lasts.
+pub(super) fn stretches(world: Focus, broker: &BrokerView, replica: &Replica, has_memory: bool) -> [Offset; 4] {
+    let log = replica.log();
+    let is_by_power_cut = |at_us| broker.process == ProcessState::PoweredOff && at_us == broker.process_since_us;
+    let lost = replica
+        .truncation()
+        .filter(|cut| has_memory && is_by_power_cut(cut.at_us));
+    let on_disk = if has_memory {
+        log.on_disk(world.now())
+    } else {
+        log.end()
+    };
+    [
+        log.start(),
+        on_disk.max(log.start()),
+        log.end(),
+        log.end() + lost.map_or(0, |cut| cut.records),
+    ]
+}
+
+/// A broker's copy of a partition of the shown topic.
+pub(super) fn replica_of<'w>(world: &'w Focus, broker: BrokerId, partition: u16) -> Option<&'w Replica> {
+    world
+        .broker_of(broker)?
+        .replica(world.topic_id()?.partition_at(partition))
+}
+
+impl MachinePlaces {
+    /// The height of the name of a machine, and that of the name of a lane.
+    pub const HEAD: f64 = 26.0;
+    const FOOT: f64 = 22.0;
+
+    pub(super) fn new(frame: Rect, has_memory: bool) -> Self {
+        let pad = (frame.w * 0.04).clamp(3.0, 12.0);
+        let inner = Rect::new(
+            frame.x + pad,
+            frame.y + Self::HEAD,
+            frame.w - 2.0 * pad,
+            frame.h - Self::HEAD - pad,
+        );
+        if !has_memory {
+            return Self {
+                frame,
+                memory: None,
+                disk: inner,
+            };
+        }
+        let gap = (inner.h * 0.11).clamp(16.0, 44.0);
+        // The memory has half as many places as the disk.
+        let height = ((inner.h - gap - Self::FOOT - 14.0) / 3.0).max(0.0) + 8.0;
+        Self {
+            frame,
+            memory: Some(Rect { h: height, ..inner }),
+            disk: Rect::new(inner.x, inner.y + height + gap, inner.w, inner.h - height - gap),
+        }
+    }
+
+    /// The place of a lane's blocks on the disk, and that in the memory.
+    pub(super) fn lane(&self, place: usize, lanes: usize) -> (Rect, Option<Rect>) {
+        let width = (self.disk.w - 6.0) / lanes as f64;
+        let gap = (width * 0.06).min(3.0);
+        let (x, w) = (self.disk.x + 3.0 + place as f64 * width + gap, width - 2.0 * gap);
+        let top = if self.memory.is_some() {
+            6.0
+        } else {
+            (self.disk.h * 0.06).max(10.0)
+        };
+        let on_disk = Rect::new(x, self.disk.y + top, w, self.disk.h - top - Self::FOOT);
+        (
+            on_disk,
+            self.memory
+                .map(|memory| Rect::new(x, memory.y + 4.0, w, memory.h - 8.0)),
+        )
+    }
+}
+
+impl Machine {
+    /// Its name and its place, for a step that marks it.
+    pub fn mark_place(&self) -> Option<MarkPlace> {
+        Some((Target::Broker(self.broker).mark_name()?, self.places.frame))
+    }
+
+    /// The machine with its copies of `partitions`. A further lane of `scale` is for the other topics.
+    pub(super) fn new(
+        (world, shown): (Focus, &ShownRun),
+        broker: &BrokerView,
+        partitions: &[PartitionView],
+        places: MachinePlaces,
+        scale: &MachineScale,
+    ) -> Self {
+        let own = partitions.iter().filter(|row| row.replicas.contains(&broker.id));
+        let mut lanes: Vec<_> = own
+            .clone()
+            .map(|row| copy_lane(world, broker, row, &places, scale))
+            .collect();
+        if scale.lanes > partitions.len() {
+            lanes.extend(other_topics(world, broker.id, &places, scale));
+        }
+        let ways = own.filter_map(|row| way_to_disk(world, broker, replica_of(&world, broker.id, row.index)?));
+        let (status, level) = (
+            ProcessStatus::from_broker(broker, &shown.view),
+            DiskLevel::new(world, broker.id, partitions, places.disk),
+        );
+        if level.is_some() && places.memory.is_none() {
+            lanes.iter_mut().for_each(|lane| lane.blocks.clear());
+        }
+        Self {
+            broker: broker.id,
+            name: format!("Broker {}", shown.view.broker_ids.of(broker.id)),
+            status,
+            state: status.broker_words(broker),
+            level,
+            way_to_disk: ways.reduce(WayToDisk::sooner).filter(|_| places.memory.is_some()),
+            is_pointed: shown.pointed.ringed.contains(&Target::Broker(broker.id)),
+            label: shown.pointed.label_of(Target::Broker(broker.id)).map(str::to_owned),
+            places,
+            lanes,
+        }
+    }
+
+    /// Whether the level of its disk stands for its records, in place of their blocks.
+    pub fn has_only_level(&self) -> bool {
+        self.level.is_some() && self.places.memory.is_none()
+    }
+
+    /// Its copy of a partition.
+    pub fn lane(&self, partition: u16) -> Option<&CopyLane> {
+        self.lanes.iter().find(|lane| lane.partition == Some(partition))
+    }
+}
+
+impl CopyLane {
+    /// The middle of its upper edge.
+    pub(super) fn top(&self) -> Point {
+        Point::new(self.rect.centre().x, self.rect.y)
+    }
+}
+
+impl WayToDisk {
+    fn sooner(self, other: Self) -> Self {
+        match (self, other) {
+            (Self::WrittenBack(one), Self::WrittenBack(other)) => Self::WrittenBack(one.min(other)),
+            _ => Self::Flushed,
+        }
+    }
+}
+
+fn way_to_disk(world: Focus, broker: &BrokerView, replica: &Replica) -> Option<WayToDisk> {
+    let config = &world.setup().broker;
+    if config.flush_messages_of(replica.log().config()) == Some(1) {
+        return ProcessStatus::from(broker.process).runs().then_some(WayToDisk::Flushed);
+    }
+    let left_us = replica.log().write_back_us(world.now())? - world.now();
+    let longest_us = f64::from(config.dirty_expire_cs + config.dirty_writeback_cs) * 10_000.0;
+    Some(WayToDisk::WrittenBack((left_us as f64 / longest_us).min(1.0)))
+}
+
+fn copy_lane(
+    world: Focus,
+    broker: &BrokerView,
+    row: &PartitionView,
+    places: &MachinePlaces,
+    scale: &MachineScale,
+) -> CopyLane {
+    let (rect, in_memory) = places.lane(row.index.into(), scale.lanes);
+    let replica = replica_of(&world, broker.id, row.index);
+    let [start, on_disk, end, lost_end] =
+        replica.map_or([0; 4], |replica| stretches(world, broker, replica, in_memory.is_some()));
+    let each = scale.records_per_block;
+    let first = start / each;
+    let after = |offset: Offset| if offset > start { offset.div_ceil(each) } else { first };
+    // A block is in the worst state of its records.
+    let first_in_memory = if on_disk < lost_end { on_disk / each } else { after(end) };
+    let block = |number: u64| {
+        let (area, place, state) = match in_memory.filter(|_| number >= first_in_memory) {
+            Some(area) if lost_end > end => (area, number - first_in_memory, BlockState::Lost),
+            Some(area) => (area, number - first_in_memory, BlockState::InMemory),
+            None => (rect, number - first, BlockState::Stored),
+        };
+        RecordBlock {
+            number,
+            rect: scale.grid.block(&area, place),
+            state,
+            from: None,
+        }
+    };
+    let runs = ProcessStatus::from(broker.process).runs();
+    CopyLane {
+        partition: Some(row.index),
+        role: match row.leader {
+            Some(leader) if runs && leader == broker.id => CopyRole::Leader,
+            Some(_) if runs && !row.isr.contains(&broker.id) => CopyRole::CatchingUp,
+            _ => CopyRole::Follower,
+        },
+        rect,
+        blocks: (first..after(lost_end)).map(block).collect(),
+        records: [on_disk - start, end - on_disk, lost_end - end],
+    }
+}
+
+fn other_topics(world: Focus, broker: BrokerId, places: &MachinePlaces, scale: &MachineScale) -> Option<CopyLane> {
+    let partitions = world.authoritative_image().partitions.iter();
+    let others =
+        partitions.filter(|(id, state)| Some(id.topic) != world.topic_id() && state.replicas.contains(&broker));
+    let (copies, rect) = (others.count() as u64, places.lane(scale.lanes - 1, scale.lanes).0);
+    let grid = BlockGrid::new(copies.max(20), rect.w, rect.h);
+    let block = |number| RecordBlock {
+        number,
+        rect: grid.block(&rect, number),
+        state: BlockState::Stored,
+        from: None,
+    };
+    (copies > 0).then(|| CopyLane {
+        partition: None,
+        role: CopyRole::Follower,
+        rect,
+        blocks: (0..copies).map(block).collect(),
+        records: [0; 3],
+    })
+}

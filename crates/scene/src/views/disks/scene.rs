@@ -1,0 +1,250 @@
+//! Places the machines in their racks, and the producers above them.
+
+use super::blocks::{BlockGrid, BlockState, RecordBlock, records_per_block};
+use super::machine::{CopyRole, Machine, MachinePlaces, MachineScale, replica_of, stretches};
+use crate::alerts::{Lamp, LampPanel};
+use crate::shown::ShownRun;
+use crate::trouble_marks::TroubleMark;
+use crate::views::brokers::geometry::{Point, Rect};
+use partitura_engine::observe::{BrokerView, PartitionView};
+use partitura_engine::sim::Focus;
+use partitura_lesson::Detail;
+
+/// The most partitions that are drawn.
+const MOST_PARTITIONS: usize = 12;
+/// The most machines side by side, for each 100 pixels.
+const MACHINES_PER_100: f64 = 1.2;
+/// The height of the line that says what a block is, and that of the name of a rack.
+const LINE: f64 = 20.0;
+
+/// The picture of *Disks*, in CSS pixels.
+#[derive(Debug, Clone, PartialEq)]
+pub struct DisksScene {
+    /// Its width and its height. With many brokers it is higher than the stage.
+    pub size: (f64, f64),
+    /// The brokers, rack by rack.
+    pub machines: Vec<Machine>,
+    /// The racks. One that continues in the next row has two frames.
+    pub racks: Vec<RackFrame>,
+    /// What the producers count as stored, with the detail `acks`.
+    pub receipts: Option<Receipts>,
+    /// For each copy that catches up: its partition, and the curve from its leader to it (start, control point, end).
+    pub copying: Vec<(u16, [Point; 3])>,
+    /// The number of records that a block stands for.
+    pub records_per_block: u64,
+    /// The number of partitions that are not drawn.
+    pub left_out: usize,
+    /// The alerts, in a run that has them.
+    pub lamps: Option<LampPanel>,
+    /// The worst trouble.
+    pub mark: Option<TroubleMark>,
+}
+
+/// The machines that fail together.
+#[derive(Debug, Clone, PartialEq)]
+pub struct RackFrame {
+    /// `rack a`.
+    pub name: String,
+    /// Around its machines, with its name at the bottom.
+    pub rect: Rect,
+}
+
+/// The acknowledgements that the producers have.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Receipts {
+    /// Their box. Its words are at the top.
+    pub rect: Rect,
+    /// The acknowledged records; the lost ones come last.
+    pub blocks: Vec<RecordBlock>,
+    /// The number of acknowledged records.
+    pub acknowledged: u64,
+    /// The number of those that no leader has any more.
+    pub lost: u64,
+}
+
+impl DisksScene {
+    /// The picture of the shown topic on a stage of that width and height.
+    pub fn from_world(world: Focus, shown: &ShownRun, (width, height): (f64, f64)) -> Self {
+        let view = &shown.view;
+        let partitions = &view.partitions[..view.partitions.len().min(MOST_PARTITIONS)];
+        let has_memory = shown.details.has(Detail::PageCache);
+        let margin = (width * 0.02).clamp(6.0, 18.0);
+        let has_receipts = shown.details.has(Detail::Acks) && height > 260.0;
+        let lamps = Lamp::all(world, view);
+        let side = if lamps.is_empty() { 0.0 } else { LampPanel::width(width) };
+        let receipts = Rect::new(
+            margin,
+            LINE,
+            width - side - 2.0 * margin,
+            (height * 0.15).clamp(44.0, 84.0),
+        );
+        let above = if has_receipts { receipts.bottom() + 4.0 } else { LINE };
+        let top = above + (height * if has_memory { 0.04 } else { 0.12 }).min(64.0);
+        let mut brokers: Vec<&BrokerView> = view.brokers.iter().collect();
+        brokers.sort_by_key(|broker| &broker.rack);
+        let frames = frames(&brokers, Rect::new(margin, top, receipts.w, height - top - LINE));
+        let places: Vec<_> = frames
+            .iter()
+            .map(|frame| MachinePlaces::new(*frame, has_memory).with_disk_of(world))
+            .collect();
+        let lanes = (partitions.len() + usize::from(shown.details.is_free() || !has_memory)).max(1);
+        let scale = scale(world, &brokers, partitions, &places[0], lanes);
+        let machines = brokers.iter().zip(places);
+        let machines =
+            machines.map(|(broker, places)| Machine::new((world, shown), broker, partitions, places, &scale));
+        let mut scene = Self {
+            size: (
+                width,
+                frames.last().map_or(height, |last| height.max(last.bottom() + LINE)),
+            ),
+            machines: machines.collect(),
+            racks: racks(&brokers, &frames),
+            receipts: has_receipts.then(|| Receipts::new(world, receipts, scale.records_per_block)),
+            copying: Vec::new(),
+            lamps: None,
+            records_per_block: scale.records_per_block,
+            left_out: view.partitions.len() - partitions.len(),
+            mark: TroubleMark::from_worst(&shown.marked_troubles()),
+        };
+        for row in partitions {
+            scene.connect(row.index, above);
+        }
+        let room = Rect::new(width - side, top, side, height - top - LINE);
+        scene.lamps = (side > 0.0).then(|| super::lamps::panel(&lamps, &scene.machines, room));
+        scene
+    }
+
+    /// Lets the records of a partition come from above to its leader, and from there to the other copies.
+    fn connect(&mut self, partition: u16, above: f64) {
+        let mut lanes = self.machines.iter().filter_map(|machine| machine.lane(partition));
+        let Some(leader) = lanes.find(|lane| lane.role == CopyRole::Leader).cloned() else {
+            return;
+        };
+        let first = leader.blocks.first().map_or(0, |block| block.number);
+        for machine in &mut self.machines {
+            let top = machine.places.memory.map(|memory| memory.y);
+            for lane in machine
+                .lanes
+                .iter_mut()
+                .filter(|lane| lane.partition == Some(partition))
+            {
+                for block in &mut lane.blocks {
+                    let source = block
+                        .number
+                        .checked_sub(first)
+                        .and_then(|n| leader.blocks.get(n as usize));
+                    block.from = match lane.role {
+                        CopyRole::Leader => Some(Point::new(block.rect.x, above)),
+                        _ => source.map(|source| Point::new(source.rect.x, source.rect.y)),
+                    };
+                }
+                if lane.role == CopyRole::CatchingUp {
+                    let [from, to] = [leader.top(), lane.top()].map(|end| Point::new(end.x, top.unwrap_or(end.y)));
+                    // A curve rises half as far as its control point. Longer ways go higher, so that they stay apart.
+                    let rise = (to.y.min(from.y) - above) * (1.3 + 0.7 * (from.x - to.x).abs() / self.size.0);
+                    let bend = Point::new(f64::midpoint(from.x, to.x), to.y.min(from.y) - rise);
+                    self.copying.push((partition, [from, bend, to]));
+                }
+            }
+        }
+    }
+}
+
+impl Receipts {
+    fn new(world: Focus, rect: Rect, each: u64) -> Self {
+        let (acknowledged, lost) = (world.writes().acknowledged, world.ledger().lost);
+        // They are those of all partitions, also the deleted ones, and may need larger blocks.
+        let each = each.max(records_per_block(acknowledged, 150));
+        let area = Rect::new(rect.x + 6.0, rect.y + LINE, rect.w - 12.0, rect.h - LINE - 4.0);
+        let all = acknowledged.div_ceil(each);
+        let (grid, kept) = (
+            BlockGrid::new(all.max(100), area.w, area.h),
+            all.saturating_sub(lost.div_ceil(each)),
+        );
+        let block = |number| RecordBlock {
+            number,
+            rect: grid.block(&area, number),
+            state: if number < kept {
+                BlockState::Stored
+            } else {
+                BlockState::Lost
+            },
+            from: None,
+        };
+        Self {
+            rect,
+            blocks: (0..all).map(block).collect(),
+            acknowledged,
+            lost,
+        }
+    }
+}
+
+/// The frames of the machines: in one row if they fit, and else in rows of equal length.
+fn frames(brokers: &[&BrokerView], area: Rect) -> Vec<Rect> {
+    let rows = brokers
+        .len()
+        .div_ceil(((area.w / 100.0 * MACHINES_PER_100) as usize).max(1));
+    let columns = brokers.len().div_ceil(rows);
+    let has_racks = brokers.iter().any(|broker| broker.rack.is_some());
+    let (around, below) = if has_racks { (4.0, LINE) } else { (0.0, 4.0) };
+    let least = if rows > 1 { 190.0 } else { 100.0 };
+    let (width, height) = (area.w / columns as f64, (area.h / rows as f64).max(least));
+    let gap = (width * 0.025).clamp(2.0, 10.0) + around;
+    let frame = |place: usize| {
+        let (x, y) = (
+            area.x + (place % columns) as f64 * width,
+            area.y + (place / columns) as f64 * height,
+        );
+        Rect::new(x + gap, y + around, width - 2.0 * gap, height - around - below - 2.0)
+    };
+    (0..brokers.len()).map(frame).collect()
+}
+
+fn racks(brokers: &[&BrokerView], frames: &[Rect]) -> Vec<RackFrame> {
+    let placed: Vec<_> = brokers
+        .iter()
+        .map(|broker| broker.rack.as_deref())
+        .zip(frames)
+        .collect();
+    let racks = placed.chunk_by(|one, next| one.0 == next.0 && one.1.x < next.1.x);
+    let frame = |machines: &[(Option<&str>, &Rect)]| {
+        let around = machines[0].1.union(machines[machines.len() - 1].1).inset(-4.0);
+        Some(RackFrame {
+            name: format!("rack {}", machines[0].0?),
+            rect: Rect {
+                h: around.h + LINE - 4.0,
+                ..around
+            },
+        })
+    };
+    racks.filter_map(frame).collect()
+}
+
+/// The smallest blocks with which the longest copy fits on the disk, and the longest tail into the memory.
+fn scale(
+    world: Focus,
+    brokers: &[&BrokerView],
+    partitions: &[PartitionView],
+    places: &MachinePlaces,
+    lanes: usize,
+) -> MachineScale {
+    let on_disk = if lanes <= 2 { 100 } else { 24 };
+    let copies = brokers
+        .iter()
+        .flat_map(|broker| partitions.iter().map(move |row| (*broker, row.index)));
+    let needs = copies.filter_map(|(broker, partition)| {
+        let replica = replica_of(&world, broker.id, partition)?;
+        let [start, flushed, _, end] = stretches(world, broker, replica, places.memory.is_some());
+        Some(records_per_block(end - start, on_disk).max(records_per_block(end - flushed, on_disk / 2)))
+    });
+    let (disk, memory) = places.lane(0, lanes);
+    MachineScale {
+        lanes,
+        records_per_block: needs.max().unwrap_or(1),
+        grid: match memory {
+            Some(memory) => BlockGrid::new(on_disk / 2, disk.w, memory.h.min(disk.h / 2.0)),
+            None => BlockGrid::new(on_disk, disk.w, disk.h),
+        },
+    }
+}

@@ -1,0 +1,103 @@
+//! The picture of *Disks* for runs with power cuts, and with brokers that come and go.
+
+use super::{BlockState, CopyRole, DisksScene, Machine};
+use crate::process::ProcessStatus;
+use crate::shown::ShownRun;
+use crate::views::brokers::geometry::Rect;
+use partitura_run::link::Link;
+use partitura_run::playback::Playback;
+use partitura_run::{Run, Side};
+
+/// The pictures of the empty cluster with these parts of a link, at that second: on a desk, and on a phone.
+fn scenes(parts: &str, seconds: u64) -> [DisksScene; 2] {
+    let (link, problems) = Link::parse(&format!("v1;scenario=empty-cluster;{parts}"));
+    assert_eq!(problems, [], "{parts}");
+    let mut playback = Playback::at(
+        Run::open(link.plan(link.lesson())).unwrap(),
+        None,
+        Some(seconds * 1_000_000),
+    );
+    let mut frames = 0..;
+    while playback.seek().is_some() {
+        playback.frame(frames.next().unwrap() * 1_000_000, || true);
+    }
+    let shown = ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default());
+    [(1000.0, 600.0), (390.0, 300.0)].map(|size| DisksScene::from_world(playback.run().focus(), &shown, size))
+}
+
+fn blocks(machine: &Machine, state: BlockState) -> u64 {
+    let blocks = machine.lane(0).into_iter().flat_map(|lane| &lane.blocks);
+    blocks.filter(|block| block.state == state).count() as u64
+}
+
+#[test]
+fn a_power_cut_strikes_out_what_was_in_memory_and_leaves_the_disk() {
+    let [scene, _] = scenes("partitions=1;rate=1;@50=power-cut:b2", 51);
+    let (cut, other) = (&scene.machines[1], &scene.machines[0]);
+    let [on_disk, in_memory, lost] = cut.lane(0).unwrap().records;
+    assert!(on_disk > 25 && in_memory == 0 && lost > 5, "{}", scene.description());
+    assert_eq!(
+        [BlockState::Stored, BlockState::Lost].map(|state| blocks(cut, state)),
+        [on_disk, lost]
+    );
+    assert!(blocks(other, BlockState::InMemory) > 5 && blocks(other, BlockState::Lost) == 0);
+    assert_eq!((cut.status, cut.way_to_disk), (ProcessStatus::PoweredOff, None));
+    assert!(
+        scene
+            .description()
+            .contains(&format!("The power cut has taken {lost}."))
+    );
+}
+
+#[test]
+fn a_new_broker_is_empty_until_copies_are_on_their_way_to_it() {
+    let added = "rate=50;@5=add-broker;@6=slow-disk:b4:500;@10=reassign-topic:1,2,3,4";
+    let [before, _] = scenes(added, 9);
+    assert!(before.machines[3].lanes.is_empty() && before.copying.is_empty());
+    let [during, _] = scenes(added, 11);
+    let behind = during.machines[3]
+        .lanes
+        .iter()
+        .filter(|lane| lane.role == CopyRole::CatchingUp);
+    let ends: Vec<_> = behind.map(|lane| lane.rect.centre().x).collect();
+    assert!(!ends.is_empty());
+    assert_eq!(Vec::from_iter(during.copying.iter().map(|(_, [.., to])| to.x)), ends);
+}
+
+#[test]
+fn each_block_is_in_its_part_of_its_machine_and_machines_do_not_overlap() {
+    for (parts, seconds) in [
+        ("partitions=1;rate=70;racks=2", 40),
+        ("brokers=12;partitions=20;rate=30;racks=5", 6),
+    ] {
+        for scene in scenes(parts, seconds) {
+            for (place, machine) in scene.machines.iter().enumerate() {
+                let places = machine.places;
+                assert!(Rect::new(0.0, 0.0, scene.size.0, scene.size.1).contains(&places.frame));
+                assert!(
+                    scene.machines[..place]
+                        .iter()
+                        .all(|other| !other.places.frame.overlaps(&places.frame))
+                );
+                assert_eq!(
+                    scene
+                        .racks
+                        .iter()
+                        .filter(|rack| rack.rect.contains(&places.frame))
+                        .count(),
+                    1
+                );
+                for block in machine.lanes.iter().flat_map(|lane| &lane.blocks) {
+                    let part = places
+                        .memory
+                        .filter(|_| block.state != BlockState::Stored)
+                        .unwrap_or(places.disk);
+                    assert!(
+                        part.contains(&block.rect) && block.rect.w > 0.0,
+                        "{parts}: {block:?} in {part:?}"
+                    );
+                }
+            }
+        }
+    }
+}

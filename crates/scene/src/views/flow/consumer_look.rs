@@ -1,0 +1,65 @@
+//! A consumer of *Flow*, for other pictures.
+
+use super::layout::{PlacedCard, card_shapes};
+use super::model::{FlowConsumer, Mood, mood};
+use super::shape::Shape;
+use crate::process::ProcessStatus;
+use crate::real_clients::consumer_name;
+use crate::views::brokers::geometry::Rect;
+use partitura_engine::base::NodeId;
+use partitura_run::trouble::Severity;
+
+/// What the card of a consumer shows.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct ConsumerLook {
+    /// `None` for a card that stands for several. Its notice then is its name.
+    pub(crate) node: Option<NodeId>,
+    /// The `client.id` of a real client.
+    pub(crate) client_id: Option<std::sync::Arc<str>>,
+    pub(crate) status: ProcessStatus,
+    pub(crate) has_partitions: bool,
+    /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
+    pub(crate) busy: Option<f64>,
+    pub(crate) severity: Option<Severity>,
+    /// Words in place of those of its status.
+    pub(crate) notice: Option<String>,
+}
+
+impl ConsumerLook {
+    /// The card with its dial, and the strip that is left for its records.
+    pub(crate) fn shapes(&self, rect: Rect) -> (Vec<Shape>, Rect) {
+        let mood = mood(self.status, self.has_partitions);
+        let of_status = || {
+            if mood == Mood::Spare {
+                Some("no partition".to_owned())
+            } else {
+                self.status.short_notice()
+            }
+        };
+        let (name, notice) = match self.node {
+            Some(node) => (
+                consumer_name(self.client_id.as_deref(), node),
+                self.notice.clone().or_else(of_status),
+            ),
+            None => (self.notice.clone().unwrap_or_default(), None),
+        };
+        let consumer = FlowConsumer {
+            node: self.node,
+            name,
+            mood,
+            notice,
+            severity: self.severity,
+            busy: self.busy.filter(|_| mood == Mood::Works),
+            timeout: None,
+            records: Vec::new(),
+        };
+        let card = PlacedCard { node: self.node, rect };
+        let (shapes, right) = card_shapes(
+            &consumer,
+            &card,
+            consumer.busy,
+            mood == Mood::Works && self.notice.is_none(),
+        );
+        (shapes, card.strip(right))
+    }
+}

@@ -1,0 +1,90 @@
+//! Records that are too many to follow. Some of them are dots that run along the bands and the links.
+
+use super::layout::FlowScene;
+use super::shape::{Ink, around, on_curve};
+use crate::palette::Colour;
+use crate::views::brokers::geometry::Point;
+use partitura_engine::base::Micros;
+use partitura_run::account::traffic::{Sample, Samples, Traffic};
+
+/// A record in flight.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Dot {
+    /// Where it is.
+    pub centre: Point,
+    /// The colour of its key.
+    pub ink: Ink,
+    /// It is not of the story, and steps back.
+    pub is_quiet: bool,
+}
+
+/// The wall time in which a dot crosses the picture.
+const CROSSING_MS: f64 = 2_600.0;
+/// About this many dots are on the bands and in the lanes of a wide picture.
+const WANTED: f64 = 0.7 * Samples::KEPT as f64;
+
+/// Fills `dots` for that moment, which may be later than the scene's. A dot's place follows from the time at which its
+/// record was sent or processed.
+pub fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Dot>) {
+    dots.clear();
+    let (story, columns) = (&scene.model.story, &scene.columns);
+    if story.is_slow {
+        return;
+    }
+    let per_us = columns.size.0 / (1_000.0 * CROSSING_MS * story.speed);
+    let longest = columns.lane.1 - columns.source;
+    let on_the_way = scene.model.full_rate / 1e6 * longest / per_us;
+    let level = (on_the_way / WANTED / (columns.size.0 / 900.0).min(1.0))
+        .log2()
+        .ceil()
+        .max(0.0) as u32;
+    let gone = |sample: &Sample| now.saturating_sub(sample.at_us) as f64 * per_us;
+    let mut add = |sample: &Sample, on_line: Point, width: f64| {
+        // The same record always has the same place across its band.
+        let across = f64::from(sample.id.1.wrapping_mul(2_654_435_761) >> 16) / 65_536.0 - 0.5;
+        dots.push(Dot {
+            centre: Point::new(on_line.x, on_line.y + across * (width - 6.0).max(0.0)),
+            ink: match story.colour(sample.id.0) {
+                Colour::NONE => Ink::Soft,
+                colour => Ink::Key(colour),
+            },
+            is_quiet: story.is_quiet(sample.id.0),
+        });
+    };
+    for sample in traffic.sent.newest(level).take_while(|sample| gone(sample) < longest) {
+        let Some(band) = scene.band_of(Some(sample.id.0), Some(sample.key), sample.partition) else {
+            continue;
+        };
+        let (x, [start, .., end]) = (columns.source + gone(sample), band.points);
+        let lane = &scene.lanes[band.lane];
+        if x < end.x {
+            add(sample, band.at((x - start.x) / (end.x - start.x)), band.width);
+        } else if lane.free.0 < x && x < lane.free.1 - 5.0 && scene.model.lanes[band.lane].stuck == 0 {
+            add(sample, Point::new(x, end.y), band.width);
+        }
+    }
+    let length = columns.card.0 - columns.lane.1;
+    for sample in traffic
+        .processed
+        .newest(level)
+        .take_while(|sample| gone(sample) < length)
+    {
+        let link = scene
+            .links
+            .iter()
+            .find(|link| (link.partition, link.node) == (sample.partition, sample.node));
+        if let Some(link) = link {
+            add(
+                sample,
+                on_curve(link.ends[0], link.ends[1], gone(sample) / length),
+                0.7 * link.width,
+            );
+        }
+    }
+    dots.retain(|dot| {
+        !scene
+            .covered
+            .iter()
+            .any(|text| text.overlaps(&around(dot.centre, 8.0, 6.0)))
+    });
+}

@@ -1,0 +1,211 @@
+//! How a key finds its partition, as a chain of boxes below the picture. The numbers are those of the engine's hashes.
+
+use super::model::{FlowBand, FlowSource, Story};
+use crate::palette::Colour;
+use crate::views::brokers::computation;
+use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::client::producer::key_hash::Algorithm;
+use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
+use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_engine::observe::ClusterView;
+use partitura_engine::sim::Focus;
+use partitura_run::account::traffic::{NamedRecord, RouteKey};
+use partitura_run::format::{grouped, shortened};
+
+/// The steps from one key to its partition.
+#[derive(Debug, Clone, PartialEq)]
+pub struct HashChain {
+    /// The colour of the key.
+    pub colour: Colour,
+    /// The key is first, and the partition last.
+    pub boxes: Vec<HashBox>,
+}
+
+/// One step.
+#[derive(Debug, Clone, PartialEq)]
+pub struct HashBox {
+    /// What is done: `mod 6`.
+    pub step: String,
+    /// What comes of it.
+    pub result: String,
+    /// The same as 32 bits, so that one sees how much a single letter changes.
+    pub bits: Option<u32>,
+    /// A step inside the hash function. A small screen leaves it out.
+    pub is_inner: bool,
+}
+
+impl HashBox {
+    fn new(step: impl Into<String>, result: impl Into<String>) -> Self {
+        Self {
+            step: step.into(),
+            result: result.into(),
+            bits: None,
+            is_inner: false,
+        }
+    }
+
+    fn word(step: impl Into<String>, word: u32) -> Self {
+        Self {
+            bits: Some(word),
+            is_inner: true,
+            ..Self::new(step, format!("{word:08x}"))
+        }
+    }
+}
+
+const MOST_LETTERS: usize = 20;
+
+/// The different partitioners of the producers.
+pub(super) fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerClass> {
+    let mut classes = Vec::new();
+    for producer in &view.producers {
+        if let NodeId::Producer(number) = producer.node
+            && let class = world.partitioner_of(number)
+            && !classes.contains(&class)
+        {
+            classes.push(class);
+        }
+    }
+    classes
+}
+
+pub(super) fn is_keyless(sources: &[FlowSource]) -> bool {
+    let bands = sources.iter().flat_map(|source| &source.bands);
+    let (without, with): (Vec<_>, Vec<_>) = bands.partition(|band| band.id.key == RouteKey::None);
+    let rate = |bands: &[&FlowBand]| bands.iter().map(|band| band.per_s).sum::<f64>();
+    !without.is_empty() && rate(&without) >= rate(&with)
+}
+
+/// One chain, or two that the story compares: two salted records, or two partitioners.
+pub(super) fn chains(
+    world: Focus,
+    view: &ClusterView,
+    story: &Story,
+    sources: &[FlowSource],
+    typed: Option<&str>,
+) -> Vec<HashChain> {
+    let palette = &story.palette;
+    let typed = typed.filter(|key| !key.is_empty());
+    let keys: Vec<(Option<KeyId>, &str)> = match typed {
+        Some(key) => vec![(world.dictionary().find_key(key), key)],
+        None if is_keyless(sources) => Vec::new(),
+        None => {
+            let keys = story_keys(story, sources).into_iter();
+            keys.map(|(subject, key)| (Some(subject), palette.text(key))).collect()
+        }
+    };
+    let ignores_keys = world.topic().producer.partitioner_ignore_keys;
+    let mut classes = partitioners(world, view);
+    classes.retain(|class| !(ignores_keys && class.is_built_in()));
+    classes.truncate(if keys.len() == 1 { 2 } else { 1 });
+    let is_alone = keys.len() * classes.len() == 1;
+    let mut chains = Vec::new();
+    for (subject, key) in keys {
+        let colour = subject.map_or(Colour::NONE, |subject| story.colour(subject));
+        let name = subject.map(|subject| palette.text(subject)).filter(|name| *name != key);
+        let all = classes
+            .iter()
+            .filter_map(|class| boxes(class, name, key, view.partitions.len() as u32, is_alone));
+        chains.extend(all.map(|boxes| HashChain { colour, boxes }));
+    }
+    if chains.is_empty()
+        && let [rule, result] = &computation::lines(world, view, None)[..]
+    {
+        let boxes = vec![
+            HashBox::new("partitioner", rule),
+            HashBox::new("partition", result.trim_start_matches("→ ")),
+        ];
+        chains.push(HashChain {
+            colour: Colour::NONE,
+            boxes,
+        });
+    }
+    chains
+}
+
+/// While a question is open, a chain ends after its key, because its partition may be the answer.
+pub(super) fn conceal(chain: &mut HashChain) {
+    chain.boxes.truncate(1);
+    chain.boxes.push(HashBox::new("partition", "?"));
+}
+
+/// The subjects and the keys of the named records. Otherwise the first key of the story, or the most frequent one.
+fn story_keys(story: &Story, sources: &[FlowSource]) -> Vec<(KeyId, KeyId)> {
+    /// A subject with several keys shows each of them this long, on the wall clock.
+    const EACH_MS: f64 = 2_500.0;
+    let whole = |subject, key| match key {
+        RouteKey::Own => Some((subject, subject)),
+        RouteKey::Part(key) => Some((subject, key)),
+        RouteKey::Many | RouteKey::None => None,
+    };
+    // A record from before a change of the rule has a key that no band has any more.
+    let has_band = |record: &&NamedRecord| {
+        let mut bands = sources.iter().flat_map(|source| &source.bands);
+        record.handled.is_none() || bands.any(|band| (band.id.source, band.id.key) == (Some(record.id.0), record.key))
+    };
+    let named = story.named.iter().filter(has_band);
+    let mut named: Vec<(KeyId, KeyId)> = named.filter_map(|record| whole(record.id.0, record.key)).collect();
+    named.dedup();
+    named.truncate(2);
+    if !named.is_empty() {
+        return named;
+    }
+    let own = sources.iter().filter(|source| source.subject.is_some());
+    let of_story = own.clone().find(|source| source.subject == story.keys.first().copied());
+    // The dictionary has the subjects in the order of their rank.
+    let Some(source) = of_story.or_else(|| own.min_by_key(|source| source.subject)) else {
+        return Vec::new();
+    };
+    let keys = source
+        .bands
+        .iter()
+        .filter_map(|band| whole(source.subject?, band.id.key));
+    let mut keys: Vec<(KeyId, KeyId)> = keys.collect();
+    if keys.iter().any(|(subject, key)| subject != key) {
+        keys.retain(|(subject, key)| subject != key);
+    }
+    if source.bands.is_empty() {
+        keys.extend(source.subject.map(|subject| (subject, subject)));
+    }
+    let turn = (story.age_ms(0) / EACH_MS) as usize;
+    keys.get(turn % keys.len().max(1)).copied().into_iter().collect()
+}
+
+/// `None` if that partitioner does not hash the key.
+fn boxes(
+    class: &PartitionerClass,
+    subject: Option<&str>,
+    key: &str,
+    partitions: u32,
+    with_inner: bool,
+) -> Option<Vec<HashBox>> {
+    let (rule, part) = (class.by_key().hash()?, class.part_of(key).as_bytes());
+    let partition = rule.partition(part, Some(partitions).filter(|count| *count > 0)?)?;
+    let origin = subject.map_or_else(|| "key".to_owned(), |name| format!("key for {}", shortened(name, 10)));
+    let mut boxes = vec![HashBox::new(origin, format!("\"{}\"", shortened(key, MOST_LETTERS)))];
+    let hash = rule.algorithm.hash(part);
+    if with_inner && rule.algorithm == Algorithm::Murmur2 {
+        let steps = Murmur2Steps::new(part, partitions);
+        boxes.push(HashBox::word("seed ^ length", steps.start));
+        if let Some(last) = steps.words.last() {
+            boxes.push(HashBox::word(format!("mix {} bytes", 4 * steps.words.len()), last.h));
+        }
+        if let Some(tail) = &steps.tail {
+            boxes.push(HashBox::word(format!("mix the last {}", tail.bytes.len()), tail.h));
+        }
+        boxes.push(HashBox::word("final mix", hash));
+    }
+    boxes.push(match rule.algorithm {
+        // The SHA-1 hash is divided as a whole. Its 49 digits would not help the reader.
+        Algorithm::Sha1 => HashBox::new(rule.algorithm.name(), "160 bits"),
+        algorithm => HashBox {
+            bits: Some(rule.sign.of(hash)),
+            ..HashBox::new(
+                format!("{}{}", algorithm.name(), if with_inner { ", positive" } else { "" }),
+                grouped(rule.sign.of(hash).into()),
+            )
+        },
+    });
+    boxes.push(HashBox::new(format!("mod {partitions}"), format!("P{partition}")));
+    Some(boxes)
+}

@@ -1,0 +1,53 @@
+//! Records that wait in front of `send()`, because the producer's buffer is full.
+
+use super::FlowScene;
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::shape::{Ink, PathData, Shape, words_at};
+use partitura_run::format::grouped;
+
+impl FlowScene {
+    /// They are a pile at the producers, or below the keys.
+    pub(super) fn draw_backlog(&self) -> Vec<Shape> {
+        let (columns, backlog) = (self.columns, self.model.backlog);
+        if backlog == 0 {
+            return Vec::new();
+        }
+        let ink = self
+            .model
+            .producers_trouble
+            .as_ref()
+            .map_or(Ink::Warn, |trouble| trouble.severity.into());
+        let (share, count) = (
+            backlog as f64 / (backlog as f64 + 6.0 * self.model.half_lag),
+            grouped(backlog),
+        );
+        if !self.model.has_keys {
+            // It stands on the producers.
+            let foot = (columns.rows.0 + columns.rows.1) / 2.0 - 26.0;
+            let (height, width) = (
+                share * (foot - columns.rows.0 - 30.0),
+                columns.source - columns.keys - 8.0,
+            );
+            let mut rows = PathData::default();
+            for row in 0..(height / 5.0).ceil() as usize {
+                rows.add_box(Rect::new(columns.keys, foot - 5.0 * row as f64 - 4.0, width, 4.0), 0.0);
+            }
+            let text =
+                |above: f64, text: String| ink.text(words_at(columns.keys, foot - height - above, 12.0, text).strong());
+            let words = if columns.is_narrow {
+                vec![text(11.0, count)]
+            } else {
+                vec![text(25.0, format!("{count} wait")), text(11.0, "for send()".to_owned())]
+            };
+            return [vec![ink.fill().path(rows)], words].concat();
+        }
+        let room = columns.lane.0 - 12.0 - columns.keys;
+        let length = (room * share).max(2.0);
+        let text = |text: String| words_at(columns.keys, columns.keys_bottom + 33.0, 12.0, text).strong();
+
+        let label = text(format!("{count} wait for send()")).or(text(count), room);
+        let mut shapes = super::pile::striped(Rect::new(columns.keys, columns.keys_bottom + 6.0, length, 18.0), ink);
+        shapes.push(ink.text(label));
+        shapes
+    }
+}

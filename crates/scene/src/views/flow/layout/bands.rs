@@ -1,0 +1,368 @@
+//! The keys, the hash, and the bands through it. A band is as wide as its rate.
+
+use super::{FlowScene, rate_words};
+use crate::destination::Destination;
+use crate::views::brokers::Target;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::columns::spread;
+use crate::views::flow::model::{FlowSource, TypedKey};
+use crate::views::flow::motion::{Motion, Mover};
+use crate::views::flow::record::BandId;
+use crate::views::flow::shape::{Ink, PathData, Shape, around, between, on_curve, words_at};
+use crate::views::flow::thing::FlowTarget;
+use crate::views::flow::tile::Tile;
+
+use partitura_run::account::traffic::RouteKey;
+use partitura_run::view_id::ViewId;
+
+/// A band at its place.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct PlacedBand {
+    /// `None` for the line of a typed key.
+    pub(in crate::views::flow) id: Option<BandId>,
+    /// Its place in the lanes.
+    pub(in crate::views::flow) lane: usize,
+    pub(in crate::views::flow) width: f64,
+    /// Its centre line: at the source, where it has split off, behind the hash, and at the lane.
+    pub(in crate::views::flow) points: [Point; 4],
+}
+
+impl PlacedBand {
+    /// The point of its centre line at that share of its way.
+    pub(in crate::views::flow) fn at(&self, share: f64) -> Point {
+        let [source, split, hashed, lane] = self.points;
+        let x = source.x + (lane.x - source.x) * share;
+        let part = |from: Point, to: Point| ((x - from.x) / (to.x - from.x).max(1e-6)).clamp(0.0, 1.0);
+        if x < split.x {
+            on_curve(source, split, part(source, split))
+        } else if x < hashed.x {
+            between(split, hashed, part(split, hashed))
+        } else {
+            on_curve(hashed, lane, part(hashed, lane))
+        }
+    }
+
+    fn line(&self) -> PathData {
+        let mut path = PathData::default();
+        self.points.windows(2).for_each(|two| path.add_curve(two[0], two[1]));
+        path
+    }
+}
+
+/// A thinner band is drawn this wide.
+const THINNEST: f64 = 1.3;
+const ROW: f64 = 18.5;
+/// The distance of the bands of one salted key, if each has its salt on it.
+const SALT_PITCH: f64 = 14.0;
+
+impl FlowScene {
+    pub(super) fn draw_bands(&mut self, rates: &[f64], motion: &mut Motion) {
+        let (model, columns) = (self.model.clone(), self.columns);
+        let widths: Vec<f64> = rates.iter().map(|rate| rate * self.width_per_rate).collect();
+        let mut rest = &widths[..];
+        let of_source = |source: &FlowSource| rest.split_off(..source.bands.len()).unwrap_or_default();
+        let widths: Vec<&[f64]> = model.sources.iter().map(of_source).collect();
+        let own_row = model.typed.iter().find(|typed| self.typed_band(typed).is_none());
+
+        let rows = (columns.rows.0, columns.keys_bottom);
+        let least = |pitch: f64| {
+            let heights = model.sources.iter().zip(&widths).map(move |(source, widths)| {
+                let height: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
+                (height + 4.0).max(ROW)
+            });
+            own_row
+                .map(|_| ROW + 6.0)
+                .into_iter()
+                .chain(heights)
+                .collect::<Vec<f64>>()
+        };
+        let has_room = !columns.is_narrow && least(SALT_PITCH).iter().sum::<f64>() <= rows.1 - rows.0;
+        let pitch = if has_room { SALT_PITCH } else { 0.0 };
+        let centres = spread(&least(pitch), rows, 64.0);
+        let (typed_y, centres) = centres.split_at(usize::from(own_row.is_some()));
+
+        // The bands of a lane lie side by side, in the order of their sources.
+        let mut filled: Vec<f64> = self
+            .lanes
+            .iter()
+            .map(|lane| lane.goal_y - (lane.inflow + lane.gaps()) / 2.0)
+            .collect();
+        let mut fronts = Vec::new();
+        for ((source, widths), centre) in model.sources.iter().zip(widths).zip(centres) {
+            let whole: f64 = widths.iter().sum();
+            let apart: f64 = widths.iter().map(|width| slot(source, *width, pitch)).sum();
+            let (mut start, mut split) = (centre - whole / 2.0, centre - apart / 2.0);
+            let mover = Mover::Source(source.subject);
+            let first = self.bands.len();
+            // A new band comes out of the one that its source had.
+            let before = motion.last(mover, "end");
+            for (band, width) in source.bands.iter().zip(widths) {
+                let (own, slot, end) = (
+                    Mover::Band(band.id),
+                    slot(source, *width, pitch),
+                    filled[band.lane] + width / 2.0,
+                );
+                let split_y = motion.ease_from(own, "split", start + width / 2.0, split + slot / 2.0);
+                let points = [
+                    Point::new(columns.source, motion.ease(own, "start", start + width / 2.0)),
+                    Point::new(columns.source + 0.55 * (columns.gate.0 - columns.source), split_y),
+                    Point::new(columns.gate.1, split_y),
+                    Point::new(columns.lane.0, motion.ease_from(own, "end", before.unwrap_or(end), end)),
+                ];
+                self.bands.push(PlacedBand {
+                    id: Some(band.id),
+                    lane: band.lane,
+                    width: motion.ease(own, "width", *width),
+                    points: if model.has_keys {
+                        points
+                    } else {
+                        [points[0], points[0], points[0], points[3]]
+                    },
+                });
+                (start, split) = (start + width, split + slot);
+                filled[band.lane] += width + self.lanes[band.lane].gap();
+            }
+            if let Some(widest) = self.bands[first..].iter().max_by(|a, b| a.width.total_cmp(&b.width)) {
+                let end = self.lanes[widest.lane].goal_y;
+                motion.ease(mover, "end", end);
+            }
+            let (y, height) = (motion.ease(mover, "y", *centre), motion.ease(mover, "width", whole));
+            self.draw_source(source, first);
+            fronts.extend(self.draw_key(source, first, Point::new(y, height), has_room));
+        }
+        if model.has_keys {
+            self.draw_gate(centres.first().map(|y| typed_y.first().unwrap_or(y)).copied());
+        }
+        for typed in &model.typed {
+            fronts.extend(self.draw_typed(typed, typed_y.first().copied()));
+        }
+        if let Some((typed, y)) = own_row.zip(typed_y.first()).filter(|_| !columns.is_narrow) {
+            let name = words_at(columns.keys, *y, 13.0, &typed.text).strong();
+            fronts.push(Ink::Focus.text(name.fit(columns.source - columns.keys - 8.0)));
+        }
+        fronts.extend(self.draw_backlog());
+        self.add_layer("keys", fronts);
+    }
+
+    /// The place of the band that a typed key has already, if it has one.
+    fn typed_band(&self, typed: &TypedKey) -> Option<usize> {
+        let mut bands = self.model.sources.iter().flat_map(|source| &source.bands);
+        bands.position(|band| {
+            let is_own = typed.subject.is_some() && (band.id.source, band.id.key) == (typed.subject, RouteKey::Own);
+            is_own && self.model.lanes[band.lane].partition == Some(typed.record.partition)
+        })
+    }
+
+    /// The bands of a source, which are the last ones from `first` on.
+    fn draw_source(&mut self, source: &FlowSource, first: usize) {
+        let ink = Ink::without_letters(source.mark.colour);
+        let [mut flowing, mut idle, mut dry, mut moved, mut left] = <[PathData; 5]>::default();
+        for (band, placed) in source.bands.iter().zip(&self.bands[first..]) {
+            let ribbon = placed.points.map(|point| (point, placed.width.max(THINNEST)));
+            match (band.per_s > 0.0, band.moved_from) {
+                (false, _) => placed.points.windows(2).for_each(|two| dry.add_curve(two[0], two[1])),
+                (true, None) if band.is_idle => idle.add_ribbon(&ribbon),
+                (true, None) => flowing.add_ribbon(&ribbon),
+                (true, Some(_)) => moved.add_ribbon(&ribbon),
+            }
+            if let Some(before) = band.moved_from.and_then(|partition| self.lane(partition)) {
+                left.add_curve(
+                    placed.points[2],
+                    Point::new(self.columns.lane.0, before.rect.centre().y),
+                );
+            }
+        }
+        let any_moved = self
+            .model
+            .sources
+            .iter()
+            .flat_map(|source| &source.bands)
+            .any(|band| band.moved_from.is_some());
+        let stands_out = !source.is_quiet && !self.model.story.keys.is_empty();
+        let opacity = match (stands_out, source.is_quiet, any_moved) {
+            (true, ..) => 0.62,
+            (_, true, _) | (_, _, true) if ink != Ink::Edge => 0.36,
+            _ => 0.48,
+        };
+        let shapes = [
+            (ink.fill().faded(0.12), idle),
+            (ink.fill().faded(opacity), flowing),
+            (ink.stroke(1.2).dashed().faded(0.7), dry),
+            (ink.stroke(1.2).dashed().faded(0.8), left),
+            (ink.fill().faded(if stands_out { 0.85 } else { 0.7 }), moved),
+        ];
+        let shapes = shapes.into_iter().filter(|(_, path)| !path.is_empty());
+        let id = source.subject.map_or(0, |subject| subject.index() + 1);
+        self.add_layer(
+            format!("bands-{id}"),
+            shapes.map(|(paint, path)| paint.path(path)).collect(),
+        );
+    }
+
+    /// The key at the beginning of its bands. `place` has its centre line, and the width of its bands.
+    fn draw_key(&mut self, source: &FlowSource, first: usize, place: Point, has_salts: bool) -> Vec<Shape> {
+        let (columns, (y, width)) = (self.columns, (place.x, place.y));
+        let ink = if source.subject.is_some() {
+            Ink::Key(source.mark.colour)
+        } else {
+            Ink::Edge
+        };
+        let trouble = self.model.producers_trouble.as_ref().filter(|_| !self.model.has_keys);
+        let bar = trouble.map_or(ink, |trouble| trouble.severity.into());
+        let mut shapes = vec![
+            bar.fill()
+                .rect(around(Point::new(columns.source - 2.0, y), 5.0, width.max(7.0)), 2.0),
+        ];
+        let mut x = columns.keys;
+        if source.subject.is_some() {
+            let chip = Rect::new(
+                x,
+                y - 8.0,
+                if source.mark.letters.chars().count() > 1 {
+                    19.0
+                } else {
+                    17.0
+                },
+                16.0,
+            );
+            let letters = words_at(chip.centre().x, y, 10.5, &source.mark.letters)
+                .strong()
+                .middle()
+                .fit(21.0);
+            shapes.extend([
+                ink.fill()
+                    .faded(if source.is_quiet { 0.7 } else { 1.0 })
+                    .rect(chip, 4.0),
+                Ink::OnKey.text(letters),
+            ]);
+            x += 25.0;
+        }
+        let rate = rate_words(self.bands[first..].iter().map(|band| band.width).sum::<f64>() / self.width_per_rate);
+        if !columns.is_narrow {
+            let has_room =
+                !self.model.is_lesson && self.model.sources.len() as f64 * 52.0 <= columns.keys_bottom - columns.rows.0;
+            let (room, is_wide) = (
+                columns.source - 8.0 - x,
+                width >= 34.0 || !self.model.has_keys || has_room,
+            );
+            let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.story.keys.is_empty());
+            let name = words_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
+            shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit(room)));
+            shapes.extend(is_wide.then(|| Ink::Soft.text(words_at(x, y + 9.0, 12.0, &rate).fit(room))));
+        }
+        for (band, placed) in source.bands.iter().zip(&self.bands[first..]).filter(|_| has_salts) {
+            let is_apart = self.bands[first..]
+                .iter()
+                .all(|other| other == placed || (other.points[1].y - placed.points[1].y).abs() > 10.0);
+            let salt = band.salt.as_ref().filter(|_| is_apart && !source.is_quiet);
+            shapes.extend(
+                salt.into_iter()
+                    .flat_map(|salt| pill(columns.gate.0 - 5.0, placed.points[1].y, salt, ink)),
+            );
+        }
+        if let ([band], false) = (&source.bands[..], columns.is_narrow)
+            && let (Some(from), Some(to)) = (band.moved_from, self.model.lanes[band.lane].partition)
+        {
+            shapes.extend(pill(columns.gate.0 - 4.0, y, &format!("P{from}→P{to}"), ink));
+        }
+        let rect = Rect::new(
+            columns.keys - 3.0,
+            y - width.max(ROW) / 2.0,
+            columns.source - columns.keys + 6.0,
+            width.max(ROW),
+        );
+        let lanes = source
+            .bands
+            .iter()
+            .filter_map(|band| self.model.lanes[band.lane].partition);
+        let mut lanes: Vec<String> = lanes.map(|partition| format!("P{partition}")).collect();
+        lanes.dedup();
+        let to = if lanes.is_empty() {
+            String::new()
+        } else {
+            format!(" to {}", lanes.join(", "))
+        };
+        let (id, target) = match source.subject {
+            Some(_) => (format!("key-{}", source.name), FlowTarget::Key(source.name.clone())),
+            None => (
+                "producers".to_owned(),
+                FlowTarget::Elsewhere(Destination::View(ViewId::Keys)),
+            ),
+        };
+        self.add_thing(id, target, rect, format!("{}: {rate}{to}", source.name), None);
+        shapes
+    }
+
+    /// A typed key falls along its band, or along a line of its own that begins at `y`.
+    fn draw_typed(&mut self, typed: &TypedKey, y: Option<f64>) -> Vec<Shape> {
+        let columns = self.columns;
+        let Some(lane) = self
+            .lanes
+            .iter()
+            .position(|lane| lane.partition == Some(typed.record.partition))
+        else {
+            return Vec::new();
+        };
+        let (rect, tile) = (self.lanes[lane].rect, self.lanes[lane].tile);
+        let points = match (self.typed_band(typed), y) {
+            (Some(place), _) => self.bands[place].points,
+            (None, y) => {
+                let at = |x| Point::new(x, y.unwrap_or(columns.rows.0));
+                [
+                    at(columns.source),
+                    at(columns.gate.0),
+                    at(columns.gate.1),
+                    Point::new(rect.x, rect.centre().y),
+                ]
+            }
+        };
+        let band = PlacedBand {
+            id: None,
+            lane,
+            width: 0.0,
+            points,
+        };
+        let shapes = vec![
+            Ink::Focus.stroke(2.5).path(band.line()),
+            Ink::Focus.fill().circle(points[0], 4.5),
+        ];
+
+        self.bands.push(band);
+        let mut tile = Tile::new(&typed.record, rect.centre(), tile);
+        tile.rect.x = self.lanes[lane].room.0 + 4.0;
+        self.lanes[lane].free.0 = tile.rect.right() + 6.0;
+        self.tiles.push(tile);
+        shapes
+    }
+
+    /// The place of what a lesson may point at on the left.
+    pub(super) fn source_rect(&self, target: Target) -> Option<Rect> {
+        let id = match target {
+            Target::Key(key) => format!("key-{}", self.model.story.palette.text(key)),
+            _ if self.model.has_keys => "hash".to_owned(),
+            _ => "producers".to_owned(),
+        };
+        self.things.iter().find(|thing| thing.id == id).map(|thing| thing.rect)
+    }
+}
+
+/// A few characters on a band, which end at `right`.
+fn pill(right: f64, y: f64, text: &str, ink: Ink) -> [Shape; 2] {
+    let label = words_at(0.0, y, 10.0, text).strong();
+    let frame = Rect::new(right - label.width() - 7.0, y - 6.25, label.width() + 7.0, 12.5);
+    let baseline = label.at.y;
+    [
+        ink.fill().rect(frame, 4.0),
+        Ink::OnKey.text(label.at(frame.centre().x, baseline).middle()),
+    ]
+}
+
+/// The height that a band takes at the hash. The bands of one key lie apart there only if they have keys of their own.
+fn slot(source: &FlowSource, width: f64, pitch: f64) -> f64 {
+    let is_salted = source.bands.iter().any(|band| band.salt.is_some());
+    match (is_salted, source.is_quiet) {
+        (false, _) => width,
+        (true, true) => width + 1.0,
+        (true, false) => (width + 3.0).max(pitch),
+    }
+}

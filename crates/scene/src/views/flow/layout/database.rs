@@ -1,0 +1,75 @@
+//! The database that the consumers write to. A record that comes twice is stored twice, or bounces off.
+
+use super::FlowScene;
+use super::pile::striped;
+use super::tail::left_edge;
+use crate::drawing::symbols::cylinder_paths;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::model::FlowDatabase;
+use crate::views::flow::shape::{Ink, PathData, words_at};
+use partitura_lesson::Symptom;
+use partitura_run::format::grouped;
+
+impl FlowScene {
+    pub(super) fn draw_database(&mut self, FlowDatabase { effects, sent }: &FlowDatabase) {
+        let (columns, left) = (self.columns, left_edge(&self.model));
+        let (y, height) = (
+            (columns.rows.0 + columns.rows.1) / 2.0,
+            (0.36 * (columns.rows.1 - columns.rows.0)).clamp(70.0, 150.0),
+        );
+        let body = Rect::new(left, y - height / 2.0, columns.tail.1 - left, height);
+        let (x, bow) = (body.centre().x, 0.1 * body.w);
+        let [side, whole] = cylinder_paths(body, bow, body.y);
+        let mut lines = PathData::default();
+        for card in &self.cards {
+            lines.add_curve(Point::new(card.rect.right(), card.rect.centre().y), Point::new(left, y));
+        }
+        let level = (effects.applied as f64 / (*sent).max(1) as f64).min(1.0);
+        let [filled, _] = cylinder_paths(body, bow, body.bottom() - level * body.h);
+        let text = |y: f64, size: f64, text: String| words_at(x, y, size, text).middle().fit(body.w + 8.0);
+        let mut shapes = vec![
+            Ink::Edge.stroke(1.5).path(lines),
+            Ink::Panel.fill().path(side),
+            Ink::Ok.fill().faded(0.2).path(filled),
+            Ink::Soft.stroke(1.5).path(whole),
+            Ink::Text.text(
+                text(
+                    y + 4.0,
+                    if columns.is_narrow { 13.0 } else { 19.0 },
+                    grouped(effects.applied),
+                )
+                .strong(),
+            ),
+            Ink::Soft.text(text(y + 23.0, 11.5, "stored".to_owned())),
+        ];
+        let length = |records: u64| (body.w - 8.0) * records as f64 / (records as f64 + 40.0);
+        if effects.repeated > 0 {
+            // They lie on top of what belongs there.
+            let (width, top) = (length(effects.repeated), body.y - bow - 16.0);
+            let ink = Ink::of_symptom(Symptom::Repeated, self.model.intended);
+            shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), ink));
+            let count = grouped(effects.repeated);
+            let label = words_at(x, top - 11.0, 12.0, format!("{count} stored twice"))
+                .strong()
+                .middle();
+            shapes.push(ink.text(label.or(text(top - 11.0, 11.0, format!("{count} twice")), body.w + 8.0)));
+        }
+        if effects.ignored > 0 {
+            let (width, top) = (length(effects.ignored), body.bottom() + bow + 18.0);
+            let (from, tip) = (
+                Point::new(left - 8.0, top + 8.0),
+                Point::new(x - width / 2.0 - 4.0, top + 8.0),
+            );
+            let mut away = PathData::rounded(&[Point::new(from.x, y + 6.0), from, tip], 10.0);
+            away.add_arrow(from, tip, 4.0);
+            shapes.push(Ink::Warn.stroke(1.5).path(away));
+            shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), Ink::Warn));
+            let count = grouped(effects.ignored);
+            let label = words_at(x, top + 28.0, 12.0, format!("{count} repeats ignored"))
+                .strong()
+                .middle();
+            shapes.push(Ink::Warn.text(label.or(text(top + 28.0, 11.0, format!("{count} ignored")), body.w + 8.0)));
+        }
+        self.add_layer("database", shapes);
+    }
+}

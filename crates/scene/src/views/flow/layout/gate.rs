@@ -1,0 +1,78 @@
+//! The hash, as a gate that every band passes.
+
+use super::FlowScene;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{Ink, PathData, Shape};
+use crate::views::flow::thing::FlowTarget;
+use partitura_run::view_id::ViewId;
+
+impl FlowScene {
+    /// `first_y` is the centre line of the first key.
+    pub(super) fn draw_gate(&mut self, first_y: Option<f64>) {
+        let columns = self.columns;
+        let top = first_y.map_or(columns.rows.0, |y| (y - 40.0).max(columns.rows.0 - 4.0));
+        let bottom = columns.keys_bottom + columns.rows.0 - top;
+        let gate = Rect::new(columns.gate.0, top, columns.gate.1 - columns.gate.0, bottom - top);
+        let model = self.model.clone();
+        let trouble = model.producers_trouble.as_ref();
+        let edge = trouble.map_or(Ink::Edge, |trouble| trouble.severity.into());
+        let mut mesh = PathData::default();
+        for row in 0..((gate.h - 8.0) / 11.0) as usize {
+            let y = gate.y + 6.0 + 11.0 * row as f64;
+            mesh.add_lines(&[(gate.x + 3.0, y), (gate.right() - 3.0, y + 8.0)]);
+            mesh.add_lines(&[(gate.x + 3.0, y + 8.0), (gate.right() - 3.0, y)]);
+        }
+        let mut shapes = vec![
+            Ink::Panel.fill().faded(0.72).rect(gate, 7.0),
+            Ink::Edge.stroke(1.0).faded(0.55).path(mesh),
+            edge.stroke(if trouble.is_some() { 2.0 } else { 1.0 }).rect(gate, 7.0),
+        ];
+        // The steps below the picture are what happens in the gate.
+        if let Some(x) = model.hash_stem() {
+            let stem = PathData::lines(&[(x, gate.bottom()), (x, columns.size.1)]);
+            shapes.push(Ink::Edge.stroke(2.0).path(stem));
+        }
+        let between = self.bands.windows(2).map(|two| {
+            (
+                two[0].points[2].y + two[0].width / 2.0,
+                two[1].points[2].y - two[1].width / 2.0,
+            )
+        });
+        let (middle, radius) = (gate.centre(), 0.72 * gate.w);
+        let gaps = between
+            .filter(|(above, below)| below - above >= 2.0 * radius)
+            .map(|(above, below)| (above + below) / 2.0);
+        if let Some(y) = gaps
+            .min_by(|a, b| (a - middle.y).abs().total_cmp(&(b - middle.y).abs()))
+            .filter(|_| !model.is_keyless)
+        {
+            shapes.extend(hash_sign(Point::new(middle.x, y), radius));
+        }
+        self.add_layer("gate", shapes);
+        let words = trouble.map_or_else(
+            || format!("The producers choose a partition: {}", self.model.partitioner()),
+            |trouble| trouble.sentence.clone(),
+        );
+        self.add_thing(
+            "hash".to_owned(),
+            FlowTarget::Elsewhere(ViewId::Keys.into()),
+            gate,
+            words,
+            None,
+        );
+    }
+}
+
+/// A `#` in a disc.
+fn hash_sign(centre: Point, radius: f64) -> [Shape; 2] {
+    let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
+    let mut sign = PathData::default();
+    for side in [-0.22, 0.22] {
+        sign.add_lines(&[at(side + 0.09, -0.55), at(side - 0.09, 0.55)]);
+        sign.add_lines(&[at(-0.52, side), at(0.52, side)]);
+    }
+    [
+        Ink::Panel.fill().edged(Ink::Edge, 1.0).circle(centre, radius),
+        Ink::Text.stroke(radius / 8.0).path(sign),
+    ]
+}

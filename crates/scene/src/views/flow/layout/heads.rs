@@ -1,0 +1,101 @@
+//! The headings of the columns.
+
+use crate::destination::Destination;
+use crate::trouble_marks::TroubleMark;
+use crate::views::flow::columns::ColumnHead;
+use crate::views::flow::model::{FlowModel, Tail};
+use partitura_run::trouble::{Trouble, TroubleArea};
+use partitura_run::view_id::ViewId;
+
+pub(super) fn heads(model: &FlowModel) -> Vec<ColumnHead> {
+    let columns = &model.columns;
+    let head = |name, (left, right): (f64, f64), text: String, leads: Option<(ViewId, &'static str)>| ColumnHead {
+        name,
+        span: (left, right - left),
+        text,
+        leads: leads.map(|(view, about)| (Destination::View(view), about)),
+        mark: None,
+    };
+    let to_keys = Some((ViewId::Keys, "Where any key goes, and your own keys"));
+    let mut heads = Vec::new();
+    match (model.has_keys, columns.is_narrow) {
+        (true, false) => {
+            heads.push(head(
+                "keys",
+                (columns.keys, columns.gate.0 - 40.0),
+                "Keys".to_owned(),
+                to_keys,
+            ));
+            heads.push(head(
+                "hash",
+                (columns.gate.0 - 34.0, columns.lane.0 - 4.0),
+                model.partitioner(),
+                None,
+            ));
+        }
+        (true, true) => heads.push(head(
+            "keys",
+            (columns.keys, columns.lane.0 - 2.0),
+            "Keys".to_owned(),
+            to_keys,
+        )),
+        (false, false) => heads.push(head(
+            "keys",
+            (columns.keys, columns.lane.0 - 4.0),
+            "Producers".to_owned(),
+            to_keys,
+        )),
+        (false, true) => {}
+    }
+    let to_brokers = Some((ViewId::Brokers, "The brokers that hold these partitions"));
+    let topic = if columns.is_narrow {
+        "Partitions".to_owned()
+    } else {
+        format!("Partitions of {}", model.topic)
+    };
+    let has_no_shape = |trouble: &&Trouble| {
+        matches!(trouble.kind.area(), TroubleArea::Cluster | TroubleArea::Systems)
+            || trouble.partitions.is_empty() && trouble.nodes.is_empty()
+    };
+    let mark = model.troubles.iter().find(has_no_shape).map(TroubleMark::from);
+    heads.push(ColumnHead {
+        mark,
+        ..head("lanes", columns.lane, topic, to_brokers)
+    });
+    let (name, notice) = &model.group;
+    let (kind, leads) = match model.is_shared {
+        true => ("Share group", (ViewId::Queue, "The share group beside a work queue")),
+        false => (
+            "Group",
+            (ViewId::Groups, "Who owned which partition when, and each rebalance"),
+        ),
+    };
+    let has_room = columns.card.1 - columns.card.0 >= 165.0;
+    let group = match notice {
+        Some(notice) if has_room => format!("{kind} {notice}"),
+        None if has_room => format!("{kind} {name}"),
+        _ if columns.is_narrow => "Group".to_owned(),
+        _ => "Consumers".to_owned(),
+    };
+    let left = if columns.is_narrow {
+        columns.lane.1
+    } else {
+        columns.card.0
+    };
+    heads.push(head("consumers", (left, columns.card.1), group, Some(leads)));
+    if let Some(tail) = &model.tail {
+        let text = match (tail, columns.is_narrow) {
+            (Tail::Sum(_), _) => "Total",
+            (Tail::Database(_), _) => "Database",
+            (Tail::Order(_), true) => "Read",
+            (Tail::Order(_), false) => "Read in this order",
+        };
+        heads.push(head(
+            "tail",
+            (super::tail::left_edge(model), columns.tail.1),
+            text.to_owned(),
+            None,
+        ));
+    }
+    heads
+}

@@ -1,0 +1,338 @@
+//! The lane of each partition: its pile, and what is wrong with it.
+
+use super::pile::PileScale;
+use super::{FlowScene, PlacedBand, rate_words};
+use crate::destination::Destination;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::columns::spread;
+use crate::views::flow::describe::lane_words;
+use crate::views::flow::model::{FlowLane, FlowSource};
+use crate::views::flow::motion::{Motion, Mover};
+use crate::views::flow::shape::{Ink, Shape, around, words_at};
+use crate::views::flow::thing::FlowTarget;
+use crate::views::flow::tile::Tile;
+use partitura_run::format::{grouped, seconds};
+use partitura_run::trouble::TroubleKind;
+use partitura_run::view_id::ViewId;
+
+/// A lane at its place.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct PlacedLane {
+    pub(in crate::views::flow) partition: Option<u16>,
+    pub(in crate::views::flow) rect: Rect,
+    /// Its centre line after the movement that is under way.
+    pub(super) goal_y: f64,
+    /// The widths of its bands together, and their number.
+    pub(in crate::views::flow) inflow: f64,
+    bands: usize,
+    /// The room for the pile. Its right edge is the front.
+    pub(super) room: (f64, f64),
+    /// The part of that room that has neither records nor text.
+    pub(in crate::views::flow) free: (f64, f64),
+    pub(super) tile: (f64, f64),
+    pub(in crate::views::flow) scale: PileScale,
+    /// The length of the pile.
+    pub(in crate::views::flow) pile: f64,
+}
+
+impl PlacedLane {
+    /// The distance between two of its bands.
+    pub(super) fn gap(&self) -> f64 {
+        ((self.rect.h - 10.0 - self.inflow) / self.bands.max(1) as f64).clamp(0.0, 2.0)
+    }
+
+    pub(super) fn gaps(&self) -> f64 {
+        self.gap() * self.bands.saturating_sub(1) as f64
+    }
+
+    /// Where an arriving record meets the pile.
+    pub(super) fn back(&self) -> f64 {
+        self.room.1 - self.pile
+    }
+}
+
+impl FlowScene {
+    pub(in crate::views::flow) fn lane(&self, partition: u16) -> Option<&PlacedLane> {
+        self.lanes.iter().find(|lane| lane.partition == Some(partition))
+    }
+
+    pub(super) fn place_lanes(&mut self, rates: &[f64], motion: &mut Motion) {
+        let (model, columns) = (self.model.clone(), self.columns);
+        let mut inflows = vec![(0.0, 0); model.lanes.len()];
+        for (band, rate) in model.sources.iter().flat_map(|source| &source.bands).zip(rates) {
+            let (width, count) = &mut inflows[band.lane];
+            (*width, *count) = (*width + rate * self.width_per_rate, *count + 1);
+        }
+        let pitch = (columns.rows.1 - columns.rows.0) / model.lanes.len().max(1) as f64;
+        let has_marks = model.lanes.iter().any(|lane| lane.uncommitted.is_some());
+        let plain = (pitch * if has_marks { 0.58 } else { 0.66 })
+            .clamp((0.86 * pitch).min(27.0), 104.0)
+            .round();
+        let heights: Vec<f64> = inflows
+            .iter()
+            .map(|(width, _)| plain.max(width + 2.0 + 0.05 * pitch))
+            .collect();
+        let centres = spread(
+            &heights.iter().map(|height| height + 2.0).collect::<Vec<_>>(),
+            columns.rows,
+            210.0,
+        );
+        let (left, right) = columns.lane;
+        let tile_height = (0.5 * plain)
+            .max((plain - 10.0).min(24.0))
+            .clamp(14.0, if columns.is_narrow { 20.0 } else { 36.0 })
+            .round();
+        let tile = ((0.76 * tile_height).round().max(15.0), tile_height);
+        let front = if has_marks {
+            right - 0.3 * (right - left)
+        } else {
+            right - 5.0
+        };
+        let room = (left + if columns.is_narrow { 30.0 } else { 60.0 }, front);
+        let scale = PileScale::new(room.1 - room.0, tile.0, model.half_lag);
+        for (((lane, (inflow, bands)), height), y) in model.lanes.iter().zip(inflows).zip(heights).zip(centres) {
+            let mover = Mover::Lane(lane.partition);
+            let (now_y, height) = (
+                motion.ease(mover, "y", y),
+                motion.ease_from(mover, "height", 4.0, height),
+            );
+            self.lanes.push(PlacedLane {
+                partition: lane.partition,
+                rect: Rect::new(left, now_y - height / 2.0, right - left, height),
+                goal_y: y,
+                inflow,
+                bands,
+                room,
+                free: (room.0, room.1 - scale.length(lane.waiting)),
+                tile,
+                scale,
+                pile: scale.length(lane.waiting),
+            });
+        }
+    }
+
+    pub(super) fn draw_lanes(&mut self) {
+        let model = self.model.clone();
+        if model.lanes.is_empty() {
+            let (lane, rows) = (self.columns.lane, self.columns.rows);
+            let text = words_at((lane.0 + lane.1) / 2.0, (rows.0 + rows.1) / 2.0, 13.0, "No topic yet").middle();
+            self.add_layer("no-topic", vec![Ink::Faint.text(text)]);
+        }
+        for (place, (lane, placed)) in model.lanes.iter().zip(self.lanes.clone()).enumerate() {
+            let id = lane
+                .partition
+                .map_or_else(|| "lane-rest".to_owned(), |index| format!("lane-{index}"));
+            self.add_layer(&id, self.trough(lane, &placed));
+            let mut shapes = self.draw_pile(lane, &placed);
+            shapes.extend(self.marks(lane, &placed, place == 0));
+            shapes.extend(self.entrance(lane, &placed));
+            let texts = shapes.iter().filter_map(|shape| match shape {
+                Shape::Text(label, _) => Some(label.bounds()).filter(|text| text.overlaps(&placed.rect.inset(8.0))),
+                _ => None,
+            });
+            self.lanes[place].free.1 = texts.map(|text| text.x).fold(placed.free.1, f64::min);
+            self.add_layer(format!("{id}-pile"), shapes);
+            let target = lane.partition.map_or(
+                FlowTarget::Elsewhere(Destination::View(ViewId::Brokers)),
+                FlowTarget::Lane,
+            );
+            let words = lane_words(lane, placed.inflow / self.width_per_rate);
+            self.add_thing(id, target, placed.rect, words, Some(lane.waiting));
+        }
+    }
+
+    fn trough(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
+        let (rect, y) = (placed.rect, placed.rect.centre().y);
+        let mut shapes = Vec::new();
+        if lane.partition.is_none() {
+            // A stack of lanes.
+            let under = |depth: f64| {
+                Ink::Cell.fill().faded(0.6).rect(
+                    Rect::new(rect.x + 2.0 * depth, rect.y + depth, rect.w - 4.0 * depth, rect.h),
+                    9.0,
+                )
+            };
+            shapes.extend([under(6.0), under(3.0)]);
+        }
+        shapes.push(Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, 9.0));
+        let trouble = [&lane.held, &lane.closed]
+            .into_iter()
+            .flatten()
+            .map(|trouble| trouble.severity)
+            .min();
+        if let Some(severity) = trouble {
+            let ink = Ink::from(severity);
+            shapes.extend([ink.fill().faded(0.14).rect(rect, 9.0), ink.stroke(2.0).rect(rect, 9.0)]);
+        } else if let Some(weak) = &lane.weak {
+            shapes.push(Ink::from(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
+        }
+        let (is_narrow, is_high) = (self.columns.is_narrow, rect.h >= 38.0 && !self.columns.is_narrow);
+        let x = rect.x + if is_narrow { 5.0 } else { 11.0 };
+        let name = lane
+            .partition
+            .map_or_else(|| format!("+{}", lane.count), |index| format!("P{index}"));
+        let name = words_at(
+            x,
+            if is_high { y - 8.0 } else { y },
+            if is_narrow || rect.h < 22.0 { 11.0 } else { 15.0 },
+            name,
+        )
+        .strong();
+        shapes.push(Ink::Text.text(name));
+        if is_high {
+            let rate = words_at(x, y + 10.0, 11.0, rate_words(placed.inflow / self.width_per_rate));
+            shapes.push(Ink::Soft.text(rate.fit(52.0)));
+        }
+        shapes.extend(self.key_stripes(lane, rect));
+        shapes
+    }
+
+    /// The bands end in their full colours, so that the lane has the colours of its keys.
+    fn key_stripes(&self, lane: &FlowLane, rect: Rect) -> Vec<Shape> {
+        let bands = self
+            .model
+            .sources
+            .iter()
+            .flat_map(|source| source.bands.iter().map(move |band| (source, band)));
+        let own = bands.zip(&self.bands).filter(|((source, band), _)| {
+            source.subject.is_some()
+                && band.per_s > 0.0
+                && !band.is_idle
+                && self.model.lanes[band.lane].partition == lane.partition
+        });
+        let stripe = |((source, _), placed): ((&FlowSource, _), &PlacedBand)| {
+            let stripe = around(Point::new(rect.x + 0.5, placed.points[3].y), 5.0, placed.width.max(2.0));
+            Ink::Key(source.mark.colour).fill().rect(stripe, 1.5)
+        };
+        own.map(stripe).collect()
+    }
+
+    fn draw_pile(&mut self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
+        // A timer is a ring around its record.
+        let ring = if lane.records.first().is_some_and(|(_, first)| first.timer.is_some()) {
+            0.45 * placed.tile.1
+        } else {
+            0.0
+        };
+        let (scale, front, y) = (placed.scale, placed.room.1 - 2.0 * ring, placed.rect.centre().y);
+        let mut shapes = scale.bar(
+            lane,
+            front - 1.5,
+            y,
+            (placed.tile.1, (placed.rect.h - 10.0).max(placed.tile.1)),
+        );
+        let mut tiles: Vec<Tile> = Vec::new();
+        for (in_front, record) in &lane.records {
+            let is_pressed = *in_front >= scale.tiles && record.title.is_none();
+            if is_pressed && !record.travels {
+                continue;
+            }
+            let mut tile = Tile::new(record, Point::new(front - scale.centre(*in_front), y), placed.tile);
+            if *in_front == 0 {
+                tile.rect.x += ring;
+            }
+            tile.merges = is_pressed;
+            if record.title.is_some() {
+                // Two named records keep their order, however close they are in the bar.
+                let before = tiles
+                    .iter()
+                    .filter(|other| other.record.title.is_some())
+                    .map(|other| other.rect.x - 6.0);
+                let right = before.fold(tile.rect.right().min(front + ring), f64::min);
+                tile.rect.x = (right - tile.rect.w).max(placed.rect.x);
+            }
+            tiles.push(tile);
+        }
+        let band = self
+            .bands
+            .iter()
+            .filter(|band| self.lanes[band.lane].partition == lane.partition);
+        let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
+        for (place, record) in lane.arriving.iter().enumerate().rev() {
+            let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * place.min(5) as f64;
+            tiles.push(Tile::new(record, Point::new(x, y), placed.tile));
+        }
+        let room = (placed.room.0, front);
+        let count = self.count(lane, &PlacedLane { room, ..placed.clone() }, &tiles);
+        shapes.extend(self.add_tiles(tiles));
+        shapes.extend(count);
+        shapes
+    }
+
+    /// The number beside the pile, or on it if the pile is long.
+    fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[Tile]) -> Vec<Shape> {
+        let trouble = lane
+            .held
+            .as_ref()
+            .or(lane.closed.as_ref().or(lane.weak.as_ref()).filter(|_| lane.stuck == 0));
+        let ink = trouble.map_or(Ink::Soft, |trouble| trouble.severity.into());
+        let count = grouped(lane.waiting);
+        let texts = match trouble {
+            _ if lane.partition.is_none() && lane.waiting > 0 => {
+                vec![format!("at most {count} wait in each"), format!("≤ {count}")]
+            }
+            Some(trouble) if lane.waiting <= placed.scale.tiles + 5 => vec![trouble.kind.label().to_owned()],
+            Some(trouble) if trouble.kind == TroubleKind::LagGrows => {
+                vec![
+                    format!("{count} wait · {} late", seconds(lane.late_us)),
+                    format!("{count} wait"),
+                    count,
+                ]
+            }
+            Some(trouble) => vec![
+                format!("{count} wait · {}", trouble.kind.label()),
+                format!("{count} wait"),
+                count,
+            ],
+            None if lane.waiting > placed.scale.tiles + 5 => vec![format!("{count} wait"), count],
+            None if lane.partition.is_none() => vec!["more partitions".to_owned()],
+            None => return Vec::new(),
+        };
+        let left = placed.free.0;
+        let named = tiles
+            .iter()
+            .filter(|tile| tile.record.title.is_some() && tile.rect.x >= placed.rect.x);
+        let named = named.map(|tile| tile.rect.x - 3.0).fold(f64::INFINITY, f64::min);
+        let (y, size) = (
+            placed.rect.centre().y,
+            if self.columns.is_narrow || placed.rect.h < 22.0 {
+                11.0
+            } else {
+                13.0
+            },
+        );
+        let label = |text: &String| words_at(0.0, y, size, text).strong_if(trouble.is_some());
+        let back = placed.back().min(named) - 6.0;
+        let on_bar =
+            (placed.room.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;
+        // Records that travel must not cover the number.
+        let is_crossed = self.model.story.is_slow && placed.rect.h >= 34.0;
+        for label in texts.iter().map(label) {
+            let baseline = label.at.y;
+            if label.width() <= back - left && !is_crossed {
+                return vec![ink.text(label.at(back, baseline).end())];
+            } else if label.width() <= on_bar {
+                let frame = Rect::new(placed.back().max(left) + 4.0, y - 10.0, label.width() + 8.0, 20.0);
+                return vec![
+                    Ink::Paper.fill().rect(frame, 6.0),
+                    ink.text(label.at(frame.centre().x, baseline).middle()),
+                ];
+            }
+        }
+        let Some(label) = texts
+            .iter()
+            .map(label)
+            .map(|label| label.size(11.5))
+            .find(|label| label.width() + 70.0 <= placed.room.1 - left)
+            .or(texts.last().map(label))
+        else {
+            return Vec::new();
+        };
+        let frame = Rect::new(left, placed.rect.y - 6.0, label.width() + 8.0, 16.0);
+        let label = label.at(frame.centre().x, frame.centre().y + 4.0).middle();
+        vec![
+            Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, 6.0),
+            ink.text(label),
+        ]
+    }
+}

@@ -1,0 +1,107 @@
+//! The position and the committed offset of a lane. What lies between them is what a crash repeats, or skips.
+
+use super::pile::striped;
+use super::{FlowScene, PlacedLane};
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::model::FlowLane;
+use crate::views::flow::shape::{Ink, PathData, Shape, words_at};
+use partitura_lesson::Symptom;
+use partitura_run::format::grouped;
+
+impl FlowScene {
+    /// The first lane says what the marks are called.
+    pub(super) fn marks(&self, lane: &FlowLane, placed: &PlacedLane, is_first: bool) -> Vec<Shape> {
+        let Some(uncommitted) = lane.uncommitted else {
+            return Vec::new();
+        };
+        let (rect, position, y) = (placed.rect, placed.room.1 + 1.0, placed.rect.centre().y);
+        let records = uncommitted.unsigned_abs();
+        let committed = match uncommitted {
+            0.. => {
+                position
+                    + (rect.right() - position - 10.0) * records as f64 / (records as f64 + 0.35 * self.model.half_lag)
+            }
+            _ => position - placed.scale.length(records.min(lane.waiting)),
+        };
+        let is_stake = !lane.is_read && records > 0;
+        let skipped = Ink::of_symptom(Symptom::Skipped, self.model.intended);
+        let stretch = Rect::new(
+            position.min(committed),
+            y - placed.tile.1 / 2.0,
+            (committed - position).abs(),
+            placed.tile.1,
+        );
+        let mut shapes = match (uncommitted > 0, is_stake) {
+            (true, true) => striped(stretch, Ink::Warn),
+            (true, false) => vec![Ink::Warn.fill().faded(0.3).rect(stretch, 0.0)],
+            _ if records == 0 => Vec::new(),
+            (false, _) => vec![
+                if is_stake { skipped } else { Ink::Warn }
+                    .stroke(2.0)
+                    .rect(stretch.inset(-3.0), 4.0),
+            ],
+        };
+        let (top, bottom) = (rect.y - 3.0, rect.bottom() + 3.0);
+        let pointer = PathData::lines(&[
+            (position - 5.0, top - 5.0),
+            (position + 5.0, top - 5.0),
+            (position, top + 2.0),
+        ]);
+        let flag = PathData::lines(&[
+            (committed, bottom - 4.0),
+            (committed + 10.0, bottom + 1.0),
+            (committed, bottom + 6.0),
+        ]);
+        let own = if lane.is_read { Ink::Text } else { Ink::Faint };
+        shapes.extend([
+            Ink::Ok
+                .stroke(2.0)
+                .path(PathData::lines(&[(committed, rect.y + 5.0), (committed, bottom + 5.0)])),
+            Ink::Ok.fill().path(flag),
+            own.stroke(2.0)
+                .dashed_if(!lane.is_read)
+                .path(PathData::lines(&[(position, top), (position, rect.bottom() - 5.0)])),
+            own.fill().path(pointer),
+        ]);
+        if lane.skipped > 0 {
+            let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 20.0);
+            shapes.extend(striped(
+                Rect::new(rect.right() - 6.0 - length, stretch.y, length, stretch.h),
+                skipped,
+            ));
+        }
+        let pitch = (self.columns.rows.1 - self.columns.rows.0) / self.lanes.len() as f64;
+        let count = grouped(records);
+        if pitch - rect.h < 26.0 {
+            let count = words_at(stretch.centre().x, y, 11.0, count).middle();
+            shapes.extend(
+                (uncommitted > 0 && !is_stake && count.width() + 4.0 <= stretch.w).then(|| Ink::Soft.text(count)),
+            );
+            return shapes;
+        }
+        let small = |x: f64, y: f64, text: String| words_at(x, y, 11.0, text).end();
+        if is_first {
+            shapes.push(Ink::Soft.text(small(position + 9.0, top - 4.0, "position".to_owned()).start()));
+        }
+        let (ink, text) = match uncommitted {
+            _ if lane.skipped > 0 => (skipped, format!("{} never processed", grouped(lane.skipped))),
+            0 if is_first => (Ink::Ok, "committed".to_owned()),
+            0 => return shapes,
+            1.. => (
+                if is_stake { Ink::Warn } else { Ink::Soft },
+                format!("{count} not committed"),
+            ),
+            _ => (
+                if is_stake { skipped } else { Ink::Soft },
+                format!("{count} committed early"),
+            ),
+        };
+        let (x, y) = if lane.skipped > 0 {
+            (rect.right(), bottom + 13.0)
+        } else {
+            (committed - 5.0, bottom + 5.0)
+        };
+        shapes.push(ink.text(small(x, y, text).strong_if(is_stake || lane.skipped > 0)));
+        shapes
+    }
+}

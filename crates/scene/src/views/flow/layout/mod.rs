@@ -1,0 +1,200 @@
+//! Gives each part of a [`FlowModel`] its place, and draws it with shapes.
+
+mod backlog;
+mod bands;
+mod cards;
+mod database;
+mod entrance;
+mod gate;
+mod heads;
+mod lanes;
+mod links;
+mod marks;
+mod pile;
+mod side_lanes;
+mod tags;
+mod tail;
+
+pub(super) use bands::PlacedBand;
+pub(super) use cards::{PlacedCard, card_shapes};
+pub(super) use lanes::PlacedLane;
+pub(super) use links::PlacedLink;
+pub(crate) use pile::{PileScale, striped};
+pub(super) use side_lanes::PlacedSideLane;
+
+use super::columns::{ColumnHead, Columns};
+use super::model::FlowModel;
+use super::motion::{Motion, Mover};
+use super::record::{RecordLook, Station, TileId};
+use super::shape::Shape;
+use super::thing::{FlowTarget, FlowThing};
+use super::tile::{Tile, draw_tiles};
+use super::{Animated, Sprites};
+use crate::views::brokers::geometry::Rect;
+use partitura_run::format::rate;
+use std::rc::Rc;
+
+/// Shapes that belong together. A layer that is equal to the last one is not drawn again.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Layer {
+    /// It is the same from one layout to the next: `lane-3`.
+    pub id: String,
+    /// From the back to the front.
+    pub shapes: Rc<[Shape]>,
+}
+
+/// The picture at one moment of the run and of its movements.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FlowScene {
+    /// What it shows.
+    pub model: Rc<FlowModel>,
+    /// Where its columns are.
+    pub columns: Columns,
+    /// Their headings.
+    pub heads: Vec<ColumnHead>,
+    /// All that stands still, from the back to the front.
+    pub layers: Vec<Layer>,
+    /// The labels of the open step. They are in front of everything.
+    pub labels: Vec<Shape>,
+    /// What can be clicked. A later thing covers an earlier one.
+    pub things: Vec<FlowThing>,
+    pub(super) tiles: Vec<Tile>,
+    pub(super) bands: Vec<PlacedBand>,
+    pub(super) lanes: Vec<PlacedLane>,
+    pub(super) cards: Vec<PlacedCard>,
+    pub(super) links: Vec<PlacedLink>,
+    pub(super) side_lanes: Vec<PlacedSideLane>,
+    /// The texts on the bands. Dots pass behind them.
+    pub(super) covered: Vec<Rect>,
+    /// The width of a band for one record per second.
+    pub(super) width_per_rate: f64,
+}
+
+impl FlowScene {
+    /// Lays out that moment. `motion` remembers the last layout, and moves each part from there.
+    pub fn new(model: &Rc<FlowModel>, motion: &mut Motion) -> Self {
+        let columns = model.columns;
+        motion.begin(columns.size, model.story.now, model.story.speed);
+        let (height, count) = (columns.rows.1 - columns.rows.0, model.lanes.len().max(1) as f64);
+        // A key with two thirds of all records fills the row of its lane.
+        let full_width = match model.has_keys {
+            true => (1.3 * height / count).min(0.3 * height).min(34.0 * count),
+            false => (1.3 * height / count).min(0.3 * height).min(15.0 * count),
+        };
+        let mut scene = Self {
+            model: model.clone(),
+            columns,
+            heads: heads::heads(model),
+            layers: Vec::new(),
+            labels: Vec::new(),
+            things: Vec::new(),
+            tiles: Vec::new(),
+            bands: Vec::new(),
+            lanes: Vec::new(),
+            cards: Vec::new(),
+            links: Vec::new(),
+            side_lanes: Vec::new(),
+            covered: Vec::new(),
+            width_per_rate: full_width / model.full_rate,
+        };
+        let bands = model.sources.iter().flat_map(|source| &source.bands);
+        let least = 0.7 / scene.width_per_rate;
+        let rates: Vec<f64> = bands
+            .map(|band| motion.settle(Mover::Band(band.id), band.per_s, least))
+            .collect();
+        scene.place_lanes(&rates, motion);
+        scene.place_cards(motion);
+        scene.draw_bands(&rates, motion);
+        scene.draw_links(motion);
+        scene.draw_side_lanes();
+        scene.draw_lanes();
+        scene.draw_tail();
+        scene.draw_cards(motion);
+        scene.draw_tags();
+        scene.add_records();
+        motion.end();
+        scene
+    }
+
+    /// The records that the eye follows. While they move, they are drawn on the canvas.
+    pub fn travellers(&self) -> impl Iterator<Item = &Tile> + Clone {
+        self.tiles.iter().filter(|tile| tile.record.travels)
+    }
+
+    fn add_layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
+        let (id, shapes) = (id.into(), shapes.into());
+        self.layers.push(Layer { id, shapes });
+    }
+
+    /// Keeps the tiles of a row, and returns the shapes of those that do not travel.
+    fn add_tiles(&mut self, tiles: Vec<Tile>) -> Vec<Shape> {
+        let shapes = draw_tiles(tiles.iter().filter(|tile| !tile.record.travels));
+        self.tiles.extend(tiles);
+        shapes
+    }
+
+    fn add_thing(&mut self, id: String, target: FlowTarget, rect: Rect, words: String, value: Option<u64>) {
+        self.things.push(FlowThing {
+            id,
+            target,
+            rect,
+            words,
+            value,
+        });
+    }
+
+    /// Named records and failed ones have a history, and real ones have content.
+    fn add_records(&mut self) {
+        /// Smaller tiles are too hard to hit, and too many for the keyboard.
+        const LEAST_HEIGHT: f64 = 16.0;
+        let mut records = Vec::new();
+        for Tile { record, rect, .. } in &self.tiles {
+            let TileId::Record(id) = record.id else { continue };
+            let has_failed = matches!(record.look, RecordLook::Failed | RecordLook::Dead | RecordLook::Skipped);
+            let is_retried = matches!(record.station, Station::Retry(_) | Station::RetryDone(_));
+            if record.title.is_none() && !(has_failed || is_retried || self.model.has_real_records)
+                || rect.h < LEAST_HEIGHT && record.look != RecordLook::Dead
+            {
+                continue;
+            }
+            let name = self.model.story.name(id);
+            let title = record
+                .title
+                .as_ref()
+                .map_or_else(|| name.words(), |title| title.words.clone());
+            let words = format!("{title}: {}", super::describe::station_words(record));
+            records.push((format!("record-{}", name.to_link()), name, rect.inset(-2.0), words));
+        }
+        for (id, name, rect, words) in records {
+            if self.things.iter().all(|thing| thing.id != id) {
+                self.add_thing(id, FlowTarget::Record(name), rect, words, None);
+            }
+        }
+    }
+}
+
+impl Animated for FlowScene {
+    fn size(&self) -> (f64, f64) {
+        self.columns.size
+    }
+
+    fn tiles(&self) -> &[Tile] {
+        &self.tiles
+    }
+
+    fn lead(&self, sprites: &mut Sprites, is_playing: bool) {
+        sprites.follow_tiles(self.columns.size, &self.tiles, is_playing, |from, tile| {
+            self.way(from, tile)
+        });
+    }
+}
+
+/// `600/s`. It has two figures that count, because it is a measurement.
+pub(crate) fn rate_words(per_s: f64) -> String {
+    if 0.05 < per_s && per_s < 0.95 {
+        return format!("{per_s:.1}/s");
+    }
+    let whole = per_s.round() as u64;
+    let unit = 10_u64.pow(whole.checked_ilog10().unwrap_or(0).saturating_sub(1));
+    format!("{}/s", rate((whole + unit / 2) / unit * unit))
+}

@@ -1,0 +1,122 @@
+//! A lag is a length. The first records of a pile are tiles, and the others are pressed into a bar.
+
+use crate::palette::Colour;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::model::FlowLane;
+use crate::views::flow::shape::{Ink, PathData, Shape};
+use std::collections::BTreeMap;
+
+/// The length of a pile for each number of records. All lanes have the same scale, and it never changes while the run
+/// plays, so a pile that grows is seen to grow.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) struct PileScale {
+    /// The number of records that have tiles.
+    pub(crate) tiles: u64,
+    pitch: f64,
+    /// The length that the bar comes near to, and the number of records that fills half of it.
+    bar: (f64, f64),
+}
+
+impl PileScale {
+    pub(crate) fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
+        Self::with_tiles(0.3, room, tile_width, half_lag)
+    }
+
+    /// The tiles take that share of the room.
+    pub(crate) fn with_tiles(share: f64, room: f64, tile_width: f64, half_lag: f64) -> Self {
+        let pitch = tile_width + 3.0;
+        let tiles = ((share * room / pitch) as u64).clamp(1, FlowLane::TILES);
+        let bar = ((room - tiles as f64 * pitch).max(1.0), half_lag);
+        Self { tiles, pitch, bar }
+    }
+
+    /// It grows with each record, and never reaches the end of the lane.
+    pub(crate) fn length(&self, records: u64) -> f64 {
+        let pressed = records.saturating_sub(self.tiles) as f64;
+        records.min(self.tiles) as f64 * self.pitch + self.bar.0 * pressed / (pressed + self.bar.1)
+    }
+
+    /// The distance from the front to the centre of the record that has that many in front of it.
+    pub(crate) fn centre(&self, in_front: u64) -> f64 {
+        self.length(in_front) + self.pitch / 2.0
+    }
+
+    /// The bar of a lane whose pile begins at `front`. It widens from the height of a tile to that of the lane.
+    pub(super) fn bar(&self, lane: &FlowLane, front: f64, y: f64, heights: (f64, f64)) -> Vec<Shape> {
+        let front = Point::new(front, y);
+        match lane.partition {
+            Some(_) => self.pressed(lane.waiting, lane.again, &lane.stripes, front, heights),
+            // The lane of all other partitions has no tiles.
+            None => self.drawn(
+                [(0.0, self.length(lane.waiting), Ink::Edge, false)].into_iter(),
+                front,
+                heights,
+            ),
+        }
+    }
+
+    /// The same for any pile. `again` records at its front were processed before. Each of the `stripes` has the number
+    /// of records in front of it, its colour, and whether it is quiet.
+    pub(crate) fn pressed(
+        &self,
+        waiting: u64,
+        again: u64,
+        stripes: &[(u64, Colour, bool)],
+        front: Point,
+        heights: (f64, f64),
+    ) -> Vec<Shape> {
+        let ends = stripes.iter().skip(1).map(|(in_front, ..)| *in_front).chain([waiting]);
+        let stretches = stripes
+            .iter()
+            .zip(ends)
+            .flat_map(|((in_front, colour, is_quiet), end)| {
+                let (from, to) = ((*in_front).max(self.tiles), end.min(waiting));
+                let again = again.clamp(from, to.max(from));
+                let own = (
+                    again,
+                    to,
+                    Ink::without_letters(*colour),
+                    *is_quiet && *colour != Colour::NONE,
+                );
+                [(from, again, Ink::Warn, true), own]
+            });
+        let stretches = stretches.map(|(from, to, ink, is_quiet)| (self.length(from), self.length(to), ink, is_quiet));
+        self.drawn(stretches, front, heights)
+    }
+
+    /// Each stretch has its two distances from the front, its colour, and whether it is quiet.
+    fn drawn(
+        &self,
+        stretches: impl Iterator<Item = (f64, f64, Ink, bool)>,
+        front: Point,
+        (low, high): (f64, f64),
+    ) -> Vec<Shape> {
+        let (start, Point { x: front, y }) = (self.length(self.tiles), front);
+        let mut paths: BTreeMap<(Ink, bool), PathData> = BTreeMap::new();
+        for (from, to, ink, is_quiet) in stretches.filter(|(from, to, ..)| from < to) {
+            // Wide stripes are cut, so that the bar looks like the many records that it is.
+            let parts = ((to - from) / 5.0).round().max(1.0);
+            let width = (to - from) / parts;
+            for part in 0..parts as usize {
+                let near = from + width * part as f64;
+                let height = low + (high - low) * ((near - start) / 36.0).min(1.0);
+                let gap = if width > 2.5 { 1.0 } else { 0.0 };
+                let stripe = Rect::new(front - near - width, y - height / 2.0, width - gap, height);
+                paths.entry((ink, is_quiet)).or_default().add_box(stripe, 0.0);
+            }
+        }
+        let paint = |(ink, is_quiet): (Ink, bool)| ink.fill().faded(if is_quiet { 0.7 } else { 1.0 });
+        paths.into_iter().map(|(look, path)| paint(look).path(path)).collect()
+    }
+}
+
+/// A bar of records that have no colours of their own.
+pub(crate) fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
+    let mut path = PathData::default();
+    for stripe in 0..(rect.w / 5.0).ceil() as usize {
+        let near = 5.0 * stripe as f64;
+        let width = (rect.w - near).min(4.0);
+        path.add_box(Rect::new(rect.right() - near - width, rect.y, width, rect.h), 0.0);
+    }
+    vec![ink.fill().path(path)]
+}

@@ -1,0 +1,284 @@
+//! The lanes of the retry topics and the dead-letter topic, and the chutes between them. A record crosses a retry
+//! topic while its delay runs down.
+
+use super::{FlowScene, PlacedCard};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::describe::side_lane_words;
+use crate::views::flow::model::SideLane;
+use crate::views::flow::record::{Station, TileId};
+use crate::views::flow::shape::{Ink, PathData, Shape, between, words_at};
+use crate::views::flow::thing::FlowTarget;
+use crate::views::flow::tile::Tile;
+use partitura_run::format::{delay, grouped};
+use partitura_run::view_id::ViewId;
+
+/// A retry topic or the dead-letter topic at its place.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct PlacedSideLane {
+    pub(in crate::views::flow) station: Station,
+    pub(in crate::views::flow) rect: Rect,
+    /// Its consumers. The dead-letter topic has none.
+    pub(in crate::views::flow) card: Option<PlacedCard>,
+    /// From the rail on the right, back to the entrance of the lane.
+    pub(in crate::views::flow) chute: [Point; 4],
+}
+
+impl FlowScene {
+    /// From the dead letters back to the entrance of the lane whose centre line is `y`.
+    pub(in crate::views::flow) fn way_back(&self, y: f64) -> Vec<Point> {
+        let Some(dead) = self.side_lanes.last() else {
+            return Vec::new();
+        };
+        let x = dead.rect.x - if self.columns.is_narrow { 20.0 } else { 38.0 };
+        let low = dead.rect.bottom() - 9.0;
+        vec![
+            Point::new(dead.rect.x, low),
+            Point::new(x, low),
+            Point::new(x, y),
+            Point::new(dead.rect.x, y),
+        ]
+    }
+
+    pub(super) fn draw_side_lanes(&mut self) {
+        let (model, columns) = (self.model.clone(), self.columns);
+        let gap = (0.36 * columns.side_pitch).max(8.0);
+        let height = columns.side_pitch - gap;
+        let mut above: Vec<Rect> = self.cards.iter().map(|card| card.rect).collect();
+        for (row, lane) in model.side_lanes.iter().enumerate() {
+            let top = columns.rows.1 + row as f64 * columns.side_pitch + gap;
+            let right = if lane.tier.is_some() {
+                columns.lane.1
+            } else {
+                columns.card.1
+            };
+            let rect = Rect::new(columns.lane.0, top, right - columns.lane.0, height);
+            let card = lane.tier.map(|_| PlacedCard {
+                node: None,
+                rect: Rect::new(columns.card.0, top, columns.card.1 - columns.card.0, height),
+            });
+            let (x, between_y) = (rect.x - if columns.is_narrow { 10.0 } else { 18.0 }, top - gap / 2.0);
+            let placed = PlacedSideLane {
+                station: lane.station(),
+                rect,
+                card,
+                chute: [
+                    Point::new(columns.card.1 + if columns.is_narrow { 8.0 } else { 16.0 }, between_y),
+                    Point::new(x, between_y),
+                    Point::new(x, rect.centre().y),
+                    Point::new(rect.x, rect.centre().y),
+                ],
+            };
+            let mut shapes = chute(lane, &placed, &above);
+            shapes.extend(self.side_trough(lane, &placed));
+            let id = lane
+                .tier
+                .map_or_else(|| "dead-letters".to_owned(), |(tier, _)| format!("retry-{tier}"));
+            self.add_layer(&id, shapes);
+            let mut tiles = waiting(lane, rect, columns.is_narrow);
+            tiles.extend(card.iter().flat_map(|card| card.trail(&lane.handled, card.room().1)));
+            let records = self.add_tiles(tiles);
+            self.add_layer(format!("{id}-records"), records);
+            self.add_thing(
+                id,
+                FlowTarget::Elsewhere(ViewId::Retries.into()),
+                rect,
+                side_lane_words(lane),
+                Some(lane.waiting),
+            );
+            above = card.iter().map(|card| card.rect).collect();
+            self.side_lanes.push(placed);
+        }
+        let is_used = model
+            .side_lanes
+            .last()
+            .is_some_and(|lane| lane.tier.is_none() && lane.left > 0);
+        if let Some(lane) = self.lanes.last().filter(|_| is_used) {
+            let way = self.way_back(lane.rect.bottom() - 8.0);
+            let mut path = PathData::rounded(&way, 12.0);
+            path.add_arrow(way[2], way[3], 6.0);
+            path.add_arrow(way[1], between(way[1], way[2], 0.5), 6.0);
+            self.add_layer("redrive", vec![Ink::Ok.stroke(2.0).path(path)]);
+        }
+    }
+
+    fn side_trough(&self, lane: &SideLane, placed: &PlacedSideLane) -> Vec<Shape> {
+        let (rect, columns, y) = (placed.rect, self.columns, placed.rect.centre().y);
+        let ink = if lane.tier.is_some() { Ink::Warn } else { Ink::Bad };
+        let mut shapes = vec![Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, 9.0)];
+        if lane.waiting > 0 {
+            shapes.extend([ink.fill().faded(0.1).rect(rect, 9.0), ink.stroke(1.5).rect(rect, 9.0)]);
+        }
+        let sign_ink = if lane.waiting > 0 { ink } else { Ink::Faint };
+        let radius = (rect.h / 2.0 - 5.0).clamp(6.0, 11.0);
+        let sign = Point::new(rect.x + radius + 8.0, y);
+        let longest = self
+            .model
+            .side_lanes
+            .iter()
+            .filter_map(|lane| Some(lane.tier?.1))
+            .max()
+            .unwrap_or(0)
+            .max(1);
+        shapes.extend(match lane.tier {
+            Some((_, delay_us)) => clock(sign, radius, 0.75 * delay_us as f64 / longest as f64, sign_ink),
+            None => bin(sign, radius, sign_ink),
+        });
+        let text = lane
+            .tier
+            .map_or_else(|| "dead".to_owned(), |(_, delay_us)| delay(delay_us));
+        let (size, room) = if columns.is_narrow { (10.0, 40.0) } else { (13.0, 52.0) };
+        shapes.push(Ink::Text.text(words_at(sign.x + radius + 5.0, y, size, text).strong().fit(room)));
+        if !columns.is_narrow {
+            let (right, is_high) = (rect.x - 46.0, rect.h >= 30.0);
+            let name = |text: &str| words_at(right, if is_high { y - 8.0 } else { y }, 12.0, text).end();
+            let short = lane
+                .tier
+                .map_or_else(|| "dead letters".to_owned(), |(tier, _)| format!("retry {tier}"));
+            shapes.push(Ink::Soft.text(name(&lane.topic).or(name(&short), right - columns.keys)));
+            if is_high && lane.waiting > 0 {
+                let verb = lane
+                    .tier
+                    .map_or("dead", |_| if lane.waiting == 1 { "waits" } else { "wait" });
+                shapes.push(
+                    ink.text(
+                        words_at(right, y + 9.0, 12.0, format!("{} {verb}", grouped(lane.waiting)))
+                            .strong()
+                            .end(),
+                    ),
+                );
+            }
+        }
+        let Some(card) = placed.card else { return shapes };
+        let ((dial, radius), (left, right)) = (card.dial(), card.room());
+        let mut again = PathData::arc(dial, 0.8 * radius, 0.8);
+        let tip = Point::new(dial.x - 0.76 * radius, dial.y - 0.25 * radius);
+        again.add_arrow(Point::new(tip.x - 2.0, tip.y + 9.0), tip, 0.3 * radius);
+        shapes.extend([
+            Ink::Edge
+                .stroke(1.2)
+                .path(PathData::lines(&[(rect.right(), y), (card.rect.x, y)])),
+            Ink::Panel.fill().edged(Ink::Line, 1.5).rect(card.rect, 11.0),
+            if lane.left > 0 { Ink::Ok } else { Ink::Soft }.stroke(2.0).path(again),
+        ]);
+        if lane.left > 0 {
+            let at = |x: f64, y: f64| (dial.x + x * radius, dial.y + y * radius);
+            shapes.push(
+                Ink::Ok
+                    .stroke(2.0)
+                    .path(PathData::lines(&[at(-0.3, 0.0), at(-0.08, 0.24), at(0.32, -0.24)])),
+            );
+        }
+        if card.has_two_rows() || lane.handled.is_empty() && right - left >= 70.0 {
+            let y = if lane.handled.is_empty() { y } else { y - 0.22 * rect.h };
+            let (ink, text) = match lane.left {
+                0 => (Ink::Soft, "tries again".to_owned()),
+                left => (Ink::Ok, format!("{} succeeded", grouped(left))),
+            };
+            shapes.push(ink.text(words_at(left, y, 12.0, text).fit(right - left)));
+        }
+        shapes
+    }
+}
+
+/// The way of a failed record: out of the consumers above, down, and back to the entrance of the lane.
+fn chute(lane: &SideLane, placed: &PlacedSideLane, above: &[Rect]) -> Vec<Shape> {
+    let [rail, corner, side, entrance] = placed.chute;
+    let mut shapes = Vec::new();
+    let ink = match (lane.entered, lane.tier) {
+        (0, _) => Ink::Edge,
+        (_, Some(_)) => Ink::Warn,
+        (_, None) => Ink::Bad,
+    };
+    let paint = ink.stroke(if lane.entered > 0 { 2.0 } else { 1.2 });
+    let mut arrows = PathData::default();
+    for (place, card) in above.iter().enumerate() {
+        let (exit, turn) = (
+            Point::new(card.right(), card.centre().y),
+            Point::new(rail.x, card.centre().y),
+        );
+        let way = match place {
+            0 => vec![exit, turn, rail, corner, side, entrance],
+            _ => vec![exit, turn, Point::new(rail.x, (turn.y + 20.0).min(rail.y))],
+        };
+        shapes.push(
+            paint
+                .dashed_if(lane.entered == 0)
+                .faded(0.8)
+                .path(PathData::rounded(&way, 10.0)),
+        );
+    }
+    for share in [0.2, 0.5, 0.8] {
+        arrows.add_arrow(rail, between(rail, corner, share), 4.5);
+    }
+    arrows.add_arrow(side, entrance, 4.5);
+    shapes.push(paint.path(arrows));
+    shapes
+}
+
+/// A longer delay fills more of the clock.
+fn clock(centre: Point, radius: f64, share: f64, ink: Ink) -> Vec<Shape> {
+    let mut sector = PathData::arc(centre, radius - 2.5, share);
+    sector.add('L', &[centre.x, centre.y]).add('z', &[]);
+    let knob = PathData::lines(&[
+        (centre.x - 0.3 * radius, centre.y - radius - 2.5),
+        (centre.x + 0.3 * radius, centre.y - radius - 2.5),
+    ]);
+    vec![
+        ink.stroke(1.8).circle(centre, radius),
+        ink.stroke(1.8).path(knob),
+        ink.fill().path(sector),
+    ]
+}
+
+fn bin(centre: Point, radius: f64, ink: Ink) -> Vec<Shape> {
+    let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
+    let mut path = PathData::lines(&[at(-0.9, -0.6), at(0.9, -0.6)]);
+    path.add_lines(&[at(-0.3, -0.6), at(-0.3, -1.0), at(0.3, -1.0), at(0.3, -0.6)]);
+    path.add_lines(&[at(-0.7, -0.6), at(-0.55, 1.0), at(0.55, 1.0), at(0.7, -0.6)]);
+    path.add_lines(&[at(0.0, -0.15), at(0.0, 0.55)]);
+    vec![ink.stroke(1.8).path(path)]
+}
+
+/// A few records are large. Many are small, in several rows.
+fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<Tile> {
+    const SMALL: f64 = 9.0;
+    let height = (0.5 * rect.h).clamp(14.0, 28.0).round();
+    let large = ((0.84 * height).round().max(15.0), height);
+    let pitch = if lane.tier.is_some() {
+        large.0.hypot(large.1) + 9.0
+    } else {
+        large.0 + 9.0
+    };
+    let (left, right) = (rect.x + if is_narrow { 56.0 } else { 88.0 }, rect.right() - 5.0);
+    let is_few = lane.records.len() <= SideLane::LARGE.min(((right - left) / pitch) as usize);
+    let rows = (((rect.h - 6.0) / (SMALL + 2.0)) as usize).max(1);
+    let (mut free, mut tiles) = (right, Vec::new());
+    for (place, (over, record)) in lane.records.iter().enumerate() {
+        if is_few || record.title.is_some() {
+            let wanted = if lane.tier.is_some() {
+                left + pitch + (right - left - pitch) * over
+            } else {
+                right
+            };
+            let x = wanted.min(free).max(left + pitch) - pitch / 2.0;
+            free = x - pitch / 2.0;
+            tiles.push(Tile::new(record, Point::new(x, rect.centre().y), large));
+            continue;
+        }
+        // Dead letters pile up, and so do records that are overdue.
+        let (x, row) = match (lane.tier, record.id) {
+            (Some(_), TileId::Record((subject, sequence))) if *over < 1.0 => (
+                left + (right - left - SMALL) * over,
+                subject.index() + sequence as usize,
+            ),
+            _ => (right - SMALL - (SMALL + 3.0) * (place / rows) as f64, place),
+        };
+        let y = rect.centre().y + (SMALL + 2.0) * ((row % rows) as f64 - (rows as f64 - 1.0) / 2.0);
+        if x >= left {
+            let mut tile = Tile::new(record, Point::new(x + SMALL / 2.0, y), (SMALL, SMALL));
+            tile.record.timer = None;
+            tiles.push(tile);
+        }
+    }
+    tiles
+}

@@ -1,0 +1,123 @@
+//! The names of records, and the labels of a step. Each finds a place where it covers no other text.
+
+use super::FlowScene;
+use crate::lesson::marks::MarkPlace;
+use crate::views::brokers::Target;
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::FlowTarget;
+use crate::views::flow::columns::Columns;
+use crate::views::flow::record::{RecordLook, Station};
+use crate::views::flow::shape::{Ink, Shape};
+use crate::views::flow::tag_places::{TAG_HEIGHT, TagPlaces};
+use crate::views::flow::tile::Tile;
+use partitura_engine::base::NodeId;
+
+impl FlowScene {
+    /// The places of all texts of the layers and of the labels.
+    fn text_rects(&self) -> Vec<Rect> {
+        let shapes = self
+            .layers
+            .iter()
+            .flat_map(|layer| layer.shapes.iter())
+            .chain(&self.labels);
+        shapes.filter_map(Shape::text_bounds).collect()
+    }
+
+    pub(super) fn draw_tags(&mut self) {
+        let model = self.model.clone();
+        let has_name = |tile: &Tile| tile.record.title.is_some() || tile.record.timer.is_some();
+        let mut taken = self.text_rects();
+        self.covered = taken
+            .iter()
+            .copied()
+            .filter(|text| text.right() < self.columns.gate.0 && text.x > self.columns.source)
+            .collect();
+        taken.extend(
+            self.tiles
+                .iter()
+                .filter(|tile| has_name(tile))
+                .map(|tile| tile.rect.inset(-3.0)),
+        );
+        let (size, top) = (self.columns.size, Columns::HEAD - 4.0);
+        let mut places = TagPlaces::new(Rect::new(0.0, top, size.0, size.1 - top), taken);
+        // The list of the records that were read has their names.
+        let list = if model.tail.is_some() {
+            self.columns.tail.0
+        } else {
+            size.0
+        };
+        for tile in self.tiles.iter_mut().filter(|tile| tile.rect.x < list) {
+            let (title, timer) = (tile.record.title.as_ref(), tile.record.timer.as_ref());
+            let is_blocking = tile.record.look == RecordLook::Failed && tile.record.station == Station::Lane;
+            let text = match (title, timer) {
+                (Some(title), Some((_, left))) => format!("{} · {left}", title.words),
+                (Some(title), None) => title.words.clone(),
+                (None, Some((_, left))) if is_blocking => left.clone(),
+                (None, _) => continue,
+            };
+            places.call_out(tile, text);
+        }
+        for (target, label) in &model.pointed {
+            let Some(rect) = self.target_rect(*target) else {
+                continue;
+            };
+            let Some(text) = label else {
+                // A thing in trouble stands out already, and a key has its colour.
+                let is_troubled = match *target {
+                    Target::Partition(index) | Target::Leader(index) => model.troubles.of_partition(index).is_some(),
+                    Target::Consumer(number) => model.troubles.of_consumer(number).is_some(),
+                    _ => true,
+                };
+                self.labels
+                    .extend((!is_troubled).then(|| Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0)));
+                continue;
+            };
+            let (width, is_thin_lane) = (places.label_width(text), rect.x == self.columns.lane.0 && rect.h < 40.0);
+            // Above a thin lane is the next one.
+            let inside = Rect::new(
+                rect.x + if self.columns.is_narrow { 30.0 } else { 56.0 },
+                rect.centre().y + TAG_HEIGHT / 2.0,
+                width,
+                0.0,
+            );
+            self.labels
+                .extend(places.label(if is_thin_lane { inside } else { rect.inset(5.0) }, text));
+        }
+    }
+
+    /// The places of the things that a step marks, as far as the page needs them now.
+    pub fn mark_places(&self) -> Vec<MarkPlace> {
+        let (pointed, palette) = (&self.model.marks, &self.model.story.palette);
+        pointed.places(|| {
+            let targets = pointed.targets.iter().chain(&[Target::Group, Target::Producers]);
+            let targets = targets.filter_map(|target| target.mark_place(palette, self.target_rect(*target)?));
+            let things = self.things.iter().filter_map(|thing| match &thing.target {
+                FlowTarget::Key(key) => Some((format!("key {key}"), thing.rect)),
+                FlowTarget::Lane(index) => Target::Partition(*index).mark_place(palette, thing.rect),
+                FlowTarget::Consumer(number) => Target::Consumer(*number).mark_place(palette, thing.rect),
+                _ => None,
+            });
+            let members = self.target_rect(Target::Group).filter(|_| self.model.is_shared);
+            let members = members.map(|rect| ("share groups".to_owned(), rect));
+            let records = pointed.tile_places(&self.tiles, palette);
+            targets.chain(things).chain(members).chain(records).collect()
+        })
+    }
+
+    fn target_rect(&self, target: Target) -> Option<Rect> {
+        match target {
+            Target::Partition(index)
+            | Target::Leader(index)
+            | Target::HighWatermark(index)
+            | Target::Replica(index, _) => self.lane(index).map(|lane| lane.rect),
+            Target::Consumer(number) => self.card(NodeId::Consumer(number)).map(|card| card.rect),
+            Target::Group => self
+                .cards
+                .iter()
+                .map(|card| card.rect)
+                .reduce(|all, card| all.union(&card)),
+            Target::Key(_) | Target::Producers | Target::Computation => self.source_rect(target),
+            _ => None,
+        }
+    }
+}

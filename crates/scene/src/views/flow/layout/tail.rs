@@ -1,0 +1,198 @@
+//! Right of the consumers: their counts flow into one sum, or the named records line up as they are read.
+
+use super::FlowScene;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::model::{FlowModel, FlowSum, Tail};
+use crate::views::flow::record::{FlowRecord, RecordLook, Station};
+use crate::views::flow::shape::{Ink, PathData, words_at};
+use crate::views::flow::tile::Tile;
+use partitura_lesson::Symptom;
+use partitura_run::format::grouped;
+
+/// The distance between two counts of one consumer.
+const COUNT_PITCH: f64 = 18.0;
+
+/// The left edge of the sum or of the list. The room before it is for the bands that lead there.
+pub(super) fn left_edge(model: &FlowModel) -> f64 {
+    let (left, right) = model.columns.tail;
+    left + (right - left)
+        * if matches!(model.tail, Some(Tail::Sum(_))) && !model.columns.is_narrow {
+            0.6
+        } else {
+            0.2
+        }
+}
+
+impl FlowScene {
+    pub(super) fn draw_tail(&mut self) {
+        match &self.model.clone().tail {
+            Some(Tail::Sum(sum)) => self.draw_sum(sum),
+            Some(Tail::Database(database)) => self.draw_database(database),
+            Some(Tail::Order(records)) => self.draw_order(records),
+            None => {}
+        }
+    }
+
+    fn draw_sum(&mut self, sum: &FlowSum) {
+        let (columns, left, ink) = (self.columns, left_edge(&self.model), Ink::Key(sum.mark.colour));
+        let (y, full) = (
+            (columns.rows.0 + columns.rows.1) / 2.0,
+            (0.16 * (columns.rows.1 - columns.rows.0)).min(84.0),
+        );
+        let height = (full + 16.0).max(76.0);
+        let frame = Rect::new(left, y - height / 2.0, columns.tail.1 - left, height);
+        let (mut bands, mut shapes, mut filled) = (PathData::default(), Vec::new(), y - full / 2.0);
+        let counts = sum.counts.iter();
+        let mut counts: Vec<_> = counts
+            .filter_map(|counts| Some((self.card(counts.node)?.rect, counts)))
+            .collect();
+        counts.sort_by(|a, b| a.0.y.total_cmp(&b.0.y));
+        let pitch = (columns.rows.1 - columns.rows.0) / self.cards.len().max(1) as f64;
+        for (card, counts) in counts {
+            let whole = [(String::new(), counts.whole)];
+            let has_room = !columns.is_narrow && counts.parts.len() as f64 * COUNT_PITCH <= pitch;
+            let parts = if has_room { &counts.parts[..] } else { &whole };
+            for (row, (salt, count)) in parts.iter().enumerate() {
+                let width = full * *count as f64 / sum.total.max(*count) as f64;
+                let y = card.centre().y + COUNT_PITCH * (row as f64 - (parts.len() as f64 - 1.0) / 2.0);
+                let text = |text: &str| words_at(card.right() + 9.0, y, 11.0, text.trim_start_matches(": ")).strong();
+                let room = left - card.right() - 30.0;
+                let label = text(&format!("{salt}: {}", grouped(*count))).or(text(&grouped(*count)), room);
+                let from = Point::new(
+                    if columns.is_narrow {
+                        card.right()
+                    } else {
+                        label.bounds().right()
+                    },
+                    y,
+                );
+                let own = width.clamp(
+                    1.3,
+                    if columns.is_narrow {
+                        card.h - 8.0
+                    } else {
+                        COUNT_PITCH - 3.0
+                    },
+                );
+                bands.add_ribbon(&[
+                    (from, own),
+                    (Point::new(left, filled + width / 2.0), (width - 1.0).max(1.3)),
+                ]);
+                filled += width;
+                if !columns.is_narrow {
+                    let frame = Rect::new(card.right() + 4.0, y - 8.0, label.width() + 8.0, 16.0);
+                    shapes.extend([ink.fill().rect(frame, 5.0), Ink::OnKey.text(label)]);
+                }
+            }
+        }
+        let (x, room) = (frame.centre().x, frame.w - 6.0);
+        let total = sum.sent.map_or_else(|| "?".to_owned(), |_| grouped(sum.total));
+        let size = (room / (0.64 * total.chars().count() as f64)).clamp(10.0, 19.0);
+        let (state_ink, state) = match sum.sent {
+            None => (Ink::Soft, String::new()),
+            Some(sent) if sent == sum.total => (Ink::Ok, "✓ exact".to_owned()),
+            Some(sent) if sent > sum.total => (Ink::Soft, format!("of {}", grouped(sent))),
+            Some(sent) => (
+                Ink::of_symptom(Symptom::Repeated, self.model.intended),
+                format!("+{}", grouped(sum.total - sent)),
+            ),
+        };
+        shapes.insert(0, ink.fill().faded(0.62).path(bands));
+        shapes.extend([
+            Ink::Panel.fill().edged(ink, 2.0).rect(frame, 11.0),
+            Ink::Soft.text(
+                words_at(x, y - 22.0, 12.0, format!("Σ {}", sum.name))
+                    .middle()
+                    .fit(room),
+            ),
+            Ink::Text.text(words_at(x, y, size, total).strong().middle()),
+        ]);
+        let state = words_at(x, y + 22.0, 11.5, state).middle();
+        shapes.extend((state.width() <= room).then(|| state_ink.text(state)));
+        self.add_layer("sum", shapes);
+    }
+
+    fn draw_order(&mut self, records: &[FlowRecord]) {
+        let (columns, left) = (self.columns, left_edge(&self.model));
+        let places = self.model.story.named.len().max(records.len()).max(2);
+        let pitch = ((columns.rows.1 - columns.rows.0) / places as f64).min(84.0);
+        let top = (columns.rows.0 + columns.rows.1 - pitch * places as f64) / 2.0;
+        let (mut shapes, mut tiles) = (Vec::new(), Vec::new());
+        for place in 0..places {
+            let slot = Rect::new(left, top + pitch * place as f64, columns.tail.1 - left, pitch - 12.0);
+            if place > 0 {
+                let mut arrow = PathData::default();
+                arrow.add_arrow(
+                    Point::new(slot.centre().x, 0.0),
+                    Point::new(slot.centre().x, slot.y - 3.5),
+                    5.0,
+                );
+                shapes.push(Ink::Soft.stroke(1.5).path(arrow));
+            }
+            let Some(record) = records.get(place) else {
+                shapes.push(Ink::Edge.stroke(1.0).dashed().rect(slot, 9.0));
+                continue;
+            };
+            let is_late = record.look == RecordLook::Late;
+            let ink = if is_late { Ink::Warn } else { Ink::Edge };
+            if let Station::Listed(node) = record.station
+                && let Some(card) = self.card(node)
+            {
+                let mut line = PathData::default();
+                line.add_curve(
+                    Point::new(card.rect.right(), card.rect.centre().y),
+                    Point::new(slot.x, slot.centre().y),
+                );
+                shapes.push(Ink::Soft.stroke(1.5).path(line));
+            }
+            shapes.push(
+                Ink::Panel
+                    .fill()
+                    .edged(ink, if is_late { 2.0 } else { 1.0 })
+                    .rect(slot, 9.0),
+            );
+            let is_high = slot.h >= 50.0;
+            let y = if is_high {
+                slot.y + 0.32 * slot.h
+            } else {
+                slot.centre().y
+            };
+            let mut tile = Tile::new(record, Point::new(0.0, y), (22.0, (slot.h - 10.0).min(26.0)));
+            tile.rect.x = slot.x + 10.0;
+            let name = record.title.as_ref().map_or("", |title| &title.words);
+            let (x, name_y) = if is_high {
+                (slot.x + 8.0, slot.y + 0.8 * slot.h)
+            } else {
+                (tile.rect.right() + 9.0, y)
+            };
+            let room = slot.right() - 3.0 - x;
+            let line = |y: f64, text: &str| words_at(x, y, if columns.is_narrow { 10.0 } else { 11.5 }, text);
+            let lines = match middle_space(name).filter(|_| is_high && line(0.0, name).width() > room) {
+                Some((first, second)) => vec![line(name_y - 7.0, first), line(name_y + 5.0, second)],
+                None => vec![line(name_y, name)],
+            };
+            let to = if tile.has_label() {
+                &mut self.labels
+            } else {
+                &mut shapes
+            };
+            to.extend(lines.into_iter().map(|line| Ink::Text.text(line.fit(room))));
+            if is_late && is_high {
+                let text = |text| words_at(tile.rect.right() + 12.0, y, 11.5, text).strong();
+                shapes
+                    .push(Ink::Warn.text(text("overtaken").or(text("late"), slot.right() - tile.rect.right() - 14.0)));
+            }
+            tiles.push(tile);
+        }
+        shapes.extend(self.add_tiles(tiles));
+        self.add_layer("order", shapes);
+    }
+}
+
+/// The two parts of a name at the space that is nearest to its middle.
+fn middle_space(name: &str) -> Option<(&str, &str)> {
+    let (at, _) = name
+        .match_indices(' ')
+        .min_by_key(|(at, _)| at.abs_diff(name.len() / 2))?;
+    Some((&name[..at], &name[at + 1..]))
+}

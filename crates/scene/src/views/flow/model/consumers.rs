@@ -1,0 +1,304 @@
+//! The consumers, how busy they are, what they have handled last, and which lanes they read.
+
+use super::{FlowLane, Moment, Story, Tail};
+use crate::process::ProcessStatus;
+use crate::real_clients::consumer_name;
+use crate::views::brokers::Target;
+use crate::views::flow::columns::Columns;
+use crate::views::flow::record::{FlowRecord, RecordLook, Station};
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::base::NodeId;
+use partitura_engine::observe::{ConsumerView, ShareMemberView};
+use partitura_run::account::traffic::{HandledRecord, Handler, Outcome};
+
+use partitura_run::format::seconds;
+use partitura_run::trouble::{Severity, TroubleKind};
+
+/// What the dial of a consumer shows.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::views::flow) enum Mood {
+    Works,
+    /// It has no partition.
+    Spare,
+    /// It waits for its group.
+    Waits,
+    /// Its process is there, but does not poll.
+    Hangs,
+    /// It has ended in good order.
+    Closed,
+    Crashed,
+}
+
+/// A consumer, or all consumers that have no card of their own.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct FlowConsumer {
+    /// `None` for all others.
+    pub(in crate::views::flow) node: Option<NodeId>,
+    pub(in crate::views::flow) name: String,
+    pub(in crate::views::flow) mood: Mood,
+    /// Its state in words, unless it simply works.
+    pub(in crate::views::flow) notice: Option<String>,
+    pub(in crate::views::flow) severity: Option<Severity>,
+    /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
+    pub(in crate::views::flow) busy: Option<f64>,
+    /// Its session timeout if it is down, or its `max.poll.interval.ms` if it is slow. It has the share that is left,
+    /// and that time in words.
+    pub(in crate::views::flow) timeout: Option<(f64, String)>,
+    /// The newest first.
+    pub(in crate::views::flow) records: Vec<FlowRecord>,
+}
+
+/// A line from a lane to a consumer that has it.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(in crate::views::flow) struct FlowLink {
+    pub(in crate::views::flow) partition: u16,
+    pub(in crate::views::flow) node: NodeId,
+    /// The records that pass in a second.
+    pub(in crate::views::flow) per_s: f64,
+    /// The coordinator still counts on the consumer, but it does not read.
+    pub(in crate::views::flow) is_broken: bool,
+}
+
+pub(super) fn group_notice(moment: &Moment) -> Option<&'static str> {
+    let history = moment.world.history()?;
+    history.is_rebalancing().then_some("rebalances")
+}
+
+pub(super) fn consumers(
+    moment: &Moment,
+    story: &Story,
+    lanes: &[FlowLane],
+    columns: &Columns,
+    tail: Option<&Tail>,
+) -> (Vec<FlowConsumer>, Vec<FlowLink>) {
+    let mut all: Vec<(FlowConsumer, Vec<FlowLink>)> = match moment.shared {
+        Some(group) => group.members.iter().map(|one| member(moment, one)).collect(),
+        None => {
+            let own = moment
+                .view
+                .consumers
+                .iter()
+                .filter(|one| *one.group == *moment.view.group.id);
+            own.map(|one| consumer(moment, one, lanes)).collect()
+        }
+    };
+    let lane_of = |link: &FlowLink| lanes.iter().position(|lane| lane.partition == Some(link.partition));
+    let mut rest = Vec::new();
+    let has_all_lanes = lanes.iter().all(|lane| lane.partition.is_some());
+    if all.len() > columns.most_lanes || !has_all_lanes {
+        let targets = &moment.request.shown.pointed.targets;
+        all.sort_by_cached_key(|(consumer, links)| {
+            let is_pointed = consumer
+                .node
+                .is_some_and(|node| targets.contains(&Target::Consumer(node.number())));
+            let first_lane = links.iter().filter_map(lane_of).min();
+            let is_needed = is_pointed || first_lane.is_some();
+            (
+                !is_needed,
+                first_lane.unwrap_or(usize::MAX),
+                consumer.severity.is_none(),
+                consumer.node,
+            )
+        });
+        if all.len() > columns.most_lanes {
+            rest = all.split_off(columns.most_lanes - 1);
+        }
+    }
+    let links = all
+        .iter()
+        .flat_map(|(_, links)| links)
+        .filter(|link| lane_of(link).is_some());
+    let links: Vec<FlowLink> = links.copied().collect();
+    let mut consumers: Vec<FlowConsumer> = all.into_iter().map(|(consumer, _)| consumer).collect();
+    for consumer in &mut consumers {
+        let Some(node) = consumer.node else { continue };
+        let last = moment.traffic.work.last(Handler::Node(node));
+        let last = last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id)));
+        consumer.records = last
+            .map(|record| handled(story, record, Station::Consumer(node)))
+            .collect();
+    }
+    if !rest.is_empty() {
+        let spare = rest.iter().filter(|(consumer, _)| consumer.mood == Mood::Spare).count();
+        consumers.push(FlowConsumer {
+            node: None,
+            name: format!("{} more", rest.len()),
+            mood: if spare == rest.len() { Mood::Spare } else { Mood::Works },
+            notice: (spare > 0).then(|| format!("{spare} spare")),
+            severity: rest.iter().filter_map(|(consumer, _)| consumer.severity).min(),
+            busy: rest
+                .iter()
+                .filter_map(|(consumer, _)| consumer.busy)
+                .max_by(f64::total_cmp),
+            timeout: None,
+            records: Vec::new(),
+        });
+    }
+    (consumers, links)
+}
+
+pub(super) fn handled(story: &Story, record: &HandledRecord, station: Station) -> FlowRecord {
+    let mut shown = story.record(record.id, record.partition, station, record.sent_us);
+    shown.look = match record.outcome {
+        Outcome::Done => RecordLook::Plain,
+        Outcome::Again => RecordLook::Again,
+        // With many records, these signs would only flicker.
+        Outcome::Late if shown.title.is_none() && (shown.is_quiet || !story.is_slow || !story.shows_order) => {
+            RecordLook::Plain
+        }
+        Outcome::Late => RecordLook::Late,
+        Outcome::Skipped => RecordLook::Skipped,
+    };
+    shown
+}
+
+pub(in crate::views::flow) fn mood(status: ProcessStatus, has_partitions: bool) -> Mood {
+    match status {
+        ProcessStatus::Crashed | ProcessStatus::DiskLost => Mood::Crashed,
+        ProcessStatus::Closed | ProcessStatus::Stopped => Mood::Closed,
+        ProcessStatus::Paused | ProcessStatus::Stalled => Mood::Hangs,
+        ProcessStatus::Joining(_) | ProcessStatus::Leaving if !has_partitions => Mood::Waits,
+        _ if has_partitions => Mood::Works,
+        _ => Mood::Spare,
+    }
+}
+
+fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (FlowConsumer, Vec<FlowLink>) {
+    let (node, work) = (consumer.node, &moment.traffic.work);
+    let status = ProcessStatus::from_consumer(consumer);
+    let mood = mood(status, !consumer.owned.is_empty() || consumer.owned_elsewhere > 0);
+    let link = |partition, is_broken: bool| FlowLink {
+        partition,
+        node,
+        per_s: if is_broken {
+            0.0
+        } else {
+            work.out_per_s(partition, moment.now)
+        },
+        is_broken,
+    };
+    let links: Vec<FlowLink> = match mood {
+        Mood::Works => consumer
+            .owned
+            .iter()
+            .map(|owned| link(owned.partition, false))
+            .collect(),
+        Mood::Crashed | Mood::Hangs => {
+            let members = moment.view.group.member_list.iter();
+            let assigned = members.filter(|member| member.consumer == node.number());
+            assigned
+                .flat_map(|member| &member.assigned)
+                .map(|partition| link(*partition, true))
+                .collect()
+        }
+        Mood::Spare | Mood::Waits | Mood::Closed => Vec::new(),
+    };
+    let trouble = moment.troubles.of_node(node);
+    let is_member = moment
+        .view
+        .group
+        .member_list
+        .iter()
+        .any(|member| member.consumer == node.number());
+    let is_failing = mood == Mood::Works && moment.traffic.is_service_down;
+    let each_us = moment.world.consumer_app(node.number()).map(ConsumerApp::processing_us);
+    let busy = each_us.filter(|us| *us > 0).map(|each_us| {
+        let busy = work.per_s(Handler::Node(node), moment.now) * each_us as f64 / 1e6;
+        // The meter follows a change with a delay. A consumer that works on a long pile has no pause.
+        let is_behind = |lane: &FlowLane| {
+            lane.late_us > 400_000
+                && lane.waiting > FlowLane::TILES
+                && links.iter().any(|link| Some(link.partition) == lane.partition)
+        };
+        if consumer.busy && busy > 0.3 && lanes.iter().any(is_behind) {
+            1.0
+        } else {
+            busy.min(1.0)
+        }
+    });
+    let shown = FlowConsumer {
+        node: Some(node),
+        name: consumer_name(consumer.client_id.as_deref(), node),
+        mood,
+        notice: match mood {
+            Mood::Works | Mood::Waits if consumer.busy && !is_member && moment.view.group.members > 0 => {
+                Some("thrown out".to_owned())
+            }
+            Mood::Works if is_failing => Some("service down".to_owned()),
+            Mood::Spare => Some("no partition".to_owned()),
+            Mood::Waits => Some("waits".to_owned()),
+            Mood::Works if trouble.is_some_and(|trouble| trouble.kind == TroubleKind::PartitionBlocked) => {
+                Some("blocked".to_owned())
+            }
+            _ => status.short_notice(),
+        },
+        severity: match trouble {
+            // It has time to spare, so the lag of its lane is not its fault.
+            Some(trouble) if trouble.kind == TroubleKind::LagGrows && busy.is_some_and(|busy| busy < 0.9) => {
+                Some(Severity::Warning)
+            }
+            Some(trouble) => Some(trouble.severity),
+            None => is_failing.then_some(Severity::Warning),
+        },
+        busy: busy.filter(|_| mood == Mood::Works),
+        timeout: if status.runs() {
+            poll_interval(moment, consumer)
+        } else {
+            session(moment, node)
+        }
+        .filter(|_| is_member),
+        records: Vec::new(),
+    };
+    (shown, links)
+}
+
+fn session(moment: &Moment, node: NodeId) -> Option<(f64, String)> {
+    let session = moment.world.group_named(&moment.view.group.id)?.1.session_of(node)?;
+    let left_us = session.end.checked_sub(moment.now)?;
+    Some((
+        left_us as f64 / (session.end - session.start).max(1) as f64,
+        format!("out in {}", seconds(left_us)),
+    ))
+}
+
+/// `None` unless the consumer has worked on one batch for a fifth of the time that it may take.
+fn poll_interval(moment: &Moment, consumer: &ConsumerView) -> Option<(f64, String)> {
+    let whole_us = moment.world.group().consumer.max_poll_interval_us;
+    let left_us = (moment.traffic.work.polled_us(consumer.node) + whole_us).checked_sub(moment.now)?;
+    let left = left_us as f64 / whole_us as f64;
+    (consumer.busy && left < 0.8).then(|| (left, format!("poll in {}", seconds(left_us))))
+}
+
+fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowLink>) {
+    let status = if member.closed {
+        ProcessStatus::Closed
+    } else {
+        member.process.into()
+    };
+    let mood = mood(status, !member.partitions.is_empty());
+    let per_s = moment.traffic.work.per_s(Handler::Node(member.node), moment.now);
+    let link = |partition: &u16| FlowLink {
+        partition: *partition,
+        node: member.node,
+        per_s: if mood == Mood::Works {
+            per_s / member.partitions.len() as f64
+        } else {
+            0.0
+        },
+        is_broken: mood != Mood::Works,
+    };
+    let links = member.partitions.iter().filter(|_| member.is_member).map(link);
+    let shown = FlowConsumer {
+        node: Some(member.node),
+        name: format!("member {}", member.node.number()),
+        mood,
+        notice: status
+            .short_notice()
+            .or_else(|| (member.holds > 0).then(|| format!("holds {}", member.holds))),
+        severity: moment.troubles.of_node(member.node).map(|trouble| trouble.severity),
+        busy: None,
+        timeout: None,
+        records: Vec::new(),
+    };
+    (shown, links.collect())
+}

@@ -1,0 +1,372 @@
+//! The partitions, each with the records that wait in it.
+
+use super::{FlowConsumer, Moment, Story, sources};
+use crate::palette::Colour;
+use crate::views::brokers::Target;
+use crate::views::flow::columns::Columns;
+use crate::views::flow::record::{FlowRecord, RecordLook, Station, TileId};
+use crate::worst_first::rank;
+use partitura_engine::base::{Micros, NodeId, Offset};
+use partitura_engine::log::Log;
+use partitura_engine::observe::PartitionView;
+use partitura_engine::server::share::RecordState;
+use partitura_lesson::Detail;
+use partitura_run::account::traffic::{DetourPlace, RecordId, RouteKey};
+use partitura_run::format::seconds;
+use partitura_run::trouble::{Trouble, TroubleArea, TroubleKind};
+
+/// The lane of a partition, or of all partitions that have none of their own.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub(in crate::views::flow) struct FlowLane {
+    /// `None` for the lane of all others.
+    pub(in crate::views::flow) partition: Option<u16>,
+    /// The number of partitions in it.
+    pub(in crate::views::flow) count: usize,
+    /// Records that the group has not processed. Of several partitions, the most that one of them has.
+    pub(in crate::views::flow) waiting: u64,
+    /// The age of the first of them.
+    pub(in crate::views::flow) late_us: Micros,
+    /// The first records of the pile, and the named ones. Each has the number of records in front of it.
+    pub(in crate::views::flow) records: Vec<(u64, FlowRecord)>,
+    /// A sample of the whole pile, for its bar: the number of records in front, the colour, and whether it is quiet.
+    pub(in crate::views::flow) stripes: Vec<(u64, Colour, bool)>,
+    /// That many records at the front were processed before.
+    pub(in crate::views::flow) again: u64,
+    /// Records on their way into the lane, the oldest first.
+    pub(in crate::views::flow) arriving: Vec<FlowRecord>,
+    /// Records that are stuck in the producers.
+    pub(in crate::views::flow) stuck: u64,
+    /// The position less the committed offset; `None` if the marks are not drawn.
+    pub(in crate::views::flow) uncommitted: Option<i64>,
+    /// Records that the group has passed without processing them.
+    pub(in crate::views::flow) skipped: u64,
+    /// Whether a consumer has a position in it.
+    pub(in crate::views::flow) is_read: bool,
+    /// What keeps records from getting in.
+    pub(in crate::views::flow) closed: Option<Trouble>,
+    /// What keeps records from getting out.
+    pub(in crate::views::flow) held: Option<Trouble>,
+    /// What is wrong with its copies.
+    pub(in crate::views::flow) weak: Option<Trouble>,
+}
+
+impl FlowLane {
+    /// The most records at the front of a pile that can have tiles.
+    pub(in crate::views::flow) const TILES: u64 = 9;
+    const STRIPES: u64 = 64;
+}
+
+/// If there is no room for all partitions, the worst come first, and the rest share a lane.
+pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<FlowLane> {
+    let mut partitions: Vec<&PartitionView> = moment.view.partitions.iter().collect();
+    let mut rest = Vec::new();
+    if partitions.len() > columns.most_lanes {
+        let count = partitions.len() as u16;
+        let typed = moment
+            .request
+            .key
+            .and_then(|key| sources::partition_of(moment, key, count));
+        let named = story.named.iter().map(|record| record.partition);
+        let homes = story.keys.iter().flat_map(|key| {
+            [sources::first_partitions(moment), count]
+                .map(|count| sources::partition_of(moment, story.palette.text(*key), count))
+        });
+        let wanted: Vec<u16> = named.chain(typed).chain(homes.flatten()).collect();
+        partitions.sort_by_cached_key(|partition| {
+            let index = partition.index;
+            let is_pointed = moment.request.shown.pointed.targets.contains(&Target::Partition(index));
+            (
+                !is_pointed && !wanted.contains(&index),
+                rank(partition, moment.troubles),
+            )
+        });
+        rest = partitions.split_off(columns.most_lanes - 1);
+    }
+    let has_marks = moment.draws(Detail::Commits)
+        && moment.shared.is_none()
+        && (moment.is_lesson() || columns.lane.1 - columns.lane.0 >= 300.0);
+    let mut lanes: Vec<FlowLane> = partitions
+        .iter()
+        .map(|one| lane(moment, story, one, has_marks))
+        .collect();
+    if !rest.is_empty() {
+        let worst = |area| {
+            let all = rest
+                .iter()
+                .filter_map(|one| moment.troubles.of_partition_in(one.index, area));
+            all.min_by_key(|trouble| trouble.severity).cloned()
+        };
+        lanes.push(FlowLane {
+            count: rest.len(),
+            waiting: rest.iter().map(|one| one.unprocessed).max().unwrap_or(0),
+            stuck: rest.iter().map(|one| moment.troubles.waiting_for(one.index)).sum(),
+            closed: worst(TroubleArea::Writing),
+            held: worst(TroubleArea::Reading),
+            weak: worst(TroubleArea::Cluster),
+            ..FlowLane::default()
+        });
+    }
+    lanes
+}
+
+/// The leader's log. Without a leader, the one with the highest high watermark, because the records are still there.
+fn best_log<'a>(moment: &Moment<'a>, index: u16) -> Option<&'a Log> {
+    let replicas = moment.view.replicas.iter().filter(|replica| replica.partition == index);
+    let best = replicas.max_by_key(|replica| (replica.high_watermark, replica.is_leader))?;
+    let id = moment.world.topic_id()?.partition_at(index);
+    Some(moment.world.world().replica_at(best.broker, id)?.log())
+}
+
+/// The record at an offset, its key, and when it was sent.
+fn record_at(log: &Log, offset: Offset) -> Option<(RecordId, RouteKey, Micros)> {
+    let entry = log.entries_from(offset).next().filter(|_| offset >= log.start())?;
+    let (place, record) = entry.record_at(offset)?;
+    let key = match record.key {
+        None => RouteKey::None,
+        Some(key) if key == record.subject => RouteKey::Own,
+        Some(key) => RouteKey::Part(key),
+    };
+    Some(((record.subject, record.sequence), key, entry.batch.sent_us(place)))
+}
+
+fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bool) -> FlowLane {
+    let (index, troubles, work) = (partition.index, moment.troubles, &moment.traffic.work);
+    let is_closed = |trouble: &&Trouble| {
+        trouble.kind.area() == TroubleArea::Writing
+            || matches!(trouble.kind, TroubleKind::NoLeader | TroubleKind::ClusterDown)
+    };
+    // An open question hides what is wrong, but not the records.
+    let all_troubles = &moment.request.shown.troubles;
+    let is_held_back = all_troubles
+        .of_kind(TroubleKind::Throttled)
+        .or(all_troubles.of_kind(TroubleKind::SendBlocked))
+        .is_some();
+    let stuck = if is_held_back {
+        moment.traffic.unanswered(index)
+    } else {
+        all_troubles.waiting_for(index)
+    };
+    let closed = troubles
+        .all_of_partition(index)
+        .find(is_closed)
+        .or(troubles.of_producers().filter(|_| is_held_back && stuck > 0));
+    let is_weak = |trouble: &&Trouble| trouble.kind.area() == TroubleArea::Cluster && Some(*trouble) != closed;
+    let mut lane = FlowLane {
+        partition: Some(index),
+        count: 1,
+        stuck,
+        skipped: work.skipped(index),
+        is_read: partition.position.is_some(),
+        closed: closed.cloned(),
+        held: troubles
+            .of_partition_in(index, TroubleArea::Reading)
+            .filter(|_| moment.shared.is_none())
+            .cloned(),
+        weak: troubles.all_of_partition(index).find(is_weak).cloned(),
+        ..FlowLane::default()
+    };
+    let Some(log) = best_log(moment, index) else {
+        return lane;
+    };
+    if moment.shared.is_some() {
+        share(moment, story, log, index, &mut lane);
+        return lane;
+    }
+    let mut front = partition.position.or(partition.committed).unwrap_or(0);
+    let end = front + partition.unprocessed;
+    // The position of a consumer that has crashed stays in view until the next one begins. A group without members
+    // has no position, because its offsets may be reset.
+    if has_marks && !lane.is_read && moment.view.group.members > 0 {
+        front = work.position(index).unwrap_or(front).min(end);
+    }
+    front = front.max(log.start()).min(end);
+    lane.waiting = end - front;
+    lane.again = work.reached(index).min(end).saturating_sub(front);
+    lane.uncommitted = has_marks.then(|| front as i64 - partition.committed.unwrap_or(log.start()) as i64);
+    let first = record_at(log, front).filter(|_| lane.waiting > 0);
+    lane.late_us = first.map_or(0, |(.., sent_us)| moment.now.saturating_sub(sent_us));
+
+    let named = story.named.iter().filter(|record| record.partition == index);
+    let named = named
+        .filter_map(|record| record.offset)
+        .filter(|offset| *offset >= front + FlowLane::TILES);
+    // A record above the high watermark cannot be read yet, but it is there.
+    let last = if story.is_slow { log.end() } else { end };
+    for offset in (front..last.min(front + FlowLane::TILES)).chain(named) {
+        let Some(mut record) = waiting_record(moment, story, log, index, offset) else {
+            continue;
+        };
+        if offset - front < lane.again {
+            (record.look, record.is_quiet) = (RecordLook::Again, false);
+        }
+        lane.records.push((offset - front, record));
+    }
+    block(moment, index, front, &mut lane);
+    lane.stripes = stripes(story, log, front, end);
+    lane
+}
+
+fn waiting_record(moment: &Moment, story: &Story, log: &Log, index: u16, offset: Offset) -> Option<FlowRecord> {
+    let (id, key, sent_us) = record_at(log, offset)?;
+    let mut record = story.record(id, index, Station::Lane, sent_us);
+    record.key = Some(key);
+    match moment.traffic.detours.get(id) {
+        Some(detour) if detour.place == DetourPlace::Main => {
+            (record.came, record.travels) = ((Station::Dead, story.age_ms(detour.since_us)), true);
+        }
+        // It is in a retry topic, and its consumer has not moved on yet.
+        Some(_) => return None,
+        None => {}
+    }
+    Some(record)
+}
+
+/// Marks the record at the front if it has failed and is tried again there.
+fn block(moment: &Moment, index: u16, front: Offset, lane: &mut FlowLane) {
+    let id = moment.world.topic_id().map(|topic| topic.partition_at(index));
+    let stands = moment.run.account().retries.stands().iter();
+    let blocking = stands
+        .rev()
+        .find(|one| Some(one.partition) == id && one.offset == front);
+    let (Some(blocking), Some((0, record))) = (blocking, lane.records.first_mut()) else {
+        return;
+    };
+    let delay_us = moment.world.group().application.delay_after(blocking.attempts);
+    let next_us = blocking
+        .paused_until_us
+        .or(delay_us.map(|delay_us| blocking.tried_us + delay_us));
+    let timer = next_us.filter(|next_us| *next_us > blocking.tried_us).map(|next_us| {
+        let left = next_us.saturating_sub(moment.now);
+        (
+            left as f64 / (next_us - blocking.tried_us) as f64,
+            format!("failed {}×", blocking.attempts),
+        )
+    });
+    (record.look, record.timer) = (RecordLook::Failed, timer);
+    (record.is_quiet, record.travels) = (false, true);
+}
+
+/// The stripes are at multiples of a power of two, so each of them stays the same record while the pile moves.
+fn stripes(story: &Story, log: &Log, front: Offset, end: Offset) -> Vec<(u64, Colour, bool)> {
+    let stride = (end - front).div_ceil(FlowLane::STRIPES).next_power_of_two();
+    let offsets = (front - front % stride..end).step_by(stride as usize);
+    let stripe = |offset: Offset| {
+        let subject = record_at(log, offset).map(|((subject, _), ..)| subject);
+        let colour = subject.map_or(Colour::NONE, |subject| story.colour(subject));
+        (
+            offset.saturating_sub(front),
+            colour,
+            subject.is_none_or(|subject| story.is_quiet(subject)),
+        )
+    };
+    offsets.map(stripe).collect()
+}
+
+/// The pile of a share group: the records that are not finished. Members hold some of them under a lock (KIP-932).
+fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowLane) {
+    let Some(group) = moment.shared else { return };
+    let Some(state) = group.partitions.iter().find(|state| state.partition == index) else {
+        return;
+    };
+    lane.waiting = state.lag;
+    let lock_us = moment.world.share_group_config(&group.id).record_lock_duration_us;
+    let last = if story.is_slow {
+        log.end()
+    } else {
+        state.start + state.lag + u64::from(state.finished)
+    };
+    for offset in state.start..last.min(state.start + 2 * FlowLane::STRIPES) {
+        let shared = state.records.iter().find(|record| record.offset == offset);
+        let is_open = match shared {
+            Some(shared) => matches!(shared.state, RecordState::Available | RecordState::Acquired),
+            None => offset >= state.end,
+        };
+        let record = waiting_record(moment, story, log, index, offset).filter(|_| is_open);
+        let Some(mut record) = record.filter(|_| (lane.records.len() as u64) < FlowLane::TILES) else {
+            continue;
+        };
+        if let Some((NodeId::ShareConsumer(member), Some(until_us))) =
+            shared.map(|one| (one.member, one.locked_until_us))
+        {
+            let left = until_us.saturating_sub(moment.now);
+            (record.look, record.is_quiet) = (RecordLook::Acquired(member), false);
+            // Most locks are given back at once.
+            let is_long = left < lock_us - lock_us / 20;
+            record.timer = is_long.then(|| (left as f64 / lock_us as f64, seconds(left)));
+        }
+        lane.records.push((lane.records.len() as u64, record));
+    }
+    lane.stripes = stripes(story, log, state.end.min(last), last);
+}
+
+/// Adds the records that are on their way and have no tile yet.
+pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLane], consumers: &[FlowConsumer]) {
+    /// After this wall time a record has reached its pile.
+    const WAY_MS: f64 = 1_400.0;
+    const MOST_ARRIVING: u64 = 6;
+    let handled = consumers.iter().flat_map(|consumer| &consumer.records);
+    let handled: Vec<TileId> = handled.map(|record| record.id).collect();
+    for lane in lanes {
+        let Some(index) = lane.partition else { continue };
+        let is_new = |id, lane: &FlowLane| {
+            let mut placed = lane.records.iter().map(|(_, record)| record).chain(&lane.arriving);
+            let is_listed = story
+                .named
+                .iter()
+                .any(|record| record.id == id && record.handled.is_some());
+            let is_placed =
+                handled.contains(&TileId::Record(id)) || placed.any(|record| record.id == TileId::Record(id));
+            !is_placed && !is_listed && moment.traffic.detours.get(id).is_none()
+        };
+        let sent = moment
+            .traffic
+            .sent
+            .newest(0)
+            .filter(|sample| story.is_slow && sample.partition == index);
+        let unanswered = moment.traffic.unanswered(index);
+        for (newer, sample) in (0..).zip(sent) {
+            let mut record = story.record(sample.id, index, Station::Producer, sample.at_us);
+            record.key = Some(sample.key);
+            if !is_new(sample.id, lane) {
+                continue;
+            } else if newer < unanswered
+                && (newer < MOST_ARRIVING && lane.stuck == 0
+                    || record.came.1 < if lane.stuck == 0 { WAY_MS } else { WAY_MS / 4.0 })
+            {
+                lane.arriving.insert(0, record);
+            } else if record.came.1 < WAY_MS && lane.waiting > FlowLane::TILES {
+                record.station = Station::Lane;
+                lane.records.push((lane.waiting - 1, record));
+            }
+        }
+        // A dead letter that is sent back is in neither topic for a moment.
+        let redriven = moment
+            .traffic
+            .detours
+            .all()
+            .filter(|(_, detour)| (detour.place, detour.partition) == (DetourPlace::Main, index));
+        for (id, detour) in redriven.take(FlowLane::TILES as usize) {
+            if lane
+                .records
+                .iter()
+                .map(|(_, record)| record)
+                .chain(&lane.arriving)
+                .all(|record| record.id != TileId::Record(id))
+            {
+                let mut record = story.record(id, index, Station::Producer, detour.since_us);
+                (record.came.0, record.travels) = (Station::Dead, true);
+                lane.arriving.push(record);
+            }
+        }
+        let unstored = story
+            .named
+            .iter()
+            .filter(|record| record.partition == index && record.offset.is_none());
+        for named in unstored {
+            if is_new(named.id, lane) {
+                lane.arriving
+                    .insert(0, story.record(named.id, index, Station::Producer, named.sent_us));
+            }
+        }
+    }
+}

@@ -1,0 +1,265 @@
+//! What the picture shows of a run at one moment. It knows how many rows there is room for, but no places.
+
+mod consumers;
+mod lanes;
+mod retries;
+mod sources;
+mod story;
+mod tail;
+
+pub(super) use consumers::{FlowConsumer, FlowLink, Mood, mood};
+pub(super) use lanes::FlowLane;
+pub(super) use retries::SideLane;
+pub(super) use sources::{FlowBand, FlowSource, TypedKey};
+pub(super) use story::Story;
+pub(super) use tail::{FlowDatabase, FlowSum, Tail};
+
+use super::columns::{Columns, Extras};
+use super::hash::{self, HashChain};
+use crate::lesson::points::Pointed;
+use crate::shown::ShownRun;
+use crate::views::brokers::{Tagged, Target};
+use partitura_engine::base::Micros;
+use partitura_engine::observe::{ClusterView, ShareGroupView};
+use partitura_engine::sim::{Command, Focus};
+use partitura_lesson::{Detail, Speed, Symptoms};
+use partitura_run::account::traffic::Traffic;
+use partitura_run::playback::Playback;
+use partitura_run::trouble::{Trouble, Troubles};
+use partitura_run::{RecordName, Run, Side};
+use std::rc::Rc;
+
+/// What the page asks for.
+#[derive(Clone, Copy)]
+pub struct FlowRequest<'a> {
+    /// The runs, their speed and the open step.
+    pub playback: &'a Playback,
+    /// The run to draw.
+    pub side: Side,
+    /// That run now.
+    pub shown: &'a ShownRun,
+    /// The room for the picture, in CSS pixels. It may get higher.
+    pub size: (f64, f64),
+    /// A key that a person has typed or clicked.
+    pub key: Option<&'a str>,
+    /// A record that a person follows.
+    pub record: Option<&'a RecordName>,
+    /// The share group that takes the place of the consumer group.
+    pub share_group: Option<&'a str>,
+}
+
+/// One moment of a run, as the view *Flow* shows it.
+#[derive(Debug, Clone, PartialEq)]
+pub struct FlowModel {
+    pub(super) columns: Columns,
+    pub(super) story: Story,
+    pub(super) topic: String,
+    pub(super) partitions: u16,
+    /// The name of the group, and its state unless that is stable.
+    pub(super) group: (String, Option<&'static str>),
+    pub(super) is_shared: bool,
+    pub(super) is_lesson: bool,
+    pub(super) has_keys: bool,
+    pub(super) has_real_records: bool,
+    /// Whether most records have no key.
+    pub(super) is_keyless: bool,
+    pub(super) sources: Vec<FlowSource>,
+    pub(super) typed: Vec<TypedKey>,
+    /// Records that wait in front of `send()`.
+    pub(super) backlog: u64,
+    pub(super) producers_trouble: Option<Trouble>,
+    pub(super) lanes: Vec<FlowLane>,
+    pub(super) consumers: Vec<FlowConsumer>,
+    pub(super) links: Vec<FlowLink>,
+    pub(super) side_lanes: Vec<SideLane>,
+    pub(super) tail: Option<Tail>,
+    /// The rate that has the full width, in records per second.
+    pub(super) full_rate: f64,
+    /// The lag that has half of the full length.
+    pub(super) half_lag: f64,
+    /// What the open step points at, each with its label.
+    pub(super) pointed: Vec<(Target, Option<String>)>,
+    pub(super) marks: Rc<Pointed>,
+    pub(super) troubles: Rc<Troubles>,
+    pub(super) intended: Symptoms,
+    /// How the keys of the story find their partitions; empty if the keys are not drawn.
+    pub hash: Vec<HashChain>,
+    /// The share groups that could be shown.
+    pub share_groups: Vec<String>,
+}
+
+/// What the parts of the model are read from.
+struct Moment<'a> {
+    request: FlowRequest<'a>,
+    run: &'a Run,
+    world: Focus<'a>,
+    view: &'a ClusterView,
+    troubles: &'a Troubles,
+    traffic: &'a Traffic,
+    now: Micros,
+    shared: Option<&'a ShareGroupView>,
+}
+
+impl Moment<'_> {
+    fn draws(&self, detail: Detail) -> bool {
+        self.request.shown.details.has(detail)
+    }
+
+    fn is_lesson(&self) -> bool {
+        self.request.playback.is_lesson()
+    }
+}
+
+impl FlowModel {
+    /// Reads the run.
+    pub fn new(request: FlowRequest) -> Self {
+        let (shown, run) = (request.shown, request.playback.runs().or_left(request.side));
+        let (world, view) = (run.focus(), shown.own_view(run));
+        let (share_groups, troubles) = (world.share_groups(), shown.marked_troubles());
+        let shared = share_groups
+            .iter()
+            .find(|group| Some(&*group.id) == request.share_group);
+        let moment = Moment {
+            request,
+            run,
+            world,
+            view: &view,
+            troubles: &troubles,
+            traffic: &run.account().traffic,
+            now: run.now(),
+            shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
+        };
+        let rate: f64 = moment.traffic.routes.all(moment.now).map(|route| route.per_s).sum();
+        let story = Story::new(&moment, rate, virtual_per_wall(request.playback.speed_now()));
+        let tail = Tail::new(&moment, &story);
+        let side_lanes = retries::side_lanes(&moment, &story, tail.as_ref());
+        let extras = Extras {
+            // The members of a share group need the room for their many links.
+            keys: moment.draws(Detail::Hash) && moment.shared.is_none(),
+            longest_key: world
+                .keys()
+                .iter()
+                .take(16)
+                .map(|key| shown.palette.text(*key).chars().count())
+                .max()
+                .unwrap_or(0),
+            backlog: view.producers.iter().any(|producer| producer.backlog > 0),
+            tail: tail.is_some(),
+            sum: matches!(tail, Some(Tail::Sum(_))),
+            side_lanes: side_lanes.len(),
+        };
+        let columns = Columns::new(request.size, view.partitions.len(), extras);
+        let usual_rate = usual_rate(world);
+        // The records of less than a second; at a low rate, those of several seconds.
+        let half_lag = (0.7 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
+        let mut lanes = lanes::lanes(&moment, &story, &columns);
+        let (consumers, links) = consumers::consumers(&moment, &story, &lanes, &columns, tail.as_ref());
+        lanes::add_travellers(&moment, &story, &mut lanes, &consumers);
+        let sources = sources::sources(&moment, &story, &lanes, &columns, extras.keys);
+        let hash = extras
+            .keys
+            .then(|| hash::chains(world, &view, &story, &sources, request.key));
+        let mut hash = hash.unwrap_or_default();
+        hash.iter_mut()
+            .filter(|_| request.playback.is_asking())
+            .for_each(hash::conceal);
+        let typed = if extras.keys {
+            sources::typed_keys(&moment)
+        } else {
+            Vec::new()
+        };
+        Self {
+            columns,
+            topic: world.topic().name.clone(),
+            partitions: view.partitions.len() as u16,
+            group: match moment.shared {
+                Some(group) => (group.id.clone(), None),
+                None => (view.group.id.clone(), consumers::group_notice(&moment)),
+            },
+            is_shared: moment.shared.is_some(),
+            is_lesson: moment.is_lesson(),
+            has_keys: extras.keys,
+            has_real_records: world.real_producers().next().is_some(),
+            is_keyless: hash::is_keyless(&sources),
+            backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
+            producers_trouble: troubles.of_producers().cloned(),
+            full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
+            half_lag,
+            pointed: if shown.details.is_free() {
+                Vec::new()
+            } else {
+                pointed(&shown.pointed)
+            },
+            marks: shown.pointed.clone(),
+            troubles: troubles.clone(),
+            intended: shown.intended,
+            hash,
+            share_groups: share_groups.iter().map(|group| group.id.clone()).collect(),
+            story,
+            sources,
+            typed,
+            lanes,
+            consumers,
+            links,
+            side_lanes,
+            tail,
+        }
+    }
+
+    /// What the producers do with a key: `hash mod 6`.
+    pub(super) fn partitioner(&self) -> String {
+        match self.is_keyless {
+            true => "no key".to_owned(),
+            false if self.has_real_records => "partitioner".to_owned(),
+            false => format!("hash mod {}", self.partitions),
+        }
+    }
+
+    /// The x of the line from the hash down to its steps; `None` if other things are in its way.
+    pub fn hash_stem(&self) -> Option<f64> {
+        let is_free = !self.hash.is_empty() && self.side_lanes.is_empty() && self.backlog == 0;
+        is_free.then_some((self.columns.gate.0 + self.columns.gate.1) / 2.0)
+    }
+
+    /// The number of records in the dead-letter topic.
+    pub fn dead_letters(&self) -> u64 {
+        let dead = self.side_lanes.iter().find(|lane| lane.tier.is_none());
+        dead.map_or(0, |lane| lane.waiting)
+    }
+}
+
+/// The things that have a label now, and then the others, each of them once.
+fn pointed(pointed: &Pointed) -> Vec<(Target, Option<String>)> {
+    let labelled = pointed.labels.iter().filter_map(|(tagged, label)| match tagged {
+        Tagged::Thing(target) => Some((*target, Some(label.clone()))),
+        Tagged::Record { .. } => None,
+    });
+    let mut all: Vec<(Target, Option<String>)> = labelled.collect();
+    for target in &pointed.targets {
+        if all.iter().all(|(other, _)| other != target) {
+            all.push((*target, None));
+        }
+    }
+    all
+}
+
+/// Virtual time for each unit of wall time. The full speed counts as a hundred times the real one.
+pub(crate) fn virtual_per_wall(speed: Speed) -> f64 {
+    match speed {
+        Speed::Permille(permille) => f64::from(permille.max(1)) / 1_000.0,
+        Speed::Max => 100.0,
+    }
+}
+
+/// The highest rate of the scenario, so that the scales stay while it plays. A higher rate of now takes its place.
+pub(crate) fn usual_rate(world: Focus) -> f64 {
+    let later = world
+        .setup()
+        .commands_for(world.topic)
+        .filter_map(|(_, command)| match command {
+            Command::Rate(rate) => Some(*rate),
+            _ => None,
+        });
+    let rates = later.chain([world.topic().workload.rate.per_second, world.rate()]);
+    rates.max().unwrap_or(0).into()
+}

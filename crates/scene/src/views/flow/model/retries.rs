@@ -1,0 +1,113 @@
+//! The retry topics and the dead-letter topic, as lanes below those of the topic.
+
+use super::consumers::handled;
+use super::{Moment, Story, Tail};
+use crate::views::flow::record::{FlowRecord, RecordLook, Station};
+use partitura_engine::apps::application::Role;
+use partitura_engine::base::Micros;
+use partitura_run::account::traffic::{Detour, DetourPlace, Handler, RecordId};
+use partitura_run::format::seconds;
+
+/// A retry topic or the dead-letter topic, with all its partitions.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct SideLane {
+    /// The number of a retry topic, from 1, and how long a record waits in it. `None` for the dead-letter topic.
+    pub(in crate::views::flow) tier: Option<(u8, Micros)>,
+    pub(in crate::views::flow) topic: String,
+    pub(in crate::views::flow) waiting: u64,
+    /// The oldest first. Each has the share of its wait that is over.
+    pub(in crate::views::flow) records: Vec<(f64, FlowRecord)>,
+    /// The last records that have succeeded here, the newest first.
+    pub(in crate::views::flow) handled: Vec<FlowRecord>,
+    /// Records that came here during the run.
+    pub(in crate::views::flow) entered: u64,
+    /// Records that have succeeded here, or dead letters that were sent back.
+    pub(in crate::views::flow) left: u64,
+}
+
+impl SideLane {
+    /// With more records, only the named ones are large.
+    pub(in crate::views::flow) const LARGE: usize = 7;
+    const MOST: usize = 200;
+
+    pub(in crate::views::flow) fn station(&self) -> Station {
+        self.tier.map_or(Station::Dead, |(tier, _)| Station::Retry(tier))
+    }
+}
+
+pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) -> Vec<SideLane> {
+    let roles = moment.world.group().side_roles();
+    if roles.is_empty() || moment.shared.is_some() {
+        return Vec::new();
+    }
+    let (view, tally) = (moment.world.retries(), &moment.run.account().retries);
+    let ways = |role| {
+        let topic = moment.world.authoritative_image().topic(&moment.world.topic_for(role));
+        topic.map(|(id, _)| tally.ways(id)).unwrap_or_default()
+    };
+    let lane = |role: Role| {
+        let (place, tier) = match role {
+            Role::Retry(tier) => (DetourPlace::Tier(tier), view.tiers.iter().find(|one| one.tier == tier)),
+            _ => (DetourPlace::Dead, None),
+        };
+        let mut here: Vec<(RecordId, &Detour)> = moment
+            .traffic
+            .detours
+            .all()
+            .filter(|(_, one)| one.place == place)
+            .collect();
+        here.sort_by_key(|(_, detour)| detour.since_us);
+        let is_few = here.len() <= SideLane::LARGE;
+        // The sample is the same from one moment to the next.
+        let stride = here.len().div_ceil(SideLane::MOST).next_power_of_two() as u32;
+        here.retain(|(id, _)| id.1 % stride == 0 || story.named.iter().any(|record| record.id == *id));
+        let shown = here.iter().map(|(id, detour)| waiting(story, *id, detour, is_few));
+        let mut lane = SideLane {
+            tier: tier.map(|tier| (tier.tier, tier.delay_us)),
+            topic: moment.world.topic_for(role),
+            waiting: tier.map_or(view.dead, |tier| tier.waiting),
+            records: shown.collect(),
+            handled: Vec::new(),
+            entered: view.counters.sent_to_dead_letters,
+            left: view.counters.redriven,
+        };
+        if let Role::Retry(tier) = role {
+            let before = ways(if tier == 1 { Role::Main } else { Role::Retry(tier - 1) });
+            (lane.entered, lane.left) = (before.sent_on + before.followed, ways(role).processed);
+            let last = moment.traffic.work.last(Handler::Tier(tier));
+            for record in last.filter(|record| tail.is_none_or(|tail| !tail.lists(record.id))) {
+                let mut shown = handled(story, record, Station::RetryDone(tier));
+                shown.came = (Station::Retry(tier), story.age_ms(record.at_us));
+                shown.travels |= is_few;
+                lane.handled.push(shown);
+            }
+        }
+        lane
+    };
+    roles.into_iter().map(lane).collect()
+}
+
+fn waiting(story: &Story, id: RecordId, detour: &Detour, is_few: bool) -> (f64, FlowRecord) {
+    let station = |place| match place {
+        DetourPlace::Main => Station::Lane,
+        DetourPlace::Tier(tier) => Station::Retry(tier),
+        DetourPlace::Dead => Station::Dead,
+    };
+    let mut record = story.record(id, detour.partition, station(detour.place), detour.since_us);
+    record.came = (station(detour.from), story.age_ms(detour.since_us));
+    (record.travels, record.is_quiet) = (true, record.title.is_none() && !story.named.is_empty());
+    record.look = match detour.place {
+        DetourPlace::Dead => RecordLook::Dead,
+        _ if detour.follows => RecordLook::Plain,
+        _ => RecordLook::Failed,
+    };
+    let (whole, left) = (
+        detour.due_us.saturating_sub(detour.since_us),
+        detour.due_us.saturating_sub(story.now),
+    );
+    let share_left = left as f64 / whole.max(1) as f64;
+    if detour.place != DetourPlace::Dead && (is_few || record.title.is_some()) {
+        record.timer = Some((share_left, seconds(left)));
+    }
+    (1.0 - share_left, record)
+}

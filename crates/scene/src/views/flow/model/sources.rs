@@ -1,0 +1,215 @@
+//! The keys on the left, and the bands that lead from them to the lanes.
+
+use super::{FlowLane, Moment, Story};
+use crate::palette::{Colour, KeyMark};
+use crate::real_clients::producer_names;
+use crate::views::flow::columns::Columns;
+use crate::views::flow::hash::partitioners;
+use crate::views::flow::record::{BandId, FlowRecord, RecordLook, Station, TileId};
+use partitura_engine::base::KeyId;
+use partitura_engine::base::murmur2::murmur2;
+use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_run::account::traffic::{Route, RouteKey};
+use partitura_run::format::{counted, shortened};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A key, or several together.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct FlowSource {
+    /// `None` for all keys without a row of their own.
+    pub(in crate::views::flow) subject: Option<KeyId>,
+    pub(in crate::views::flow) name: String,
+    pub(in crate::views::flow) mark: KeyMark,
+    pub(in crate::views::flow) is_quiet: bool,
+    /// In the order of their lanes.
+    pub(in crate::views::flow) bands: Vec<FlowBand>,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct FlowBand {
+    pub(in crate::views::flow) id: BandId,
+    /// Its place in the model's lanes.
+    pub(in crate::views::flow) lane: usize,
+    pub(in crate::views::flow) per_s: f64,
+    /// Its records have no key, and no producer sends to its lane just now.
+    pub(in crate::views::flow) is_idle: bool,
+    /// What the key has besides the subject: `#3`.
+    pub(in crate::views::flow) salt: Option<String>,
+    /// The partition that the key had before the number of partitions changed, if that is another one.
+    pub(in crate::views::flow) moved_from: Option<u16>,
+}
+
+/// A key that a person has typed.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct TypedKey {
+    pub(in crate::views::flow) text: String,
+    /// The subject with that name, if the run has one.
+    pub(in crate::views::flow) subject: Option<KeyId>,
+    pub(in crate::views::flow) record: FlowRecord,
+}
+
+/// The typed key, once for each partition that a producer would choose for it.
+pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
+    let Some(key) = moment.request.key.filter(|key| !key.is_empty()) else {
+        return Vec::new();
+    };
+    let classes = partitioners(moment.world, moment.view);
+    let partitions = classes
+        .iter()
+        .filter_map(|class| partition_by(class, key, moment.view.partitions.len() as u16));
+    let typed = |partition| TypedKey {
+        text: key.to_owned(),
+        subject: moment.world.dictionary().find_key(key),
+        record: FlowRecord {
+            id: TileId::Typed(murmur2(key.as_bytes()), partition),
+            mark: KeyMark {
+                letters: shortened(key, 10),
+                colour: Colour::NONE,
+            },
+            is_quiet: false,
+            look: RecordLook::Typed,
+            title: None,
+            timer: None,
+            key: Some(RouteKey::Own),
+            partition,
+            station: Station::Lane,
+            came: (Station::Source, 0.0),
+            travels: true,
+        },
+    };
+    partitions.collect::<BTreeSet<u16>>().into_iter().map(typed).collect()
+}
+
+/// Where the first producer puts that key; `None` if the key does not decide.
+pub(super) fn partition_of(moment: &Moment, key: &str, partitions: u16) -> Option<u16> {
+    partition_by(partitioners(moment.world, moment.view).first()?, key, partitions)
+}
+
+fn partition_by(class: &PartitionerClass, key: &str, partitions: u16) -> Option<u16> {
+    let hash = class.by_key().hash().filter(|_| partitions > 0)?;
+    u16::try_from(hash.partition(class.part_of(key).as_bytes(), partitions.into())?).ok()
+}
+
+/// The number of partitions before any change. A lesson also counts a change that has started its run again.
+pub(super) fn first_partitions(moment: &Moment) -> u16 {
+    let written = moment.run.scenario().setup.topics.get(moment.world.topic);
+    written
+        .filter(|_| moment.is_lesson())
+        .unwrap_or(moment.world.topic())
+        .partitions
+}
+
+pub(super) fn sources(
+    moment: &Moment,
+    story: &Story,
+    lanes: &[FlowLane],
+    columns: &Columns,
+    has_keys: bool,
+) -> Vec<FlowSource> {
+    let routes: Vec<Route> = moment.traffic.routes.all(moment.now).collect();
+    let (subjects, left_out) = match has_keys {
+        true => subjects(moment, story, &routes, columns.most_keys),
+        false => (Vec::new(), 0),
+    };
+    let lane_of = |partition| {
+        let own = lanes.iter().position(|lane| lane.partition == Some(partition));
+        own.or_else(|| lanes.iter().position(|lane| lane.partition.is_none()))
+    };
+    let mut rates: BTreeMap<(Option<KeyId>, usize, RouteKey), f64> = BTreeMap::new();
+    for route in &routes {
+        let Some(lane) = lane_of(route.partition) else { continue };
+        let subject = route.subject.filter(|subject| subjects.contains(subject));
+        let key = match route.key {
+            RouteKey::None => RouteKey::None,
+            _ if subject.is_none() => RouteKey::Many,
+            key => key,
+        };
+        *rates.entry((subject, lane, key)).or_default() += route.per_s;
+    }
+    let last = moment.view.producers.iter().filter_map(|producer| producer.last);
+    let current: Vec<Option<usize>> = last.map(|last| lane_of(last.partition)).collect();
+    let source = |subject: Option<KeyId>| {
+        let own = rates.iter().filter(|((of, ..), _)| *of == subject);
+        let band = |(&(_, lane, key), &per_s): (&(Option<KeyId>, usize, RouteKey), &f64)| {
+            let is_one_key = matches!(key, RouteKey::Own | RouteKey::Part(_));
+            let is_alone = is_one_key && own.clone().filter(|((.., other), _)| *other == key).count() == 1;
+            let name = subject.map_or("", |subject| story.palette.text(subject));
+            let text = match key {
+                RouteKey::Part(key) => story.palette.text(key),
+                _ => name,
+            };
+            FlowBand {
+                id: BandId {
+                    source: subject,
+                    key,
+                    lane: (!is_alone).then_some(lanes[lane].partition),
+                },
+                lane,
+                per_s,
+                is_idle: key == RouteKey::None && story.speed <= 0.2 && !current.contains(&Some(lane)),
+                salt: salt(name, text),
+                moved_from: lanes[lane]
+                    .partition
+                    .filter(|_| is_alone)
+                    .and_then(|now| moved_from(moment, text, now)),
+            }
+        };
+        FlowSource {
+            subject,
+            name: match subject {
+                Some(subject) => story.palette.text(subject).to_owned(),
+                None if !has_keys => producer_names(moment.world)
+                    .unwrap_or_else(|| counted(moment.view.producers.len() as u64, "producer")),
+                None if left_out == 0 => "other keys".to_owned(),
+                None => format!("{left_out} more"),
+            },
+            mark: subject.map_or_else(KeyMark::blank, |subject| story.mark(subject)),
+            is_quiet: subject.is_none_or(|subject| story.is_quiet(subject)),
+            bands: own.clone().map(band).collect(),
+        }
+    };
+    let has_rest = !has_keys || left_out > 0 || rates.keys().any(|(subject, ..)| subject.is_none());
+    let rows = subjects.iter().copied().map(Some).chain(has_rest.then_some(None));
+    rows.map(source).collect()
+}
+
+/// What a key has besides its subject: `#3` for `ad-1#3`, and for `ad-1|region-3`.
+pub(super) fn salt(subject: &str, key: &str) -> Option<String> {
+    let rest = key.strip_prefix(subject).filter(|rest| !rest.is_empty())?;
+    let number = &rest[rest.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
+    Some(format!("#{number}"))
+}
+
+fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {
+    let (first, count) = (first_partitions(moment), moment.view.partitions.len() as u16);
+    if first == count || partition_of(moment, key, count) != Some(now) {
+        return None;
+    }
+    partition_of(moment, key, first).filter(|before| *before != now)
+}
+
+/// The subjects that get a row, from top to bottom, and the number of the others.
+fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (Vec<KeyId>, usize) {
+    let workload = moment.world.keys();
+    let has_place = |subject: &KeyId| moment.traffic.routes.place_of(*subject).is_some();
+    let mut subjects: Vec<KeyId> = workload.iter().copied().take_while(has_place).collect();
+    let unplaced = workload.len() - subjects.len();
+    for subject in routes.iter().filter_map(|route| route.subject) {
+        if !subjects.contains(&subject) && (unplaced == 0 || story.keys.contains(&subject)) {
+            subjects.push(subject);
+        }
+    }
+    let all = subjects.len() + unplaced;
+    let is_new = |key: &str| subjects.iter().all(|subject| story.palette.text(*subject) != key);
+    let most = most - usize::from(moment.request.key.is_some_and(is_new));
+    if all > most {
+        // The workload has its most frequent subjects first.
+        subjects.sort_by_key(|subject| !story.keys.contains(subject));
+        subjects.truncate(most - 1);
+    }
+    // Few bands cross at first, so a key that moves later is seen to do so.
+    let first = first_partitions(moment);
+    subjects.sort_by_cached_key(|subject| (partition_of(moment, story.palette.text(*subject), first), *subject));
+    let left_out = all - subjects.len();
+    (subjects, left_out)
+}

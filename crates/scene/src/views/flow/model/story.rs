@@ -1,0 +1,185 @@
+//! The keys and the records that the picture is about. They have colours and names, and the others step back.
+
+use super::Moment;
+
+use crate::palette::{Colour, KeyMark, Palette};
+use crate::views::flow::record::{FlowRecord, RecordLook, RecordTitle, Station, TileId};
+use partitura_engine::base::{KeyId, Micros};
+use partitura_lesson::Detail;
+use partitura_run::RecordName;
+use partitura_run::account::traffic::{NamedRecord, RecordId};
+use std::rc::Rc;
+
+/// Up to this number of records in a second of wall time, the eye can follow each of them.
+const FOLLOWED_PER_S: f64 = 16.0;
+/// The most records that have a name at once.
+const MOST_NAMED: usize = 5;
+
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct Story {
+    pub(in crate::views::flow) palette: Rc<Palette>,
+    /// The keys that stand out. If there are none, all keys are equal.
+    pub(in crate::views::flow) keys: Vec<KeyId>,
+    /// Whether the other keys lose their colours.
+    is_grey: bool,
+    /// Whether records are marked if they are read after a later one.
+    pub(super) shows_order: bool,
+    /// In the order of sending.
+    pub(in crate::views::flow) named: Vec<NamedRecord>,
+    titles: Vec<(RecordId, RecordTitle)>,
+    pub(in crate::views::flow) now: Micros,
+    /// Virtual time for each unit of wall time.
+    pub(in crate::views::flow) speed: f64,
+    /// Whether each record travels as a tile. Otherwise some of them do, as dots.
+    pub(in crate::views::flow) is_slow: bool,
+}
+
+impl Story {
+    pub(super) fn new(moment: &Moment, rate: f64, speed: f64) -> Self {
+        let (request, texts) = (moment.request, moment.world.dictionary());
+        let (pointed, palette) = (&request.shown.pointed, &request.shown.palette);
+        let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
+        let title = |words: String, is_label| RecordTitle {
+            words,
+            is_label,
+            rank: None,
+        };
+        let all = moment.traffic.named.all();
+        let text = |id| {
+            all.iter()
+                .find(|record| record.id == id)?
+                .text
+                .as_deref()
+                .map(str::to_owned)
+        };
+        let mut titles: Vec<(RecordId, RecordTitle)> = Vec::new();
+        let chosen = request.record.filter(|_| !request.playback.is_asking());
+        let step = request.playback.step().filter(|_| moment.is_lesson());
+        let pointers = step.iter().flat_map(|step| &step.highlight);
+        let of_step: Vec<_> = pointers
+            .filter_map(|pointer| Some((RecordName::from_target(&pointer.target)?, pointer.label.clone())))
+            .collect();
+        // A record from before the use of a control is still the same record.
+        let used_us = request.playback.control_use().map(|used| used.at_us);
+        let is_older = |name: &RecordName| {
+            all.iter()
+                .any(|record| Some(record.id) == id(name) && Some(record.sent_us) < used_us)
+        };
+        let labels = pointed
+            .records
+            .iter()
+            .chain(of_step.iter().filter(|(name, _)| is_older(name)));
+        let labels = labels.map(|(name, label)| (name, label.clone()));
+        for (name, label) in labels.chain(chosen.map(|name| (name, None))) {
+            let Some(id) = id(name) else { continue };
+            let own = match label {
+                Some(label) => title(label, true),
+                None => title(text(id).unwrap_or_else(|| name.words()), false),
+            };
+            match titles.iter_mut().find(|(other, _)| *other == id) {
+                Some((_, title)) if own.is_label => *title = own,
+                Some(_) => {}
+                None => titles.push((id, own)),
+            }
+        }
+        if of_step.is_empty() || used_us.is_some() {
+            let since_us = used_us
+                .or(step.map(|step| step.at_us))
+                .unwrap_or(moment.now.saturating_sub(20_000_000));
+            let is_new = |record: &&NamedRecord| record.handled.is_none() || record.sent_us >= since_us;
+            let with_text = all
+                .iter()
+                .rev()
+                .filter(is_new)
+                .filter(|record| titles.iter().all(|(id, _)| *id != record.id));
+            let with_text = with_text.filter_map(|record| Some((record.id, title(text(record.id)?, false))));
+            let with_text: Vec<_> = with_text.take(MOST_NAMED).collect();
+            titles.extend(with_text);
+        }
+        let has_title = |record: &&NamedRecord| titles.iter().any(|(id, _)| *id == record.id);
+        let named: Vec<NamedRecord> = all.iter().filter(has_title).cloned().collect();
+        if moment.draws(Detail::Order) && titles.len() > 1 {
+            for (id, title) in &mut titles {
+                title.rank = named.iter().position(|record| record.id == *id).map(|place| place + 1);
+            }
+        }
+
+        let has_keys = moment.draws(Detail::Hash);
+        let typed = request.key.filter(|_| has_keys).and_then(|key| texts.find_key(key));
+        let pointers = step.iter().flat_map(|step| &step.highlight);
+        let of_step = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
+        let mut keys: Vec<KeyId> = match typed {
+            Some(key) => vec![key],
+            None if moment.is_lesson() => of_step.chain(titles.iter().map(|(id, _)| id.0)).collect(),
+            None => Vec::new(),
+        };
+        if keys.is_empty() && moment.is_lesson() && request.key.is_none() {
+            keys = palette.story().to_vec();
+        }
+        // The rate that is set does not waver. It is too low only if other parts of the run write to the topic.
+        let steady_rate = f64::from(moment.world.rate()).max(0.5 * rate);
+        Self {
+            palette: palette.clone(),
+            keys,
+            is_grey: moment.is_lesson() && !has_keys,
+            shows_order: moment.draws(Detail::Order),
+            named,
+            titles,
+            now: moment.now,
+            speed,
+            is_slow: steady_rate * speed <= FOLLOWED_PER_S,
+        }
+    }
+
+    pub(in crate::views::flow) fn is_quiet(&self, subject: KeyId) -> bool {
+        (self.is_grey || !self.keys.is_empty()) && !self.keys.contains(&subject)
+    }
+
+    pub(in crate::views::flow) fn colour(&self, subject: KeyId) -> Colour {
+        match self.palette.colour(subject) {
+            _ if self.is_grey && self.is_quiet(subject) => Colour::NONE,
+            // The other keys do not use their colours now.
+            Colour::NONE if self.is_grey => Colour::for_key(self.palette.story().len()),
+            colour => colour,
+        }
+    }
+
+    pub(in crate::views::flow) fn mark(&self, subject: KeyId) -> KeyMark {
+        KeyMark {
+            letters: self.palette.label(subject).to_owned(),
+            colour: self.colour(subject),
+        }
+    }
+
+    pub(in crate::views::flow) fn name(&self, (subject, sequence): RecordId) -> RecordName {
+        let subject = self.palette.text(subject).to_owned();
+        RecordName { subject, sequence }
+    }
+
+    /// How long ago that was, in milliseconds of wall time at this speed.
+    pub(in crate::views::flow) fn age_ms(&self, at_us: Micros) -> f64 {
+        self.now.saturating_sub(at_us) as f64 / self.speed / 1_000.0
+    }
+
+    /// A plain record that was sent at that time.
+    pub(super) fn record(&self, id: RecordId, partition: u16, station: Station, sent_us: Micros) -> FlowRecord {
+        let title = self.titles.iter().find(|(other, _)| *other == id);
+        FlowRecord {
+            id: TileId::Record(id),
+            mark: self.mark(id.0),
+            is_quiet: title.is_none() && self.is_quiet(id.0),
+            look: RecordLook::Plain,
+            travels: self.is_slow || title.is_some(),
+            title: title.map(|(_, title)| title.clone()),
+            timer: None,
+            key: self
+                .named
+                .iter()
+                .find(|record| record.id == id)
+                .map(|record| record.key),
+            partition,
+            station,
+            came: (Station::Source, self.age_ms(sent_us)),
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! What comes after the consumers: the sum of their counts, their database, or the order of the named records.
+
+use super::consumers::handled;
+use super::sources::salt;
+use super::{Moment, Story};
+use crate::palette::KeyMark;
+use crate::views::flow::record::{FlowRecord, RecordLook, Station, TileId};
+use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::observe::EffectFigures;
+use partitura_engine::trace::PartialCount;
+use partitura_lesson::Detail;
+use partitura_run::account::traffic::{Handler, NamedRecord, RecordId, RouteKey, Routes};
+
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) enum Tail {
+    Sum(FlowSum),
+    Database(FlowDatabase),
+    /// The named records that were read, the first one first.
+    Order(Vec<FlowRecord>),
+}
+
+/// The effects of the processed records.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(in crate::views::flow) struct FlowDatabase {
+    pub(in crate::views::flow) effects: EffectFigures,
+    /// The records that were sent, for its size.
+    pub(in crate::views::flow) sent: u64,
+}
+
+/// The total of one subject.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct FlowSum {
+    pub(in crate::views::flow) name: String,
+    pub(in crate::views::flow) mark: KeyMark,
+    /// The records about it that each consumer has processed, if there are any.
+    pub(in crate::views::flow) counts: Vec<ConsumerCounts>,
+    pub(in crate::views::flow) total: u64,
+    /// The records about it that were sent; `None` while a question is open, which also hides the total.
+    pub(in crate::views::flow) sent: Option<u64>,
+}
+
+/// What one consumer has counted of a subject.
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct ConsumerCounts {
+    pub(in crate::views::flow) node: NodeId,
+    pub(in crate::views::flow) whole: u64,
+    /// A count for each key, with what the key has besides the subject. With too many keys, only the whole.
+    pub(in crate::views::flow) parts: Vec<(String, u64)>,
+}
+
+impl Tail {
+    pub(super) fn new(moment: &Moment, story: &Story) -> Option<Self> {
+        if moment.shared.is_some() {
+            return None;
+        }
+        let is_asked = |detail| moment.is_lesson() && moment.draws(detail);
+        if is_asked(Detail::Effects) {
+            let (mut effects, sent) = (moment.world.effects(), moment.world.writes().sent);
+            if moment.request.playback.is_asking() {
+                (effects.repeated, effects.ignored) = (0, 0);
+            }
+            return Some(Self::Database(FlowDatabase { effects, sent }));
+        }
+        let has_names = moment.draws(Detail::Order) && story.named.len() > 1;
+        if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_names) {
+            return Some(Self::Order(order(story)));
+        }
+        let routes = moment.traffic.routes.all(moment.now);
+        let mut split = routes.filter(|route| matches!(route.key, RouteKey::Part(_) | RouteKey::Many));
+        let split = split.find_map(|route| route.subject);
+        let subject = match moment.is_lesson() {
+            true => story
+                .keys
+                .first()
+                .copied()
+                .or(split)
+                .or(moment.world.keys().first().copied()),
+            // Beside the settings, a small window needs its room for the lanes.
+            false => split.filter(|_| moment.request.size.0 >= 760.0),
+        };
+        let subject = subject.filter(|_| moment.draws(Detail::Sum))?;
+        Some(Self::Sum(sum(moment, story, subject)))
+    }
+
+    /// Whether that record has its tile here.
+    pub(super) fn lists(&self, id: RecordId) -> bool {
+        matches!(self, Self::Order(records) if records.iter().any(|record| record.id == TileId::Record(id)))
+    }
+}
+
+fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
+    let place = moment.traffic.routes.place_of(subject);
+    let name = story.palette.text(subject);
+    let has_few_keys = moment.world.reads().total_about(subject).1 <= 2 * Routes::PARTS;
+    let partial: Vec<PartialCount> = if has_few_keys {
+        moment.world.reads().partial_counts(subject).collect()
+    } else {
+        Vec::new()
+    };
+    let count = |node: NodeId| {
+        let whole = moment.traffic.work.count(Handler::Node(node), place?);
+        let own = partial
+            .iter()
+            .filter(|part| NodeId::Consumer(part.consumer) == node && part.key != subject);
+        let mut parts: Vec<(String, u64)> = own
+            .map(|part| (salt(name, story.palette.text(part.key)).unwrap_or_default(), part.count))
+            .collect();
+        parts.sort();
+        let plain = whole.saturating_sub(parts.iter().map(|(_, count)| count).sum());
+        parts.splice(0..0, (plain > 0).then(|| (String::new(), plain)));
+        (whole > 0).then_some(ConsumerCounts { node, whole, parts })
+    };
+    let counts = moment.view.consumers.iter().filter_map(|consumer| count(consumer.node));
+    FlowSum {
+        name: name.to_owned(),
+        mark: story.mark(subject),
+        counts: counts.collect(),
+        total: moment.world.reads().total_about(subject).0,
+        sent: (!moment.request.playback.is_asking()).then(|| moment.world.writes().about(subject).sent),
+    }
+}
+
+fn order(story: &Story) -> Vec<FlowRecord> {
+    let mut read: Vec<&NamedRecord> = story.named.iter().filter(|record| record.handled.is_some()).collect();
+    read.sort_by_key(|record| record.turn);
+    let listed = |named: &&NamedRecord| {
+        let (handler, record) = named.handled?;
+        let mut shown = match handler {
+            Handler::Node(node) => handled(story, &record, Station::Listed(node)),
+            Handler::Tier(tier) => FlowRecord {
+                came: (Station::Retry(tier), story.age_ms(record.at_us)),
+                ..handled(story, &record, Station::RetryDone(tier))
+            },
+        };
+        // Only what the list shows counts as late.
+        let overtakes =
+            |other: &&NamedRecord| other.turn < named.turn && other.id.0 == named.id.0 && other.id.1 > named.id.1;
+        if shown.look != RecordLook::Skipped {
+            shown.look = if read.iter().any(overtakes) {
+                RecordLook::Late
+            } else {
+                RecordLook::Plain
+            };
+        }
+        Some(shown)
+    };
+    read.iter().filter_map(listed).collect()
+}

@@ -1,0 +1,202 @@
+//! The records that the eye follows. Each one goes to the place that the run has given it, along its way, and no faster
+//! than can be seen. So it may be a little behind the run, and is never ahead of it.
+
+use super::record::{Station, TileId};
+use super::shape::between;
+use super::tile::Tile;
+use crate::views::brokers::geometry::Point;
+use std::collections::{BTreeMap, VecDeque};
+
+/// The wall time in which a record crosses the whole picture. No way takes longer.
+const CROSSING_MS: f64 = 1_400.0;
+const DETOUR_MS: f64 = 900.0;
+const BATCH_GAP_MS: f64 = 45.0;
+
+#[derive(Debug, Clone)]
+struct Sprite {
+    tile: Tile,
+    at: Point,
+    /// The points that it has yet to pass.
+    way: VecDeque<Point>,
+    /// In units for each millisecond.
+    speed: f64,
+    /// How long it stays where it is before it moves.
+    wait_ms: f64,
+    /// The scene has no place for it any more. It ends its way, and is gone.
+    is_leaving: bool,
+    /// It was not at its place when the last scene was made.
+    is_in_flight: bool,
+}
+
+/// The travellers of one picture, from frame to frame.
+#[derive(Debug, Clone, Default)]
+pub struct Sprites {
+    all: BTreeMap<TileId, Sprite>,
+    size: (f64, f64),
+}
+
+impl Sprites {
+    /// Whether they know the last scene, which had that size.
+    pub(crate) fn has_followed(&self, size: (f64, f64)) -> bool {
+        self.size == size
+    }
+
+    /// Takes the places of a new scene. `way_of` has the points that a tile passes from a station to its place.
+    pub(crate) fn follow_tiles(
+        &mut self,
+        size: (f64, f64),
+        tiles: &[Tile],
+        is_playing: bool,
+        way_of: impl Fn(Station, &Tile) -> Vec<Point>,
+    ) {
+        if std::mem::replace(&mut self.size, size) != self.size {
+            self.all.clear();
+        }
+        let usual_speed = self.size.0 / CROSSING_MS;
+        let mut before = std::mem::take(&mut self.all);
+        // The records of one batch set off one after the other, the oldest first.
+        let mut tiles: Vec<&Tile> = tiles.iter().filter(|tile| tile.record.travels).collect();
+        tiles.sort_by(|a, b| b.record.came.1.total_cmp(&a.record.came.1));
+        let mut set_off: BTreeMap<u16, f64> = BTreeMap::new();
+        for tile in tiles {
+            let record = &tile.record;
+            let sprite = match before.remove(&record.id) {
+                Some(mut sprite) => {
+                    let from = std::mem::replace(&mut sprite.tile, tile.clone()).record.station;
+                    if from != record.station {
+                        if from == Station::Producer && sprite.way.is_empty() {
+                            let wait_ms = set_off.entry(record.partition).or_default();
+                            sprite.wait_ms = std::mem::replace(wait_ms, *wait_ms + BATCH_GAP_MS);
+                        }
+                        // It may not have reached its last place, which is no part of its way any more.
+                        let next = way_of(from, tile);
+                        let passed = sprite.way.back().copied().unwrap_or(sprite.at).x;
+                        let is_ahead = |point: &Point| from != Station::Producer || point.x > passed;
+                        sprite.way.extend(next.into_iter().filter(is_ahead));
+                        sprite.pace(usual_speed);
+                    }
+                    Sprite {
+                        is_leaving: false,
+                        ..sprite
+                    }
+                }
+                None => {
+                    let travels = is_playing || matches!(record.id, TileId::Typed(..));
+                    let mut way: VecDeque<Point> = if travels {
+                        way_of(record.came.0, tile).into()
+                    } else {
+                        VecDeque::new()
+                    };
+                    let mut sprite = Sprite {
+                        tile: tile.clone(),
+                        at: way.pop_front().unwrap_or(tile.rect.centre()),
+                        way,
+                        speed: usual_speed,
+                        wait_ms: 0.0,
+                        is_in_flight: false,
+                        is_leaving: false,
+                    };
+                    sprite.pace(usual_speed);
+                    sprite.advance(record.came.1);
+                    sprite
+                }
+            };
+            self.all.insert(record.id, sprite);
+        }
+        let leaving = before
+            .into_iter()
+            .filter(|(id, sprite)| !matches!(id, TileId::Typed(..)) && !sprite.way.is_empty());
+        self.all.extend(leaving.map(|(id, sprite)| {
+            (
+                id,
+                Sprite {
+                    is_leaving: true,
+                    ..sprite
+                },
+            )
+        }));
+        for sprite in self.all.values_mut() {
+            sprite.is_in_flight = !sprite.has_arrived();
+        }
+    }
+
+    /// Whether that traveller of the last scene was not at its place then. It is then one of [`Sprites::in_flight`].
+    pub fn is_in_flight(&self, tile: &Tile) -> bool {
+        self.all.get(&tile.record.id).is_some_and(|sprite| sprite.is_in_flight)
+    }
+
+    /// Lets that wall time pass.
+    pub fn advance(&mut self, ms: f64) {
+        self.all.values_mut().for_each(|sprite| sprite.advance(ms));
+        self.all
+            .retain(|_, sprite| !(sprite.is_leaving && sprite.way.is_empty()));
+    }
+
+    /// Whether any of them is not at its place.
+    pub fn is_moving(&self) -> bool {
+        self.all.values().any(|sprite| !sprite.has_arrived())
+    }
+
+    /// Forgets where they were, for a run that has jumped.
+    pub fn clear(&mut self) {
+        *self = Self::default();
+    }
+
+    /// Those in flight, each where it is now. The named ones are last, so that they are in front.
+    pub fn in_flight(&self) -> Vec<Tile> {
+        let seen = self
+            .all
+            .values()
+            .filter(|sprite| sprite.is_in_flight && !(sprite.tile.merges && sprite.has_arrived()));
+        let mut tiles: Vec<Tile> = seen
+            .map(|sprite| sprite.tile.moved_to(sprite.at, self.size.0))
+            .collect();
+        tiles.sort_by_key(|tile| tile.record.title.is_some());
+        tiles
+    }
+}
+
+impl Sprite {
+    fn has_arrived(&self) -> bool {
+        self.way.is_empty() && self.at == self.tile.rect.centre()
+    }
+
+    /// A failed record has a long way to its retry topic, and must be there before its delay is over.
+    fn pace(&mut self, usual_speed: f64) {
+        let is_detour = matches!(self.tile.record.station, Station::Retry(_));
+        self.speed = usual_speed.max(self.length() / if is_detour { DETOUR_MS } else { CROSSING_MS });
+    }
+
+    fn length(&self) -> f64 {
+        let points = self.way.iter().copied().chain([self.tile.rect.centre()]);
+        points
+            .fold((self.at, 0.0), |(from, sum), to| (to, sum + from.distance(to)))
+            .1
+    }
+
+    fn advance(&mut self, ms: f64) {
+        /// Near its place it slows down, so that a place that moves ten times a second is followed smoothly.
+        const SOFT_MS: f64 = 90.0;
+        let waited_ms = ms.min(self.wait_ms);
+        self.wait_ms -= waited_ms;
+        let ms = ms - waited_ms;
+        let mut reach = self.speed * ms;
+        while let Some(next) = self.way.front().copied() {
+            let distance = self.at.distance(next);
+            if distance > reach {
+                self.at = between(self.at, next, reach / distance);
+                return;
+            }
+            (self.at, reach) = (next, reach - distance);
+            self.way.pop_front();
+        }
+        let place = self.tile.rect.centre();
+        let distance = self.at.distance(place);
+        let step = reach.min(distance * ms / SOFT_MS);
+        self.at = if distance - step < 0.4 {
+            place
+        } else {
+            between(self.at, place, step / distance)
+        };
+    }
+}

@@ -1,0 +1,100 @@
+//! Finds a place for each name and label, where it covers no other text.
+
+use super::shape::{Ink, Shape, words_at};
+use super::tile::{NAME_SIZE, Tile};
+use crate::views::brokers::geometry::Rect;
+
+/// The height of the frame of a name or a label.
+pub(super) const TAG_HEIGHT: f64 = 19.0;
+
+/// The room for names and labels in one picture.
+pub(crate) struct TagPlaces {
+    room: Rect,
+    taken: Vec<Rect>,
+}
+
+impl TagPlaces {
+    /// `taken` has the texts that are there already.
+    pub(crate) fn new(room: Rect, taken: Vec<Rect>) -> Self {
+        Self { room, taken }
+    }
+
+    fn widest(&self) -> f64 {
+        (0.45 * self.room.w).min(250.0)
+    }
+
+    /// Gives a tile that has a name a frame for it.
+    pub(crate) fn name(&mut self, tile: &mut Tile) {
+        let title = tile.record.title.as_ref().filter(|title| !title.words.is_empty());
+        if let Some(words) = title.map(|title| title.words.clone()) {
+            self.call_out(tile, words);
+        }
+    }
+
+    /// Gives a tile a frame with that text.
+    pub(super) fn call_out(&mut self, tile: &mut Tile, text: String) {
+        let label = words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest());
+        let near = tile.rect.inset(if tile.record.timer.is_some() { -10.0 } else { -5.0 });
+        tile.callout = Some((self.find(near, label.width() + 8.0, true), label.text));
+    }
+
+    /// The width of a step's label.
+    pub(super) fn label_width(&self, text: &str) -> f64 {
+        words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest()).width() + 10.0
+    }
+
+    /// A step's label, at the upper or the lower edge of a thing.
+    pub(crate) fn label(&mut self, near: Rect, text: &str) -> [Shape; 2] {
+        let frame = self.find(near, self.label_width(text), false);
+        let label = words_at(frame.centre().x, frame.centre().y, NAME_SIZE, text).strong();
+        [
+            Ink::Focus.fill().rect(frame, 9.0),
+            Ink::Paper.text(label.middle().fit(self.widest())),
+        ]
+    }
+
+    /// The free place for a frame that is nearest to the upper edge of a thing, or else to its lower edge.
+    fn find(&mut self, near: Rect, width: f64, has_stem: bool) -> Rect {
+        let room = self.room;
+        let place = |rows: i32, sideways: i32, is_below: bool| {
+            let away = 7.0 * f64::from(rows.abs());
+            let y = if is_below {
+                near.bottom() + 7.0 * f64::from(rows)
+            } else {
+                near.y - TAG_HEIGHT - 7.0 * f64::from(rows)
+            };
+            let x = near.centre().x - width / 2.0 + f64::from(sideways) * (width / 4.0).max(12.0);
+            // A name without a line must not lose its thing.
+            let cost = away * if has_stem { 1.0 } else { 2.0 }
+                + 9.0 * f64::from(sideways.abs())
+                + if is_below { 5.0 } else { 0.0 }
+                + if rows < 0 { 200.0 } else { 0.0 };
+            (
+                cost,
+                Rect::new(x.min(room.w - width - 2.0).max(2.0), y, width, TAG_HEIGHT),
+            )
+        };
+        // A label may lie on its thing, if that fills the room.
+        let all = (if has_stem { 0 } else { -6 }..16).flat_map(|rows| {
+            (-4..=4).flat_map(move |sideways| [false, true].map(|is_below| place(rows, sideways, is_below)))
+        });
+        let mut places: Vec<(f64, Rect)> = all
+            .filter(|(_, frame)| frame.y >= room.y && frame.bottom() <= room.bottom())
+            .collect();
+        let beside = Rect::new(
+            near.x - width - 2.0,
+            near.centre().y - TAG_HEIGHT / 2.0,
+            width,
+            TAG_HEIGHT,
+        );
+        places.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
+        places.sort_by(|a, b| a.0.total_cmp(&b.0));
+        let is_free = |frame: &Rect| !self.taken.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
+        let free = places.iter().find(|(_, frame)| is_free(frame));
+        let frame = free
+            .or(places.first())
+            .map_or(place(0, 0, false).1, |(_, frame)| *frame);
+        self.taken.push(frame);
+        frame
+    }
+}

@@ -1,0 +1,92 @@
+//! Each step that shows the flow, at each size: no two texts overlap, and each named record is in view.
+
+use super::*;
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::record::TileId;
+use partitura_lesson::{BUILT_IN, Scenario};
+
+fn faults(scene: &FlowScene) -> Vec<String> {
+    let mut faults = Vec::new();
+    let sheet = Rect::new(0.0, 0.0, scene.columns.size.0, scene.columns.size.1);
+    let names = scene.tiles.iter().flat_map(Tile::name_shapes);
+    let shapes = scene
+        .layers
+        .iter()
+        .flat_map(|layer| layer.shapes.iter())
+        .chain(&scene.labels);
+    let text = |shape: Shape| match shape {
+        Shape::Text(label, ink) if ink != Ink::OnKey && !label.text.is_empty() => Some((label.bounds(), label.text)),
+        _ => None,
+    };
+    let texts: Vec<(Rect, String)> = shapes.cloned().chain(names).filter_map(text).collect();
+    for (place, (rect, text)) in texts.iter().enumerate() {
+        faults.extend((!sheet.contains(rect)).then(|| format!("\"{text}\" is cut off")));
+        let covered = texts[..place].iter().filter(|(other, _)| other.overlaps(rect));
+        faults.extend(covered.map(|(_, other)| format!("\"{text}\" covers \"{other}\"")));
+    }
+    for record in scene.model.story.named.iter().filter(|record| record.handled.is_none()) {
+        let mut tiles = scene
+            .tiles
+            .iter()
+            .filter(|tile| tile.record.id == TileId::Record(record.id));
+        let is_seen = |tile: &Tile| sheet.contains(&tile.rect) && !tile.merges && tile.callout.is_some();
+        if !tiles.next().is_some_and(is_seen) || tiles.next().is_some() {
+            faults.push(format!(
+                "{} is not in view once",
+                scene.model.story.name(record.id).words()
+            ));
+        }
+    }
+    faults
+}
+
+#[test]
+fn no_two_labels_overlap_and_each_named_record_is_in_view() {
+    const MOMENTS: u64 = 6;
+    let (mut all, mut steps) = (Vec::new(), 0);
+    for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
+        let flowing = (1..).zip(&lesson.steps).filter(|(_, step)| step.view == Some("flow"));
+        for (number, step) in flowing {
+            let mut playback = open_step(&lesson.id, number, step.at_us + 1);
+            steps += 1;
+            for moment in 0..MOMENTS {
+                let at_us = step.at_us + 1 + (step.until_us() - step.at_us).saturating_sub(2) * moment / (MOMENTS - 1);
+                go_to(&mut playback, at_us);
+                for size in SIZES {
+                    let faults = faults(&scene_in(&playback, size)).into_iter();
+                    all.extend(
+                        faults.map(|fault| format!("{} step {number} at {at_us}, {size:?}: {fault}", lesson.id)),
+                    );
+                }
+            }
+        }
+    }
+    assert!(steps > 50, "{steps}");
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}
+
+#[test]
+fn the_same_holds_in_runs_of_any_shape() {
+    let mut all = Vec::new();
+    for link in [
+        "empty-cluster",
+        "empty-cluster;partitions=1;consumers=0;rate=5",
+        "empty-cluster;partitions=1;consumers=20;rate=5000;processing.ms=1",
+        "empty-cluster;partitions=24;consumers=2;rate=300;key=none",
+        "empty-cluster;brokers=12;partitions=128;consumers=64;rate=2000;key=salt:100",
+        "empty-cluster;rate=100;key=salt:16;keys=hot:90;processing.ms=40",
+        "empty-cluster;rate=50;failure.policy=retry-topics;dead.letters=on;retry.delays.ms=500,900;failure.percent=60",
+        "empty-cluster;rate=20;@5=crash:b1;@5=crash:b2;@5=crash:b3",
+        "empty-cluster;rate=20;@6=crash:c1;@7=send:anna:hello;@7.5=send:ben:a-much-longer-text-than-fits-anywhere",
+    ] {
+        let mut playback = open(link, 0);
+        for at_us in [0, 4_000_000, 9_000_000, 20_000_000] {
+            go_to(&mut playback, at_us);
+            for size in SIZES {
+                let faults = faults(&scene_in(&playback, size)).into_iter();
+                all.extend(faults.map(|fault| format!("{link} at {at_us}, {size:?}: {fault}")));
+            }
+        }
+    }
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}

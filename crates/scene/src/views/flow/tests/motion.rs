@@ -1,0 +1,98 @@
+//! Things keep their identity: a record travels, a band splits, and a link lets go.
+
+use super::*;
+use crate::views::flow::record::{Station, TileId};
+
+/// Plays at that speed, and calls `look` with each layout and its travellers, ten times a second.
+fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: impl FnMut(&FlowScene, &[Tile])) {
+    let (mut motion, mut sprites, mut wall_ms) = (Motion::default(), Sprites::default(), 0.0);
+    while playback.run().now() < until_us {
+        go_to(playback, playback.run().now() + frame_us);
+        wall_ms += 100.0;
+        let scene = FlowScene::new(&model_with(playback, WIDE, None), motion.at(wall_ms, false, true));
+        scene.lead(&mut sprites, true);
+        for _ in 0..5 {
+            sprites.advance(20.0);
+            let at_rest = scene.travellers().filter(|tile| !sprites.is_in_flight(tile)).cloned();
+            look(&scene, &at_rest.chain(sprites.in_flight()).collect::<Vec<_>>());
+        }
+    }
+}
+
+#[test]
+fn a_failed_record_travels_through_each_retry_topic_to_the_dead_letters_and_back() {
+    let mut playback = open("retry-topics", 5_000_000);
+    let id = TileId::Record((playback.run().world().dictionary().find_key("order-9").unwrap(), 14));
+    let (mut lanes, mut last) = (Vec::new(), None);
+    watch(&mut playback, 25_500_000, 100_000, |scene, tiles| {
+        let Some(tile) = tiles.iter().find(|tile| tile.record.id == id) else {
+            return assert_eq!(last, None, "it has vanished");
+        };
+        let at = tile.rect.centre();
+        assert!(
+            last.replace(at).is_none_or(|last| last.distance(at) < 45.0),
+            "it leaps to {at:?}"
+        );
+        lanes.extend(
+            scene
+                .side_lanes
+                .iter()
+                .find(|lane| lane.rect.contains(&tile.rect))
+                .map(|lane| lane.station),
+        );
+    });
+    lanes.dedup();
+    assert_eq!(
+        lanes,
+        [Station::Retry(1), Station::Retry(2), Station::Retry(3), Station::Dead]
+    );
+
+    let mut playback = open_step("retry-topics", 4, 61_500_000);
+    let (mut leftmost, mut end) = (f64::INFINITY, None);
+    watch(&mut playback, 63_700_000, 100_000, |scene, tiles| {
+        for tile in tiles.iter().filter(|tile| tile.record.id == id) {
+            leftmost = leftmost.min(tile.rect.centre().x - scene.columns.lane.0);
+            end = Some(tile.record.station);
+        }
+    });
+    assert!(leftmost < -10.0, "a redrive goes back to the entrance of the lane");
+    assert!(
+        matches!(end, Some(Station::Consumer(_) | Station::Listed(_))),
+        "{end:?}"
+    );
+}
+
+#[test]
+fn in_a_rebalance_the_links_let_go_and_connect_again() {
+    let mut playback = open("stop-the-world", 14_000_000);
+    let mut connected = Vec::new();
+    watch(&mut playback, 19_000_000, 50_000, |scene, _| {
+        connected.push(scene.links.len());
+    });
+    connected.dedup();
+    assert_eq!((connected.first(), connected.last()), (Some(&8), Some(&8)));
+    assert!(connected.iter().any(|links| *links <= 2), "{connected:?}");
+}
+
+#[test]
+fn a_steady_run_has_a_steady_picture() {
+    let mut playback = open("celebrity-ad", 12_000_000);
+    let mut places = Vec::new();
+    watch(&mut playback, 17_000_000, 100_000, |scene, _| {
+        places.push(scene.lanes[3].rect.centre().y);
+    });
+    assert!(places.iter().all(|y| (y - places[0]).abs() < 2.5));
+}
+
+#[test]
+fn each_dot_is_on_a_way_that_records_take() {
+    let playback = open_step("celebrity-ad", 2, 12_000_000);
+    let (scene, run, mut found) = (scene(&playback), playback.run(), Vec::new());
+    dots(&scene, &run.account().traffic, run.now(), &mut found);
+    assert!((30..200).contains(&found.len()), "{}", found.len());
+    let hot = found.iter().filter(|dot| !dot.is_quiet).count();
+    assert!(hot * 10 > found.len() * 4, "{hot} of {}", found.len());
+    // No key goes to P0 or to P4.
+    let is_in = |dot: &Dot, lane: usize| scene.lanes[lane].rect.overlaps(&shape::around(dot.centre, 1.0, 1.0));
+    assert!(!found.iter().any(|dot| is_in(dot, 0) || is_in(dot, 4)));
+}

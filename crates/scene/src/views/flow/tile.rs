@@ -1,0 +1,246 @@
+//! A record at its place, and the shapes that draw it.
+
+use super::peg::{Peg, pegged};
+use super::record::{FlowRecord, RecordLook, Station};
+use super::shape::{Ink, PathData, Shape, around, words_at};
+use crate::views::brokers::geometry::{Point, Rect};
+use std::collections::BTreeMap;
+
+/// A record at its place.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Tile {
+    pub(super) record: FlowRecord,
+    pub(super) rect: Rect,
+    /// The frame of its name, and the words that fit into it.
+    pub(super) callout: Option<(Rect, String)>,
+    /// It has no place of its own, and vanishes into the bar of a pile.
+    pub(super) merges: bool,
+    /// In a drawing, the points that it has passed.
+    pub(super) route: Vec<Point>,
+    /// In a drawing, its fields. They stand out on the right of its place.
+    pub(super) pegs: Vec<Peg>,
+}
+
+/// The opacity of a record that is not of the story.
+const QUIET: f64 = 0.7;
+/// The font size of a name.
+pub(super) const NAME_SIZE: f64 = 12.0;
+
+impl Tile {
+    pub(super) fn new(record: &FlowRecord, centre: Point, (width, height): (f64, f64)) -> Self {
+        let has_rank = record.title.as_ref().is_some_and(|title| title.rank.is_some());
+        let rect = match (&record.title, has_rank) {
+            (None, _) if record.look == RecordLook::Typed => {
+                let letters = record.mark.letters.chars().count() as f64;
+                around(
+                    centre,
+                    (10.0 + letters * 0.66 * (0.46 * height).clamp(10.0, 14.0)).max(width),
+                    height,
+                )
+            }
+            (None, _) => around(centre, width, height),
+            (Some(_), false) => around(centre, width.max(16.0), height.max(20.0)),
+            (Some(_), true) => around(centre, width.max(28.0), height.max(20.0)),
+        };
+        Self {
+            record: record.clone(),
+            rect,
+            callout: None,
+            merges: false,
+            pegs: Vec::new(),
+            route: Vec::new(),
+        }
+    }
+
+    /// Whether a step of the lesson has written its name.
+    pub(super) fn has_label(&self) -> bool {
+        self.record.title.as_ref().is_some_and(|title| title.is_label)
+    }
+
+    /// The colour of a tile that is only a box with letters, and whether it is quiet.
+    fn plain_look(&self) -> Option<(Ink, bool)> {
+        let record = &self.record;
+        match record.look {
+            // A word needs the spacing of its font.
+            _ if !self.pegs.is_empty() || record.mark.letters.chars().count() > 2 => None,
+            // Records in a producer lie on top of each other.
+            _ if record.title.is_some() || record.timer.is_some() || record.station == Station::Producer => None,
+            // A row of tiles gives each letter the same width, which is too coarse for words.
+            _ if record.mark.letters.chars().count() > 2 => None,
+            RecordLook::Plain => Some((Ink::Key(record.mark.colour), record.is_quiet)),
+            RecordLook::Failed if self.rect.h < 13.0 => Some((Ink::Warn, false)),
+            RecordLook::Dead if self.rect.h < 13.0 => Some((Ink::Bad, false)),
+            _ => None,
+        }
+    }
+
+    fn opacity(&self) -> f64 {
+        if self.record.is_quiet { QUIET } else { 1.0 }
+    }
+
+    /// The text on the tile, and its font size; `None` if the tile is too small for it.
+    fn letters(&self) -> Option<(String, f64)> {
+        let rank = self.record.title.as_ref().and_then(|title| title.rank);
+        let text = rank.map_or_else(|| self.record.mark.letters.clone(), ordinal);
+        let size = (0.46 * self.rect.h).clamp(10.0, 14.0);
+        let size = size.min((self.rect.w - 1.0) / (0.66 * text.chars().count() as f64));
+        (size >= 10.0 && self.rect.h >= 13.0).then_some((text, size))
+    }
+
+    /// The record without its name.
+    pub fn shapes(&self) -> Vec<Shape> {
+        let (rect, centre, record) = (self.rect, self.rect.centre(), &self.record);
+        let (key, corner) = (Ink::Key(record.mark.colour), rect.w.min(rect.h) / 5.0);
+        let mut shapes = Vec::new();
+        let radius = rect.w.hypot(rect.h) / 2.0 + 3.0;
+        if let Some((left, _)) = record.timer {
+            shapes.push(Ink::Paper.fill().edged(Ink::Line, 3.0).circle(centre, radius));
+            let ink = match record.look {
+                RecordLook::Acquired(_) => Ink::Focus,
+                _ if record.is_quiet => Ink::Soft,
+                _ => Ink::Warn,
+            };
+            shapes.push(ink.stroke(3.0).path(PathData::arc(centre, radius, left)));
+        } else if record.title.is_some() {
+            shapes.push(
+                Ink::Paper
+                    .fill()
+                    .edged(Ink::Text, 1.5)
+                    .rect(rect.inset(-2.5), corner + 2.0),
+            );
+        } else if rect.h >= 13.0 {
+            shapes.push(Ink::Paper.fill().rect(rect.inset(-1.0), corner + 1.0));
+        }
+        let (paint, letters) = match record.look {
+            RecordLook::Typed => (Ink::Focus.fill(), Ink::Paper),
+            RecordLook::Again if record.title.is_none() => (Ink::Paper.fill().edged(Ink::Warn, 1.5), Ink::Warn),
+            RecordLook::Skipped => (Ink::Paper.fill().edged(Ink::Bad, 1.5), Ink::Soft),
+            RecordLook::Failed if rect.h < 13.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
+            RecordLook::Dead if rect.h < 13.0 => (Ink::Bad.fill(), Ink::Paper),
+            RecordLook::Plain => (key.fill().faded(self.opacity()), Ink::OnKey),
+            _ => (key.fill(), Ink::OnKey),
+        };
+        shapes.push(match self.pegs.as_slice() {
+            [] => paint.rect(rect, corner),
+            pegs => paint.path(pegged(rect, pegs)),
+        });
+        if let Some((text, size)) = self.letters() {
+            shapes.push(letters.text(words_at(centre.x, centre.y, size, text).strong().middle()));
+        }
+        if rect.h >= 13.0 {
+            self.badge(&mut shapes);
+        }
+        shapes
+    }
+
+    /// A sign at the corner, because a colour alone says too little.
+    fn badge(&self, shapes: &mut Vec<Shape>) {
+        let radius = if self.rect.h < 22.0 { 5.0 } else { 7.0 };
+        let at = Point::new(self.rect.right() - 2.0, self.rect.y);
+        let disc = |ink: Ink| ink.fill().edged(Ink::Paper, 1.0).circle(at, radius);
+        let sign = |path| Ink::Paper.stroke(1.6).path(path);
+        match self.record.look {
+            RecordLook::Failed | RecordLook::Dead | RecordLook::Skipped => {
+                shapes.extend([disc(Ink::Bad), sign(PathData::cross(at, 0.38 * radius))]);
+            }
+            RecordLook::Late => {
+                let mut mark = PathData::lines(&[(at.x, at.y - 0.5 * radius), (at.x, at.y + 0.05 * radius)]);
+                mark.add_lines(&[(at.x, at.y + 0.5 * radius), (at.x, at.y + 0.52 * radius)]);
+                shapes.extend([disc(Ink::Warn), sign(mark)]);
+            }
+            RecordLook::Again => {
+                let mut again = PathData::arc(at, 0.5 * radius, 0.78);
+                again.add_arrow(
+                    Point::new(at.x - 0.5 * radius, at.y + 9.0),
+                    Point::new(at.x - 0.5 * radius, at.y - 1.0),
+                    1.5,
+                );
+                shapes.extend([disc(Ink::Text), Ink::Paper.stroke(1.2).path(again)]);
+            }
+            RecordLook::Acquired(member) => {
+                let number = words_at(at.x, at.y, 10.0, member.to_string()).strong().middle();
+                shapes.extend([Ink::Focus.fill().circle(at, 7.0), Ink::Paper.text(number)]);
+            }
+            RecordLook::Plain | RecordLook::Typed => {}
+        }
+    }
+
+    /// Its name, with a line to the record.
+    pub fn name_shapes(&self) -> Vec<Shape> {
+        let Some((frame, text)) = &self.callout else {
+            return Vec::new();
+        };
+        let (own, at) = (self.rect.centre(), frame.centre());
+        let edge = match (at.y - own.y).abs() < 4.0 {
+            true => (self.rect.x - 2.0, own.y),
+            false => (own.x, own.y + (self.rect.h / 2.0 + 2.0).copysign(at.y - own.y)),
+        };
+        let x = own.x.min(frame.right() - 6.0).max(frame.x + 6.0);
+        vec![
+            Ink::Text.stroke(1.5).path(PathData::lines(&[edge, (x, at.y)])),
+            Ink::Text.fill().rect(*frame, 6.0),
+            Ink::Paper.text(words_at(at.x, at.y, NAME_SIZE, text).strong().middle()),
+        ]
+    }
+
+    /// The same tile with its centre at that point. Its name comes along, but stays within that width.
+    pub(super) fn moved_to(&self, centre: Point, width: f64) -> Self {
+        let (dx, dy) = (centre.x - self.rect.centre().x, centre.y - self.rect.centre().y);
+        let moved = |rect: &Rect| Rect::new(rect.x + dx, rect.y + dy, rect.w, rect.h);
+        let callout = self.callout.as_ref().map(|(frame, text)| {
+            let frame = moved(frame);
+            let (x, y) = (frame.x.min(width - frame.w).max(0.0), frame.y.max(0.0));
+            (Rect { x, y, ..frame }, text.clone())
+        });
+        Self {
+            record: self.record.clone(),
+            rect: moved(&self.rect),
+            callout,
+            merges: self.merges,
+            pegs: self.pegs.clone(),
+            route: Vec::new(),
+        }
+    }
+}
+
+/// `1st`, `12th`.
+pub(super) fn ordinal(rank: usize) -> String {
+    let ending = match (rank % 100, rank % 10) {
+        (11..=13, _) => "th",
+        (_, 1) => "st",
+        (_, 2) => "nd",
+        (_, 3) => "rd",
+        _ => "th",
+    };
+    format!("{rank}{ending}")
+}
+
+/// Draws tiles without their names. However many plain ones there are, they are one path for each colour, and one text
+/// for each row.
+pub(crate) fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
+    let mut paths: BTreeMap<_, PathData> = BTreeMap::new();
+    let mut rows: Vec<Shape> = Vec::new();
+    for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {
+        let path = paths.entry(look).or_default();
+        path.add_box(tile.rect, tile.rect.w.min(tile.rect.h) / 5.0);
+        let Some((text, size)) = tile.letters() else { continue };
+        let (centre, middle) = (tile.rect.centre(), (text.chars().count() as f64 - 1.0) / 2.0);
+        let own = (0..).zip(text.chars());
+        let own = own.map(|(place, letter)| (letter, centre.x + (f64::from(place) - middle) * 0.64 * size));
+        let baseline = centre.y + 0.36 * size;
+        match rows.last_mut() {
+            Some(Shape::Letters { letters, y, size: same }) if (*y, *same) == (baseline, size) => letters.extend(own),
+            _ => rows.push(Shape::Letters {
+                letters: own.collect(),
+                y: baseline,
+                size,
+            }),
+        }
+    }
+    let paint = |ink: Ink, is_quiet| ink.fill().faded(if is_quiet { QUIET } else { 1.0 });
+    let paths = paths
+        .into_iter()
+        .map(|((ink, is_quiet), path)| paint(ink, is_quiet).path(path));
+    let special = tiles.filter(|tile| tile.plain_look().is_none()).flat_map(Tile::shapes);
+    paths.chain(rows).chain(special).collect()
+}

@@ -1,0 +1,98 @@
+//! The way of a record from one station to another, along the bands, the links and the chutes.
+
+use super::layout::{FlowScene, PlacedBand};
+use super::record::{FlowRecord, Station, TileId};
+use super::shape::on_curve;
+use super::tile::Tile;
+use crate::views::brokers::geometry::Point;
+use partitura_engine::base::{KeyId, NodeId};
+use partitura_run::account::traffic::RouteKey;
+
+const STEPS: u8 = 14;
+
+impl FlowScene {
+    /// The band of a record. If its key is not known, any band of its subject to its lane.
+    pub(super) fn band_of(&self, subject: Option<KeyId>, key: Option<RouteKey>, partition: u16) -> Option<&PlacedBand> {
+        let own = self.lanes.iter().position(|lane| lane.partition == Some(partition));
+        let lane = own.or_else(|| self.lanes.iter().position(|lane| lane.partition.is_none()))?;
+        let has_row = self.model.sources.iter().any(|source| source.subject == subject);
+        let source = subject.filter(|_| has_row);
+        let mut bands = self
+            .bands
+            .iter()
+            .filter(|band| band.lane == lane && band.id.is_some_and(|id| id.source == source));
+        bands
+            .clone()
+            .find(|band| band.id.map(|id| id.key) == key)
+            .or_else(|| bands.next())
+    }
+
+    /// The points that a tile passes from that station to its own. Its own place is not among them.
+    pub(super) fn way(&self, from: Station, tile: &Tile) -> Vec<Point> {
+        let (record, to) = (&tile.record, tile.record.station);
+        let lane = self.lane(record.partition).map(|lane| lane.rect);
+        let mut way = Vec::new();
+        let mut at = from;
+        if at == Station::Source {
+            let band = match record.id {
+                TileId::Typed(..) => self
+                    .bands
+                    .iter()
+                    .find(|band| band.id.is_none() && self.lanes[band.lane].partition == Some(record.partition)),
+                _ => self.band_of(record.subject(), record.key, record.partition),
+            };
+            let points = band
+                .into_iter()
+                .flat_map(|band| (0..=STEPS).map(|step| band.at(f64::from(step) / f64::from(STEPS))));
+            way.extend(points.filter(|point| to != Station::Producer || point.x < tile.rect.x));
+            at = Station::Producer;
+        }
+        if at == Station::Producer && to != at {
+            way.extend(lane.map(|lane| Point::new(lane.x + 16.0, lane.centre().y)));
+            at = Station::Lane;
+        }
+        if at == Station::Dead && to != at {
+            way.extend(lane.into_iter().flat_map(|lane| self.way_back(lane.centre().y)));
+            at = Station::Lane;
+        }
+        if at == Station::Lane
+            && !matches!(to, Station::Lane | Station::Producer)
+            && let Some(node) = self.reader(record)
+        {
+            let link = self
+                .links
+                .iter()
+                .find(|link| (link.partition, link.node) == (record.partition, node));
+            let ends = link.map(|link| link.ends).into_iter();
+            way.extend(ends.flat_map(|[from, to]| (0..=6).map(move |step| on_curve(from, to, f64::from(step) / 6.0))));
+            way.extend(self.card(node).map(|card| card.dial().0));
+        }
+        let side_lane = |station| self.side_lanes.iter().find(|lane| lane.station == station);
+        if let Some(card) = side_lane(at).and_then(|lane| lane.card).filter(|_| to != at) {
+            way.push(card.dial().0);
+        }
+        if let Some(lane) = side_lane(to).filter(|_| to != at) {
+            let exit = way.last().map(|last| Point::new(lane.chute[0].x, last.y));
+            way.extend(exit.into_iter().chain(lane.chute));
+        }
+        if let Station::Listed(node) = to
+            && let Some(card) = self.card(node).filter(|_| to != at)
+        {
+            way.push(Point::new(card.rect.right(), card.rect.centre().y));
+        }
+        way
+    }
+
+    /// The consumer that a record passes.
+    fn reader(&self, record: &FlowRecord) -> Option<NodeId> {
+        match record.station {
+            Station::Consumer(node) | Station::Listed(node) => Some(node),
+            Station::Source | Station::Producer | Station::Lane => None,
+            _ => self
+                .links
+                .iter()
+                .find(|link| link.partition == record.partition)
+                .map(|link| link.node),
+        }
+    }
+}

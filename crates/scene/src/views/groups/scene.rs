@@ -1,0 +1,335 @@
+//! The data of the view at one moment.
+
+use super::described::{self, Printed};
+use super::head::{self, GroupFigure, Rival, rivals};
+use crate::lesson::points::Pointed;
+use crate::process::ProcessStatus;
+use crate::process::history::member_state;
+use crate::trouble_marks::TroubleMark;
+use crate::views::brokers::consumer_box::number;
+use partitura_engine::base::{Micros, NodeId, PartitionId};
+use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
+use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
+use partitura_run::Run;
+use partitura_run::account::reason::Reasons;
+use partitura_run::trouble::{TroubleKind, Troubles};
+use partitura_run::view_id::{ChartLanes, ChartWindow};
+use partitura_run::why::Words;
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::rc::Rc;
+
+/// The content of the view *Groups*, for one group.
+#[derive(Debug, Clone, PartialEq)]
+pub struct GroupsScene {
+    /// The `group.id` of the shown group.
+    pub group: String,
+    /// The worst trouble, beside its name.
+    pub mark: Option<TroubleMark>,
+    /// Names and states.
+    pub groups: Vec<(String, &'static str)>,
+    /// The figures above the chart, from left to right.
+    pub figures: Vec<GroupFigure>,
+    /// Whether the lanes are members or partitions.
+    pub reading: ChartLanes,
+    /// What the chart shows. The page lays it out, because only it knows the width.
+    pub past: Past,
+    /// `None` for a group that reads another topic.
+    pub offsets: Option<Printed>,
+    /// The lag in time, for each row of `offsets`.
+    pub lags: Vec<String>,
+    /// The members, as `kafka-consumer-groups.sh` prints them.
+    pub members: Printed,
+    /// What the open step marks.
+    pub pointed: Rc<Pointed>,
+    /// The assignors that the user can try.
+    pub rivals: Vec<Rival>,
+}
+
+impl GroupsScene {
+    /// `view` is that of the shown group.
+    pub fn from_run(
+        run: &Run,
+        view: &ClusterView,
+        troubles: &Troubles,
+        reading: ChartLanes,
+        window: ChartWindow,
+    ) -> Self {
+        let (world, group) = (run.focus(), &view.group);
+        let (topic, trace) = (&world.topic().name, world.trace());
+        let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
+        let words = Words {
+            names: world.world().names(),
+            topic: world.topic_id(),
+        };
+        let mut past = history.map_or_else(Past::default, |history| {
+            let people = history.present_spells().map(|spell| {
+                let consumer = view.consumers.iter().find(|one| number(one) == spell.consumer);
+                Person {
+                    mark: troubles.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
+                    ..person(spell.consumer, spell.does, consumer, group)
+                }
+            });
+            let mut people: Vec<Person> = people.collect();
+            people.sort_by_key(|person| person.consumer);
+            let reasons = &run.account().reasons;
+            Past::from_history(history, reasons, view.now_us, window, people, |place| {
+                words.partition(place)
+            })
+        });
+        (past.now_us, past.window) = (view.now_us, window);
+        past.is_modern = group.protocol == "consumer";
+        past.forget_the_gone();
+        past.wait_during(run.account().watch.outages());
+        let of_topic = past.places.iter().filter(|(place, _)| Some(place.topic) == words.topic);
+        let marks = of_topic.filter_map(|(place, _)| {
+            // A missing replica does not concern the group.
+            let trouble = troubles.of_partition(place.index)?;
+            (trouble.kind != TroubleKind::UnderReplicated).then(|| (*place, trouble.into()))
+        });
+        past.marks = marks.collect();
+        let is_of_topic = group.id == world.group().name();
+        Self {
+            mark: TroubleMark::from_worst(troubles),
+            groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
+            figures: head::figures(group, history, run, &past.places, view.now_us),
+            reading,
+            offsets: is_of_topic.then(|| described::offsets(group, topic)),
+            lags: described::lags(group),
+            members: if is_of_topic {
+                described::members(group, topic)
+            } else {
+                members_elsewhere(group, &past, &words)
+            },
+            pointed: Rc::default(),
+            rivals: rivals(run),
+            group: group.id.clone(),
+            past,
+        }
+    }
+}
+
+/// The members of a group that reads another topic. Only the history knows their partitions.
+fn members_elsewhere(group: &GroupView, past: &Past, words: &Words) -> Printed {
+    let mut group = group.clone();
+    for member in &mut group.member_list {
+        let own = past.spans.iter().filter(|span| span.consumer == member.consumer);
+        let own = own.filter(|span| span.end == SpanEnd::Open);
+        member.assigned = own.map(|span| span.partition.index).collect();
+        member.assigned.sort_unstable();
+    }
+    let topic = past
+        .places
+        .first()
+        .map(|(place, _)| words.names.topic(place.topic).to_string());
+    described::members(&group, &topic.unwrap_or_default())
+}
+
+fn person(consumer: u8, does: MemberDoes, view: Option<&ConsumerView>, group: &GroupView) -> Person {
+    let member = group.member_list.iter().find(|member| member.consumer == consumer);
+    let status = view
+        .map(ProcessStatus::from_consumer)
+        .filter(|status| !matches!(status, ProcessStatus::Joining(_)));
+    Person {
+        consumer,
+        instance: member
+            .and_then(|member| member.instance_id.as_ref())
+            .map(ToString::to_string),
+        is_crashed: status == Some(ProcessStatus::Crashed),
+        state: status
+            .and_then(ProcessStatus::notice)
+            .unwrap_or_else(|| member_state(does).0.to_owned()),
+        does,
+        mark: None,
+    }
+}
+
+/// A present or former member.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Person {
+    /// The number in its name and in its `NodeId`.
+    pub consumer: u8,
+    /// `group.instance.id` of a static member.
+    pub instance: Option<String>,
+    /// Its present state.
+    pub does: MemberDoes,
+    /// Whether its process was killed, and not closed.
+    pub is_crashed: bool,
+    /// Its state in words, more precise than `does`: `200 ms each`.
+    pub state: String,
+    /// What is wrong with it, or with its partitions.
+    pub mark: Option<TroubleMark>,
+}
+
+/// A rebalance with its reason.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ExplainedRebalance {
+    /// Its times, its generation, and the number of moved partitions.
+    pub rebalance: Rebalance,
+    /// What began it, in a few words.
+    pub why: String,
+}
+
+/// Everything that has not ended yet ends now.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Past {
+    /// The virtual time of the picture.
+    pub now_us: Micros,
+    /// How far back the chart goes. Most of what is older is left out.
+    pub window: ChartWindow,
+    /// Whether generations are epochs (KIP-848).
+    pub is_modern: bool,
+    /// By number.
+    pub people: Vec<Person>,
+    /// All partitions that have had an owner, ascending, with their names.
+    pub places: Vec<(PartitionId, String)>,
+    /// What is wrong with them now.
+    pub marks: BTreeMap<PartitionId, TroubleMark>,
+    /// Which member has owned which partition, ascending.
+    pub rows: Vec<(u8, PartitionId)>,
+    /// In the order of their ends.
+    pub spans: Vec<OwnershipSpan>,
+    /// The states of each member in order, including times without a process.
+    pub spells: Vec<Spell>,
+    /// The oldest first.
+    pub rebalances: Vec<ExplainedRebalance>,
+}
+
+impl Past {
+    /// `called` is the name of a partition.
+    pub fn from_history(
+        history: &GroupHistory,
+        reasons: &Reasons,
+        now_us: Micros,
+        window: ChartWindow,
+        people: Vec<Person>,
+        called: impl Fn(PartitionId) -> String,
+    ) -> Self {
+        let (from_us, _) = window.at(now_us);
+        let mut places = Vec::new();
+        let mut rows = Vec::new();
+        let mut spans: Vec<OwnershipSpan> = Vec::new();
+        for span in history.spans() {
+            insert(&mut places, span.partition);
+            insert(&mut rows, (span.consumer, span.partition));
+            let until_us = if span.end == SpanEnd::Open {
+                now_us
+            } else {
+                span.until_us
+            };
+            spans.push(OwnershipSpan { until_us, ..*span });
+        }
+        // The last period before the window says since when a partition has no owner.
+        let spans = spans.iter().enumerate().filter(|(place, span)| {
+            let is_last = || spans[place + 1..].iter().all(|later| later.partition != span.partition);
+            span.until_us >= from_us || is_last()
+        });
+        let spans: Vec<OwnershipSpan> = spans.map(|(_, span)| *span).collect();
+        let seen = history
+            .rebalances()
+            .filter(|one| one.until_us.is_none_or(|until| until >= from_us));
+        Self {
+            now_us,
+            window,
+            is_modern: false,
+            places: places.into_iter().map(|place| (place, called(place))).collect(),
+            marks: BTreeMap::new(),
+            rows,
+            spans,
+            spells: spells(history, now_us, from_us),
+            rebalances: seen
+                .map(|one| ExplainedRebalance {
+                    rebalance: *one,
+                    why: reasons.words(one.reason),
+                })
+                .collect(),
+            people,
+        }
+    }
+}
+
+impl Past {
+    /// A member keeps its partitions while no broker runs, but it can only wait. `outages` are ascending.
+    pub fn wait_during(&mut self, outages: &[Range<Micros>]) {
+        let mut spells = Vec::with_capacity(self.spells.len());
+        for mut spell in std::mem::take(&mut self.spells) {
+            let is_working = spell.does == MemberDoes::Working;
+            for outage in outages.iter().filter(|_| is_working) {
+                let (from_us, until_us) = (outage.start.max(spell.from_us), outage.end.min(spell.until_us));
+                if from_us < until_us {
+                    spells.push(Spell {
+                        until_us: from_us,
+                        ..spell
+                    });
+                    spells.push(Spell {
+                        does: MemberDoes::Waiting,
+                        from_us,
+                        until_us,
+                        ..spell
+                    });
+                    spell.from_us = until_us;
+                }
+            }
+            spells.push(spell);
+        }
+        spells.retain(|spell| spell.does != MemberDoes::Working || spell.from_us < spell.until_us);
+        self.spells = spells;
+        if outages.last().is_some_and(|outage| outage.contains(&self.now_us)) {
+            for person in self
+                .people
+                .iter_mut()
+                .filter(|person| person.does == MemberDoes::Working)
+            {
+                (person.does, person.mark) = (MemberDoes::Waiting, None);
+                "no broker".clone_into(&mut person.state);
+            }
+        }
+    }
+
+    /// Drops the members whose process has ended and that have left nothing visible.
+    pub fn forget_the_gone(&mut self) {
+        let (from_us, _) = self.window.at(self.now_us);
+        let Self {
+            people, spells, spans, ..
+        } = self;
+        people.retain(|person| {
+            let seen = |spell: &Spell| spell.consumer == person.consumer && spell.does != MemberDoes::Gone;
+            person.does != MemberDoes::Gone
+                || spells.iter().any(seen)
+                || spans
+                    .iter()
+                    .any(|span| span.consumer == person.consumer && span.until_us >= from_us)
+        });
+        self.rows
+            .retain(|(consumer, _)| self.people.iter().any(|person| person.consumer == *consumer));
+    }
+}
+
+/// Keeps `all` sorted and without duplicates.
+fn insert<T: Ord + Copy>(all: &mut Vec<T>, new: T) {
+    if let Err(place) = all.binary_search(&new) {
+        all.insert(place, new);
+    }
+}
+
+/// The states of the members from then on, including times without a process.
+fn spells(history: &GroupHistory, now: Micros, from: Micros) -> Vec<Spell> {
+    let mut ended: [Option<Micros>; 256] = [None; 256];
+    let mut spells = Vec::new();
+    let present = history.present_spells().map(|spell| Spell { until_us: now, ..spell });
+    for spell in history.past_spells().copied().chain(present) {
+        let before = ended[usize::from(spell.consumer)].replace(spell.until_us);
+        if let Some(before) = before.filter(|before| *before < spell.from_us && spell.from_us >= from) {
+            spells.push(Spell {
+                does: MemberDoes::Gone,
+                from_us: before,
+                until_us: spell.from_us,
+                ..spell
+            });
+        }
+        if spell.until_us >= from {
+            spells.push(spell);
+        }
+    }
+    spells
+}

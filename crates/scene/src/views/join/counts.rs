@@ -1,0 +1,133 @@
+//! The lines of a count. Each is a bar, within the outline of the key's total in all tasks.
+
+use super::lines::LineKind;
+use super::tasks::{PlacedLine, Task};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{cross_sign, tick_sign};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::brokers::label::brief;
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use partitura_engine::base::KeyId;
+use partitura_engine::sim::Focus;
+use partitura_run::format::grouped;
+
+/// The scale of all bars.
+#[derive(Clone, Copy)]
+pub(super) struct Bars {
+    /// The count that fills a line. It doubles, so that the scale seldom changes.
+    longest: u64,
+}
+
+impl Bars {
+    pub(super) fn new(app: Focus, tasks: &[Task]) -> Self {
+        let totals = counts(tasks).map(|placed| app.counts(Some(placed.key)).sum::<u64>());
+        Self {
+            longest: totals.max().unwrap_or(0).max(8).next_power_of_two(),
+        }
+    }
+
+    /// The part of a line between these counts.
+    pub(super) fn part(self, line: Rect, from: u64, to: u64) -> Rect {
+        let unit = 0.56 * line.w / self.longest as f64;
+        let x = line.x + 0.24 * line.w + from as f64 * unit;
+        Rect::new(x, line.y, to.saturating_sub(from) as f64 * unit, line.h)
+    }
+}
+
+fn counts<'t, 'j>(tasks: &'t [Task<'j>]) -> impl Iterator<Item = &'t PlacedLine<'j>> {
+    let lines = tasks.iter().flat_map(|task| &task.lines);
+    lines.filter(|placed| placed.kind == LineKind::Count && placed.line.count > 0)
+}
+
+/// The total of a key in all tasks, as far as the picture has it.
+fn total(app: Focus, tasks: &[Task], key: KeyId) -> u64 {
+    let drawn = tasks.iter().filter_map(|task| task.line(LineKind::Count, key));
+    let (lines, sum) = drawn.fold((0, 0), |(lines, sum), placed| (lines + 1, sum + placed.line.count));
+    if lines < app.counts(Some(key)).count() {
+        app.counts(Some(key)).sum()
+    } else {
+        sum
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
+    let bars = Bars::new(app, tasks);
+    for task in tasks {
+        let mut shapes = Vec::new();
+        for placed in counts(std::slice::from_ref(task)) {
+            let (count, total) = (placed.line.count, total(app, tasks, placed.key));
+            shapes.extend(bar(sheet, bars, placed, total));
+            let key = sheet.shown.palette.text(placed.key);
+            let words = format!(
+                "P{} has counted {} of {} for {key}.",
+                task.index,
+                grouped(count),
+                grouped(total)
+            );
+            let id = format!("count-{}-{key}", task.index);
+            sheet.say(words.clone());
+            sheet.thing(id, placed.rect, words, FlowTarget::Nothing).value = Some(count);
+        }
+        sheet.layer(format!("counts-{}", task.index), shapes);
+    }
+    let parts = |key: KeyId| -> Vec<Rect> {
+        let own = counts(tasks).filter(|placed| placed.key == key);
+        own.map(|placed| placed.rect).collect()
+    };
+    let keys = counts(tasks)
+        .map(|placed| placed.key)
+        .filter(|key| !sheet.is_quiet(*key));
+    let split = keys.map(parts).find(|parts| parts.len() > 1);
+    let shapes = split.map(|parts| bracket(&parts, sheet.size.0)).into_iter().collect();
+    sheet.layer("split", shapes);
+}
+
+fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape> {
+    let (line, count, palette) = (placed.rect, placed.line.count, &sheet.shown.palette);
+    let (is_quiet, is_part) = (sheet.is_quiet(placed.key), count < total);
+    let (mut path, one) = (PathData::default(), bars.part(line, 0, 1));
+    if one.w >= 7.0 {
+        (0..count).for_each(|place| path.add_box(bars.part(line, place, place + 1).inset(1.0), 0.15 * line.h));
+    } else {
+        path.add_box(bars.part(line, 0, count), 2.0);
+    }
+    let colour = Ink::without_letters(palette.colour(placed.key));
+    let mut shapes = vec![colour.fill().faded(if is_quiet { 0.45 } else { 1.0 }).path(path)];
+    let (y, size) = (line.centre().y, sheet.font.min(line.h));
+    let radius = (0.4 * line.h).min(0.035 * line.w).max(6.0);
+    let sign = Point::new(line.right() - radius, y);
+    if is_part && !is_quiet {
+        let rest = bars.part(line, count, total).inset(1.0_f64.min(one.w / 4.0));
+        shapes.extend([
+            Ink::Bad.fill().faded(0.1).rect(rest, 4.0),
+            Ink::Bad.stroke(1.5).dashed().rect(rest, 4.0),
+        ]);
+        shapes.extend(cross_sign(sign, radius, Ink::Bad));
+    } else if !is_quiet {
+        shapes.extend(tick_sign(sign, radius));
+    }
+    let ink = if is_quiet { Ink::Soft } else { Ink::Text };
+    let name = words_at(one.x - 6.0, y, size, palette.text(placed.key)).strong_if(!is_quiet);
+    shapes.push(ink.text(name.end().fit(one.x - line.x - 6.0)));
+    let x = bars.part(line, 0, if is_quiet { count } else { total }).right() + 5.0;
+    let whole = if is_part && !is_quiet {
+        format!("{count} of {total}")
+    } else {
+        count.to_string()
+    };
+    let number = |text: String| words_at(x, y, size, text).strong_if(!is_quiet);
+    shapes.push(ink.text(number(whole).or(number(brief(count)), sign.x - radius - x)));
+    shapes
+}
+
+/// Connects the parts of one count.
+fn bracket(parts: &[Rect], width: f64) -> Shape {
+    let (mut path, right) = (PathData::default(), parts.first().map_or(0.0, Rect::right));
+    let x = right + 0.7 * (width - right);
+    for pair in parts.windows(2) {
+        let (upper, lower) = (pair[0].centre().y, pair[1].centre().y);
+        path.add_lines(&[(right + 3.0, upper), (x, upper), (x, lower), (right + 3.0, lower)]);
+    }
+    Ink::Bad.stroke(2.5).path(path)
+}

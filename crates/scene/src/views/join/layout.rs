@@ -1,0 +1,177 @@
+//! The columns of the scene, and the place of each stop.
+
+use super::journey::{MOST_PARTITIONS, Stop};
+use super::topology::{TopicRole, Topology, partitions};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::around;
+
+/// The least and the most height for a task.
+const BAND: (f64, f64) = (66.0, 250.0);
+
+/// The picture has room for this many partitions, even if it must grow.
+const LEAST_PARTITIONS: u16 = 3;
+
+/// Left edge and width.
+type Column = (f64, f64);
+
+/// Where the parts are.
+pub(super) struct Layout {
+    /// All but the headings.
+    pub(super) body: Rect,
+    /// Each topic with the number of its lanes that are drawn.
+    topics: Vec<(TopicRole, Column, u16)>,
+    card: Column,
+    /// The number of tasks that are drawn.
+    pub(super) tasks: u16,
+    /// The middle of the repartition, and its side.
+    repartition: (f64, f64),
+    /// The side of a record in a lane.
+    pub(super) tile: f64,
+}
+
+impl Layout {
+    pub(super) fn new(sheet: &mut Sheet, topology: &Topology) -> Self {
+        let top = if sheet.size.1 > 400.0 {
+            2.0 * sheet.font
+        } else {
+            sheet.font
+        } + 16.0;
+        let least = top + f64::from(LEAST_PARTITIONS) * BAND.0 + 4.0;
+        sheet.grow_to(least);
+        let room = sheet.size.1.max(least) - top - 4.0;
+        let most = ((room / BAND.0) as u16).clamp(LEAST_PARTITIONS, MOST_PARTITIONS);
+        let tasks = topology.task_count().clamp(1, most);
+        let height = room.min(f64::from(tasks.max(2)) * BAND.1);
+        let body = Rect::new(5.0, top + (room - height) / 2.0, sheet.size.0 - 10.0, height);
+
+        // The shares of the width, for the fan of a producer, a topic, a repartition, a link and the tasks.
+        let [fan, lane, cross, link, card] = if sheet.is_narrow() {
+            [0.3, 1.1, 1.5, 0.5, 4.1]
+        } else {
+            [0.7, 1.25, 1.7, 0.65, 3.3]
+        };
+        let before = topology.repartition.map_or([0.0; 2], |_| [lane, cross]);
+        let after = topology.table.map_or([0.3, 0.0, 0.0], |_| [link, lane, fan]);
+        let shares = [
+            fan, before[0], before[1], lane, link, card, after[0], after[1], after[2],
+        ];
+        let unit = body.w / shares.iter().sum::<f64>();
+        let mut columns = [(0.0, 0.0); 9];
+        let mut x = body.x;
+        for (part, (column, share)) in (0..).zip(columns.iter_mut().zip(shares)) {
+            *column = (sheet.ease(part, "x", x), sheet.ease(part, "width", share * unit));
+            x += share * unit;
+        }
+        let [_, origin, cross, input, _, card, _, table, _] = columns;
+        let topics = topology.topics().map(|(role, topic)| {
+            let column = match role {
+                TopicRole::Origin => origin,
+                TopicRole::Input => input,
+                TopicRole::Table => table,
+            };
+            (role, column, partitions(topic).min(most))
+        });
+        Self {
+            body,
+            topics: topics.collect(),
+            card,
+            tasks,
+            repartition: (cross.0 + cross.1 / 2.0, (0.36 * cross.1).min(64.0)),
+            tile: (0.24 * height / f64::from(tasks.max(3)))
+                .min(0.42 * input.1)
+                .clamp(15.0, 34.0),
+        }
+    }
+
+    fn topic(&self, role: TopicRole) -> Option<(Column, u16)> {
+        let found = self.topics.iter().find(|(own, ..)| *own == role);
+        found.map(|(_, column, lanes)| (*column, *lanes))
+    }
+
+    /// The number of lanes that are drawn of that topic.
+    pub(super) fn lanes(&self, role: TopicRole) -> u16 {
+        self.topic(role).map_or(0, |(_, lanes)| lanes)
+    }
+
+    /// One of that many equal parts of the height.
+    fn band(&self, (x, width): Column, index: u16, count: u16) -> Rect {
+        let height = self.body.h / f64::from(count);
+        Rect::new(x, self.body.y + f64::from(index) * height, width, height)
+    }
+
+    /// The frame around the lanes of a topic.
+    pub(super) fn frame(&self, role: TopicRole) -> Option<Rect> {
+        let lanes = (0..self.lanes(role)).filter_map(|index| self.place(Stop::Lane(role, index)));
+        Some(lanes.reduce(|all, lane| all.union(&lane))?.inset(-4.0))
+    }
+
+    /// The place of a stop; `None` if it is not drawn. A lane that the application reads is level with its task.
+    pub(super) fn place(&self, stop: Stop) -> Option<Rect> {
+        match stop {
+            Stop::Source(role) => {
+                let x = if role == TopicRole::Table {
+                    self.body.right()
+                } else {
+                    self.body.x
+                };
+                Some(around(Point::new(x, self.frame(role)?.centre().y), 0.0, 0.0))
+            }
+            Stop::Lane(role, index) => {
+                let (column, lanes) = self.topic(role).filter(|(_, lanes)| index < *lanes)?;
+                let band = self.band(
+                    column,
+                    index,
+                    if role == TopicRole::Origin { lanes } else { self.tasks },
+                );
+                let height = (self.tile + 38.0).min(band.h - 10.0);
+                Some(around(band.centre(), band.w, height))
+            }
+            Stop::Repartition => {
+                let (x, side) = self.repartition;
+                Some(around(Point::new(x, self.body.centre().y), side, side))
+            }
+            Stop::Task(index) => {
+                let band = (index < self.tasks).then(|| self.band(self.card, index, self.tasks))?;
+                Some(around(band.centre(), band.w, band.h - (0.1 * band.h).min(16.0)))
+            }
+        }
+    }
+
+    /// The edge from one stop to the next.
+    pub(super) fn course(&self, from: Stop, to: Stop) -> Option<Course> {
+        let (start, end) = (self.place(from)?, self.place(to)?);
+        let (from_x, to_x) = if start.x < end.x {
+            (start.right(), end.x)
+        } else {
+            (start.x, end.right())
+        };
+        Some(Course::Level(
+            Point::new(from_x, start.centre().y),
+            Point::new(to_x, end.centre().y),
+        ))
+    }
+
+    /// The places for records in a lane, in the order of their offsets. A row is wider than a record of the stream.
+    pub(super) fn slots(&self, role: TopicRole, index: u16) -> Vec<Rect> {
+        let Some(lane) = self.place(Stop::Lane(role, index)) else {
+            return Vec::new();
+        };
+        let is_table = role == TopicRole::Table;
+        let half = (lane.w - 9.0) / 2.0;
+        let width = if is_table {
+            (1.6 * self.tile).min(half)
+        } else {
+            self.tile
+        };
+        let count = (((lane.w - 3.0) / (width + 3.0)) as u32).clamp(1, 8);
+        let margin = (lane.w - f64::from(count) * (width + 3.0) + 3.0) / 2.0;
+        let slot = |place: u32| {
+            let away = margin + f64::from(place) * (width + 3.0) + width / 2.0;
+            let x = if is_table { lane.right() - away } else { lane.x + away };
+            around(Point::new(x, lane.centre().y + 3.0), width, self.tile)
+        };
+        (0..count).map(slot).collect()
+    }
+}

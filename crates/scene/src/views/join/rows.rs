@@ -1,0 +1,149 @@
+//! The lines of a join. A record and its row are two pieces of a puzzle.
+
+use super::journey::Journey;
+use super::lines::LineKind;
+use super::tasks::{PlacedLine, Task};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{cross_sign, tick_sign};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use partitura_engine::base::KeyId;
+use partitura_lesson::Symptom;
+
+/// The places within a line, from left to right.
+pub(super) struct Pieces {
+    /// For a tick or a cross.
+    sign: Rect,
+    pub(super) record: Rect,
+    pub(super) row: Rect,
+}
+
+impl Pieces {
+    pub(super) fn new(line: Rect) -> Self {
+        let sign = (0.62 * line.h).clamp(13.0, 0.12 * line.w.max(110.0));
+        let rest = line.w - sign - 10.0;
+        let record = Rect::new(
+            line.x + sign + 6.0,
+            line.y,
+            rest * if rest > 180.0 { 0.43 } else { 0.27 },
+            line.h,
+        );
+        Self {
+            sign: around(Point::new(line.x + sign / 2.0, line.centre().y), sign, sign),
+            record,
+            row: Rect::new(record.right() + 4.0, line.y, rest - record.w, line.h),
+        }
+    }
+
+    /// The knob of the record, which fits into a notch of the row.
+    fn knob(&self) -> (Point, f64) {
+        let radius = (0.24 * self.row.h).min(0.08 * self.row.w);
+        (Point::new(self.row.x + 0.7 * radius, self.row.centre().y), radius)
+    }
+}
+
+/// A record as its tile reads: `Anna: Bern`.
+pub(super) fn reading(sheet: &Sheet, key: KeyId, journey: Option<&Journey>) -> String {
+    let key = sheet.shown.palette.text(key);
+    match journey.and_then(|journey| journey.value) {
+        Some(value) => format!("{key}: {}", sheet.world.dictionary().value_text(value)),
+        None => key.to_owned(),
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
+    for task in tasks {
+        let mut shapes = Vec::new();
+        for placed in task.lines.iter().filter(|placed| placed.kind != LineKind::Count) {
+            shapes.extend(line_shapes(sheet, placed));
+            describe(sheet, task, placed);
+        }
+        sheet.layer(format!("rows-{}", task.index), shapes);
+    }
+    let misses = tasks.iter().flat_map(|task| &task.lines);
+    let misses = misses.filter(|miss| miss.kind == LineKind::Miss && miss.line.record.is_some());
+    let pairs = misses.filter(|miss| !sheet.is_quiet(miss.key)).filter_map(|miss| {
+        let row = tasks.iter().find_map(|task| task.line(LineKind::Row, miss.key))?;
+        (row.line.count > 0).then_some((miss, row))
+    });
+    let shapes = pairs
+        .take(2)
+        .flat_map(|(miss, row)| gap_between(sheet, miss, row))
+        .collect();
+    sheet.layer("gaps", shapes);
+}
+
+/// All but the record itself, which is a traveller.
+fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
+    let (pieces, line) = (Pieces::new(placed.rect), &placed.line);
+    let (row, (knob, radius)) = (pieces.row, pieces.knob());
+    let (sign, corner) = ((pieces.sign.centre(), pieces.sign.w / 2.0), row.h / 5.0);
+    let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
+    let paint = colour.fill().faded(if sheet.is_quiet(placed.key) { 0.7 } else { 1.0 });
+    let label = |text: String| {
+        let (size, left) = (
+            (0.46 * row.h).min(row.w / 10.0).clamp(10.0, 15.0),
+            knob.x + radius + 2.0,
+        );
+        let label = words_at((left + row.right()) / 2.0, knob.y, size, text);
+        label.strong().middle().fit(row.right() - left)
+    };
+    let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(Symptom::Dropped));
+    match (placed.kind, line.record) {
+        (LineKind::Row, record) if line.count > 0 || record.is_some() => {
+            shapes.extend([paint.rect(row, corner), Ink::Panel.fill().circle(knob, radius + 2.0)]);
+            shapes.push(Ink::OnKey.text(label(reading(sheet, placed.key, line.row))));
+            shapes.extend(record.into_iter().flat_map(|_| tick_sign(sign.0, sign.1)));
+        }
+        (LineKind::Miss | LineKind::Dropped, Some(_)) => {
+            let is_miss = placed.kind == LineKind::Miss;
+            if is_miss {
+                shapes.push(fault.fill().faded(0.12).rect(row, corner));
+                shapes.push(fault.stroke(2.0).dashed().rect(row, corner));
+            }
+            shapes.push(fault.text(label(if is_miss { "no row" } else { "dropped" }.to_owned())));
+            shapes.extend(cross_sign(sign.0, sign.1, fault));
+        }
+        _ => {}
+    }
+    if line.record.is_some() && placed.kind != LineKind::Dropped {
+        let mut path = PathData::default();
+        let neck = Rect::new(pieces.record.right(), knob.y - 0.5 * radius, 4.0 + radius, radius);
+        path.add_box(neck, 0.0);
+        path.add_box(around(knob, 2.0 * radius, 2.0 * radius), radius);
+        shapes.push(paint.path(path));
+    }
+    shapes
+}
+
+fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
+    let (key, index) = (sheet.shown.palette.text(placed.key), task.index);
+    let (kind, words) = match (placed.kind, placed.line.record) {
+        (LineKind::Row, Some(_)) => ("joined", format!("A record of {key} has found its row in P{index}.")),
+        (LineKind::Miss, Some(_)) => ("missed", format!("A record of {key} has found no row in P{index}.")),
+        (LineKind::Dropped, Some(_)) => ("dropped", format!("A record of {key} was dropped: no key or no value.")),
+        (LineKind::Row, None) if placed.line.count > 0 => ("row", format!("The row of {key} is in P{index}.")),
+        _ => return,
+    };
+    let id = format!("{kind}-{index}-{key}");
+    sheet.say(words.clone());
+    sheet.thing(id, placed.rect, words, FlowTarget::Nothing);
+}
+
+/// A line from the hole to the row that belongs there.
+fn gap_between(sheet: &Sheet, miss: &PlacedLine, row: &PlacedLine) -> [Shape; 2] {
+    let fault = sheet.shown.ink_of(Symptom::Dropped);
+    let (hole, row) = (Pieces::new(miss.rect).row, Pieces::new(row.rect).row.inset(-2.5));
+    let x = row.right() + (0.036 * sheet.size.0).max(11.0);
+    let corners = [
+        Point::new(hole.right(), hole.centre().y),
+        Point::new(x, hole.centre().y),
+        Point::new(x, row.centre().y),
+        Point::new(row.right(), row.centre().y),
+    ];
+    [
+        fault.stroke(2.5).dashed().path(PathData::rounded(&corners, 14.0)),
+        fault.stroke(2.0).rect(row, row.h / 5.0 + 1.0),
+    ]
+}

@@ -1,0 +1,143 @@
+//! The card of each task, with the consumer that runs it.
+
+use super::journey::Stop;
+use super::lines::{Line, LineKind, lines};
+use super::topics::heading;
+use super::{Scene, counts, rows};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::card;
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::shape::words_at;
+use crate::views::flow::{FlowTarget, Ink};
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::sim::Focus;
+use partitura_run::format::{counted, grouped};
+
+/// The least and the most height of a line.
+const LINE: (f64, f64) = (17.0, 54.0);
+
+/// A line at its place.
+pub(super) struct PlacedLine<'j> {
+    pub(super) kind: LineKind,
+    pub(super) key: KeyId,
+    pub(super) line: Line<'j>,
+    pub(super) rect: Rect,
+}
+
+/// The work on one partition number.
+pub(super) struct Task<'j> {
+    pub(super) index: u16,
+    pub(super) rect: Rect,
+    /// The number of its consumer.
+    consumer: Option<u8>,
+    /// The number of keys in its store.
+    keys: usize,
+    /// The lines that fit.
+    pub(super) lines: Vec<PlacedLine<'j>>,
+}
+
+impl<'j> Task<'j> {
+    pub(super) fn line(&self, kind: LineKind, key: KeyId) -> Option<&PlacedLine<'j>> {
+        self.lines.iter().find(|line| (line.kind, line.key) == (kind, key))
+    }
+}
+
+/// The tasks that are drawn.
+pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
+    let state = scene.topology.table.map_or(LineKind::Count, |_| LineKind::Row);
+    let task = |index: u16| {
+        let (rect, owner) = (scene.layout.place(Stop::Task(index))?, owner(scene.topology.app, index));
+        let store = owner.and_then(|(_, app)| app.stores().iter().find(|store| store.partition.index == index));
+        // What a consumer knew is gone with it.
+        let processed = owner.map_or_else(Vec::new, |_| scene.journeys.of_task(index));
+        let mut own: Vec<_> = lines(store, state, &processed).into_iter().collect();
+
+        let top = sheet.font + (0.06 * rect.h).clamp(5.0, 12.0);
+        let side = (0.03 * rect.w).min(12.0);
+        let room = Rect::new(rect.x + side, rect.y + top, rect.w - 2.0 * side, rect.h - top - 2.0);
+        own.sort_by_key(|((kind, key), line)| (sheet.is_quiet(*key), line.record.is_none(), *kind != LineKind::Miss));
+        own.truncate(((room.h / LINE.0) as usize).clamp(1, 8));
+        own.sort_by_key(|(id, _)| *id);
+        let height = (room.h / own.len().max(3) as f64).clamp(LINE.0, LINE.1);
+        let gap = (0.2 * height).max(3.0);
+        let placed = own
+            .into_iter()
+            .enumerate()
+            .map(|(place, ((kind, key), line))| PlacedLine {
+                kind,
+                key,
+                line,
+                rect: Rect::new(room.x, room.y + place as f64 * height + gap / 2.0, room.w, height - gap),
+            });
+        Some(Task {
+            index,
+            rect,
+            consumer: owner.map(|(number, _)| number),
+            keys: store.map_or(0, |store| store.counts.len()),
+            lines: placed.collect(),
+        })
+    };
+    (0..scene.layout.tasks).filter_map(task).collect()
+}
+
+/// The running consumer that has a partition with that number.
+fn owner(app: Focus<'_>, index: u16) -> Option<(u8, &ConsumerApp)> {
+    app.own_apps().find(|(number, own)| {
+        app.is_there(NodeId::Consumer(*number)) && own.consumer().owned().any(|owned| owned.partition.index == index)
+    })
+}
+
+pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
+    let (app, is_join) = (scene.topology.app, scene.topology.table.is_some());
+    let Some(all) = tasks.iter().map(|task| task.rect).reduce(|all, rect| all.union(&rect)) else {
+        return;
+    };
+    let (name, figures) = (app.group().name(), app.stream());
+    let verb = if is_join { "joins" } else { "counts" };
+    let shapes = heading(sheet, scene, (all.centre().x, all.w - 20.0), name, verb);
+    sheet.layer("application", shapes);
+    let words = match figures.refusal {
+        Some(refusal) => format!("{name} has refused its topics with a {}.", refusal.name()),
+        None if is_join => {
+            let (joined, missed) = (counted(figures.joined, "record"), grouped(figures.unjoined));
+            format!("{name} has joined {joined}, and found no row for {missed}.")
+        }
+        None => format!("{name} has counted {}.", counted(app.counts(None).sum(), "record")),
+    };
+    sheet.part(name, all, words, FlowTarget::Nothing);
+    sheet.target("group", all);
+    for task in tasks {
+        draw_card(sheet, task, is_join, figures.refusal.is_some());
+    }
+    rows::draw(sheet, tasks);
+    counts::draw(sheet, app, tasks);
+}
+
+fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
+    let (rect, font) = (task.rect, sheet.font);
+    let mut shapes = match task.consumer {
+        None if !is_refused => vec![Ink::Edge.stroke(1.0).dashed().rect(rect, 11.0)],
+        consumer => card(rect, consumer.is_none(), None),
+    };
+    let name = task
+        .consumer
+        .map_or("no consumer".to_owned(), |number| format!("consumer {number}"));
+    let y = rect.y + font / 2.0 + (0.035 * rect.h).clamp(3.0, 8.0);
+    let title = words_at(rect.x + 10.0, y, font, &name).strong().fit(rect.w - 20.0);
+    let keys = counted(task.keys as u64, if is_join { "row" } else { "count" });
+    let drawn = task.lines.iter().filter(|line| line.kind < LineKind::Miss).count();
+    if drawn < task.keys {
+        let more = words_at(rect.right() - 10.0, y, font, format!("+{}", task.keys - drawn)).end();
+        shapes.push(Ink::Soft.text(more.fit(rect.w - 26.0 - title.width())));
+    }
+    shapes.push(Ink::Text.text(title));
+    sheet.layer(format!("task-{}", task.index), shapes);
+    let words = format!("P{} has {name}, with {keys}.", task.index);
+    sheet.say(words.clone());
+    if let Some(number) = task.consumer {
+        sheet.target(format!("consumer {number}"), rect);
+    }
+    let click = task.consumer.map_or(FlowTarget::Nothing, FlowTarget::Consumer);
+    sheet.thing(format!("task-{}", task.index), rect, words, click).value = Some(task.keys as u64);
+}

@@ -1,0 +1,132 @@
+//! The lanes of the topics, the repartition, and the edges between them.
+
+use super::Scene;
+use super::journey::{Journey, Stop};
+use super::topology::{TopicRole, partitions};
+use crate::destination::Destination;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{card, lane};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape, Tile, draw_tiles};
+use partitura_engine::sim::Focus;
+use partitura_run::format::counted;
+
+impl Scene<'_> {
+    /// The records that a lane shows, each with its place: the last ones, and those of the story.
+    pub(super) fn in_lane(&self, sheet: &Sheet, role: TopicRole, index: u16) -> Vec<(&Journey, Rect)> {
+        let (slots, stop) = (self.layout.slots(role, index), Stop::Lane(role, index));
+        let arrived = |journey| Some((self.journeys.arrival(journey, stop)?, journey));
+        let mut own: Vec<_> = self.journeys.all.iter().filter_map(arrived).collect();
+        own.sort_by_key(|(at_us, journey)| std::cmp::Reverse((is_named(sheet, journey), *at_us)));
+        own.truncate(slots.len());
+        own.sort_by_key(|(at_us, _)| *at_us);
+        own.into_iter().map(|(_, journey)| journey).zip(slots).collect()
+    }
+}
+
+/// Whether it is a record of the stream that the step points at, or that a person follows.
+pub(super) fn is_named(sheet: &Sheet, journey: &Journey) -> bool {
+    !journey.is_row && sheet.named.iter().any(|(id, _)| *id == journey.id)
+}
+
+pub(super) fn draw_edges(sheet: &mut Sheet, scene: &Scene) {
+    let (traffic, mut shapes) = (scene.journeys.traffic(), Vec::new());
+    for (role, _) in scene.topology.topics() {
+        let from = match role {
+            TopicRole::Input if scene.topology.repartition.is_some() => Stop::Repartition,
+            _ => Stop::Source(role),
+        };
+        for index in 0..scene.layout.lanes(role) {
+            let to = if role == TopicRole::Origin {
+                Stop::Repartition
+            } else {
+                Stop::Task(index)
+            };
+            for ends in [(from, Stop::Lane(role, index)), (Stop::Lane(role, index), to)] {
+                let width = traffic
+                    .get(&ends)
+                    .map_or(0.0, |count| (3.0 * f64::from(*count).sqrt()).min(14.0));
+                let course = scene.layout.course(ends.0, ends.1);
+                shapes.extend(course.into_iter().flat_map(|course| sheet.edge(&[course], width)));
+            }
+        }
+    }
+    sheet.layer("edges", shapes);
+}
+
+pub(super) fn draw(sheet: &mut Sheet, scene: &Scene) {
+    for (role, topic) in scene.topology.topics() {
+        if let Some(frame) = scene.layout.frame(role) {
+            draw_topic(sheet, scene, role, topic, frame);
+        }
+    }
+    if let Some((app, rect)) = scene.topology.repartition.zip(scene.layout.place(Stop::Repartition)) {
+        let name = app.group().name();
+        sheet.layer("repartition", [card(rect, false, None), vec![crossing(rect)]].concat());
+        let (from, to) = (&app.topic().name, &scene.topology.app.topic().name);
+        let words = format!("{name} writes each record of {from} to {to}, by its key.");
+        sheet.part(name, rect, words, FlowTarget::Elsewhere(Destination::flow(app)));
+    }
+}
+
+/// Two arrows that cross.
+fn crossing(rect: Rect) -> Shape {
+    let (inner, mut path) = (rect.inset(0.22 * rect.w), PathData::default());
+    let (upper, lower) = (inner.y + 0.15 * inner.h, inner.bottom() - 0.15 * inner.h);
+    for (from, to) in [(upper, lower), (lower, upper)] {
+        let tip = Point::new(inner.right(), to);
+        path.add_curve(Point::new(inner.x, from), tip);
+        path.add_arrow(Point::new(inner.x, to), tip, 0.1 * rect.w);
+    }
+    Ink::Text.stroke((0.045 * rect.w).max(1.4)).path(path)
+}
+
+fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, frame: Rect) {
+    let (name, all, drawn) = (&topic.topic().name, partitions(topic), scene.layout.lanes(role));
+    let mut shapes = vec![Ink::Edge.stroke(1.0).faded(0.6).rect(frame, 12.0)];
+    let mut tiles: Vec<Tile> = Vec::new();
+    for index in 0..drawn {
+        let Some(rect) = scene.layout.place(Stop::Lane(role, index)) else {
+            continue;
+        };
+        shapes.extend(lane(rect, None));
+        let size = sheet.font.min(13.0);
+        let label = words_at(rect.x + 6.0, rect.y + 3.0 + size / 2.0, size, format!("P{index}"));
+        shapes.push(Ink::Text.text(label.strong()));
+        if topic.topic == sheet.world.topic {
+            sheet.target(format!("partition {index}"), rect);
+        }
+        for (journey, slot) in scene.in_lane(sheet, role, index) {
+            let subject = journey.id.0;
+            let tile = Tile::from_record(journey.id, 0, sheet.shown.palette.mark(subject), slot);
+            tiles.push(tile.quiet_if(sheet.is_quiet(subject)));
+        }
+    }
+    let mut count = counted(all.into(), "partition");
+    if drawn < all {
+        count = format!("{drawn} of {all} shown");
+    }
+    let room = frame.w + if sheet.is_narrow() { 40.0 } else { 50.0 };
+    shapes.extend(heading(sheet, scene, (frame.centre().x, room), name, &count));
+    sheet.layer(format!("topic-{role:?}"), shapes);
+    sheet.layer(format!("records-{role:?}"), draw_tiles(tiles.iter()));
+    let kind = if role == TopicRole::Table { "table" } else { "stream" };
+    let words = format!("The {kind} {name} has {}.", counted(all.into(), "partition"));
+    sheet.part(name, frame, words, FlowTarget::Elsewhere(Destination::flow(topic)));
+}
+
+/// The name above a column, with a second line if there is room. `column` is its middle and its width.
+pub(super) fn heading(sheet: &Sheet, scene: &Scene, column: (f64, f64), name: &str, detail: &str) -> Vec<Shape> {
+    let (font, bottom) = (sheet.font, scene.layout.body.y - 9.0);
+    let line = |y: f64, text: &str, is_name: bool| {
+        let label = words(0.0, y, font, text).strong_if(is_name).middle().fit(column.1);
+        let half = label.width() / 2.0 + 1.0;
+        let label = label.at(column.0.min(sheet.size.0 - half).max(half), y);
+        if is_name { Ink::Text } else { Ink::Soft }.text(label)
+    };
+    if bottom < 2.0 * font + 3.0 || sheet.is_narrow() {
+        return vec![line(bottom, name, true)];
+    }
+    vec![line(bottom - font - 3.0, name, true), line(bottom, detail, false)]
+}

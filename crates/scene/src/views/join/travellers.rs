@@ -1,0 +1,120 @@
+//! The records on their way, those that rest in a task, and the trails of the story.
+
+use super::Scene;
+use super::counts::Bars;
+use super::journey::{Journey, Stop};
+use super::lines::{LineKind, kind_of};
+use super::rows::{Pieces, reading};
+use super::tasks::Task;
+use super::topics::is_named;
+use crate::drawing::course::point_along;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::around;
+use crate::views::flow::{Ink, Shape, Tile};
+use std::collections::BTreeMap;
+
+/// The most records that are on their way at once, besides those of the story.
+const MOST: usize = 40;
+
+pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
+    let (bars, mut room) = (Bars::new(scene.topology.app, tasks), MOST);
+    for journey in &scene.journeys.all {
+        let Some(&(from, to, progress)) = scene.journeys.legs(journey).last() else {
+            continue;
+        };
+        let mut lines = tasks.iter().flat_map(|task| &task.lines);
+        let rests = lines.any(|placed| placed.line.record.is_some_and(|own| std::ptr::eq(own, journey)));
+        let travels = !scene.journeys.is_at_rest(journey) && room > 0;
+        if !(rests || travels || is_named(sheet, journey)) {
+            continue;
+        }
+        room -= usize::from(travels);
+        let [start, end] = [from, to].map(|stop| place_at(sheet, scene, (tasks, bars), journey, stop));
+        let Some(end) = end else { continue };
+        let (rect, origin) = match start.zip(scene.layout.course(from, to)) {
+            Some((start, course)) => {
+                let way = [start.centre()]
+                    .into_iter()
+                    .chain(course.points())
+                    .chain([end.centre()]);
+                let at = point_along(&way.collect::<Vec<_>>(), progress);
+                let side = |from: f64, to: f64| from + (to - from) * progress.powi(3);
+                (around(at, side(start.w, end.w), side(start.h, end.h)), start.centre())
+            }
+            None => (end, end.centre()),
+        };
+        let tile = tile(sheet, journey, within(rect, (sheet.size.0, scene.layout.body.bottom())));
+        // One that never travels, because there are too many, has no way.
+        sheet.record(tile.along(scene.journeys.has_legs().then_some(origin)));
+    }
+}
+
+fn tile(sheet: &Sheet, journey: &Journey, rect: Rect) -> Tile {
+    let subject = journey.id.0;
+    // A row can have the id of a record of the stream, which the story means.
+    let tile = if journey.is_row {
+        Tile::from_record(journey.id, 1, sheet.shown.palette.mark(subject), rect).quiet_if(sheet.is_quiet(subject))
+    } else {
+        sheet.tile(journey.id, 0, rect)
+    };
+    tile.reading(&reading(sheet, subject, Some(journey)))
+}
+
+fn within(rect: Rect, (width, height): (f64, f64)) -> Rect {
+    let (x, y) = (
+        rect.x.min(width - rect.w).max(0.0),
+        rect.y.min(height - rect.h).max(0.0),
+    );
+    Rect { x, y, ..rect }
+}
+
+/// The place of a record at one of its stops; `None` if the stop is not drawn.
+fn place_at(sheet: &Sheet, scene: &Scene, state: (&[Task], Bars), journey: &Journey, stop: Stop) -> Option<Rect> {
+    let small = |centre: Point| around(centre, scene.layout.tile, scene.layout.tile);
+    match stop {
+        Stop::Source(_) | Stop::Repartition => Some(small(scene.layout.place(stop)?.centre())),
+        Stop::Lane(role, index) => {
+            let (shown, slots) = (scene.in_lane(sheet, role, index), scene.layout.slots(role, index));
+            let own = shown.iter().find(|(other, _)| std::ptr::eq(*other, journey));
+            own.map(|(_, slot)| slot)
+                .or(slots.get(shown.len()))
+                .or(slots.last())
+                .copied()
+        }
+        Stop::Task(index) => {
+            let task = state.0.iter().find(|task| task.index == index)?;
+            let Some(placed) = task.line(kind_of(journey)?, journey.id.0) else {
+                return Some(small(task.rect.centre()));
+            };
+            let count = placed.line.count;
+            Some(match placed.kind {
+                LineKind::Count => small(state.1.part(placed.rect, count, count + 1).centre()),
+                _ if journey.is_row => Pieces::new(placed.rect).row,
+                _ => Pieces::new(placed.rect).record,
+            })
+        }
+    }
+}
+
+/// The edges that the records of the story's keys have taken, in their colours. So their ways stay in view.
+pub(super) fn trails(sheet: &Sheet, scene: &Scene) -> Vec<Shape> {
+    let mut taken = BTreeMap::new();
+    let story = sheet.shown.palette.story();
+    let is_of_story = |journey: &&Journey| {
+        let key = journey.id.0;
+        !sheet.is_quiet(key) && sheet.playback.is_lesson() && story.contains(&key) || is_named(sheet, journey)
+    };
+    for journey in scene.journeys.all.iter().filter(is_of_story) {
+        for (from, to, progress) in scene.journeys.legs(journey) {
+            let furthest: &mut f64 = taken.entry((journey.id.0, from, to)).or_default();
+            *furthest = furthest.max(progress);
+        }
+    }
+    let trail = |((key, from, to), progress)| {
+        let course = scene.layout.course(from, to).filter(|_| progress > 0.5)?;
+        let ink = Ink::without_letters(sheet.shown.palette.colour(key));
+        Some(ink.stroke(0.2 * scene.layout.tile).path(course.path()))
+    };
+    taken.into_iter().filter_map(trail).collect()
+}

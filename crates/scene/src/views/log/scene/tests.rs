@@ -1,0 +1,310 @@
+//! The data of the view *Log* in runs of the built-in lessons.
+
+use super::*;
+use crate::views::log::strip::{COLUMNS, ColumnContent, StripColumn};
+use partitura_engine::setup::Setting;
+use partitura_lesson::Scenario;
+use partitura_run::{Plan, Run};
+use std::rc::Rc;
+
+fn run(id: &str, settings: &[(&str, &str)]) -> Run {
+    let mut plan = Plan::new(Rc::new(Scenario::built_in(id).unwrap()));
+    for (name, value) in settings {
+        plan.set(Setting::named(name).unwrap(), value).unwrap();
+    }
+    Run::open(plan).unwrap()
+}
+
+fn at(run: &mut Run, ms: u64, opened: Option<u8>) -> LogScene {
+    run.advance_to(ms * 1_000, || true);
+    let world = run.focus();
+    let opened = opened
+        .zip(world.topic_id())
+        .map(|(broker, topic)| (topic.partition_at(0), BrokerId(broker)));
+    LogScene::from_world(
+        world,
+        &Palette::new(world.dictionary(), world.known_keys()),
+        &Pointed::default(),
+        &Troubles::from_run(run),
+        opened,
+    )
+}
+
+/// A strip as text: each frame with its state and its columns.
+fn drawn(copy: &LogCopy) -> String {
+    let sign = |column: &StripColumn| match &column.content {
+        ColumnContent::Record {
+            key,
+            is_tombstone: true,
+            ..
+        } => key.letters.to_lowercase(),
+        ColumnContent::Record { key, .. } => key.letters.clone(),
+        ColumnContent::Marker { commit } => if *commit { "✓" } else { "✕" }.to_owned(),
+        ColumnContent::Gap | ColumnContent::Deleted => "_".to_owned(),
+        ColumnContent::More => "…".to_owned(),
+        ColumnContent::Nothing => String::new(),
+    };
+    let frames = copy.strip.frames.iter().zip(&copy.states).map(|(frame, (_, state))| {
+        format!(
+            "[{state}: {}]",
+            copy.strip.columns[frame.columns.clone()]
+                .iter()
+                .map(sign)
+                .collect::<String>()
+        )
+    });
+    frames.collect()
+}
+
+#[test]
+fn of_many_partitions_the_worst_comes_first() {
+    let mut run = run("celebrity-ad", &[("partitions", "24")]);
+    let scene = at(&mut run, 12_000, None);
+    let (topic, hot) = (
+        &scene.topics[0],
+        partitura_engine::base::murmur2::partition_of("ad-1", 24),
+    );
+    assert!(hot >= 8);
+    assert_eq!((topic.copies[0].id.0.index, topic.hidden), (hot, 16));
+}
+
+#[test]
+fn a_record_has_its_value() {
+    let scene = at(&mut run("user-profiles", &[]), 4_500, None);
+    let value = |column: &StripColumn| match &column.content {
+        ColumnContent::Record { value, .. } => value.clone(),
+        _ => None,
+    };
+    let values: Vec<String> = scene.topics[0].copies[0]
+        .strip
+        .columns
+        .iter()
+        .filter_map(value)
+        .collect();
+    assert_eq!(values, ["Rome", "Oslo", "Paris"]);
+}
+
+#[test]
+fn a_segment_says_when_it_goes() {
+    let mut run = run("retention", &[]);
+    let scene = at(&mut run, 12_500, None);
+    assert_eq!(
+        scene.topics[0].policy,
+        "A segment is deleted 10 s after its youngest record."
+    );
+    assert_eq!(
+        drawn(&scene.topics[0].copies[0]),
+        "[4\u{a0}s left: HSHC][8\u{a0}s left: SHHH][active: SH]"
+    );
+    let copy = &at(&mut run, 16_500, None).topics[0].copies[0];
+    assert_eq!(copy.next, "In 1\u{a0}s, retention deletes everything before offset 4.");
+    let copy = &at(&mut run, 17_500, None).topics[0].copies[0];
+    assert!(
+        drawn(copy).starts_with("[deleted: _][3\u{a0}s left: SHHH]"),
+        "{}",
+        drawn(copy)
+    );
+}
+
+#[test]
+fn compaction_leaves_gaps_and_a_tombstone() {
+    let mut run = run("user-profiles", &[]);
+    let copy = &at(&mut run, 18_000, None).topics[0].copies[0];
+    assert_eq!(drawn(copy), "[dirty: ABACAB][active: C]");
+    assert_eq!(copy.next, "100 % dirty: the cleaner starts in 2\u{a0}s.");
+    assert_eq!(
+        drawn(&at(&mut run, 33_000, None).topics[0].copies[0]),
+        "[clean: ____A_Cb][active: A]"
+    );
+}
+
+#[test]
+fn an_opened_follower_is_shown_with_its_files() {
+    let scene = at(&mut run("user-profiles", &[]), 33_000, Some(3));
+    let [down, leader] = &scene.topics[0].copies[..] else {
+        panic!("two copies")
+    };
+    assert_eq!(
+        (&*down.place, &*leader.place),
+        ("broker 3 · stopped, fenced", "broker 1 · leader")
+    );
+    assert_eq!(
+        (drawn(down), down.files.len(), leader.files.len()),
+        ("[clean: ___CAB][active: C]".to_owned(), 2, 0)
+    );
+    assert_eq!(down.files[0][0], "00000000000000000000.log");
+}
+
+#[test]
+fn the_two_isolation_levels_get_different_records() {
+    let scene = at(&mut run("topic-to-topic", &[]), 22_000, None);
+    let copy = &scene.topics[1].copies[0];
+    assert_eq!(drawn(copy), "[active: 1✓2✕2✓]");
+    let brackets: Vec<_> = copy
+        .brackets
+        .iter()
+        .map(|one| (one.columns.clone(), one.outcome.words()))
+        .collect();
+    assert_eq!(brackets, [(0..2, "committed"), (2..4, "aborted"), (4..6, "committed")]);
+    let got: Vec<_> = copy
+        .readers
+        .iter()
+        .map(|one| {
+            (
+                one.level,
+                &one.got[..],
+                one.counts.iter().map(|count| (&*count.words, count.fault)).collect(),
+            )
+        })
+        .collect();
+    assert_eq!(
+        got,
+        [
+            ("read_committed", &[0, 4][..], vec![]),
+            (
+                "read_uncommitted",
+                &[0, 2, 4][..],
+                vec![("1 processed twice", Some(partitura_lesson::Symptom::Repeated))]
+            )
+        ]
+    );
+    let again = &scene.topics[0].copies[0].readers[0].counts[0];
+    assert_eq!((&*again.words, again.fault), ("1 processed again after an abort", None));
+    assert_eq!(
+        scene.topics[0].applications[0].sentence,
+        "It reads orders and writes invoices, in transactions."
+    );
+}
+
+#[test]
+fn an_open_transaction_lies_over_the_later_ones() {
+    let scene = at(&mut run("open-transaction", &[]), 16_000, None);
+    let copy = &scene.topics[1].copies[0];
+    let brackets: Vec<_> = copy
+        .brackets
+        .iter()
+        .map(|one| (one.columns.clone(), one.level))
+        .collect();
+    assert_eq!(brackets, [(0..2, 0), (2..7, 0), (3..5, 1), (5..7, 1)]);
+    assert_eq!(copy.lines, [(2, "last stable offset")]);
+    let open = scene.transactions.iter().find(|one| one.node.is_none()).unwrap();
+    assert_eq!(
+        open.sentence,
+        "Open in fares-0, the group's offsets. It times out in 55\u{a0}s. Its producer is gone."
+    );
+}
+
+#[test]
+fn a_partition_without_its_marker_says_so() {
+    let scene = at(&mut run("bank-transfer", &[]), 21_000, None);
+    let copies = scene.topics[0].copies.iter();
+    let states: Vec<_> = copies
+        .map(|copy| (copy.brackets[1].outcome.words(), copy.is_in_transaction))
+        .collect();
+    assert_eq!(states, [("committed", false), ("waits for its marker", true)]);
+}
+
+#[test]
+fn a_long_log_fits_into_its_strip_and_no_offset_is_left_out() {
+    for policy in ["delete", "compact", "compact,delete"] {
+        let settings = [
+            ("cleanup.policy", policy),
+            ("segment.ms", "700"),
+            ("retention.ms", "9000"),
+            ("log.initial.task.delay.ms", "0"),
+            ("log.retention.check.interval.ms", "1000"),
+            ("log.cleaner.backoff.ms", "3000"),
+            ("transactional.id", "match"),
+            ("transaction.abort.percent", "30"),
+        ];
+        let mut run = run("broker-dies", &settings);
+        for ms in (0..30_000).step_by(370) {
+            for copy in at(&mut run, ms, Some(3)).topics.iter().flat_map(|topic| &topic.copies) {
+                let columns = &copy.strip.columns;
+                assert!(columns.len() <= COLUMNS, "{policy} at {ms}: {}", drawn(copy));
+                let end = columns.iter().fold(0, |next, column| {
+                    assert_eq!(column.offsets.start, next, "{policy} at {ms}: {}", drawn(copy));
+                    column.offsets.end
+                });
+                assert_eq!(end, run.world().replica_at(copy.id.1, copy.id.0).unwrap().log().end());
+            }
+        }
+    }
+}
+
+#[test]
+fn the_retention_of_a_topic_is_not_rounded() {
+    for (ms, words) in [
+        ("100", "100 ms"),
+        ("150000", "150 s"),
+        ("176400000", "49 h"),
+        ("604800000", "7 days"),
+    ] {
+        let scene = at(&mut run("retention", &[("retention.ms", ms)]), 1_000, None);
+        assert_eq!(
+            scene.topics[0].policy,
+            format!("A segment is deleted {words} after its youngest record.")
+        );
+    }
+}
+
+#[test]
+fn with_bytes_a_compressed_batch_is_narrower() {
+    let bytes = ShownDetails::Chosen(partitura_lesson::Details::NONE.with(Detail::Bytes));
+    let scene = at(&mut run("compression", &[]), 11_000, None).with_details(bytes);
+    let last = |topic: usize| *scene.topics[topic].copies[0].widths.last().unwrap();
+    assert!(last(0) > 0.9 && last(1) > last(0), "a single record grows a little");
+    assert!((0.1..0.17).contains(&last(2)), "a seventh, not {}", last(2));
+    assert!(scene.without_answers().topics[2].copies[0].widths.is_empty());
+}
+
+#[test]
+fn segments_and_bytes_are_left_out_unless_the_step_draws_them() {
+    let scene = at(&mut run("compression", &[]), 11_000, None);
+    let plain = scene
+        .clone()
+        .with_details(ShownDetails::Chosen(partitura_lesson::Details::NONE));
+    let copy = &plain.topics[0].copies[0];
+    assert!(!plain.has_segments && copy.size.is_empty() && copy.last_batch.is_empty() && copy.widths.is_empty());
+    let free = scene.with_details(ShownDetails::Free);
+    assert!(free.has_segments && free.topics[0].copies[0].size.ends_with("kB"));
+}
+
+#[test]
+fn the_lag_of_a_group_is_left_out_unless_the_step_draws_it_and_does_not_ask() {
+    let scene = at(&mut run("topic-to-topic", &[]), 30_000, None);
+    let figures = |scene: LogScene| scene.topics[1].copies[0].readers[0].status();
+    let drawing = |details| scene.clone().with_details(ShownDetails::Chosen(details));
+    let lag = partitura_lesson::Details::NONE.with(Detail::Lag);
+    assert_eq!(figures(drawing(lag)), "committed offset 7 · lag 1");
+    assert_eq!(figures(drawing(lag).without_answers()), "");
+    assert_eq!(figures(drawing(partitura_lesson::Details::NONE)), "");
+}
+
+#[test]
+fn bars_show_the_time_that_timestamps_leave() {
+    use crate::views::log::lifetimes::Beyond;
+    let mut run = run("wrong-timestamps", &[]);
+    let mut bars = |ms| {
+        let scene = at(&mut run, ms, None);
+        let bars = scene.topics[0].copies[0].lifetimes.iter().flatten();
+        bars.map(|bar| {
+            (
+                (bar.left * 10.0).round() as u8,
+                bar.beyond,
+                bar.label.clone(),
+                bar.is_replaced,
+            )
+        })
+        .collect::<Vec<_>>()
+    };
+    let right = |left| (left, None, String::new(), false);
+    assert_eq!(bars(5_200), [right(8), right(9), right(10)]);
+    assert_eq!(bars(25_500), [(0, Some(Beyond::Past), "1970".to_owned(), false)]);
+    assert_eq!(
+        bars(55_000)[..2],
+        [(10, Some(Beyond::Future), "+50 min".to_owned(), false), right(0)]
+    );
+    let replaced = |left, label: &str| (left, None, label.to_owned(), true);
+    assert_eq!(bars(67_200), [replaced(9, ""), replaced(10, "1970")]);
+}

@@ -1,0 +1,20 @@
+//! The views of a run. Each has a folder with its name on the screen.
+
+pub mod brokers;
+pub mod clients;
+pub(crate) mod controllers;
+pub mod disks;
+pub mod flow;
+pub mod groups;
+pub(crate) mod join;
+pub mod keys;
+pub mod log;
+pub(crate) mod other_brokers;
+pub(crate) mod outbox;
+pub mod queue;
+pub(crate) mod regions;
+pub mod retries;
+pub(crate) mod schemas;
+pub(crate) mod security;
+pub mod system;
+pub(crate) mod windows;

@@ -1,0 +1,194 @@
+//! The bin of a queue, with the last jobs that it has deleted, and a job that was done twice.
+
+use super::consumers::{Deliveries, OtherSide};
+use super::icons;
+use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::tick_sign;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around, words_at};
+use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape, Tile};
+use partitura_run::account::other_brokers::ProcessedMessage;
+use partitura_run::format::counted;
+
+/// The jobs that are seen in the bin.
+const SCRAPS: u64 = 6;
+
+/// The bin of a row.
+pub(super) struct Bin {
+    rect: Rect,
+}
+
+impl Bin {
+    pub(super) fn new(row: &Row) -> Self {
+        let height = (2.9 * row.unit).min(0.62 * row.body.h);
+        let width = 0.72 * height;
+        let centre = Point::new(row.body.right() - width / 2.0 - 2.0, row.body.centre().y + 0.3 * height);
+        Self {
+            rect: around(centre, width, height),
+        }
+    }
+
+    /// Where the consumers end. A job that was done twice has room between them and the bin.
+    pub(super) fn workers_right(&self, row: &Row) -> f64 {
+        self.rect.x - 1.6 * row.unit
+    }
+
+    /// Where jobs fall in.
+    fn mouth(&self) -> Point {
+        Point::new(self.rect.x + 0.15 * self.rect.w, self.rect.y + 0.15 * self.rect.h)
+    }
+
+    pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, deliveries: &Deliveries) {
+        let (figures, processed) = (side.model.figures(), &side.history.processed);
+        let mut shapes = Vec::new();
+        for worker in deliveries.workers {
+            let from = Point::new(worker.rect.right(), worker.rect.centre().y);
+            let to = Point::new(self.rect.x - 2.0, self.mouth().y);
+            shapes.push(Ink::Edge.stroke(1.5).faded(0.5).path(Course::Level(from, to).path()));
+        }
+        shapes.extend(icons::bin(self.rect));
+        let twice = done_twice(side);
+        shapes.extend(
+            twice
+                .into_iter()
+                .flat_map(|pair| self.draw_twice(sheet, row, side, deliveries, pair)),
+        );
+        let (total, mut has_named) = (figures.processed() + figures.repeated(), false);
+        for (age, message) in (0..).zip(processed) {
+            let rect = if twice.is_some_and(|[last, _]| last.id == message.id) {
+                continue;
+            } else if is_named(sheet, message.id) && !std::mem::replace(&mut has_named, true) {
+                let rect = row.slot(Point::new(self.rect.centre().x, self.rect.y - 0.62 * row.unit));
+                shapes.extend(tick_beside(rect));
+                rect
+            } else if age < SCRAPS {
+                self.scrap(total.saturating_sub(age + 1) % SCRAPS)
+            } else {
+                continue;
+            };
+            let tile = self.tile(sheet, row, deliveries, message, rect);
+            row.put(sheet, if tile.is_named() { tile } else { tile.quiet_if(true) });
+        }
+        row.layer(sheet, "bin", shapes);
+        let (name, count) = (side.product.name(), figures.processed());
+        let words = format!("{} has deleted {}.", side.product.title(), counted(count, "job"));
+        sheet.say(words.clone());
+        sheet
+            .thing(format!("bin-{name}"), self.rect, words, FlowTarget::Nothing)
+            .value = Some(count);
+    }
+
+    /// The place of a job in the can, from the bottom.
+    fn scrap(&self, place: u64) -> Rect {
+        let Rect { x, y, w, h } = self.rect;
+        let (column, level) = ((place % 3) as f64, (place / 3) as f64);
+        around(
+            Point::new(x + (0.29 + 0.21 * column) * w, y + (0.86 - 0.2 * level) * h),
+            0.17 * w,
+            0.16 * h,
+        )
+    }
+
+    fn tile(
+        &self,
+        sheet: &Sheet,
+        row: &mut Row,
+        deliveries: &Deliveries,
+        message: &ProcessedMessage,
+        rect: Rect,
+    ) -> Tile {
+        let job = Job::from(message.id);
+        let mut onward = Vec::new();
+        if let Some(worker) = deliveries.workers.get(message.place) {
+            onward = deliveries.onward(message.place);
+            onward.push(Point::new(worker.rect.right(), worker.rect.centre().y));
+            onward.extend((rect.centre().x > self.rect.x).then(|| self.mouth()));
+        }
+        row.tile(
+            sheet,
+            job,
+            TileRole::Original,
+            rect,
+            Way {
+                entry: &(deliveries.entry)(job),
+                onward: &onward,
+            },
+        )
+    }
+
+    /// The same job behind both of its consumers, in one frame.
+    fn draw_twice(
+        &self,
+        sheet: &mut Sheet,
+        row: &mut Row,
+        side: &OtherSide,
+        deliveries: &Deliveries,
+        pair: [ProcessedMessage; 2],
+    ) -> Vec<Shape> {
+        let (x, middle, unit) = (self.rect.x - 0.8 * row.unit, row.body.centre().y, row.unit);
+        let beside = |message: &ProcessedMessage| deliveries.workers.get(message.place).map(|worker| worker.door().y);
+        let heights = match pair.each_ref().map(beside) {
+            [Some(last), Some(first)] if pair[0].place != pair[1].place => [last, first],
+            _ => [middle + 0.6 * unit, middle - 0.6 * unit],
+        };
+        let rects = heights.map(|y| row.slot(Point::new(x, y)));
+        for ((message, rect), look) in pair.iter().zip(rects).zip([RecordLook::Again, RecordLook::Plain]) {
+            let tile = self.tile(sheet, row, deliveries, message, rect);
+            row.put(
+                sheet,
+                if tile.is_named() {
+                    tile.looking(look)
+                } else {
+                    tile.quiet_if(false)
+                },
+            );
+        }
+        let frame = rects[0].union(&rects[1]).inset(-0.24 * unit);
+        let mut shapes = pile_ground(frame, Ink::Bad).to_vec();
+        let (centre, gap) = (frame.centre(), (heights[0] - heights[1]).abs() - unit);
+        if gap > 0.7 * unit {
+            let mut equals = PathData::default();
+            for y in [centre.y - 0.11 * unit, centre.y + 0.11 * unit] {
+                equals.add_lines(&[(x - 0.24 * unit, y), (x + 0.24 * unit, y)]);
+            }
+            shapes.push(Ink::Bad.stroke(0.1 * unit).path(equals));
+        }
+        if frame.bottom() + 1.3 * sheet.font < row.panel.bottom() {
+            let label = words_at(x, frame.bottom() + 0.7 * sheet.font, sheet.font, "twice");
+            shapes.push(Ink::Bad.text(label.strong().middle()));
+        }
+        let count = side.model.figures().repeated();
+        let words = format!(
+            "The consumers of {} have done {} again.",
+            side.product.title(),
+            counted(count, "job")
+        );
+        sheet.say(words.clone());
+        sheet
+            .thing(
+                format!("twice-{}", side.product.name()),
+                frame,
+                words,
+                FlowTarget::Nothing,
+            )
+            .value = Some(count);
+        shapes
+    }
+}
+
+/// The last job that was done again, and its earlier processing.
+fn done_twice(side: &OtherSide) -> Option<[ProcessedMessage; 2]> {
+    let processed = &side.history.processed;
+    processed.iter().enumerate().find_map(|(age, last)| {
+        let first = processed.iter().skip(age + 1).find(|earlier| earlier.id == last.id)?;
+        Some([*last, *first])
+    })
+}
+
+/// A tick at the left of a job that is done.
+fn tick_beside(rect: Rect) -> [Shape; 2] {
+    let radius = (0.28 * rect.h).max(6.0);
+    tick_sign(Point::new(rect.x - radius - 4.0, rect.centre().y), radius)
+}

@@ -1,0 +1,241 @@
+//! What RabbitMQ, SQS and Pulsar have in common: their consumers, each with the jobs that it has got in advance.
+
+use super::MOST_LANES;
+use super::row::{Job, LEAST_PILE, Row, TileRole, Way, is_named, pile_ground};
+use super::worker::{Worker, WorkerState, share_passed};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::menu::parts::SystemPart;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::PathData;
+use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape};
+use partitura_engine::apps::systems::{MessageInWork, OtherBroker, OtherConsumer};
+use partitura_engine::base::System;
+use partitura_run::Run;
+use partitura_run::account::other_brokers::OtherBrokerHistory;
+use partitura_run::format::{counted, grouped};
+
+/// The most tiles in front of a consumer.
+const MOST_PREFETCHED: usize = 24;
+
+/// One of the other brokers, with its past.
+pub(super) struct OtherSide<'r> {
+    pub(super) product: System,
+    pub(super) model: &'r OtherBroker,
+    pub(super) history: &'r OtherBrokerHistory,
+}
+
+impl<'r> OtherSide<'r> {
+    /// `None` if the run does not have that broker.
+    pub(super) fn from_run(run: &'r Run, product: System) -> Option<Self> {
+        let (model, history) = (
+            run.world().other_broker(product)?,
+            run.account().other_brokers.of(product)?,
+        );
+        Some(Self {
+            product,
+            model,
+            history,
+        })
+    }
+
+    /// The frame of its row. `verb` says what it does with a job that is done.
+    pub(super) fn draw_panel(&self, sheet: &mut Sheet, row: &Row, verb: &str) {
+        let note = format!("{verb} · {} to do", grouped(self.model.waiting()));
+        row.draw_panel(sheet, self.product.title(), &note);
+    }
+
+    /// Makes the broker a part that a step can mark. `about` is a sentence.
+    pub(super) fn add_part(&self, sheet: &mut Sheet, rect: Rect, about: &str) {
+        let words = format!("{about} It has {} to do.", counted(self.model.waiting(), "job"));
+        let click = match self.product {
+            System::Pulsar => FlowTarget::Part(SystemPart::System(self.product), None),
+            _ => FlowTarget::Nothing,
+        };
+        sheet.part(self.product.name(), rect, words, click);
+    }
+
+    /// The jobs that the consumer in that place has got, and has not begun.
+    pub(super) fn prefetched(&self, place: usize) -> u64 {
+        let work = self.model.consumers().get(place).and_then(OtherConsumer::work);
+        self.model.held_by(place) - u64::from(work.is_some())
+    }
+
+    /// Its first consumers, in a column that ends at `right`.
+    pub(super) fn workers(&self, sheet: &Sheet, row: &Row, right: f64) -> Vec<Worker> {
+        let (consumers, usual_us) = (self.model.consumers(), sheet.world.group().application.processing_us);
+        let count = consumers.len().min(MOST_LANES);
+        let worker = |(place, consumer): (usize, &OtherConsumer)| Worker {
+            rect: Worker::card(row, place, count, right),
+            state: match consumer.is_up() {
+                false if was_closed(sheet, place) => WorkerState::Closed,
+                false => WorkerState::Down,
+                true if consumer.is_stuck() => WorkerState::Stuck,
+                true if consumer.processing_us() > usual_us => WorkerState::Slow,
+                true => WorkerState::Usual,
+            },
+            progress: consumer
+                .work()
+                .map(|work| share_passed(work.since_us, work.until_us, sheet.now)),
+        };
+        consumers.iter().take(count).enumerate().map(worker).collect()
+    }
+}
+
+/// A model does not tell a crash from an end in good order. The consumer of Kafka in the same place does.
+fn was_closed(sheet: &Sheet, place: usize) -> bool {
+    let view = &sheet.shown.view;
+    let twin = view
+        .consumers
+        .iter()
+        .filter(|one| *one.group == *view.group.id)
+        .nth(place);
+    twin.is_none_or(|twin| super::kafka::state_of(sheet, twin) != WorkerState::Down)
+}
+
+/// How the jobs of a broker reach its consumers.
+pub(super) struct Deliveries<'d> {
+    pub(super) workers: &'d [Worker],
+    /// The width of the room for prefetched jobs.
+    pub(super) tray_width: f64,
+    pub(super) role: TileRole,
+    /// The way of a job from the producer into the broker.
+    pub(super) entry: &'d dyn Fn(Job) -> Vec<Point>,
+    /// Where the jobs for the consumer in that place leave the broker.
+    pub(super) exit: &'d dyn Fn(usize) -> Point,
+    /// How often a job is delivered at most.
+    pub(super) limit: Option<u32>,
+}
+
+impl Deliveries<'_> {
+    fn link(&self, place: usize) -> [Course; 2] {
+        let door = self.workers[place].door();
+        let tray = Point::new(door.x - self.tray_width, door.y);
+        [Course::Level((self.exit)(place), tray), Course::Arc(tray, door, 0.0)]
+    }
+
+    /// The way of a job from the broker to the consumer in that place.
+    pub(super) fn onward(&self, place: usize) -> Vec<Point> {
+        self.link(place)[0].points().collect()
+    }
+
+    pub(super) fn draw(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
+        let consumers = side.model.consumers().iter().take(self.workers.len());
+        let mut tasks: Vec<(usize, MessageInWork)> = consumers
+            .enumerate()
+            .filter_map(|(place, one)| Some((place, one.work()?)))
+            .collect();
+        // If two consumers have the same job, the first one keeps its tile.
+        tasks.sort_by_key(|(_, work)| work.since_us);
+        for (place, work) in tasks {
+            self.draw_task(sheet, row, place, &work);
+        }
+        for (place, worker) in self.workers.iter().enumerate() {
+            let is_live = worker.progress.is_some() && worker.state != WorkerState::Stuck;
+            let mut shapes = sheet.edge(&self.link(place), if is_live { 4.0 } else { 0.0 });
+            shapes.extend(self.draw_tray(sheet, row, side, place));
+            shapes.extend(worker.shapes(row));
+            row.layer(sheet, &format!("consumer-{place}"), shapes);
+            describe(sheet, side, place, worker);
+        }
+    }
+
+    fn draw_task(&self, sheet: &mut Sheet, row: &mut Row, place: usize, work: &MessageInWork) {
+        let (job, delivery) = (Job::from(&work.delivery.body), work.delivery);
+        let mut onward = self.onward(place);
+        if self.limit.is_some() && delivery.count > 0 {
+            // Each delivery makes the route longer, so the job goes back to the queue and comes again.
+            let door = self.workers[place].door();
+            onward.extend(std::iter::repeat_n(door, 2 * delivery.count.min(64) as usize));
+            onward.extend([(self.exit)(place), door]);
+        }
+        let way = Way {
+            entry: &(self.entry)(job),
+            onward: &onward,
+        };
+        let tile = row.tile(sheet, job, self.role, self.workers[place].desk(row), way);
+        let tile = match self.limit.filter(|_| delivery.count > 0) {
+            Some(limit) => tile.timed(1.0 - f64::from(delivery.count) / f64::from(limit)),
+            None => tile,
+        };
+        row.put(
+            sheet,
+            if delivery.is_redelivered {
+                tile.looking(RecordLook::Again)
+            } else {
+                tile
+            },
+        );
+    }
+
+    /// Adds the tiles of the prefetched jobs, and returns the tray that they stand in.
+    fn draw_tray(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide, place: usize) -> Vec<Shape> {
+        let (count, door, unit) = (side.prefetched(place), self.workers[place].door(), row.unit);
+        if count == 0 {
+            return Vec::new();
+        }
+        let jobs: Vec<Job> = side
+            .model
+            .prefetched(place)
+            .take(MOST_PREFETCHED)
+            .map(Job::from)
+            .collect();
+        let pitch = row.pitch().min((self.tray_width - 0.4 * unit) / jobs.len() as f64);
+        let (right, onward) = (door.x - 0.25 * unit, self.onward(place));
+        for (ahead, job) in jobs.iter().enumerate() {
+            let slot = row.slot(Point::new(right - (ahead as f64 + 0.5) * pitch, door.y));
+            let rect = if is_named(sheet, job.id) {
+                slot
+            } else {
+                narrowed(slot, pitch)
+            };
+            let tile = row.tile(
+                sheet,
+                *job,
+                self.role,
+                rect,
+                Way {
+                    entry: &(self.entry)(*job),
+                    onward: &onward,
+                },
+            );
+            row.put(sheet, tile);
+        }
+        let width = pitch * jobs.len() as f64 + 0.2 * unit;
+        let tray = Rect::new(right + 0.1 * unit - width, door.y - 0.64 * unit, width, 1.28 * unit);
+        let rim = [
+            (tray.x, door.y),
+            (tray.x, tray.bottom()),
+            (tray.right(), tray.bottom()),
+            (tray.right(), door.y),
+        ];
+        match count >= LEAST_PILE {
+            true => pile_ground(tray, Ink::Warn).to_vec(),
+            false => vec![Ink::Soft.stroke(1.5).path(PathData::lines(&rim))],
+        }
+    }
+}
+
+/// The place of a tile in a line whose tiles are that close.
+pub(super) fn narrowed(slot: Rect, pitch: f64) -> Rect {
+    let width = slot.w.min(0.86 * pitch);
+    Rect {
+        x: slot.centre().x - width / 2.0,
+        w: width,
+        ..slot
+    }
+}
+
+fn describe(sheet: &mut Sheet, side: &OtherSide, place: usize, worker: &Worker) {
+    let (name, prefetched) = (side.product.name(), side.prefetched(place));
+    let mut words = format!("Consumer {} of {} {}.", place + 1, side.product.title(), worker.words());
+    if prefetched > 0 {
+        words += &format!(" It has got {} in advance.", counted(prefetched, "job"));
+    }
+    if worker.state != WorkerState::Usual {
+        sheet.say(words.clone());
+    }
+    sheet.target(format!("part consumers of {name}"), worker.rect);
+    let id = format!("{name}-consumer-{}", place + 1);
+    sheet.thing(id, worker.rect, words, FlowTarget::Nothing).value = Some(prefetched);
+}

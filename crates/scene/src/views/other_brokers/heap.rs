@@ -1,0 +1,122 @@
+//! Jobs that lie side by side without an order. The more there are, the smaller they get.
+
+use super::consumers::OtherSide;
+use super::row::{Job, Row, TileRole, Way, pile_ground};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::cross_sign;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around, words_at};
+use crate::views::flow::{FlowTarget, Ink, RecordLook};
+use partitura_engine::base::Micros;
+use partitura_run::format::counted;
+
+/// The most tiles in a heap.
+pub(super) const MOST: usize = 40;
+/// A job that a broker has not taken stays in the picture for this long.
+const DROPPED_US: Micros = 30_000_000;
+
+/// The places of `count` tiles, in columns from the right of the room. Each column is centred.
+pub(super) fn places(room: Rect, count: usize, unit: f64) -> impl Iterator<Item = Rect> {
+    const ASPECT: f64 = 0.8;
+    let height_with = move |rows: usize| {
+        let columns = count.div_ceil(rows).max(1) as f64;
+        (room.h / rows as f64).min(room.w / columns / ASPECT).min(1.12 * unit)
+    };
+    let rows = (1..=count.max(1))
+        .rev()
+        .max_by(|a, b| height_with(*a).total_cmp(&height_with(*b)));
+    let rows = rows.unwrap_or(1);
+    let height = height_with(rows).max(1.0);
+    (0..count).map(move |place| {
+        let x = room.right() - ((place / rows) as f64 + 0.5) * ASPECT * height;
+        let y = room.centre().y + ((place % rows) as f64 - (rows - 1) as f64 / 2.0) * height;
+        around(Point::new(x, y), 0.87 * ASPECT * height, 0.89 * height)
+    })
+}
+
+/// Draws up to [`MOST`] jobs. Returns the room that they take; `None` if there is no job.
+pub(super) fn draw(
+    sheet: &mut Sheet,
+    row: &mut Row,
+    room: Rect,
+    jobs: impl Iterator<Item = Job>,
+    look: RecordLook,
+    entry: &[Point],
+) -> Option<Rect> {
+    let jobs: Vec<Job> = jobs.take(MOST).collect();
+    let rects: Vec<Rect> = places(room, jobs.len(), row.unit).collect();
+    for (job, rect) in jobs.into_iter().zip(&rects) {
+        let tile = row.tile(sheet, job, TileRole::Original, *rect, Way { entry, onward: &[] });
+        row.put(sheet, tile.looking(look));
+    }
+    rects.into_iter().reduce(|all, rect| all.union(&rect))
+}
+
+/// The jobs that the broker has not taken lately, the newest first.
+pub(super) fn dropped_lately(side: &OtherSide, now: Micros) -> impl Iterator<Item = Job> {
+    let dropped = side.history.dropped.iter();
+    dropped
+        .take_while(move |(_, at_us)| now.saturating_sub(*at_us) < DROPPED_US)
+        .map(|(id, _)| Job::from(*id))
+}
+
+/// Those jobs, crossed out.
+pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, room: Rect) {
+    let jobs = dropped_lately(side, sheet.now);
+    let Some(rect) = draw(sheet, row, room.inset(4.0), jobs, RecordLook::Skipped, &[]) else {
+        return;
+    };
+    let (rect, count) = (rect.inset(-3.0), side.model.figures().dropped);
+    let mut shapes = pile_ground(rect, Ink::Bad).to_vec();
+    let radius = (0.32 * row.unit).max(7.0);
+    shapes.extend(cross_sign(
+        Point::new(rect.x - 0.6 * radius, rect.centre().y),
+        radius,
+        Ink::Bad,
+    ));
+    row.layer(sheet, "dropped", shapes);
+    let words = format!("{} did not reach {}.", counted(count, "job"), side.product.title());
+    sheet.say(words.clone());
+    sheet
+        .thing(
+            format!("dropped-{}", side.product.name()),
+            rect,
+            words,
+            FlowTarget::Nothing,
+        )
+        .value = Some(count);
+}
+
+/// The box of the dead letters, with an arrow that comes down from `from_y`.
+pub(super) fn draw_dead_letters(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, rect: Rect, from_y: f64) {
+    let (from, to) = (Point::new(rect.centre().x, from_y), Point::new(rect.centre().x, rect.y));
+    let mut arrow = PathData::lines(&[(from.x, from.y), (to.x, to.y)]);
+    arrow.add_arrow(from, to, 5.0);
+    let mut shapes = vec![
+        Ink::Soft.stroke(1.5).path(arrow),
+        Ink::Cell.fill().edged(Ink::Soft, 1.5).rect(rect, 6.0),
+    ];
+    let name = words_at(rect.x - 6.0, rect.centre().y, sheet.font, "dead letters").end();
+    shapes.extend((name.width() + 2.4 * row.unit < rect.x - row.body.x).then(|| Ink::Soft.text(name)));
+    row.layer(sheet, "dead", shapes);
+    let room = Rect::new(rect.x + 4.0, rect.y + 1.0, rect.w - 0.3 * row.unit - 4.0, rect.h - 2.0);
+    draw(
+        sheet,
+        row,
+        room,
+        side.history.dead.iter().copied().map(Job::from),
+        RecordLook::Dead,
+        &[],
+    );
+    let count = side.model.figures().dead;
+    let words = format!("{} has {}.", side.product.title(), counted(count, "dead letter"));
+    sheet.say(words.clone());
+    sheet
+        .thing(
+            format!("dead-{}", side.product.name()),
+            rect,
+            words,
+            FlowTarget::Nothing,
+        )
+        .value = Some(count);
+}

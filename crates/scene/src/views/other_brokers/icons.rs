@@ -1,0 +1,184 @@
+//! The forms by which the parts of this picture are recognised. Each fills its rectangle.
+
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::PathData;
+use crate::views::flow::{Ink, Shape};
+use std::f64::consts::TAU;
+
+/// The point at these shares of the width and the height.
+fn at(rect: Rect, x: f64, y: f64) -> (f64, f64) {
+    (rect.x + x * rect.w, rect.y + y * rect.h)
+}
+
+fn point(rect: Rect, x: f64, y: f64) -> Point {
+    let (x, y) = at(rect, x, y);
+    Point::new(x, y)
+}
+
+fn lines(rect: Rect, all: &[&[(f64, f64)]]) -> PathData {
+    let mut path = PathData::default();
+    for line in all {
+        path.add_lines(&line.iter().map(|(x, y)| at(rect, *x, *y)).collect::<Vec<_>>());
+    }
+    path
+}
+
+fn pen(rect: Rect) -> f64 {
+    (0.06 * rect.w.min(rect.h)).clamp(1.2, 2.6)
+}
+
+/// The producer.
+pub(super) fn paper_plane(rect: Rect) -> Shape {
+    let outline = [
+        (1.0, 0.5),
+        (0.0, 0.05),
+        (0.22, 0.5),
+        (0.0, 0.95),
+        (1.0, 0.5),
+        (0.22, 0.5),
+    ];
+    Ink::Soft.stroke(pen(rect)).path(lines(rect, &[&outline]))
+}
+
+/// A consumer. One whose work does not count is only an outline.
+pub(super) fn person(rect: Rect, ink: Ink, is_shadow: bool) -> [Shape; 2] {
+    let paint = if is_shadow {
+        Ink::Paper.fill().edged(ink, 1.5).dashed()
+    } else {
+        ink.fill()
+    };
+    let ((left, bottom), (right, _)) = (at(rect, 0.1, 0.97), at(rect, 0.9, 0.97));
+    let mut shoulders = PathData::default();
+    shoulders.add('M', &[left, bottom]);
+    shoulders
+        .add('A', &[0.4 * rect.w, 0.44 * rect.h, 0.0, 0.0, 1.0, right, bottom])
+        .add('z', &[]);
+    [
+        paint.circle(point(rect, 0.5, 0.26), 0.22 * rect.w),
+        paint.path(shoulders),
+    ]
+}
+
+/// A slow consumer.
+pub(super) fn snail(rect: Rect) -> [Shape; 4] {
+    const POINTS: u8 = 24;
+    let (centre, radius) = (point(rect, 0.38, 0.5), 0.34 * rect.w);
+    let turn = |step: u8| {
+        let share = f64::from(step) / f64::from(POINTS);
+        let (angle, reach) = (1.6 * TAU * share, 0.78 * radius * share);
+        (centre.x + reach * angle.cos(), centre.y + reach * angle.sin())
+    };
+    let spiral: Vec<(f64, f64)> = (0..=POINTS).map(turn).collect();
+    let foot = [point(rect, 0.0, 0.9), point(rect, 0.88, 0.9), point(rect, 0.88, 0.5)];
+    let feelers = lines(rect, &[&[(0.78, 0.18), (0.88, 0.5), (1.04, 0.2)]]);
+    [
+        Ink::Warn
+            .stroke(0.16 * rect.w)
+            .path(PathData::rounded(&foot, 0.2 * rect.w)),
+        Ink::Warn.stroke(pen(rect)).path(feelers),
+        Ink::Warn.fill().edged(Ink::Panel, 1.0).circle(centre, radius),
+        Ink::Panel.stroke(pen(rect)).path(PathData::lines(&spiral)),
+    ]
+}
+
+/// A consumer that is frozen, or hangs.
+pub(super) fn pause(rect: Rect) -> Shape {
+    let bars = lines(rect, &[&[(0.3, 0.2), (0.3, 0.8)], &[(0.7, 0.2), (0.7, 0.8)]]);
+    Ink::Warn.stroke(0.2 * rect.w).path(bars)
+}
+
+/// A bin with an open lid. Its can begins at a quarter of the height.
+pub(super) fn bin(rect: Rect) -> [Shape; 3] {
+    let can = [(0.04, 0.25), (0.14, 1.0), (0.86, 1.0), (0.96, 0.25), (0.04, 0.25)];
+    let lid: [&[(f64, f64)]; 2] = [
+        &[(0.02, 0.04), (1.0, 0.2)],
+        &[(0.38, 0.1), (0.4, 0.02), (0.68, 0.065), (0.66, 0.145)],
+    ];
+    let ribs: [&[(f64, f64)]; 3] = [
+        &[(0.28, 0.36), (0.32, 0.9)],
+        &[(0.5, 0.36), (0.5, 0.9)],
+        &[(0.72, 0.36), (0.68, 0.9)],
+    ];
+    [
+        Ink::Cell.fill().edged(Ink::Soft, pen(rect)).path(lines(rect, &[&can])),
+        Ink::Soft.stroke(1.3 * pen(rect)).path(lines(rect, &lid)),
+        Ink::Soft.stroke(pen(rect)).path(lines(rect, &ribs)),
+    ]
+}
+
+/// An exchange of RabbitMQ: a diamond in which one way forks into three.
+pub(super) fn exchange(rect: Rect) -> [Shape; 2] {
+    let diamond = [(0.0, 0.5), (0.5, 0.0), (1.0, 0.5), (0.5, 1.0), (0.0, 0.5)];
+    let fork = point(rect, 0.42, 0.5);
+    let mut ways = lines(rect, &[&[(0.2, 0.5), (0.42, 0.5)]]);
+    for tip in [point(rect, 0.6, 0.28), point(rect, 0.8, 0.5), point(rect, 0.6, 0.72)] {
+        ways.add_lines(&[(fork.x, fork.y), (tip.x, tip.y)]);
+        ways.add_arrow(fork, tip, 0.07 * rect.w);
+    }
+    [
+        Ink::Panel
+            .fill()
+            .edged(Ink::Soft, pen(rect))
+            .path(lines(rect, &[&diamond])),
+        Ink::Soft.stroke(0.8 * pen(rect)).path(ways),
+    ]
+}
+
+/// A queue: a pipe that is open at both ends. Its arrows point to its head.
+pub(super) fn pipe(rect: Rect, head_is_right: bool) -> [Shape; 3] {
+    let (mut arrows, count) = (PathData::default(), (rect.w / rect.h) as usize);
+    for place in 0..count {
+        let away = (place as f64 + 0.4) * rect.h;
+        let (x, back) = if head_is_right {
+            (rect.right() - away, -1.0)
+        } else {
+            (rect.x + away, 1.0)
+        };
+        let tip = Point::new(x, rect.centre().y);
+        arrows.add_arrow(Point::new(x + back, tip.y), tip, 0.16 * rect.h);
+    }
+    let walls = lines(rect, &[&[(0.0, 0.0), (1.0, 0.0)], &[(0.0, 1.0), (1.0, 1.0)]]);
+    [
+        Ink::Cell.fill().rect(rect, 0.0),
+        Ink::Edge.stroke(1.5).faded(0.5).path(arrows),
+        Ink::Soft.stroke(1.2 * pen(rect)).path(walls),
+    ]
+}
+
+/// A service in the cloud.
+pub(super) fn cloud(rect: Rect) -> Shape {
+    let inner = rect.inset(0.11 * rect.h);
+    let bumps = ((inner.w / (0.5 * rect.h)).round() as usize).clamp(3, 12);
+    // The middle is highest, and the two ends are round.
+    let rim = |step: usize, side: f64| {
+        let along = 2.0 * step as f64 / bumps as f64 - 1.0;
+        let (x, y) = (
+            along * (inner.w / 2.0 - 0.2 * rect.h),
+            (1.0 - 0.3 * along * along) * inner.h / 2.0,
+        );
+        Point::new(inner.centre().x + x, inner.centre().y + side * y)
+    };
+    let top = (0..=bumps).map(|step| rim(step, -1.0));
+    let corners: Vec<Point> = top.chain((0..=bumps).rev().map(|step| rim(step, 1.0))).collect();
+    let mut path = PathData::default();
+    path.add('M', &[corners[0].x, corners[0].y]);
+    for (from, to) in corners.iter().zip(corners.iter().cycle().skip(1)) {
+        let is_end = (from.x - to.x).abs() < 1.0;
+        let radius = from.distance(*to) * if is_end { 0.5 } else { 0.64 };
+        path.add('A', &[radius, radius, 0.0, 0.0, 1.0, to.x, to.y]);
+    }
+    Ink::Cell.fill().edged(Ink::Soft, 1.5).path(path)
+}
+
+/// A machine that serves, and stores nothing.
+pub(super) fn server(rect: Rect, ink: Ink) -> [Shape; 2] {
+    let mut boxes = PathData::default();
+    for top in [0.0, 0.55] {
+        boxes.add_box(Rect::new(rect.x, rect.y + top * rect.h, rect.w, 0.45 * rect.h), 2.5);
+    }
+    let lights = lines(rect, &[&[(0.18, 0.22), (0.24, 0.22)], &[(0.18, 0.78), (0.24, 0.78)]]);
+    [
+        ink.stroke(pen(rect)).path(boxes),
+        ink.stroke(1.6 * pen(rect)).path(lights),
+    ]
+}

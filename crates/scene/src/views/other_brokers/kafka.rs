@@ -1,0 +1,331 @@
+//! Kafka's row: a log for each partition, the marker of its reader, and the consumers.
+
+use super::log_strip::{LogStrip, StoredState};
+use super::row::{Job, LEAST_PILE, Row, TileRole, Way, pile_ground};
+use super::worker::{Worker, WorkerState, share_passed};
+use super::{MOST_LANES, producer};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols;
+use crate::process::ProcessStatus;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape};
+use crate::worst_first::rank;
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::log::Log;
+use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
+use partitura_run::account::tally::BlockingRecord;
+use partitura_run::account::traffic::Handler;
+use partitura_run::format::{counted, grouped};
+use partitura_run::trouble::TroubleArea;
+
+/// A partition at its place.
+struct Lane<'r> {
+    index: u16,
+    rect: Rect,
+    log: &'r Log,
+    strip: LogStrip,
+    /// The first record that the group has not processed.
+    position: u64,
+    /// That record, if it has failed.
+    blocking: Option<&'r BlockingRecord>,
+    /// The way from the producer to its left end.
+    entry: Course,
+}
+
+pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
+    let view = sheet.shown.own_view(sheet.run);
+    let partitions = shown_partitions(sheet, &view);
+    let waiting: u64 = view.partitions.iter().map(|partition| partition.unprocessed).sum();
+    let note = match view.partitions.len() {
+        all if all > partitions.len() => {
+            format!("{} of {all} partitions · {} to do", partitions.len(), grouped(waiting))
+        }
+        _ => format!("keeps all jobs · {} to do", grouped(waiting)),
+    };
+    row.draw_panel(sheet, "Kafka", &note);
+    let right = row.body.right() - Worker::width(row) - 1.2 * row.unit;
+    let topic = Rect {
+        w: right - row.body.x,
+        ..row.body
+    };
+    let words = format!(
+        "Kafka keeps each job in its log. Its group has {} to do.",
+        counted(waiting, "job")
+    );
+    let name = sheet.world.topic().name.clone();
+    sheet.part(&name, topic, words, FlowTarget::Nothing);
+
+    let places = partitions.iter().enumerate();
+    let lanes: Vec<Lane> = places
+        .filter_map(|(place, partition)| Lane::new(sheet, row, partition, row.lane(place, partitions.len()), right))
+        .collect();
+    lanes.iter().for_each(|lane| lane.draw(sheet, row));
+
+    let mut consumers: Vec<&ConsumerView> = view
+        .consumers
+        .iter()
+        .filter(|one| *one.group == *view.group.id)
+        .collect();
+    // If not all fit, those come first that read a lane.
+    if consumers.len() > MOST_LANES {
+        consumers.sort_by_key(|consumer| {
+            lanes
+                .iter()
+                .position(|lane| lane.is_read_by(consumer))
+                .unwrap_or(usize::MAX)
+        });
+        consumers.truncate(MOST_LANES);
+    }
+    for (place, consumer) in consumers.iter().enumerate() {
+        let card = Worker::card(row, place, consumers.len(), row.body.right());
+        draw_consumer(sheet, row, consumer, card, &lanes);
+    }
+}
+
+/// All partitions, or else the worst ones.
+fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v PartitionView> {
+    let troubles = sheet.shown.marked_troubles();
+    let mut partitions: Vec<&PartitionView> = view.partitions.iter().collect();
+    partitions.sort_by_cached_key(|partition| rank(partition, &troubles));
+    partitions.truncate(MOST_LANES);
+    partitions.sort_by_key(|partition| partition.index);
+    partitions
+}
+
+/// The longest copy of a partition, so that the records are also drawn while it has no leader.
+pub(super) fn longest_log<'r>(sheet: &Sheet<'r>, partition: &PartitionView) -> Option<&'r Log> {
+    let (world, id) = (sheet.run.world(), sheet.world.topic_id()?.partition_at(partition.index));
+    let logs = partition
+        .replicas
+        .iter()
+        .filter_map(|broker| Some(world.replica_at(*broker, id)?.log()));
+    logs.max_by_key(|log| log.end())
+}
+
+/// `None` for a marker, and for a record that is deleted.
+pub(super) fn job_at(log: &Log, offset: u64) -> Option<Job> {
+    let entry = log.entries_from(offset).next()?;
+    let (place, record) = entry.record_at(offset)?;
+    Some(Job {
+        id: (record.subject, record.sequence),
+        sent_us: Some(entry.batch.sent_us(place)),
+    })
+}
+
+impl<'r> Lane<'r> {
+    /// `None` for a partition that is on no disk.
+    fn new(
+        sheet: &mut Sheet<'r>,
+        row: &Row,
+        partition: &PartitionView,
+        (height, y): (f64, f64),
+        right: f64,
+    ) -> Option<Self> {
+        let (index, unit, run) = (partition.index, row.unit, sheet.run);
+        let id = sheet.world.topic_id()?.partition_at(index);
+        let log = longest_log(sheet, partition)?;
+        let position = partition.position.or(partition.committed).unwrap_or(0);
+        let position = position.min(log.end()).max(log.start());
+        let height = (height - 3.0).min(1.6 * unit);
+        let rect = Rect::new(
+            row.body.x + 0.4 * unit,
+            y - height / 2.0,
+            right - row.body.x - 0.4 * unit,
+            height,
+        );
+        let indent = if sheet.is_narrow() {
+            0.3 * unit
+        } else {
+            2.7 * sheet.font
+        };
+        let room = Rect::new(rect.x + indent, y - 0.6 * unit, rect.w - indent - 0.3 * unit, unit);
+        let mut stands = run.account().retries.stands().iter();
+        Some(Self {
+            index,
+            rect,
+            log,
+            strip: LogStrip::new(sheet, row, index, room, log.start()..log.end(), position),
+            position,
+            blocking: stands.rfind(|one| (one.partition, one.offset) == (id, position)),
+            entry: Course::Level(row.source, Point::new(rect.x, y)),
+        })
+    }
+
+    fn waiting(&self) -> u64 {
+        self.log.end() - self.position
+    }
+
+    fn is_read_by(&self, consumer: &ConsumerView) -> bool {
+        consumer.owned.iter().any(|owned| owned.partition == self.index)
+    }
+
+    /// The foot of the reader's marker.
+    fn marker(&self) -> Point {
+        Point::new(self.strip.x(self.position), self.rect.bottom() - 0.08 * self.rect.h)
+    }
+
+    fn draw(&self, sheet: &mut Sheet, row: &mut Row) {
+        let (rect, index) = (self.rect, self.index);
+        let mut ground = producer::edge(sheet, &[self.entry], true, Some(index));
+        ground.extend(symbols::lane(rect, None));
+        if !sheet.is_narrow() {
+            let name = words_at(
+                rect.x + 1.35 * sheet.font,
+                rect.centre().y,
+                sheet.font,
+                format!("P{index}"),
+            );
+            ground.push(Ink::Soft.text(name.middle()));
+        }
+        row.layer(sheet, &format!("lane-{index}"), ground);
+
+        let mut shapes = Vec::new();
+        let troubles = sheet.shown.marked_troubles();
+        let trouble = troubles.of_partition_in(index, TroubleArea::Reading);
+        if self.waiting() >= LEAST_PILE || trouble.is_some() && self.waiting() > 0 {
+            let (left, right) = (self.marker().x, self.strip.x(self.log.end()) + 3.0);
+            let ink = trouble.map_or(Ink::Warn, |trouble| trouble.severity.into());
+            shapes.extend(pile_ground(Rect::new(left, rect.y, right - left, rect.h), ink));
+        }
+        let state = |offset: u64| match self.blocking {
+            Some(blocking) if blocking.offset == offset => StoredState::Failed(None),
+            _ if offset < self.position => StoredState::Done,
+            _ => StoredState::Waiting,
+        };
+        let entry: Vec<Point> = self.entry.points().collect();
+        shapes.extend(self.strip.draw(sheet, row, &entry, |offset| {
+            Some((job_at(self.log, offset)?, state(offset)))
+        }));
+        shapes.extend(self.marker_shapes(row));
+        shapes.extend(self.way_back(sheet, row));
+        row.layer(sheet, &format!("log-{index}"), shapes);
+
+        let kept = counted(self.log.end() - self.log.start(), "job");
+        let words = format!("P{index} keeps {kept}, of which {} not processed.", are(self.waiting()));
+        sheet.target(format!("partition {index}"), rect);
+        sheet
+            .thing(format!("lane-{index}"), rect, words, FlowTarget::Lane(index))
+            .value = Some(self.waiting());
+    }
+
+    /// A pin between the records that are processed and those that wait.
+    fn marker_shapes(&self, row: &Row) -> [Shape; 2] {
+        let (foot, top, size) = (self.marker(), self.rect.y, 0.2 * row.unit);
+        let head = [
+            (foot.x - size, top - 0.6 * size),
+            (foot.x + size, top - 0.6 * size),
+            (foot.x, top + size),
+        ];
+        [
+            Ink::Text
+                .stroke(2.5)
+                .path(PathData::lines(&[(foot.x, top), (foot.x, foot.y)])),
+            Ink::Text.fill().path(PathData::lines(&head)),
+        ]
+    }
+
+    /// An arrow from where the marker has been, if the group reads records again.
+    fn way_back(&self, sheet: &Sheet, row: &Row) -> Option<Shape> {
+        let reached = sheet.run.account().traffic.work.reached(self.index);
+        let at = |x: f64| Point::new(x, self.rect.y);
+        let (from, to) = (at(self.strip.x(reached)), at(self.marker().x + 0.35 * row.unit));
+        (from.x > to.x + row.unit).then(|| {
+            let mut path = PathData::lines(&[(from.x, self.marker().y), (from.x, from.y), (to.x, to.y)]);
+            path.add_arrow(from, to, 0.25 * row.unit);
+            Ink::Text.stroke(2.5).path(path)
+        })
+    }
+
+    /// The way from the marker to a consumer.
+    fn link(&self, worker: &Worker) -> [Course; 2] {
+        let (foot, end) = (self.marker(), Point::new(self.rect.right(), self.marker().y));
+        [Course::Arc(foot, end, 0.0), Course::Level(end, worker.door())]
+    }
+}
+
+fn are(count: u64) -> String {
+    format!("{} {}", grouped(count), if count == 1 { "is" } else { "are" })
+}
+
+fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect: Rect, lanes: &[Lane]) {
+    let (number, work) = (consumer.node.number(), &sheet.run.account().traffic.work);
+    let own: Vec<&Lane> = lanes.iter().filter(|lane| lane.is_read_by(consumer)).collect();
+    let open: Vec<&Lane> = own.iter().copied().filter(|lane| lane.waiting() > 0).collect();
+    let each_us = sheet.world.consumer_app(number).map_or(0, ConsumerApp::processing_us);
+    let handled_us = work
+        .last(Handler::Node(consumer.node))
+        .next()
+        .map(|record| record.at_us);
+    let tried_us = open
+        .iter()
+        .filter_map(|lane| lane.blocking)
+        .map(|blocking| blocking.tried_us);
+    let since_us = tried_us.chain(handled_us).fold(work.polled_us(consumer.node), u64::max);
+    let worker = Worker {
+        rect,
+        state: state_of(sheet, consumer),
+        progress: consumer
+            .busy
+            .then(|| share_passed(since_us, since_us + each_us, sheet.now)),
+    };
+    let mut links = PathData::default();
+    own.iter()
+        .flat_map(|lane| lane.link(&worker))
+        .for_each(|course| course.add_to(&mut links));
+    let mut shapes = vec![Ink::Text.stroke(1.5).faded(0.75).path(links)];
+    shapes.extend(worker.shapes(row));
+    row.layer(sheet, &format!("consumer-{number}"), shapes);
+
+    // The run does not say which record a consumer has in hand. With one partition to do, it is the first one there.
+    if let [lane] = open[..]
+        && (consumer.busy || lane.blocking.is_some())
+        && let Some(job) = job_at(lane.log, lane.position)
+    {
+        let entry: Vec<Point> = lane.entry.points().collect();
+        let stored = lane.strip.centre(lane.position);
+        let onward = [stored, Point::new(lane.rect.right(), stored.y), worker.door()];
+        let tile = row.tile(
+            sheet,
+            job,
+            TileRole::Copy,
+            worker.desk(row),
+            Way {
+                entry: &entry,
+                onward: &onward,
+            },
+        );
+        row.put(
+            sheet,
+            match lane.blocking {
+                Some(_) => tile.looking(RecordLook::Failed),
+                None if lane.position < work.reached(lane.index) => tile.looking(RecordLook::Again),
+                None => tile,
+            },
+        );
+    }
+    for name in [
+        format!("consumer {number}"),
+        "group".to_owned(),
+        format!("part {}", consumer.group),
+    ] {
+        sheet.target(name, rect);
+    }
+    let words = format!("Consumer {number} of Kafka {}.", worker.words());
+    if worker.state != WorkerState::Usual {
+        sheet.say(words.clone());
+    }
+    sheet.thing(format!("consumer-{number}"), rect, words, FlowTarget::Consumer(number));
+}
+
+pub(super) fn state_of(sheet: &Sheet, consumer: &ConsumerView) -> WorkerState {
+    let usual_us = sheet.world.group().application.processing_us;
+    match ProcessStatus::from_consumer(consumer) {
+        ProcessStatus::Crashed | ProcessStatus::DiskLost => WorkerState::Down,
+        ProcessStatus::Closed | ProcessStatus::Stopped => WorkerState::Closed,
+        ProcessStatus::Paused | ProcessStatus::Stalled => WorkerState::Stuck,
+        _ if consumer.slow_us.is_some_and(|slow_us| slow_us > usual_us) => WorkerState::Slow,
+        _ => WorkerState::Usual,
+    }
+}

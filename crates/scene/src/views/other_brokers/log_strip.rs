@@ -1,0 +1,157 @@
+//! A whole log in one line, the oldest record at the left: a partition of Kafka, or Pulsar's topic in BookKeeper.
+//!
+//! When the line is full, the records far behind the reader get thin, a page at a time. So the reader is seen to move,
+//! and no record leaves the picture.
+
+use super::row::{Job, Row, TileRole, Way, is_named};
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::PathData;
+use crate::views::flow::{Ink, RecordLook, Shape};
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// The thin records get at most this share of the line.
+const OLD_SHARE: f64 = 0.25;
+/// If records are closer than this, one stands for several.
+const LEAST_PITCH: f64 = 3.0;
+/// Records that are closer than this do not travel.
+const LEAST_TILE: f64 = 8.0;
+
+/// What has become of a record in a log.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(super) enum StoredState {
+    Waiting,
+    Done,
+    /// It has failed. If it comes again after a delay, this share of the delay is left.
+    Failed(Option<f64>),
+}
+
+/// The places of the records of one log.
+pub(super) struct LogStrip {
+    room: Rect,
+    offsets: Range<u64>,
+    /// The records before it are thin. It is no whole number while it moves.
+    base: f64,
+    old_width: f64,
+    pitch: f64,
+}
+
+impl LogStrip {
+    /// `room` is as high as a tile. `position` is the first record that is not done, and `lane` tells apart the logs
+    /// of a row.
+    pub(super) fn new(sheet: &mut Sheet, row: &Row, lane: u16, room: Rect, offsets: Range<u64>, position: u64) -> Self {
+        /// A movement of less than a few units is not eased.
+        const SCALE: f64 = 100.0;
+        let (full, start, end) = (row.pitch(), offsets.start as f64, offsets.end as f64);
+        let page = ((0.42 * room.w / full) as u64).max(1);
+        let fits = (end - start) * full <= room.w;
+        let base = if fits {
+            0
+        } else {
+            position.saturating_sub(1) / page * page
+        };
+        let part = u32::from(row.number) << 16 | u32::from(lane);
+        let base = sheet.ease(part, "base", SCALE * base.max(offsets.start) as f64) / SCALE;
+        let base = base.min(end).max(start);
+        let old_width = (0.4 * full * (base - start)).min(OLD_SHARE * room.w);
+        let pitch = full.min((room.w - old_width) / (end - base).max(1.0));
+        Self {
+            room,
+            offsets,
+            base,
+            old_width,
+            pitch,
+        }
+    }
+
+    /// The left edge of a record.
+    pub(super) fn x(&self, offset: u64) -> f64 {
+        let (offset, start) = (offset.max(self.offsets.start) as f64, self.offsets.start as f64);
+        let x = if offset < self.base {
+            self.old_width * (offset - start) / (self.base - start)
+        } else {
+            self.old_width + self.pitch * (offset - self.base)
+        };
+        self.room.x + x.min(self.room.w)
+    }
+
+    /// The place of these records, with a gap around it.
+    pub(super) fn slot(&self, offsets: Range<u64>) -> Rect {
+        let (left, right) = (self.x(offsets.start), self.x(offsets.end));
+        let gap = (0.12 * (right - left)).clamp(0.8, 4.0);
+        Rect::new(
+            left + gap / 2.0,
+            self.room.y,
+            (right - left - gap).max(0.5),
+            self.room.h,
+        )
+    }
+
+    pub(super) fn centre(&self, offset: u64) -> Point {
+        self.slot(offset..offset + 1).centre()
+    }
+
+    /// The records that are drawn, each with those that it stands for.
+    pub(super) fn runs(&self) -> impl Iterator<Item = Range<u64>> + use<> {
+        let (start, base, end) = (self.offsets.start, self.base.ceil() as u64, self.offsets.end);
+        let old_pitch = self.old_width / (self.base - start as f64).max(1.0);
+        [(start..base, old_pitch), (base..end, self.pitch)]
+            .into_iter()
+            .flat_map(|(zone, pitch)| {
+                // An empty zone has no pitch. Its stride must still fit a `usize` of 32 bits.
+                let stride = ((LEAST_PITCH / pitch.max(1e-9)).ceil() as u64).clamp(1, 1 << 30);
+                let (stride, end) = (stride.next_power_of_two(), zone.end);
+                zone.step_by(stride as usize)
+                    .map(move |first| first..end.min(first + stride))
+            })
+    }
+
+    /// Adds the tiles of the records that wait, and returns the shapes of all others. Those that are done are pale.
+    pub(super) fn draw(
+        &self,
+        sheet: &mut Sheet,
+        row: &mut Row,
+        entry: &[Point],
+        record_at: impl Fn(u64) -> Option<(Job, StoredState)>,
+    ) -> Vec<Shape> {
+        let mut paths: BTreeMap<(Ink, bool), PathData> = BTreeMap::new();
+        for run in self.runs() {
+            let Some((job, state)) = record_at(run.start) else {
+                continue;
+            };
+            let (rect, is_done) = (self.slot(run), state == StoredState::Done);
+            let stands_out = is_named(sheet, job.id) || matches!(state, StoredState::Failed(_));
+            if !stands_out && (is_done || rect.w < LEAST_TILE) {
+                let ink = Ink::without_letters(sheet.shown.palette.colour(job.id.0));
+                paths
+                    .entry((ink, is_done))
+                    .or_default()
+                    .add_box(rect, rect.w.min(rect.h) / 5.0);
+                continue;
+            }
+            let rect = if stands_out {
+                Rect {
+                    y: rect.y,
+                    h: rect.h,
+                    ..row.slot(rect.centre())
+                }
+            } else {
+                rect
+            };
+            let tile = row.tile(sheet, job, TileRole::Original, rect, Way { entry, onward: &[] });
+            row.put(
+                sheet,
+                match state {
+                    StoredState::Failed(Some(left)) => tile.looking(RecordLook::Failed).quiet_if(false).timed(left),
+                    StoredState::Failed(None) => tile.looking(RecordLook::Failed),
+                    StoredState::Waiting | StoredState::Done => tile,
+                },
+            );
+        }
+        let shape = |((ink, is_done), path): ((Ink, bool), PathData)| {
+            ink.fill().faded(if is_done { 0.38 } else { 1.0 }).path(path)
+        };
+        paths.into_iter().map(shape).collect()
+    }
+}

@@ -1,0 +1,124 @@
+//! The effects of a migration: a place for each job, which should get exactly one.
+
+use super::Board;
+use super::model::{Column, Columns};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{cross_sign, cylinder};
+use crate::menu::parts::SystemPart;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::other_brokers::row::{Job, Row, TileRole, Way, pile_ground};
+use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
+use partitura_run::format::{counted, grouped};
+
+pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, columns: &Columns, migration: &Migration) {
+    let (mut shapes, inside) = cylinder(board.effects, false);
+    let name = words_at(
+        board.effects.right() - 8.0,
+        inside.y + 0.25 * sheet.font,
+        sheet.font,
+        "effects",
+    );
+    shapes.extend((!sheet.is_narrow()).then(|| Ink::Soft.text(name.end())));
+    sheet.layer("database", shapes);
+    let effects = migration.effects();
+    let words = format!(
+        "{} had an effect. Lost: {}. Done twice: {}.",
+        counted(effects.applied, "job"),
+        grouped(migration.lost()),
+        grouped(effects.repeated)
+    );
+    sheet.part(
+        "effects",
+        board.effects,
+        words,
+        FlowTarget::Part(SystemPart::Migration, None),
+    );
+
+    let (mut shapes, y) = (Vec::new(), inside.centre().y - 0.05 * inside.h);
+    for (_, x, column) in board.shown(columns) {
+        shapes.extend(draw_column(sheet, rows, board, column, board.slot(x, y)));
+    }
+    sheet.layer("effects", shapes);
+}
+
+/// A line wherever the jobs of one side end, and those of the other begin.
+pub(super) fn draw_cuts(sheet: &mut Sheet, board: &Board, columns: &Columns) {
+    let mut shapes = Vec::new();
+    for (place, x, column) in board.shown(columns) {
+        if place > 0 && columns.list[place - 1].owner != column.owner {
+            let (x, top, bottom) = (x - board.pitch / 2.0, board.lanes[0].y, board.lanes[1].bottom());
+            shapes.push(Ink::Text.stroke(2.5).path(PathData::lines(&[(x, top), (x, bottom)])));
+            shapes.extend([top, bottom].map(|y| Ink::Text.fill().circle(Point::new(x, y), 3.5)));
+        }
+    }
+    if !shapes.is_empty() {
+        sheet.say("A cut divides the jobs between the two sides, by the time at which they were sent.");
+    }
+    sheet.layer("cuts", shapes);
+}
+
+/// Adds the tiles of a job's effects, and returns their arrows, or the job's empty place.
+fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &Column, slot: Rect) -> Vec<Shape> {
+    let (x, corner, mut shapes) = (slot.centre().x, slot.w / 5.0, Vec::new());
+    let fault = if column.is_twice() {
+        Some((
+            Rect::new(slot.x - 2.0, slot.y - 0.65 * slot.h, slot.w + 4.0, 2.3 * slot.h),
+            "twice",
+            "had two effects",
+        ))
+    } else {
+        column.is_lost.then_some((slot, "lost", "is lost"))
+    };
+    if let Some((rect, kind, words)) = fault {
+        shapes.extend(pile_ground(rect, Ink::Bad));
+        let (subject, sequence) = (sheet.shown.palette.text(column.message.id.0), column.message.id.1);
+        let (id, words) = (
+            format!("{kind}-{subject}-{sequence}"),
+            format!("Job {sequence} about {subject} {words}."),
+        );
+        sheet.thing(id, rect, words, FlowTarget::Nothing);
+    }
+    if column.is_lost {
+        shapes.extend(cross_sign(slot.centre(), 0.36 * slot.w.min(slot.h), Ink::Bad));
+    } else if !column.outcomes.contains(&MigrationOutcome::Effect) {
+        shapes.push(Ink::Edge.stroke(1.2).dashed().rect(slot, corner));
+    }
+    for side in MigrationSide::BOTH {
+        let (from, down) = (board.gap(side).0, if side == MigrationSide::Queue { 1.0 } else { -1.0 });
+        let rect = Rect {
+            y: slot.y - if column.is_twice() { 0.54 * down * slot.h } else { 0.0 },
+            ..slot
+        };
+        let (from, tip) = (
+            Point::new(x, from + 4.0 * down),
+            Point::new(x, rect.centre().y - down * (rect.h / 2.0 + 5.0)),
+        );
+        let mut arrow = PathData::lines(&[(from.x, from.y), (tip.x, tip.y)]);
+        match column.outcome(side) {
+            MigrationOutcome::Effect => {
+                arrow.add_arrow(from, tip, 0.18 * slot.w + 1.0);
+                let ink = if column.is_twice() { Ink::Bad } else { Ink::Ok };
+                shapes.push(ink.stroke((0.07 * slot.w).max(1.6)).path(arrow));
+                let onward = [Point::new(x, board.lanes[side as usize].centre().y)];
+                let tile = rows[side as usize].tile(
+                    sheet,
+                    Job::from(column.message.id),
+                    TileRole::Copy,
+                    rect,
+                    Way {
+                        entry: &[],
+                        onward: &onward,
+                    },
+                );
+                rows[side as usize].put(sheet, tile);
+            }
+            MigrationOutcome::Waiting if column.owner == side => {
+                shapes.push(Ink::Soft.stroke(1.4).dashed().path(arrow));
+            }
+            _ => {}
+        }
+    }
+    shapes
+}

@@ -1,0 +1,119 @@
+//! A move from RabbitMQ to Kafka. Each job is a column: the queue above, the log below, and its effect between them.
+//! An arrow shows the side that the effect came from. So a lost job is a gap, and a job that is done twice has two
+//! arrows.
+
+mod effects;
+mod model;
+mod sides;
+
+use super::consumers::OtherSide;
+use super::producer;
+use super::row::Row;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::around;
+use model::{Column, Columns};
+use partitura_engine::apps::application::MigrationSide;
+
+/// The columns move to the left by this many at a time.
+const PAGE: u64 = 3;
+/// By side: the number of its row. No other row of the picture has it.
+const ROWS: [u16; 2] = [8, 9];
+
+/// The places of the parts.
+struct Board {
+    /// By side: the queue and the log.
+    lanes: [Rect; 2],
+    effects: Rect,
+    /// The left edge of the first column that is wholly in view.
+    left: f64,
+    pitch: f64,
+    /// The place in the list of that column. It is no whole number while the columns move.
+    first: f64,
+    count: usize,
+    tile: (f64, f64),
+}
+
+pub(super) fn draw(sheet: &mut Sheet, room: Rect, queue: &OtherSide) {
+    let Some((migration, _)) = sheet.run.world().migration() else {
+        return;
+    };
+    let columns = Columns::new(sheet, migration, queue);
+    let board = Board::new(sheet, room, &columns);
+    let size = (1.3 * board.tile.1).min(room.right() - board.effects.right() - 4.0);
+    let card = Rect::new(room.right() - size, room.centre().y - size / 2.0, size, size);
+    producer::draw(sheet, "migration-producer", card);
+    let mut rows = ROWS.map(|number| Row::new(sheet, number, room, card.centre(), board.tile.1));
+    effects::draw(sheet, &mut rows, &board, &columns, migration);
+    for (side, row) in MigrationSide::BOTH.into_iter().zip(&mut rows) {
+        sides::draw(sheet, row, &board, &columns, (side, migration), card);
+    }
+    rows.into_iter().for_each(|row| row.finish(sheet));
+    effects::draw_cuts(sheet, &board, &columns);
+    queue.add_part(sheet, board.lanes[0], "RabbitMQ is the old side.");
+}
+
+impl Board {
+    fn new(sheet: &mut Sheet, room: Rect, columns: &Columns) -> Self {
+        /// A movement of less than a few units is not eased.
+        const SCALE: f64 = 100.0;
+        let count: usize = if sheet.is_narrow() { 17 } else { 19 };
+        // The bin and the producer take the room of some columns.
+        let (pitch, title) = (room.w / (count as f64 + 3.6), Row::title_height(sheet));
+        let (left, width) = (room.x + 1.4 * pitch, pitch * count as f64);
+        let height = (1.15 * pitch).min((room.h - 2.0 * title) / 9.0);
+        let lane = |y: f64| Rect::new(left - 4.0, y, width + 8.0, 1.35 * height);
+        let effects = around(
+            Point::new(left + width / 2.0, room.centre().y),
+            width + 0.6 * pitch,
+            3.3 * height,
+        );
+
+        // The newest job is at the right end, unless that would push both readers out.
+        let ahead = MigrationSide::BOTH.map(|side| columns.reader(side)).into_iter();
+        let ahead = ahead
+            .filter(|place| *place < columns.list.len())
+            .max()
+            .unwrap_or(columns.list.len());
+        let end = columns.earlier + (columns.list.len().min(ahead + count / 2) + 1) as u64;
+        let first = end.saturating_sub(count as u64).next_multiple_of(PAGE);
+        let first = sheet.ease(0, "first", SCALE * first as f64) / SCALE - columns.earlier as f64;
+        Self {
+            lanes: [lane(room.y + title), lane(room.bottom() - title - 1.35 * height)],
+            effects,
+            left,
+            pitch,
+            first,
+            count,
+            tile: (0.84 * pitch, height),
+        }
+    }
+
+    /// The middle of the column in that place of the list. A column that is out of view gets the nearest end.
+    fn x(&self, place: usize) -> f64 {
+        self.left + ((place as f64 - self.first).clamp(0.0, self.count as f64 - 1.0) + 0.5) * self.pitch
+    }
+
+    /// The columns in view, each with its place in the list and its middle.
+    fn shown<'c>(&'c self, columns: &'c Columns) -> impl Iterator<Item = (usize, f64, &'c Column)> {
+        let is_shown = |place: usize| (-0.25..self.count as f64 - 0.75).contains(&(place as f64 - self.first));
+        let all = columns
+            .list
+            .iter()
+            .enumerate()
+            .filter(move |(place, _)| is_shown(*place));
+        all.map(|(place, column)| (place, self.x(place), column))
+    }
+
+    fn slot(&self, x: f64, y: f64) -> Rect {
+        around(Point::new(x, y), self.tile.0, self.tile.1)
+    }
+
+    /// The edge of a side's lane that faces the effects, and the edge of the effects that faces it.
+    fn gap(&self, side: MigrationSide) -> (f64, f64) {
+        match side {
+            MigrationSide::Queue => (self.lanes[0].bottom(), self.effects.y),
+            MigrationSide::Kafka => (self.lanes[1].y, self.effects.bottom()),
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! The jobs of a migration around its two readers, in the order in which they were sent.
+
+use crate::drawing::sheet::Sheet;
+use crate::views::other_brokers::consumers::OtherSide;
+use crate::views::other_brokers::kafka;
+use partitura_engine::apps::application::{MigratedMessage, Migration, MigrationOutcome, MigrationSide};
+use partitura_engine::apps::systems::OtherConsumer;
+use partitura_engine::wire::WorkItem;
+use std::collections::BTreeSet;
+
+/// The most waiting jobs that are taken from a queue, a consumer or a partition.
+const MOST_WAITING: usize = 32;
+
+/// One job, on both sides.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Column {
+    pub(super) message: MigratedMessage,
+    /// By side.
+    pub(super) outcomes: [MigrationOutcome; 2],
+    /// The side whose processing counts now.
+    pub(super) owner: MigrationSide,
+    pub(super) is_lost: bool,
+}
+
+impl Column {
+    pub(super) fn outcome(&self, side: MigrationSide) -> MigrationOutcome {
+        self.outcomes[side as usize]
+    }
+
+    pub(super) fn is_twice(&self) -> bool {
+        self.outcomes == [MigrationOutcome::Effect; 2]
+    }
+
+    pub(super) fn is_processed_by(&self, side: MigrationSide) -> bool {
+        matches!(self.outcome(side), MigrationOutcome::Shadow | MigrationOutcome::Effect)
+    }
+}
+
+/// The last jobs that were processed, and the first ones that wait.
+pub(super) struct Columns {
+    pub(super) list: Vec<Column>,
+    /// The number of jobs before them.
+    pub(super) earlier: u64,
+}
+
+impl Columns {
+    pub(super) fn new(sheet: &Sheet, migration: &Migration, queue: &OtherSide) -> Self {
+        let (recent, earlier) = migration.recent();
+        let waiting = in_queue(queue)
+            .chain(in_kafka(sheet))
+            .filter(|message| !migration.is_processed(*message));
+        let mut messages: Vec<MigratedMessage> = recent.chain(waiting).collect();
+        messages.sort_unstable();
+        let mut seen = BTreeSet::new();
+        messages.retain(|message| seen.insert(message.id));
+        let column = |message: MigratedMessage| Column {
+            message,
+            outcomes: MigrationSide::BOTH.map(|side| migration.outcome(side, message)),
+            owner: migration.owner(message.sent_us),
+            is_lost: migration.is_lost(message),
+        };
+        Self {
+            list: messages.into_iter().map(column).collect(),
+            earlier,
+        }
+    }
+
+    /// The place of the first job that waits for a side; after the last job if there is none.
+    pub(super) fn reader(&self, side: MigrationSide) -> usize {
+        let waits = |column: &Column| column.outcome(side) == MigrationOutcome::Waiting;
+        self.list.iter().position(waits).unwrap_or(self.list.len())
+    }
+}
+
+fn in_queue<'r>(queue: &OtherSide<'r>) -> impl Iterator<Item = MigratedMessage> + use<'r> {
+    let model = queue.model;
+    let in_work = model
+        .consumers()
+        .iter()
+        .filter_map(OtherConsumer::work)
+        .map(|work| work.delivery.body);
+    let prefetched = (0..model.consumers().len()).flat_map(move |place| model.prefetched(place).take(MOST_WAITING));
+    let items = in_work.chain(prefetched.chain(model.queued().take(MOST_WAITING)).copied());
+    items.map(
+        |WorkItem {
+             subject,
+             sequence,
+             sent_us,
+             ..
+         }| MigratedMessage {
+            sent_us,
+            id: (subject, sequence),
+        },
+    )
+}
+
+fn in_kafka(sheet: &Sheet) -> Vec<MigratedMessage> {
+    let mut messages = Vec::new();
+    for partition in &sheet.shown.view.partitions {
+        let Some(log) = kafka::longest_log(sheet, partition) else {
+            continue;
+        };
+        let position = partition.position.or(partition.committed).unwrap_or(0).max(log.start());
+        let jobs = (position..log.end())
+            .take(MOST_WAITING)
+            .filter_map(|offset| kafka::job_at(log, offset));
+        messages.extend(jobs.filter_map(|job| {
+            Some(MigratedMessage {
+                sent_us: job.sent_us?,
+                id: job.id,
+            })
+        }));
+    }
+    messages
+}

@@ -1,0 +1,137 @@
+//! The two sides of a migration: the queue that deletes, the log that keeps, and the reader of each.
+
+use super::Board;
+use super::model::Columns;
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::around;
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::other_brokers::row::{Job, Row, TileRole, Way, title};
+use crate::views::other_brokers::{icons, producer};
+use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
+
+pub(super) fn draw(
+    sheet: &mut Sheet,
+    row: &mut Row,
+    board: &Board,
+    columns: &Columns,
+    (side, migration): (MigrationSide, &Migration),
+    card: Rect,
+) {
+    let (lane, is_queue) = (board.lanes[side as usize], side == MigrationSide::Queue);
+    let (name, reader) = (if is_queue { "RabbitMQ" } else { "Kafka" }, columns.reader(side));
+    let from = Point::new(card.centre().x, if is_queue { card.y } else { card.bottom() });
+    let (corner, end) = (
+        Point::new(from.x, lane.centre().y),
+        Point::new(lane.right(), lane.centre().y),
+    );
+    let inlet = [Course::Upright(from, corner), Course::Arc(corner, end, 0.0)];
+    let is_open = migration.step().writes_to(side);
+    // Kafka's samples do not have the jobs that went only to the queue.
+    let is_fed = columns
+        .list
+        .last()
+        .is_some_and(|last| producer::is_recent(sheet, last.message.sent_us));
+    let mut shapes = match is_open && is_fed && producer::is_slow(sheet) {
+        true => sheet.edge(&inlet, producer::edge_width(sheet)),
+        false => producer::edge(sheet, &inlet, is_open, None),
+    };
+    let owner = columns
+        .list
+        .get(reader)
+        .map_or(migration.step().in_charge(), |column| column.owner);
+    let note = if owner == side {
+        "its work counts"
+    } else {
+        "in the shadow"
+    };
+    let half = Row::title_height(sheet) / 2.0;
+    let start = Point::new(lane.x, if is_queue { lane.y - half } else { lane.bottom() + half });
+    shapes.extend(title(sheet, start, lane.w, name, note));
+    let x = board.x(reader);
+    shapes.extend(match side {
+        MigrationSide::Queue => draw_queue(sheet, row, board, columns, reader),
+        MigrationSide::Kafka => symbols::lane(lane, None),
+    });
+
+    let entry = [from, corner, end];
+    for (_, x, column) in board.shown(columns) {
+        let (id, rect) = (column.message.id, board.slot(x, lane.centre().y));
+        if column.outcome(side) == MigrationOutcome::Waiting {
+            let job = Job {
+                id,
+                sent_us: Some(column.message.sent_us),
+            };
+            let tile = row.tile(
+                sheet,
+                job,
+                TileRole::Original,
+                rect,
+                Way {
+                    entry: &entry,
+                    onward: &[],
+                },
+            );
+            row.put(sheet, tile);
+        } else if column.is_processed_by(side) && !is_queue {
+            let ink = Ink::without_letters(sheet.shown.palette.colour(id.0));
+            shapes.push(ink.fill().faded(0.38).rect(rect, rect.w / 5.0));
+        }
+    }
+    let (near, far) = board.gap(side);
+    let size = (0.78 * (far - near).abs()).min(1.25 * board.pitch);
+    let figure = around(Point::new(x, near + (0.62 * size).copysign(far - near)), size, size);
+    shapes.push(Ink::Paper.fill().rect(figure, 0.3 * size));
+    shapes.extend(icons::person(
+        figure,
+        if owner == side { Ink::Text } else { Ink::Soft },
+        owner != side,
+    ));
+    row.layer(sheet, name, shapes);
+
+    let words = format!(
+        "The consumer of {name} works {}.",
+        if owner == side { "with effects" } else { note }
+    );
+    if is_queue {
+        sheet.part("consumers of rabbitmq", figure, words, FlowTarget::Nothing);
+    } else {
+        let (topic, group) = (sheet.world.topic().name.clone(), sheet.world.group().name().to_owned());
+        sheet.part(&topic, lane, "Kafka is the new side.".to_owned(), FlowTarget::Nothing);
+        sheet.target("group", figure);
+        sheet.part(&group, figure, words, FlowTarget::Nothing);
+    }
+}
+
+/// The queue begins at its reader, because all earlier jobs are in the bin. Adds the tile of the last one.
+fn draw_queue(sheet: &mut Sheet, row: &mut Row, board: &Board, columns: &Columns, reader: usize) -> Vec<Shape> {
+    let (lane, head) = (board.lanes[0], board.x(reader) - 0.56 * board.pitch);
+    let width = (0.8 * lane.h).min(1.1 * board.pitch);
+    let bin = Rect::new(head - width - 0.18 * board.pitch, lane.y, width, lane.h);
+    if let Some(last) = columns.list[..reader]
+        .last()
+        .filter(|last| last.is_processed_by(MigrationSide::Queue))
+    {
+        let scrap = around(
+            Point::new(bin.centre().x, bin.y + 0.7 * bin.h),
+            0.3 * bin.w,
+            0.3 * bin.h,
+        );
+        let tile = row.tile(
+            sheet,
+            Job::from(last.message.id),
+            TileRole::Original,
+            scrap,
+            Way::default(),
+        );
+        row.put(sheet, tile.quiet_if(true));
+    }
+    let pipe = Rect {
+        x: head,
+        w: lane.right() - head,
+        ..lane
+    };
+    icons::pipe(pipe, false).into_iter().chain(icons::bin(bin)).collect()
+}

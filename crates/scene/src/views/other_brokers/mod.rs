@@ -1,0 +1,133 @@
+//! The picture *Other brokers*: the same jobs in Kafka and in RabbitMQ, SQS or Pulsar, each in a row of its own.
+//!
+//! A queue deletes: a job leaves it, goes to a consumer, and then into a bin. A log keeps: it grows, a marker moves
+//! along it, and the consumer gets a copy. A migration has another form, with a column for each job.
+//!
+//! A step chooses the brokers by the parts that it marks. Without such a mark, all brokers of the run are drawn.
+
+mod bin;
+mod consumers;
+mod heap;
+mod icons;
+mod kafka;
+mod log_strip;
+mod migration;
+mod producer;
+mod pulsar;
+mod rabbitmq;
+mod row;
+mod sqs;
+#[cfg(test)]
+mod tests;
+mod worker;
+
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use consumers::OtherSide;
+use partitura_engine::base::System;
+use partitura_engine::sim::World;
+use partitura_lesson::Target;
+use row::Row;
+
+/// The most partitions, and the most consumers, in a row.
+const MOST_LANES: usize = 6;
+/// The least height of one of them.
+const LEAST_LANE: f64 = 24.0;
+/// The least height of a migration.
+const LEAST_MIGRATION: f64 = 240.0;
+/// The space around the picture, and between its rows.
+const GAP: f64 = 6.0;
+
+/// Whether the run has another broker.
+pub(crate) fn applies(world: &World) -> bool {
+    System::OTHER_BROKERS
+        .into_iter()
+        .any(|product| world.other_broker(product).is_some())
+}
+
+pub(crate) fn draw(sheet: &mut Sheet) {
+    let (world, beside) = (sheet.run.world(), sheet.run.world().beside_other_brokers());
+    if !applies(world) {
+        return sheet.nothing_to_show("This run has no other broker. Turn one on in the settings.");
+    }
+    if (beside.topic, beside.group) != (sheet.world.topic, sheet.world.group) {
+        let (topic, group) = (&beside.topic().name, beside.group().name());
+        return sheet.nothing_to_show(&format!("Choose the topic {topic} and the group {group}."));
+    }
+    let mut sides = chosen_sides(sheet);
+    let is_migrated = |side: &OtherSide| side.product == System::RabbitMq && world.migration().is_some();
+    let room = Rect::new(0.0, 0.0, sheet.size.0, sheet.size.1).inset(GAP);
+    match sides.iter().position(is_migrated).map(|place| sides.remove(place)) {
+        None => draw_rows(sheet, room, true, &sides),
+        Some(queue) => {
+            let height = (room.h / (1 + sides.len()) as f64).max(LEAST_MIGRATION);
+            sheet.grow_to(height + 2.0 * GAP);
+            migration::draw(sheet, Rect { h: height, ..room }, &queue);
+            if !sides.is_empty() {
+                let rest = Rect::new(room.x, room.y + height + GAP, room.w, (room.h - height - GAP).max(0.0));
+                draw_rows(sheet, rest, false, &sides);
+            }
+        }
+    }
+}
+
+/// The brokers that the open step marks at any time of its clip, or else all.
+fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<OtherSide<'r>> {
+    let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
+    let is_marked = |side: &OtherSide| {
+        let mut targets = step
+            .iter()
+            .flat_map(|step| &step.highlight)
+            .map(|pointer| &pointer.target);
+        targets.any(|target| {
+            matches!(target, Target::Part(name) if name.trim_start_matches("consumers of ") == side.product.name())
+        })
+    };
+    let all = System::OTHER_BROKERS.into_iter();
+    let mut sides: Vec<OtherSide> = all
+        .filter_map(|product| OtherSide::from_run(sheet.run, product))
+        .collect();
+    if sides.iter().any(is_marked) {
+        sides.retain(is_marked);
+    }
+    sides
+}
+
+/// The producer at the left, and a row for Kafka and for each of these brokers.
+fn draw_rows(sheet: &mut Sheet, room: Rect, has_kafka: bool, sides: &[OtherSide]) {
+    let consumers = sides.iter().map(|side| side.model.consumers().len()).max();
+    let lanes = consumers.unwrap_or(0).max(sheet.shown.view.partitions.len());
+    let lanes = lanes.clamp(2, MOST_LANES) as f64;
+    let kafka = has_kafka.then_some(None).into_iter();
+    let rows: Vec<Option<&OtherSide>> = kafka.chain(sides.iter().map(Some)).collect();
+    // Pulsar has two levels.
+    let weight = |side: Option<&OtherSide>| match side {
+        Some(side) if side.product == System::Pulsar => 1.35,
+        _ => 1.0,
+    };
+    let weights: f64 = rows.iter().copied().map(weight).sum();
+    let (title, gaps) = (Row::title_height(sheet), GAP * (rows.len() - 1) as f64);
+    let height = ((room.h - gaps) / weights).max(title + lanes * LEAST_LANE);
+    let whole = Rect {
+        h: height * weights + gaps,
+        ..room
+    };
+    sheet.grow_to((whole.bottom() + GAP).round());
+    let unit = (room.w / 21.0).min(0.58 * (height - title) / lanes).clamp(14.0, 48.0);
+    let card = Rect::new(room.x, whole.centre().y - 0.8 * unit, 1.6 * unit, 1.6 * unit);
+    producer::draw(sheet, "producer", card);
+    let source = Point::new(card.right(), card.centre().y);
+    let (left, mut top) = (card.right() + (0.035 * room.w).min(unit), room.y);
+    for (number, side) in (1..).zip(rows) {
+        let panel = Rect::new(left, top, room.right() - left, height * weight(side));
+        top = panel.bottom() + GAP;
+        let mut row = Row::new(sheet, number, panel, source, unit);
+        match side.map(|side| (side.product, side)) {
+            None => kafka::draw(sheet, &mut row),
+            Some((System::Sqs, side)) => sqs::draw(sheet, &mut row, side),
+            Some((System::Pulsar, side)) => pulsar::draw(sheet, &mut row, side),
+            Some((_, side)) => rabbitmq::draw(sheet, &mut row, side),
+        }
+        row.finish(sheet);
+    }
+}

@@ -1,0 +1,58 @@
+//! The producer, which gives each job to all brokers, and its edges.
+
+use super::icons;
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::card;
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::{FlowTarget, Shape};
+use partitura_engine::base::Micros;
+use partitura_run::format::counted;
+
+/// Above this many jobs in a second of wall time, the eye cannot follow single ones.
+const MOST_FOLLOWED: f64 = 14.0;
+
+pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
+    let mut shapes = card(rect, false, None);
+    shapes.push(icons::paper_plane(rect.inset(0.2 * rect.w)));
+    sheet.layer(id, shapes);
+    let words = format!(
+        "The producer sends {} a second.",
+        counted(sheet.world.rate().into(), "job")
+    );
+    sheet.target("producers", rect);
+    sheet.target(format!("part producers of {}", sheet.world.topic().name), rect);
+    sheet.thing(id.to_owned(), rect, words, FlowTarget::Nothing);
+}
+
+/// Whether jobs come slowly enough to travel as tiles.
+pub(super) fn is_slow(sheet: &Sheet) -> bool {
+    f64::from(sheet.world.rate()) * sheet.speed <= MOST_FOLLOWED
+}
+
+/// Whether a job that was sent then still keeps its edge live.
+pub(super) fn is_recent(sheet: &Sheet, sent_us: Micros) -> bool {
+    sheet.now.saturating_sub(sent_us) < 4_000_000
+}
+
+/// The width of a live edge.
+pub(super) fn edge_width(sheet: &Sheet) -> f64 {
+    (3.0 + f64::from(sheet.world.rate()).sqrt()).min(12.0)
+}
+
+/// An edge from the producer. `partition` is the one that it leads to, if it leads into Kafka.
+pub(super) fn edge(sheet: &mut Sheet, courses: &[Course], is_open: bool, partition: Option<u16>) -> Vec<Shape> {
+    let samples = sheet.run.account().traffic.sent.newest(0);
+    let mut sent = samples
+        .filter(|sample| partition.is_none_or(|index| index == sample.partition))
+        .peekable();
+    let is_fed = sent.peek().is_some_and(|last| is_recent(sheet, last.at_us));
+    if !is_open || !(is_fed || partition.is_none() && sheet.world.rate() > 0) {
+        return sheet.edge(courses, 0.0);
+    }
+    let width = edge_width(sheet);
+    if !is_slow(sheet) {
+        sheet.stream(courses, width, sent.map(|sample| (sample.at_us, sample.id)));
+    }
+    sheet.edge(courses, width)
+}

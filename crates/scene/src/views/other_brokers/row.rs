@@ -1,0 +1,188 @@
+//! The row of one broker: its panel, its measures, and the tiles in it.
+
+use super::producer;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{around, words_at};
+use crate::views::flow::{Ink, Shape, Tile, draw_tiles};
+use partitura_engine::base::Micros;
+use partitura_engine::wire::WorkItem;
+use partitura_run::account::traffic::RecordId;
+use std::collections::BTreeSet;
+
+/// From this many waiting jobs on, they are a pile.
+pub(super) const LEAST_PILE: u64 = 3;
+/// A new tile comes from the producer if its job was sent at most this long ago, in wall time.
+const NEW_US: f64 = 500_000.0;
+/// A line of narrower tiles is easier to read without letters.
+const LEAST_LETTERED: f64 = 11.5;
+/// More tiles than a row can have of one job.
+const COPIES: u16 = 1_024;
+
+/// A record of the run, which each broker gets as a message.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Job {
+    pub(super) id: RecordId,
+    /// `None` where the run does not say it any more.
+    pub(super) sent_us: Option<Micros>,
+}
+
+impl From<&WorkItem> for Job {
+    fn from(item: &WorkItem) -> Self {
+        Self {
+            id: (item.subject, item.sequence),
+            sent_us: Some(item.sent_us),
+        }
+    }
+}
+
+impl From<RecordId> for Job {
+    fn from(id: RecordId) -> Self {
+        Self { id, sent_us: None }
+    }
+}
+
+/// Which tile of a job it is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum TileRole {
+    /// The job itself. It stays in a log, and leaves a queue.
+    Original,
+    /// What a consumer gets from a log, or makes of the job.
+    Copy,
+}
+
+/// The points that a tile has passed.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Way<'p> {
+    /// From the producer into the broker.
+    pub(super) entry: &'p [Point],
+    /// From there on.
+    pub(super) onward: &'p [Point],
+}
+
+/// The row of one broker. All measures are in CSS pixels.
+pub(super) struct Row {
+    /// Tells its layers, tiles and movements from those of other rows.
+    pub(super) number: u16,
+    pub(super) panel: Rect,
+    /// The panel below its title.
+    pub(super) body: Rect,
+    /// Where jobs leave the producer.
+    pub(super) source: Point,
+    /// The height of a tile. All other sizes follow from it.
+    pub(super) unit: f64,
+    taken: BTreeSet<(RecordId, u16)>,
+    /// Tiles that do not travel.
+    still: Vec<Tile>,
+}
+
+impl Row {
+    pub(super) fn title_height(sheet: &Sheet) -> f64 {
+        1.5 * sheet.font + 3.0
+    }
+
+    pub(super) fn new(sheet: &Sheet, number: u16, panel: Rect, source: Point, unit: f64) -> Self {
+        let (title, side) = (Self::title_height(sheet), 0.3 * unit);
+        let body = Rect::new(
+            panel.x + side,
+            panel.y + title,
+            panel.w - 2.0 * side,
+            panel.h - title - 0.2 * unit,
+        );
+        Self {
+            number,
+            panel,
+            body,
+            source,
+            unit,
+            taken: BTreeSet::new(),
+            still: Vec::new(),
+        }
+    }
+
+    pub(super) fn layer(&self, sheet: &mut Sheet, name: &str, shapes: Vec<Shape>) {
+        sheet.layer(format!("row-{}-{name}", self.number), shapes);
+    }
+
+    /// Its frame, with the broker's name and a note.
+    pub(super) fn draw_panel(&self, sheet: &mut Sheet, name: &str, note: &str) {
+        let mut shapes = vec![Ink::Line.stroke(1.5).rect(self.panel, 12.0)];
+        let start = Point::new(self.body.x + 3.0, self.panel.y + Self::title_height(sheet) / 2.0 + 2.0);
+        shapes.extend(title(sheet, start, self.body.w - 6.0, name, note));
+        self.layer(sheet, "panel", shapes);
+    }
+
+    /// The distance between two tiles that stand in line.
+    pub(super) fn pitch(&self) -> f64 {
+        0.88 * self.unit
+    }
+
+    /// The place of a tile with that centre.
+    pub(super) fn slot(&self, centre: Point) -> Rect {
+        around(centre, 0.78 * self.unit, self.unit)
+    }
+
+    /// The height of each of `count` lanes, and the middle of the one in that place.
+    pub(super) fn lane(&self, place: usize, count: usize) -> (f64, f64) {
+        let height = self.body.h / count.max(1) as f64;
+        (height, self.body.y + (place as f64 + 0.5) * height)
+    }
+
+    /// A tile of a job. If a job has several in one role, they keep their identity by the order of the calls. Only
+    /// the first original has the job's name.
+    pub(super) fn tile(&mut self, sheet: &Sheet, job: Job, role: TileRole, rect: Rect, way: Way) -> Tile {
+        let mut copy = role as u16;
+        while !self.taken.insert((job.id, copy)) {
+            copy += 2;
+        }
+        let tile = sheet.tile(job.id, self.number * COPIES + copy, rect);
+        let tile = if copy == 0 { tile } else { tile.without_name() };
+        let tile = if rect.w < LEAST_LETTERED {
+            tile.reading("")
+        } else {
+            tile
+        };
+        if !producer::is_slow(sheet) {
+            return tile;
+        }
+        // The route of an older job has as many points, so that a sprite knows which ones it has passed.
+        let is_new = job
+            .sent_us
+            .is_some_and(|at_us| sheet.now.saturating_sub(at_us) as f64 <= NEW_US * sheet.speed);
+        let inside = way.onward.first().copied().unwrap_or(rect.centre());
+        let entry = way.entry.iter().map(|point| if is_new { *point } else { inside });
+        tile.along(entry.chain(way.onward.iter().copied()))
+    }
+
+    /// Adds a tile. If jobs come too fast for the eye, only the named ones travel.
+    pub(super) fn put(&mut self, sheet: &mut Sheet, tile: Tile) {
+        if producer::is_slow(sheet) || tile.is_named() {
+            sheet.record(tile);
+        } else {
+            self.still.push(tile);
+        }
+    }
+
+    /// Draws the tiles that do not travel, in front of all else in the row.
+    pub(super) fn finish(self, sheet: &mut Sheet) {
+        self.layer(sheet, "tiles", draw_tiles(self.still.iter()));
+    }
+}
+
+/// A name, and a note behind it.
+pub(super) fn title(sheet: &Sheet, start: Point, width: f64, name: &str, note: &str) -> [Shape; 2] {
+    let name = words_at(start.x, start.y, 1.12 * sheet.font, name).strong();
+    let indent = name.width() + sheet.font;
+    let note = words_at(start.x + indent, start.y, sheet.font, note).fit(width - indent);
+    [Ink::Text.text(name), Ink::Soft.text(note)]
+}
+
+/// Whether the step, or a person, follows that job.
+pub(super) fn is_named(sheet: &Sheet, id: RecordId) -> bool {
+    sheet.named.iter().any(|(other, _)| *other == id)
+}
+
+/// The ground behind jobs that have piled up.
+pub(super) fn pile_ground(rect: Rect, ink: Ink) -> [Shape; 2] {
+    [ink.fill().faded(0.14).rect(rect, 6.0), ink.stroke(1.5).rect(rect, 6.0)]
+}

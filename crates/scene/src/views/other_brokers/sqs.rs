@@ -1,0 +1,206 @@
+//! The row of SQS: a cloud with the jobs that wait, and with those that it hides while a consumer has them.
+
+use super::bin::Bin;
+use super::consumers::{Deliveries, OtherSide};
+use super::row::{Job, LEAST_PILE, Row, TileRole, pile_ground};
+use super::worker::Worker;
+use super::{heap, icons, producer};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::ring;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::around;
+use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape};
+use partitura_engine::apps::systems::OtherConsumer;
+use partitura_engine::base::{KeyId, Micros};
+use partitura_run::format::{counted, seconds};
+
+/// The most hidden jobs that are drawn without a consumer.
+const MOST_ABANDONED: usize = 6;
+
+pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
+    side.draw_panel(sheet, row, "hides a job, then deletes it");
+    let (bin, unit) = (Bin::new(row), row.unit);
+    let workers = side.workers(sheet, row, bin.workers_right(row));
+    let (left, right) = (
+        row.body.x + 0.3 * unit,
+        bin.workers_right(row) - Worker::width(row) - 1.3 * unit,
+    );
+    let has_losses = side.model.figures().dead + side.model.figures().dropped > 0;
+    let height = row.body.h * if has_losses { 0.72 } else { 1.0 };
+    let width = (right - left).min(2.5 * height);
+    let cloud = Rect::new((left + right - width) / 2.0, row.body.y, width, height);
+    let [gate, rim] = [row.body.x, cloud.x + 0.05 * cloud.h].map(|x| Point::new(x, cloud.centre().y));
+    let inlet = [Course::Level(row.source, gate), Course::Arc(gate, rim, 0.0)];
+    let mut shapes = producer::edge(sheet, &inlet, true, None);
+    shapes.push(icons::cloud(cloud));
+    row.layer(sheet, "cloud", shapes);
+    side.add_part(
+        sheet,
+        cloud.inset(4.0),
+        "SQS hides a job while a consumer has it, until its visibility timeout is over.",
+    );
+
+    // The hidden job of each consumer is on the level of that consumer, as far as the cloud allows.
+    let inside = Rect::new(
+        cloud.x + 0.2 * cloud.h,
+        cloud.y + 0.16 * cloud.h,
+        cloud.w - 0.44 * cloud.h,
+        0.68 * cloud.h,
+    );
+    let each = inside.h / workers.len().max(1) as f64;
+    let radius = (0.42 * each).min(1.05 * unit);
+    let centre = |place: usize| {
+        Point::new(
+            inside.right() - 0.16 * inside.w - radius,
+            inside.y + (place as f64 + 0.5) * each,
+        )
+    };
+    let entry: Vec<Point> = inlet[0].points().chain([cloud.centre()]).collect();
+    let deliveries = Deliveries {
+        workers: &workers,
+        tray_width: 0.0,
+        role: TileRole::Original,
+        entry: &|_| entry.clone(),
+        exit: &centre,
+        limit: None,
+    };
+    deliveries.draw(sheet, row, side);
+    bin.draw(sheet, row, side, &deliveries);
+    let rest = Rect {
+        w: 0.84 * inside.w - 2.4 * radius,
+        ..inside
+    };
+    let rest = draw_hidden(sheet, row, side, (workers.len(), &centre, radius), rest);
+    let pile = heap::draw(
+        sheet,
+        row,
+        rest,
+        side.model.queued().map(Job::from),
+        RecordLook::Plain,
+        &entry,
+    );
+    if let Some(pile) = pile.filter(|_| side.model.waiting() - side.model.in_flight() >= LEAST_PILE) {
+        row.layer(sheet, "pile", pile_ground(pile.inset(-3.0), Ink::Warn).to_vec());
+    }
+    let below = Rect::new(
+        cloud.x,
+        cloud.bottom() + 3.0,
+        0.45 * cloud.w,
+        row.body.bottom() - cloud.bottom() - 3.0,
+    );
+    heap::draw_dropped(sheet, row, side, below);
+    if !side.history.dead.is_empty() {
+        let rect = Rect::new(cloud.right() - 0.3 * cloud.w, below.y, 0.25 * cloud.w, below.h);
+        heap::draw_dead_letters(sheet, row, side, rect, below.y - 8.0);
+    }
+}
+
+/// The hidden jobs: those of the first `count` consumers at their centres, and those that no consumer has any more at
+/// the right of `room`. Returns what is left of it.
+fn draw_hidden(
+    sheet: &mut Sheet,
+    row: &Row,
+    side: &OtherSide,
+    (count, centre, radius): (usize, &dyn Fn(usize) -> Point, f64),
+    room: Rect,
+) -> Rect {
+    let (timeout_us, now) = (
+        sheet.run.world().setup().systems.others.visibility_timeout_us,
+        sheet.now,
+    );
+    let tasks: Vec<_> = side.model.consumers().iter().map(OtherConsumer::work).collect();
+    let mut shapes = Vec::new();
+    for (place, work) in tasks
+        .iter()
+        .take(count)
+        .enumerate()
+        .filter_map(|(place, work)| Some((place, (*work)?)))
+    {
+        let left_us = (work.since_us + timeout_us).saturating_sub(now);
+        shapes.extend(hidden_job(
+            sheet,
+            work.delivery.body.subject,
+            centre(place),
+            radius,
+            left_us,
+            timeout_us,
+        ));
+        let words = match left_us {
+            0 => format!("The job of consumer {} is not hidden any more.", place + 1),
+            _ => format!(
+                "The job of consumer {} is hidden for {} more.",
+                place + 1,
+                seconds(left_us)
+            ),
+        };
+        let rect = around(centre(place), 2.0 * radius, 2.0 * radius);
+        sheet
+            .thing(format!("sqs-hidden-{}", place + 1), rect, words, FlowTarget::Nothing)
+            .value = Some(left_us);
+    }
+    let is_held = |tag| tasks.iter().flatten().any(|work| work.delivery.tag == tag);
+    let abandoned: Vec<_> = side
+        .model
+        .hidden()
+        .filter(|(tag, ..)| !is_held(*tag))
+        .take(MOST_ABANDONED)
+        .collect();
+    let width = if abandoned.is_empty() {
+        0.0
+    } else {
+        (0.5 * room.w).min(2.6 * radius * abandoned.len() as f64)
+    };
+    let own = Rect {
+        x: room.right() - width,
+        w: width,
+        ..room
+    };
+    for ((_, item, until_us), rect) in abandoned.iter().zip(heap::places(own, abandoned.len(), 2.6 * radius)) {
+        let left_us = until_us.saturating_sub(now);
+        shapes.extend(hidden_job(
+            sheet,
+            item.subject,
+            rect.centre(),
+            0.48 * rect.w,
+            left_us,
+            timeout_us,
+        ));
+    }
+    row.layer(sheet, "hidden", shapes);
+    sheet.say(format!("SQS hides {}.", counted(side.model.in_flight(), "job")));
+    Rect {
+        w: room.w - width,
+        ..room
+    }
+}
+
+/// The outline of a job, in the ring of its visibility timeout. When that is over, the place is empty.
+fn hidden_job(
+    sheet: &Sheet,
+    key: KeyId,
+    centre: Point,
+    radius: f64,
+    left_us: Micros,
+    timeout_us: Micros,
+) -> Vec<Shape> {
+    let (left, outline) = (
+        left_us as f64 / timeout_us.max(1) as f64,
+        around(centre, 0.86 * radius, 1.08 * radius),
+    );
+    let mut shapes = vec![Ink::Paper.fill().circle(centre, radius)];
+    if left_us == 0 {
+        shapes.push(Ink::Bad.stroke(2.0).dashed().circle(centre, radius));
+        return shapes;
+    }
+    let ink = Ink::without_letters(sheet.shown.palette.colour(key));
+    shapes.extend(ring(
+        centre,
+        radius,
+        left,
+        if left < 0.5 { Ink::Warn } else { Ink::Soft },
+    ));
+    shapes.push(ink.fill().faded(0.3).rect(outline, 0.16 * radius));
+    shapes.push(ink.stroke(1.8).dashed().rect(outline, 0.16 * radius));
+    shapes
+}

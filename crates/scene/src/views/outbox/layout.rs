@@ -1,0 +1,154 @@
+//! The columns and the rows. A column is as wide as its tiles: one, or two side by side.
+
+use super::model::Model;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+
+const MARGIN: f64 = 7.0;
+/// The least distance from one line to the next.
+const LEAST_PITCH: f64 = 19.0;
+const MOST_LINES: usize = 10;
+/// With fewer lines, they get no higher.
+const FEWEST_LINES: usize = 6;
+/// The room between two tiles of a line.
+const TILE_GAP: f64 = 6.0;
+
+pub(super) struct Layout {
+    pub(super) service: Rect,
+    pub(super) database: Rect,
+    /// The room between the database and the topic.
+    pub(super) middle: Rect,
+    pub(super) topic: Rect,
+    pub(super) groups: Vec<Rect>,
+    /// Where the first line begins.
+    pub(super) top: f64,
+    pub(super) pitch: f64,
+    /// The room between the edge of a column and its tiles.
+    pub(super) padding: f64,
+    /// The room for the lock of a transaction, and that for the log, in the database. 0 without an outbox.
+    pub(super) strip: f64,
+    tile_width: f64,
+}
+
+/// The heights that do not depend on the run.
+struct Bands {
+    service: f64,
+    columns: f64,
+    lines: f64,
+    end: f64,
+}
+
+impl Bands {
+    fn new(sheet: &Sheet) -> Self {
+        let height = sheet.size.1;
+        let service = (0.1 * height).clamp(28.0, 58.0);
+        let columns = MARGIN + service + 0.02 * height;
+        let bow = (0.03 * height).min(14.0);
+        Self {
+            service,
+            columns,
+            lines: columns + 2.0 * bow.max(12.0) + 1.7 * sheet.font,
+            end: height - MARGIN - bow - 2.0,
+        }
+    }
+}
+
+impl Layout {
+    /// The lines that have room.
+    pub(super) fn most_lines(sheet: &Sheet) -> usize {
+        let bands = Bands::new(sheet);
+        (((bands.end - bands.lines) / LEAST_PITCH) as usize).clamp(1, MOST_LINES)
+    }
+
+    pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
+        let (bands, (width, height)) = (Bands::new(sheet), sheet.size);
+        let (padding, between) = ((0.012 * width).clamp(5.0, 14.0), (0.035 * width - 8.0).max(6.0));
+        let strip = if model.has_outbox() {
+            (0.026 * width).clamp(12.0, 28.0)
+        } else {
+            0.0
+        };
+        let repeats = model.groups.iter().map(|group| model.has_repeats_in(*group));
+        let are_double = [model.has_outbox(), model.has_repeated_events()]
+            .into_iter()
+            .chain(repeats);
+        let tiles: Vec<f64> = are_double.map(|is_double| if is_double { 2.0 } else { 1.0 }).collect();
+        let (all, gaps) = (tiles.iter().sum::<f64>(), between * model.groups.len() as f64);
+        let fixed = 2.0 * (MARGIN + strip) + gaps + (all - tiles.len() as f64) * TILE_GAP;
+        let sides = 2.0 * tiles.len() as f64;
+        let free = width - fixed - sides * padding - (0.19 * width).max(62.0);
+        let tile_width = (free / all).clamp(4.0, (0.13 * width).max(72.0));
+        // The room that is left goes half to the middle, and half to the columns.
+        let padding = padding + (free - all * tile_width).max(0.0) / 2.0 / sides;
+        let middle = width - fixed - sides * padding - all * tile_width;
+        let frame = |tiles: f64| 2.0 * padding + (tiles - 1.0) * TILE_GAP;
+
+        let (mut x, mut columns) = (MARGIN, Vec::new());
+        for (place, tiles) in (0..).zip(tiles) {
+            let own = frame(tiles) + tiles * tile_width + if place == 0 { 2.0 * strip } else { 0.0 };
+            let (left, wide) = (sheet.ease(place, "x", x), sheet.ease(place, "width", own));
+            columns.push(Rect::new(left, bands.columns, wide, height - MARGIN - bands.columns));
+            x += own + if place == 0 { middle } else { between };
+        }
+        let groups = columns.split_off(2);
+        let (database, topic) = (columns[0], columns[1]);
+        let middle = Rect::new(database.right(), topic.y, topic.x - database.right(), topic.h);
+        let service_width = (0.15 * width).max(92.0);
+        let lines = model.lines.len().max(FEWEST_LINES.min(Self::most_lines(sheet)));
+        // A step of the pitch is too small to be eased.
+        let pitch = sheet.ease(0, "pitch", 100.0 * (bands.end - bands.lines) / lines as f64) / 100.0;
+        Self {
+            service: Rect::new(
+                middle.centre().x - service_width / 2.0,
+                MARGIN,
+                service_width,
+                bands.service,
+            ),
+            database,
+            middle,
+            topic,
+            groups,
+            top: bands.lines,
+            pitch: pitch.min((height - bands.lines) / lines as f64),
+            padding: sheet.ease(0, "padding", padding),
+            strip: sheet.ease(0, "strip", strip),
+            tile_width: sheet.ease(0, "tile", tile_width),
+        }
+    }
+
+    /// The height of the middle of a line, from 0.
+    pub(super) fn y(&self, line: usize) -> f64 {
+        self.top + (line as f64 + 0.5) * self.pitch
+    }
+
+    /// The first or the second tile of a line in a column.
+    pub(super) fn cell(&self, column: Rect, line: usize, is_second: bool) -> Rect {
+        let before = if is_second { self.tile_width + TILE_GAP } else { 0.0 };
+        let height = (0.66 * self.pitch).clamp(13.0, 40.0);
+        let x = (column.x + self.padding + before).min(column.right() - self.tile_width);
+        Rect::new(x, self.y(line) - height / 2.0, self.tile_width, height)
+    }
+
+    /// The row of a line, or its event in the outbox table.
+    pub(super) fn table_cell(&self, line: usize, is_outbox: bool) -> Rect {
+        let (x, w) = (self.database.x + self.strip, self.database.w - self.strip);
+        self.cell(Rect { x, w, ..self.database }, line, is_outbox)
+    }
+
+    /// The place of the database's log.
+    pub(super) fn log_x(&self) -> f64 {
+        self.database.right() - 0.5 * (self.strip + self.padding) + 2.0
+    }
+
+    /// The corners of the way from the service to the top of the database, or to that of the topic.
+    pub(super) fn way(&self, is_to_topic: bool) -> [Point; 3] {
+        let (service, clear) = (self.service, 16.0);
+        let (from, to) = if is_to_topic {
+            (service.right(), self.topic.centre().x.max(service.right() + clear))
+        } else {
+            (service.x, self.database.centre().x.min(service.x - clear))
+        };
+        let y = service.centre().y;
+        [Point::new(from, y), Point::new(to, y), Point::new(to, self.topic.y)]
+    }
+}

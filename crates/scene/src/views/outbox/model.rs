@@ -1,0 +1,141 @@
+//! What the picture shows at one moment.
+
+use super::line::{Gap, Line};
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::Point;
+use partitura_engine::apps::systems::Connect;
+use partitura_engine::apps::systems::{Database, Service};
+use partitura_engine::base::{Micros, NodeId, ServiceWrites, System};
+use partitura_engine::observe::DatabaseAgreement;
+use partitura_engine::sim::Focus;
+use partitura_run::account::requests::{Request, Requests};
+use partitura_run::account::traffic::RecordId;
+
+/// The groups that have a column.
+const MOST_GROUPS: usize = 2;
+/// The holes that stay in view when newer requests need the room.
+const MOST_KEPT_HOLES: usize = 3;
+/// An edge is live for this long after a record has passed.
+const LIVE_US: Micros = 1_200_000;
+
+pub(super) struct Model<'r> {
+    /// The service's topic.
+    pub(super) topic: Focus<'r>,
+    pub(super) requests: &'r Requests,
+    /// Where the service writes for its next request.
+    pub(super) writes: ServiceWrites,
+    /// The oldest first.
+    pub(super) lines: Vec<Line<'r>>,
+    /// Whether requests come so fast that the lines are a sample, and their tiles do not travel.
+    pub(super) is_too_fast: bool,
+    /// The groups that read the topic, or have read it.
+    pub(super) groups: Vec<Focus<'r>>,
+    /// The position that Kafka Connect has stored: the first entry of the log that it reads after a start.
+    pub(super) stored: u32,
+    /// The next entry that Kafka Connect reads; `None` while it does not run.
+    pub(super) next: Option<u32>,
+}
+
+impl<'r> Model<'r> {
+    /// `None` without a service or its database.
+    pub(super) fn new(sheet: &Sheet<'r>, most_lines: usize) -> Option<Self> {
+        let (world, requests) = (sheet.run.world(), &sheet.run.account().requests);
+        let (topic, service, database) = (Requests::topic(world)?, world.service()?, world.database()?);
+        let positions = world.connect().and_then(Connect::positions);
+        let confirmed = (database.outbox().len() as u64 - database.kept_for_connect()) as u32;
+        let has_read = |group: &Focus| {
+            group.own_apps().next().is_some() || requests.last().any(|request| request.processed_by(group.group) > 0)
+        };
+        let mut model = Self {
+            topic,
+            requests,
+            writes: service.writes_at(Micros::MAX),
+            lines: Vec::new(),
+            is_too_fast: sheet.is_too_fast(service.rate()),
+            groups: topic.groups().filter(has_read).take(MOST_GROUPS).collect(),
+            stored: positions.map_or(confirmed, |(_, stored)| stored),
+            next: positions.map(|(next, _)| next),
+        };
+        let events = Requests::last_events(topic).map(|record| (record.subject, record.sequence));
+        let mut events: Vec<RecordId> = events.collect();
+        events.sort_unstable();
+        let lines = requests
+            .last()
+            .map(|request| model.line(request, service, database, &events));
+        let lines = lines.filter(|line| line.request.has_row || line.events > 0);
+        let lines: Vec<Line> = lines.collect();
+        let stride = if model.is_too_fast { lines.len() / most_lines } else { 1 };
+        model.lines = chosen(lines, most_lines, stride.max(1));
+        Some(model)
+    }
+
+    /// `events` is sorted.
+    fn line(&self, request: &'r Request, service: &Service, database: &Database, events: &[RecordId]) -> Line<'r> {
+        let (id, writes) = (request.id, service.writes_at(request.taken_us));
+        let mut entries = database.outbox().enumerate().rev().take(Requests::KEPT);
+        let lsn = entries.find(|(_, entry)| (entry.subject, entry.sequence) == id);
+        let lsn = lsn.map(|(lsn, _)| lsn as u32);
+        let events = events.partition_point(|other| *other <= id) - events.partition_point(|other| *other < id);
+        let is_overdue = request.taken_us + DatabaseAgreement::ON_ITS_WAY_US <= self.topic.now();
+        let is_over = request.was_killed || request.is_unsent || is_overdue;
+        let gap = match (events, lsn) {
+            (1.., _) => (!request.has_row && is_over && writes != ServiceWrites::KafkaOnly).then_some(Gap::NoRow),
+            _ if self.topic.has_expired(id.0, id.1) => None,
+            (0, None) => is_over.then_some(Gap::NoEvent),
+            (0, Some(lsn)) if lsn < self.stored => Some(Gap::NoEvent),
+            (0, Some(_)) => (self.next.is_none() || is_overdue).then_some(Gap::Waits),
+        };
+        Line {
+            request,
+            lsn,
+            events,
+            gap,
+            follows_cut: false,
+        }
+    }
+
+    /// The points that a new tile passes.
+    pub(super) fn route(&self, points: &[Point]) -> Vec<Point> {
+        if self.is_too_fast { Vec::new() } else { points.to_vec() }
+    }
+
+    pub(super) fn is_down(&self, system: System) -> bool {
+        !self.topic.is_there(NodeId::System(system))
+    }
+
+    /// Whether the database has an outbox table, which Kafka Connect reads.
+    pub(super) fn has_outbox(&self) -> bool {
+        self.topic.connect().is_some()
+    }
+
+    /// Whether something that happened at that moment still makes its edge live.
+    pub(super) fn is_recent(&self, at_us: Micros) -> bool {
+        self.topic.now() < at_us + LIVE_US
+    }
+
+    pub(super) fn has_repeated_events(&self) -> bool {
+        self.lines.iter().any(|line| line.events > 1)
+    }
+
+    pub(super) fn has_repeats_in(&self, group: Focus) -> bool {
+        self.lines.iter().any(|line| line.request.processed_by(group.group) > 1)
+    }
+}
+
+/// The newest holes, and one of each `stride` of the newest lines.
+fn chosen(all: Vec<Line>, most: usize, stride: usize) -> Vec<Line> {
+    let holes = (0..all.len()).rev().filter(|place| all[*place].has_hole());
+    let mut places: Vec<usize> = holes.take(MOST_KEPT_HOLES.min(most / 2)).collect();
+    for place in (0..all.len()).rev().step_by(stride) {
+        if places.len() < most && !places.contains(&place) {
+            places.push(place);
+        }
+    }
+    let first = places.iter().copied().min().unwrap_or(0);
+    let shown = all.into_iter().enumerate().filter(|(place, _)| places.contains(place));
+    let marked = shown.map(|(place, line)| Line {
+        follows_cut: stride == 1 && place > first && !places.contains(&(place - 1)),
+        ..line
+    });
+    marked.collect()
+}

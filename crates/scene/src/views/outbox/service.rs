@@ -1,0 +1,82 @@
+//! The service, and the one or two ways of its writes.
+
+use super::layout::Layout;
+use super::model::Model;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{card, cross_sign};
+use crate::menu::parts::SystemPart;
+use crate::views::brokers::geometry::Point;
+use crate::views::flow::shape::{PathData, around, between, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use partitura_engine::base::{ServiceWrites, System};
+
+pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    // Each way says whether it leads to the topic.
+    let (ways, about): (&[bool], _) = match model.writes {
+        ServiceWrites::DatabaseFirst => (&[false, true], "writes the row, and then the event"),
+        ServiceWrites::KafkaFirst => (&[true, false], "writes the event, and then the row"),
+        ServiceWrites::Outbox => (&[false], "writes the row and the event in one transaction"),
+        ServiceWrites::KafkaOnly => (&[true], "writes only the event"),
+    };
+    let (is_down, last) = (model.is_down(System::Service), model.requests.last().next_back());
+    let is_live = !is_down && last.is_some_and(|request| model.is_recent(request.taken_us));
+    let died_between = is_down && last.is_some_and(|request| request.was_killed);
+    let mut shapes = Vec::new();
+    for (number, is_to_topic) in (1..).zip(ways) {
+        let (corners, is_cut) = (layout.way(*is_to_topic), died_between && number == 2);
+        shapes.extend(way(corners, is_live, is_cut, 0.45 * sheet.font));
+        let (at, radius) = (between(corners[0], corners[1], 0.55), 0.85 * sheet.font);
+        if is_cut {
+            shapes.extend(cross_sign(at, 1.2 * radius, Ink::Bad));
+        } else if ways.len() > 1 {
+            shapes.push(Ink::Panel.fill().edged(Ink::Soft, 1.5).circle(at, radius));
+            shapes.push(Ink::Text.text(words_at(at.x, at.y, sheet.font, number.to_string()).strong().middle()));
+        }
+    }
+    let (rect, at) = (layout.service, layout.service.centre());
+    shapes.extend(card(rect, is_down, None));
+    if is_down {
+        shapes.push(Ink::Bad.fill().faded(0.14).rect(rect, 11.0));
+    }
+    let (ink, size) = (
+        if is_down { Ink::Bad } else { Ink::Text },
+        (0.5 * rect.h).min(0.17 * rect.w),
+    );
+    let name = words_at(at.x + 0.6 * size, at.y, sheet.font + 1.0, "Service")
+        .strong()
+        .middle();
+    shapes.push(
+        ink.stroke(1.5)
+            .path(server(Point::new(name.bounds().x - 0.65 * size, at.y), size)),
+    );
+    shapes.push(ink.text(name));
+    sheet.layer("service", shapes);
+    let words = format!("The service {about}.{}", if is_down { " It is down." } else { "" });
+    let menu = FlowTarget::Part(SystemPart::System(System::Service), None);
+    sheet.part("service", rect, words, menu);
+}
+
+/// The sign of a server: two boxes, each with a light.
+fn server(centre: Point, size: f64) -> PathData {
+    let mut path = PathData::default();
+    for y in [centre.y - 0.27 * size, centre.y + 0.27 * size] {
+        path.add_box(around(Point::new(centre.x, y), size, 0.42 * size), 2.0);
+        path.add_lines(&[(centre.x - 0.28 * size, y), (centre.x - 0.2 * size, y)]);
+    }
+    path
+}
+
+fn way(corners: [Point; 3], is_live: bool, is_cut: bool, width: f64) -> [Shape; 2] {
+    let [from, corner, to] = corners;
+    let tip = Point::new(to.x, to.y - 2.0);
+    let line = PathData::rounded(&[from, corner, tip], 16.0);
+    let mut arrow = PathData::default();
+    arrow.add_arrow(corner, tip, 7.0);
+    let ink = if is_cut { Ink::Bad } else { Ink::Edge };
+    let paint = if is_live {
+        ink.stroke(width).faded(0.4)
+    } else {
+        ink.stroke(1.5).dashed()
+    };
+    [paint.path(line), ink.stroke(2.0).path(arrow)]
+}

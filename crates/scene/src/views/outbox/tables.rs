@@ -1,0 +1,132 @@
+//! The database: its rows, its outbox table, the transactions around both, and its log.
+
+use super::layout::Layout;
+use super::line::{Gap, Line, Place};
+use super::model::Model;
+use super::topic::hole;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::cylinder;
+use crate::menu::parts::SystemPart;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around, words, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use partitura_engine::base::System;
+use partitura_run::format::counted;
+
+pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let (rect, font, is_down) = (layout.database, sheet.font, model.is_down(System::Database));
+    let (mut shapes, side) = cylinder(rect, is_down);
+    let name = words_at(rect.centre().x, (rect.y + side.y) / 2.0, font, "Database");
+    shapes.push(Ink::Text.text(name.strong().middle().fit(rect.w)));
+    let heading = |x: f64, name: &str| words(x, layout.top - 0.35 * font, (font - 1.0).max(10.0), name).middle();
+    let tables = [(false, &*model.topic.topic().name), (true, "outbox")];
+    for (is_outbox, name) in tables.into_iter().take(1 + usize::from(model.has_outbox())) {
+        let cell = layout.table_cell(0, is_outbox);
+        let top = layout.top - 1.4 * font;
+        // It has no ground of its own, whose corners would spoil the cylinder.
+        let table = Rect::new(cell.x - 2.0, top, cell.w + 4.0, side.bottom() - top);
+        let rule = PathData::lines(&[(table.x, layout.top), (table.right(), layout.top)]);
+        shapes.push(Ink::Edge.stroke(1.0).path(rule));
+        shapes.push(Ink::Soft.text(heading(cell.centre().x, name).fit(table.w + 2.0)));
+        if is_outbox {
+            sheet.target("part outbox", table);
+            let x = layout.log_x();
+            let rail = PathData::lines(&[(x, layout.top + 2.0), (x, table.bottom())]);
+            shapes.push(Ink::Edge.stroke(1.5).path(rail));
+            shapes.extend((!sheet.is_narrow()).then(|| Ink::Soft.text(heading(x - 1.0, "log"))));
+        }
+    }
+    sheet.layer("database", shapes);
+    let rows = model.topic.database().map_or(0, |database| database.rows().len());
+    let mut words = format!("The database has {}.", counted(rows as u64, "row"));
+    let holes = model.lines.iter().filter(|line| line.gap == Some(Gap::NoEvent));
+    for line in holes {
+        words += &format!(" {} has no event.", line.name(sheet));
+    }
+    let menu = FlowTarget::Part(SystemPart::System(System::Database), None);
+    sheet.part("db", rect, words, menu);
+}
+
+pub(super) fn draw_rows(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let mut shapes = log(model, layout);
+    let way = model.route(&layout.way(false));
+    for (place, line) in model.lines.iter().enumerate() {
+        let cell = layout.table_cell(place, false);
+        if line.follows_cut {
+            let y = layout.y(place) - layout.pitch / 2.0;
+            let cut = PathData::lines(&[(2.0, y), (sheet.size.0 - 2.0, y)]);
+            shapes.push(Ink::Soft.stroke(1.0).dashed().path(cut));
+        }
+        if line.request.has_row {
+            sheet.record(line.tile(sheet, Place::Row, cell).along(way.clone()));
+        } else if line.gap == Some(Gap::NoRow) {
+            shapes.extend(hole(cell));
+            sheet.say(format!("The event of {} has no row.", line.name(sheet)));
+        }
+        if line.lsn.is_none() && (line.has_hole() || line.request.has_row && line.events > 0) {
+            shapes.extend(link(layout, place, line.has_hole()));
+        }
+        if line.lsn.is_some() {
+            let event = layout.table_cell(place, true);
+            shapes.extend(transaction(cell.union(&event), layout));
+            sheet.record(line.tile(sheet, Place::Outbox, event).along(way.clone()));
+        }
+    }
+    sheet.layer("rows", shapes);
+}
+
+/// A line between a row and its event. It is torn if one of them is missing.
+fn link(layout: &Layout, line: usize, is_torn: bool) -> Vec<Shape> {
+    let (from, to, y) = (layout.middle.x + 5.0, layout.middle.right() - 5.0, layout.y(line));
+    if !is_torn {
+        return vec![Ink::Line.stroke(1.5).path(PathData::lines(&[(from, y), (to, y)]))];
+    }
+    let (middle, sag) = (layout.middle.centre().x, 0.3 * layout.pitch);
+    let half = |end: f64| {
+        let (mut path, torn) = (PathData::default(), middle + 0.2 * (end - middle));
+        path.add('M', &[end, y])
+            .add('Q', &[(end + 3.0 * torn) / 4.0, y, torn, y + sag]);
+        Ink::Bad.stroke(2.5).path(path)
+    };
+    vec![half(from), half(to)]
+}
+
+/// A frame with a lock, around a row and its event.
+fn transaction(both: Rect, layout: &Layout) -> [Shape; 3] {
+    let height = (both.h + 9.0).min(layout.pitch - 3.5).max(both.h + 3.0);
+    let frame = Rect::new(
+        both.x - layout.strip,
+        both.centre().y - height / 2.0,
+        both.w + layout.strip + 4.0,
+        height,
+    );
+    let size = (0.5 * layout.strip).min(0.45 * height);
+    let body = around(
+        Point::new(frame.x + layout.strip / 2.0, both.centre().y + 0.25 * size),
+        size,
+        0.8 * size,
+    );
+    let (mut shackle, radius) = (PathData::default(), 0.3 * size);
+    shackle
+        .add('M', &[body.centre().x - radius, body.y])
+        .add('v', &[-0.15 * size]);
+    shackle
+        .add('a', &[radius, radius, 0.0, 0.0, 1.0, 2.0 * radius, 0.0])
+        .add('V', &[body.y]);
+    [
+        Ink::Panel.fill().edged(Ink::Text, 1.5).rect(frame, 6.0),
+        Ink::Text.fill().rect(body, 1.5),
+        Ink::Text.stroke(1.5).path(shackle),
+    ]
+}
+
+/// A dot for each entry. The database must keep those after Connect's stored position, and they are filled.
+fn log(model: &Model, layout: &Layout) -> Vec<Shape> {
+    let entry = |(place, line): (usize, &Line)| Some((Point::new(layout.log_x(), layout.y(place)), line.lsn?));
+    let radius = (0.2 * layout.strip).max(2.5);
+    let dots = model.lines.iter().enumerate().filter_map(entry).map(|(at, lsn)| {
+        let fill = if lsn < model.stored { Ink::Panel } else { Ink::Text };
+        fill.fill().edged(Ink::Text, 1.2).circle(at, radius)
+    });
+    dots.collect()
+}

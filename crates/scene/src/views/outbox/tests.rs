@@ -1,0 +1,119 @@
+use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::{Drawing, DrawingRequest};
+use crate::shown::ShownRun;
+use crate::views::flow::tests::{SIZES, WIDE, go_to, open};
+use crate::views::flow::{Animated, Motion, Sprites};
+use partitura_run::Side;
+use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
+
+fn outbox(playback: &Playback) -> Drawing {
+    drawing(playback, ViewId::Outbox, WIDE)
+}
+
+/// How many tiles that request has in each of the parts.
+fn tiles<const N: usize>(playback: &Playback, (key, sequence): (&str, u32), parts: [&str; N]) -> [usize; N] {
+    let (picture, id) = (
+        outbox(playback),
+        (playback.run().world().dictionary().find_key(key).unwrap(), sequence),
+    );
+    parts.map(|part| {
+        let place = picture.place_of(&format!("part {part}")).unwrap();
+        let own = picture.tiles().iter().filter(|tile| tile.record_id() == Some(id));
+        own.filter(|tile| place.contains(&tile.rect())).count()
+    })
+}
+
+fn says(picture: &Drawing, words: &str) -> bool {
+    picture.sentences.iter().any(|sentence| sentence.contains(words))
+}
+
+#[test]
+fn each_step_is_legible() {
+    assert_steps_are_legible(ViewId::Outbox);
+}
+
+#[test]
+fn each_request_has_the_tiles_of_what_became_of_it() {
+    let mut playback = open("dual-write", 14_000_000);
+    let parts = ["db", "outbox", "orders", "shipping"];
+    assert_eq!(tiles(&playback, ("anna", 1), parts), [1, 0, 1, 1]);
+    assert_eq!(tiles(&playback, ("dora", 1), parts), [1, 0, 0, 0]);
+    assert_eq!(tiles(&playback, ("gus", 1), parts), [2, 1, 1, 1]);
+    assert!(says(&outbox(&playback), "Dora has no event"));
+
+    go_to(&mut playback, 26_500_000);
+    assert_eq!(
+        tiles(&playback, ("gus", 2), ["outbox", "orders", "shipping", "billing"]),
+        [1, 2, 2, 1]
+    );
+    assert!(says(&outbox(&playback), "billing has ignored 2 repeats"));
+
+    go_to(&mut playback, 44_000_000);
+    assert_eq!(
+        tiles(&playback, ("dora", 1), parts),
+        [1, 0, 0, 0],
+        "a hole stays in view"
+    );
+    assert_eq!(tiles(&playback, ("emil", 1), parts), [0; 4]);
+}
+
+#[test]
+fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
+    let mut playback = open("dual-write", 0);
+    let (mut motion, mut sprites, shown) = (Motion::default(), Sprites::default(), ShownRun::default());
+    for (at_us, travels) in [(4_500_000, false), (5_700_000, true), (21_600_000, false)] {
+        go_to(&mut playback, at_us);
+        let request = DrawingRequest {
+            view: ViewId::Outbox,
+            playback: &playback,
+            side: Side::Left,
+            shown: &ShownRun::from_playback(&playback, Side::Left, false, &shown),
+            size: WIDE,
+            record: None,
+        };
+        Drawing::new(request, &mut motion).lead(&mut sprites, true);
+        assert_eq!(sprites.is_moving(), travels, "at {at_us}");
+    }
+}
+
+#[test]
+fn with_kafka_first_the_hole_is_in_the_database() {
+    let playback = open("dual-write;@1.000=service.writes:kafka-first", 11_000_000);
+    let picture = outbox(&playback);
+    assert!(says(&picture, "has no row") && !says(&picture, "has no event"));
+}
+
+#[test]
+fn an_event_that_waits_for_connect_is_no_hole() {
+    let playback = open("dual-write;connect.workers=several", 35_000_000);
+    let picture = outbox(&playback);
+    assert_eq!(picture.thing("part-db").words.matches("has no event").count(), 1);
+    assert!(says(&picture, "The task of Kafka Connect moves in"));
+}
+
+#[test]
+fn at_a_high_rate_the_lines_reach_back_to_events_that_have_arrived() {
+    let picture = outbox(&open("dual-write;service.rate=200;service.writes=outbox", 6_500_000));
+    let topic = picture.place_of("part orders").unwrap();
+    let events = picture.tiles().iter().filter(|tile| topic.contains(&tile.rect()));
+    assert!(events.count() >= 3);
+}
+
+#[test]
+fn other_runs_are_legible() {
+    for link in [
+        "empty-cluster;rate=5",
+        "dual-write;service.rate=200;partitions=4;service.writes=outbox",
+        "dual-write;@5.500=crash:db",
+    ] {
+        let playback = open(link, 6_500_000);
+        for size in SIZES {
+            assert_eq!(
+                drawing(&playback, ViewId::Outbox, size).faults(),
+                [""; 0],
+                "{link}, {size:?}"
+            );
+        }
+    }
+}

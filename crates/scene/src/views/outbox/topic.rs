@@ -1,0 +1,182 @@
+//! The topic with the events, and the groups with their effects.
+
+use super::layout::Layout;
+use super::line::{Gap, Line, Place};
+use super::model::Model;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{card, cross_sign, lane};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape};
+use partitura_engine::base::NodeId;
+use partitura_engine::sim::Focus;
+use partitura_run::format::counted;
+
+pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let (name, font) = (&model.topic.topic().name, sheet.font);
+    let head = |rect: Rect, name: &str, icon: fn(Rect) -> PathData| {
+        let (x, y) = (rect.centre().x, rect.y + 1.9 * font);
+        let height = (layout.top - y - 4.0).min(1.6 * font);
+        let name = words_at(x, rect.y + font, font, name).strong().middle();
+        [
+            Ink::Text.text(name.fit(rect.w + 4.0)),
+            Ink::Soft
+                .stroke(1.5)
+                .path(icon(Rect::new(x - 0.7 * height, y, 1.4 * height, height))),
+        ]
+    };
+    let mut shapes = lane(layout.topic, None);
+    shapes.extend(head(layout.topic, name, envelope));
+    let twice = model.lines.iter().filter(|line| line.events > 1).count() as u64;
+    let words = match twice {
+        0 => format!("The topic {name} has the events."),
+        _ => format!("The topic {name} has {} more than once.", counted(twice, "event")),
+    };
+    sheet.part(name, layout.topic, words, FlowTarget::Nothing);
+    for (group, rect) in model.groups.iter().zip(&layout.groups) {
+        let is_down = !group
+            .own_apps()
+            .any(|(number, _)| group.is_there(NodeId::Consumer(number)));
+        shapes.extend(card(*rect, is_down, None));
+        shapes.extend(head(*rect, group.group().name(), parcel));
+        let words = group_sentence(model, *group);
+        // A group may have the name of its topic.
+        match group.group().name() {
+            own if own == name => sheet.say(words),
+            own => sheet.part(own, *rect, words, FlowTarget::Nothing),
+        }
+    }
+    sheet.layer("readers", shapes);
+}
+
+/// The sign for events.
+fn envelope(rect: Rect) -> PathData {
+    let fold = (rect.centre().x, rect.y + 0.6 * rect.h);
+    let mut path = PathData::lines(&[(rect.x, rect.y + 1.0), fold, (rect.right(), rect.y + 1.0)]);
+    path.add_box(rect, 2.0);
+    path
+}
+
+/// The sign for effects.
+fn parcel(rect: Rect) -> PathData {
+    let at = |x: f64, y: f64| (rect.centre().x + x * rect.h, rect.y + y * rect.h);
+    let (left, right, top, front) = (at(-0.55, 0.22), at(0.55, 0.22), at(0.0, 0.0), at(0.0, 0.44));
+    let mut path = PathData::lines(&[left, top, right, at(0.55, 0.78), at(0.0, 1.0), at(-0.55, 0.78), left]);
+    path.add_lines(&[left, front, right]);
+    path.add_lines(&[front, at(0.0, 1.0)]);
+    path
+}
+
+fn group_sentence(model: &Model, group: Focus) -> String {
+    let repeats = model
+        .lines
+        .iter()
+        .filter(|line| line.request.processed_by(group.group) > 1);
+    let (name, repeats) = (group.group().name(), repeats.count() as u64);
+    match (repeats, group.group().downstream.dedup) {
+        (0, _) => format!("The group {name} has acted on no event twice."),
+        (_, false) => format!("The group {name} has acted on {} twice.", counted(repeats, "event")),
+        (_, true) => format!("The group {name} has ignored {}.", counted(repeats, "repeat")),
+    }
+}
+
+pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let mut shapes = Vec::new();
+    for (place, line) in model.lines.iter().enumerate() {
+        let cells = [false, true].map(|is_repeat| layout.cell(layout.topic, place, is_repeat));
+        match line.gap {
+            Some(Gap::NoEvent) => shapes.extend(hole(cells[0])),
+            Some(Gap::Waits) => shapes.push(Ink::Warn.stroke(2.0).dashed().rect(cells[0], 5.0)),
+            Some(Gap::NoRow) | None => {}
+        }
+        if line.has_hole() {
+            shapes.push(across(layout, place, sheet.size.0));
+        }
+        let route = match line.lsn {
+            Some(_) => model.route(&[layout.table_cell(place, true).centre()]),
+            None => model.route(&layout.way(true)),
+        };
+        for (is_repeat, cell) in [false, true].into_iter().zip(cells).take(line.events) {
+            let tile = line.tile(sheet, Place::Event(is_repeat), cell).along(route.clone());
+            sheet.record(if is_repeat {
+                tile.named(String::new()).looking(RecordLook::Again)
+            } else {
+                tile
+            });
+        }
+        for column in 0..model.groups.len() {
+            shapes.extend(effects(sheet, model, layout, (place, line), column));
+        }
+    }
+    sheet.layer("events", shapes);
+}
+
+/// Adds the tiles of a line in a group, and returns the shapes behind them.
+fn effects(
+    sheet: &mut Sheet,
+    model: &Model,
+    layout: &Layout,
+    (place, line): (usize, &Line),
+    column: usize,
+) -> Vec<Shape> {
+    let group = model.groups[column];
+    let cells = [false, true].map(|is_repeat| layout.cell(layout.groups[column], place, is_repeat));
+    let tile = |sheet: &Sheet, is_repeat: bool, cell: Rect| {
+        let from = layout.cell(layout.topic, place, is_repeat && line.events > 1).centre();
+        line.tile(sheet, Place::Effect(column as u16, is_repeat), cell)
+            .along(model.route(&[from]))
+    };
+    let times = line.request.processed_by(group.group);
+    if times == 0 {
+        let is_never = line.gap == Some(Gap::NoEvent);
+        return is_never
+            .then(|| Ink::Bad.stroke(1.5).dashed().rect(cells[0], 5.0))
+            .into_iter()
+            .collect();
+    }
+    sheet.record(tile(sheet, false, cells[0]));
+    if times == 1 {
+        return Vec::new();
+    }
+    if group.group().downstream.dedup {
+        return shield(cells[1].centre(), (0.46 * layout.pitch).min(0.6 * cells[1].w).min(20.0)).into();
+    }
+    sheet.record(tile(sheet, true, cells[1]).looking(RecordLook::Failed));
+    let both = cells[0]
+        .union(&cells[1])
+        .inset(-((layout.pitch - cells[0].h) / 2.0).clamp(2.0, 5.0));
+    vec![
+        Ink::Bad.fill().faded(0.2).rect(both, 7.0),
+        Ink::Bad.stroke(2.0).rect(both, 7.0),
+    ]
+}
+
+/// The place of a tile that is missing.
+pub(super) fn hole(cell: Rect) -> Vec<Shape> {
+    let mut shapes = vec![Ink::Paper.fill().edged(Ink::Bad, 2.0).dashed().rect(cell, 5.0)];
+    shapes.extend(cross_sign(cell.centre(), (0.42 * cell.h).max(7.0), Ink::Bad));
+    shapes
+}
+
+/// A band behind a whole line, from its row to its effects.
+fn across(layout: &Layout, place: usize, width: f64) -> Shape {
+    let band = Rect::new(1.0, layout.y(place) - layout.pitch / 2.0, width - 2.0, layout.pitch);
+    Ink::Bad.fill().faded(0.14).rect(band, 6.0)
+}
+
+/// A shield with a tick: a repeat had no effect.
+fn shield(centre: Point, radius: f64) -> [Shape; 2] {
+    let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
+    let mut outline = PathData::lines(&[
+        at(-0.8, 0.1),
+        at(-0.8, -0.7),
+        at(0.0, -1.0),
+        at(0.8, -0.7),
+        at(0.8, 0.1),
+    ]);
+    for (bend, end) in [(at(0.7, 0.7), at(0.0, 1.0)), (at(-0.7, 0.7), at(-0.8, 0.1))] {
+        outline.add('Q', &[bend.0, bend.1, end.0, end.1]);
+    }
+    let tick = PathData::lines(&[at(-0.38, 0.0), at(-0.1, 0.3), at(0.4, -0.32)]);
+    [Ink::Ok.fill().path(outline), Ink::Paper.stroke(0.2 * radius).path(tick)]
+}

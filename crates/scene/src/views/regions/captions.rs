@@ -1,0 +1,57 @@
+//! Short texts beside things that move. Each takes a free place, or is left out.
+
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::brokers::label::Label;
+use crate::views::flow::shape::{around, between};
+use crate::views::flow::{Ink, Shape};
+
+/// The texts of one picture. An earlier one keeps its place.
+#[derive(Default)]
+pub(super) struct Captions {
+    taken: Vec<Rect>,
+    pub(super) shapes: Vec<Shape>,
+}
+
+impl Captions {
+    /// Keeps all later texts out of that place.
+    pub(super) fn avoid(&mut self, rect: Rect) {
+        self.taken.push(rect);
+    }
+
+    /// Keeps all later texts off a straight line.
+    pub(super) fn avoid_line(&mut self, from: Point, to: Point) {
+        const PIECES: u8 = 24;
+        let dot = |piece| around(between(from, to, f64::from(piece) / f64::from(PIECES)), 6.0, 2.0);
+        self.taken.extend((0..=PIECES).map(dot));
+    }
+
+    /// Adds a label in the first of the rows that has room for it, as near to its own `x` as it can be. The label
+    /// is made for a row at 0.
+    pub(super) fn add_near(&mut self, ink: Ink, edges: (f64, f64), label: &Label, rows: &[f64]) {
+        let shifts = || (0..24).map(|step: i32| f64::from((step + 1) / 2) * if step % 2 == 0 { 12.0 } else { -12.0 });
+        let places = rows
+            .iter()
+            .flat_map(|y| shifts().map(move |dx| (label.at.x + dx, label.at.y + y)));
+        self.add(ink, edges, places.map(|(x, y)| label.clone().at(x, y)));
+    }
+
+    /// Adds the first of the labels that is free when it is moved between `left` and `right`.
+    pub(super) fn add(&mut self, ink: Ink, (left, right): (f64, f64), labels: impl IntoIterator<Item = Label>) {
+        let within = |label: Label| {
+            let mut label = label.fit(right - left);
+            let bounds = label.bounds();
+            label.at.x += (left - bounds.x).max(0.0) + (right - bounds.right()).min(0.0);
+            label
+        };
+        let is_free = |label: &Label| {
+            !self
+                .taken
+                .iter()
+                .any(|other| other.overlaps(&label.bounds().inset(-1.0)))
+        };
+        if let Some(label) = labels.into_iter().map(within).find(is_free) {
+            self.taken.push(label.bounds());
+            self.shapes.push(ink.text(label));
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! The producer and the group of each region. In a failover they move through the aisle to the other one.
+
+use super::layout::{Layout, inner_edge, outer_edge};
+use super::link::last_batches;
+use super::model::{has_running_consumer, is_down};
+use super::{Column, REGIONS, part_name};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::menu::parts::SystemPart;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::words_at;
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::regions::signs::{Client, arrow, client};
+use partitura_engine::sim::Focus;
+use partitura_engine::sim::World;
+use partitura_engine::trace::Region;
+
+const KINDS: [Client; 2] = [Client::Producer, Client::Consumer];
+
+fn has_clients(topic: Focus) -> bool {
+    topic.rate() > 0 || topic.own_apps().next().is_some()
+}
+
+pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, columns: &[Column]) {
+    let world = sheet.run.world();
+    let topics = REGIONS.map(|region| world.region(region).and_then(World::mirrored));
+    let [Some(east), Some(west)] = topics else { return };
+    let (home, away) = if has_clients(west) && !has_clients(east) {
+        ((Region::West, west), (Region::East, east))
+    } else {
+        ((Region::East, east), (Region::West, west))
+    };
+    if has_clients(away.1) {
+        for kind in KINDS {
+            draw_client(sheet, columns, away, kind, layout.client(away.0, kind));
+        }
+    } else if away.1.writes().sent > 0 {
+        sheet.layer("way", way(layout, away.0));
+        let (from, to) = (away.0.name(), home.0.name());
+        sheet.say(format!("The clients have moved from {from} to {to}."));
+    } else {
+        let place = |kind| Ink::Edge.stroke(1.2).dashed().rect(layout.client(away.0, kind), 11.0);
+        sheet.layer("no-clients", KINDS.map(place).to_vec());
+    }
+    for (part, kind) in (10..).zip(KINDS) {
+        let place = layout.client(home.0, kind);
+        let (x, y) = (sheet.ease(part, "x", place.x), sheet.ease(part, "y", place.y));
+        draw_client(sheet, columns, home, kind, Rect { x, y, ..place });
+    }
+}
+
+/// The arrow that the clients have followed, from that region to the other. Its label is in the row that they have
+/// left.
+fn way(layout: &Layout, from: Region) -> Vec<Shape> {
+    let end = |region| Point::new(layout.aisle.0, layout.title(region).y);
+    let (left, right) = layout.column(Region::West);
+    let label = |text: String| words_at(left, end(from).y, layout.font, text).strong();
+    let whole = label(format!("clients moved to {}", from.other().name()));
+    vec![
+        arrow(end(from), end(from.other()), 0.15 * layout.aisle.1, Ink::Focus),
+        Ink::Focus.text(whole.or(label("clients moved".to_owned()), right - left)),
+    ]
+}
+
+fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, Focus), kind: Client, rect: Rect) {
+    let port = inner_edge(rect, region, rect.centre().x);
+    let (group, place) = (topic.group().name(), region.name());
+    let (title, name, words, is_down, mut shapes) = match kind {
+        Client::Producer => {
+            let own = columns.iter().find(|column| column.origin() == region);
+            let edge = own.map(|column| write_edge(sheet, column, port)).unwrap_or_default();
+            let name = format!("producers of {}", topic.topic().name);
+            let words = format!("The producers in {place} send {} records a second.", topic.rate());
+            ("producer", name, words, is_down(topic.world()), edge)
+        }
+        Client::Consumer => {
+            let runs = has_running_consumer(topic);
+            let words = format!(
+                "The group {group} {} in {place}.",
+                if runs { "runs" } else { "does not run" }
+            );
+            let is_down = !runs && topic.own_apps().next().is_some();
+            (
+                group,
+                group.to_owned(),
+                words,
+                is_down,
+                read_lines(columns, region, port),
+            )
+        }
+    };
+    shapes.extend(client(kind, rect, title, sheet.font, is_down));
+    sheet.layer(format!("{kind:?}-{place}"), shapes);
+    let click = FlowTarget::Part(SystemPart::Region(region), None);
+    sheet.part(&part_name(region, &name), rect, words, click);
+}
+
+/// The edge from the producer to the end of its log.
+fn write_edge(sheet: &mut Sheet, column: &Column, port: Point) -> Vec<Shape> {
+    let source = &column.pair.source;
+    let last = column.scale.x(source.stored.end.saturating_sub(1));
+    let x = last.midpoint(column.scale.x(source.stored.end));
+    let course = [Course::Upright(port, outer_edge(column.source_lane, source.region, x))];
+    let width = (2.0 * f64::from(source.topic.rate()).ln_1p()).min(16.0);
+    if column.scale.tiles().is_empty() {
+        sheet.stream(&course, width, last_batches(source.log));
+    }
+    sheet.edge(&course, width)
+}
+
+/// A line from the group to its position in each log that it reads.
+fn read_lines(columns: &[Column], region: Region, port: Point) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for column in columns {
+        for (log, lane) in column.logs() {
+            if let Some(at) = log.group_at.filter(|_| log.is_read && log.region == region) {
+                let course = Course::Upright(port, outer_edge(lane, region, column.scale.x(at)));
+                shapes.push(Ink::Text.stroke(1.5).path(course.path()));
+            }
+        }
+    }
+    shapes
+}

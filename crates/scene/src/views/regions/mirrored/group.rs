@@ -1,0 +1,138 @@
+//! What the group has processed in both logs: its offsets, their translation, and the repeats.
+
+use super::layout::{Layout, inner_edge, outer_edge};
+use super::{Column, part_name};
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape, striped};
+use crate::views::regions::captions::Captions;
+use crate::views::regions::signs::{again, arrow};
+use partitura_engine::trace::Region;
+use partitura_run::format::counted;
+
+pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
+    let mut shapes = Vec::new();
+    if column.shows_offsets {
+        shapes.extend(repeats(sheet, layout, column, captions));
+        shapes.extend(processed(column));
+    }
+    for (log, lane) in column.logs() {
+        let is_shown = log.is_read || column.shows_offsets || log.region == column.origin();
+        let ink = if log.is_read { Ink::Text } else { Ink::Soft };
+        let at = log.group_at.filter(|_| is_shown).map(|at| column.scale.x(at));
+        shapes.extend(at.into_iter().flat_map(|x| pointer(lane, log.region, x, ink)));
+    }
+    shapes.extend(translation(sheet, layout, column, captions).unwrap_or_default());
+    sheet.layer(format!("group-{}", column.origin().name()), shapes);
+}
+
+/// A line across the lane, with a head on the side of the clients.
+fn pointer(lane: Rect, region: Region, x: f64, ink: Ink) -> [Shape; 2] {
+    let (tip, end) = (outer_edge(lane, region, x), inner_edge(lane, region, x));
+    let size = (0.16 * lane.h).max(6.0);
+    let y = tip.y + size.copysign(tip.y - end.y);
+    let head = PathData::lines(&[(x, tip.y), (x - 0.8 * size, y), (x + 0.8 * size, y)]);
+    [
+        ink.stroke(2.0).path(PathData::lines(&[(x, tip.y), (x, end.y)])),
+        ink.fill().path(head),
+    ]
+}
+
+/// A line along all that a region's group has processed.
+fn processed(column: &Column) -> Vec<Shape> {
+    let mut lines = PathData::default();
+    for (log, lane) in column.logs() {
+        let y = outer_edge(lane, log.region, 0.0).y;
+        for stretch in &log.processed {
+            lines.add_lines(&[(column.scale.x(stretch.start), y), (column.scale.x(stretch.end), y)]);
+        }
+    }
+    vec![Ink::Ok.stroke((0.07 * column.source_lane.h).max(3.0)).path(lines)]
+}
+
+/// The stretches that are processed twice, in both logs and across the gap.
+fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Vec<Shape> {
+    let (scale, origin, all) = (&column.scale, column.origin(), column.pair.repeats());
+    let mut shapes = Vec::new();
+    for stretch in &all {
+        let [above, below] = column.logs().map(|(_, lane)| scale.stretch(lane, stretch));
+        shapes.push(Ink::Warn.fill().faded(0.16).rect(above.union(&below), 0.0));
+        for (_, lane) in column.logs() {
+            if let Some(bar) = scale.in_bar(lane, stretch) {
+                shapes.push(Ink::Cell.fill().rect(bar, 0.0));
+                shapes.extend(striped(bar, Ink::Warn));
+            }
+        }
+    }
+    let Some(longest) = all.iter().max_by_key(|stretch| stretch.end - stretch.start) else {
+        return shapes;
+    };
+    let (own, twice) = (
+        scale.stretch(column.copy_lane, longest),
+        column.pair.figures.processed_twice,
+    );
+    for (_, lane) in column.logs() {
+        let radius = 0.36 * lane.h;
+        let bar = scale.in_bar(lane, longest).filter(|bar| bar.w > 12.0);
+        shapes.extend(
+            bar.into_iter()
+                .flat_map(|bar| again(bar.centre(), radius.min(0.5 * bar.w))),
+        );
+    }
+    let text = format!("{} twice", column.count(twice));
+    let label = words_at(own.centre().x, 0.0, 1.1 * layout.font, &text)
+        .strong()
+        .middle();
+    let rows = [layout.name_y(origin.other()), layout.gap_y(origin.other())];
+    captions.add_near(Ink::Warn, column.edges(), &label, &rows);
+    let words = format!(
+        "The group has processed {} of {} in both regions.",
+        counted(twice, "record"),
+        origin.name()
+    );
+    sheet.part(&part_name(origin, "repeats"), own, words, FlowTarget::Nothing);
+    shapes
+}
+
+/// The ends of the arrow from the group's offset to the translated one, if that is drawn.
+fn arrow_ends(column: &Column) -> Option<(Point, Point)> {
+    let (at, translated) = column.pair.translation().filter(|_| column.shows_offsets)?;
+    Some((
+        inner_edge(column.source_lane, column.origin(), column.scale.x(at)),
+        inner_edge(column.copy_lane, column.origin().other(), column.scale.x(translated)),
+    ))
+}
+
+/// Keeps the captions off the arrow of the translation.
+pub(super) fn keep_arrow_free(column: &Column, captions: &mut Captions) {
+    if let Some((from, to)) = arrow_ends(column) {
+        captions.avoid_line(from, to);
+    }
+}
+
+/// The arrow points back, and the more so the more is repeated.
+fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Option<Vec<Shape>> {
+    let ((from, to), target) = (arrow_ends(column)?, column.origin().other());
+    let mut shapes = vec![arrow(from, to, (0.2 * layout.font).max(2.5), Ink::Warn)];
+    shapes.extend(pointer(column.copy_lane, target, to.x, Ink::Warn));
+    let text = if sheet.is_narrow() {
+        "translated"
+    } else {
+        "translated offset"
+    };
+    let label = words_at(to.x + 2.0 * layout.font, 0.0, layout.font, text).end();
+    captions.add_near(
+        Ink::Warn,
+        column.edges(),
+        &label,
+        &[layout.gap_y(target), layout.middle_y()],
+    );
+    let (at, translated) = column.pair.translation()?;
+    let early = counted(at.saturating_sub(translated), "offset");
+    sheet.say(format!(
+        "The translated offset in {} is {early} too early.",
+        target.name()
+    ));
+    Some(shapes)
+}

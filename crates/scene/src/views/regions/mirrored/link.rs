@@ -1,0 +1,131 @@
+//! MirrorMaker, and the channel from a log to its copy.
+
+use super::layout::{Layout, inner_edge, outer_edge};
+use super::model::{LogPair, RegionLog};
+use super::{Column, REGIONS};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::card;
+use crate::menu::parts::SystemPart;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around, between, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::regions::captions::Captions;
+use partitura_engine::base::{Micros, System};
+use partitura_engine::log::Log;
+use partitura_engine::server::broker::Replica;
+use partitura_engine::trace::Region;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::format::lasted;
+
+const NAME: &str = "MirrorMaker";
+/// The width of a channel for dots.
+const LEAST_WIDTH: f64 = 26.0;
+/// An edge has dots for at most this many batches.
+const MOST_BATCHES: usize = 2_000;
+
+/// The first record of each of the last batches, with the time of its `send()`. The newest comes first.
+pub(super) fn last_batches(log: &Log) -> impl Iterator<Item = (Micros, RecordId)> {
+    log.entries_backwards().take(MOST_BATCHES).filter_map(|entry| {
+        let record = entry.batch.records().first()?;
+        Some((entry.batch.base_timestamp_us, (record.subject, record.sequence)))
+    })
+}
+
+/// Whether records can pass. After a region has started again, it has no leaders for a while.
+fn is_open(pair: &LogPair) -> bool {
+    let is_led = |log: &RegionLog| !log.is_down && log.topic.leader_of(pair.partition).is_some_and(Replica::is_leader);
+    pair.mirror_runs == Some(true) && is_led(&pair.source) && is_led(&pair.copy)
+}
+
+/// Returns the place of MirrorMaker on the channel; `None` if nothing copies this log.
+pub(super) fn draw_channel(
+    sheet: &mut Sheet,
+    layout: &Layout,
+    column: &Column,
+    captions: &mut Captions,
+) -> Option<Rect> {
+    let (pair, origin, (left, right)) = (&column.pair, column.origin(), column.edges());
+    pair.mirror_runs?;
+    let tiles = column.scale.stretch(column.source_lane, &column.scale.tiles());
+    let width = tiles.w.max(LEAST_WIDTH);
+    let x = (tiles.right() - width / 2.0).max(left + width / 2.0);
+    let card_width = words_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
+    let card_x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);
+    let mirror = around(Point::new(card_x, layout.middle_y()), card_width, 1.9 * layout.font);
+    captions.avoid(mirror);
+    let shapes = if is_open(pair) {
+        let from = inner_edge(column.source_lane, origin, x);
+        let to = inner_edge(column.copy_lane, origin.other(), x);
+        let band = around(between(from, to, 0.5), width, from.distance(to));
+        if column.scale.tiles().is_empty() {
+            // Dots are in front of all layers, so their way leaves out the card.
+            let courses = [
+                Course::Upright(from, outer_edge(mirror, origin, x)),
+                Course::Upright(inner_edge(mirror, origin, x), to),
+            ];
+            sheet.stream(&courses, width, last_batches(pair.copy.log));
+            captions.avoid(band);
+        }
+        let mut shapes = vec![Ink::Edge.fill().faded(0.22).rect(band, 0.0)];
+        // They would lie under the arrow of the translation and the repeats.
+        shapes.extend((!column.shows_offsets).then(|| chevrons(from, to, width)));
+        shapes
+    } else {
+        vec![closed_channel(layout, x, width)]
+    };
+    sheet.layer(format!("channel-{}", origin.name()), shapes);
+    Some(mirror)
+}
+
+pub(super) fn draw_mirror(sheet: &mut Sheet, column: &Column, rect: Rect) {
+    let (pair, centre) = (&column.pair, rect.centre());
+    let runs = pair.mirror_runs == Some(true);
+    let mut shapes = card(rect, !runs, None);
+    let ink = if is_open(pair) { Ink::Text } else { Ink::Soft };
+    shapes.push(ink.text(words_at(centre.x, centre.y, sheet.font, NAME).middle()));
+    sheet.layer(format!("mirror-{}", column.origin().name()), shapes);
+    describe(sheet, column, rect, is_open(pair));
+}
+
+/// The direction of an open channel.
+fn chevrons(from: Point, to: Point, width: f64) -> Shape {
+    let (mut lines, size) = (PathData::default(), (0.1 * from.distance(to)).min(0.4 * width));
+    for share in [0.28, 0.8] {
+        lines.add_arrow(from, between(from, to, share), size);
+    }
+    Ink::Soft.stroke(2.5).path(lines)
+}
+
+/// Only the dashed sides. They end at the regions, which have captions there.
+fn closed_channel(layout: &Layout, x: f64, width: f64) -> Shape {
+    let mut lines = PathData::default();
+    for side in [x - width / 2.0, x + width / 2.0] {
+        lines.add_lines(&REGIONS.map(|region| (side, layout.y(region, 1.0))));
+    }
+    Ink::Edge.stroke(1.2).dashed().path(lines)
+}
+
+fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
+    let (world, origin) = (sheet.run.world(), column.origin());
+    let (from, to) = (origin.name(), origin.other().name());
+    let latency = lasted(world.setup().systems.regions.latency_us);
+    let words = if is_open {
+        format!("MirrorMaker copies from {from} to {to}, {latency} away.")
+    } else {
+        format!("MirrorMaker cannot copy from {from} to {to}.")
+    };
+    // Actions reach the MirrorMaker in east, or else the only one.
+    let takes_actions = origin == Region::West || world.mirror().is_none();
+    let click = if takes_actions {
+        FlowTarget::Part(SystemPart::System(System::Mirror), None)
+    } else {
+        FlowTarget::Nothing
+    };
+    let name = if origin == Region::East {
+        "mirror"
+    } else {
+        "mirror to east"
+    };
+    sheet.part(name, rect, words, click);
+}

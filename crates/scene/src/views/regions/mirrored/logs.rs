@@ -1,0 +1,146 @@
+//! The records of a log and of its copy, and the tail that the copy lacks.
+
+use super::layout::{Layout, inner_edge, outer_edge};
+use super::model::RegionLog;
+use super::offsets::records_from;
+use super::{Column, part_name};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{cross_sign, lane};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{around, between, words_at};
+use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape, Tile, striped};
+use crate::views::regions::captions::Captions;
+use crate::views::regions::signs::Client;
+use partitura_engine::base::{Micros, Offset};
+use partitura_engine::trace::Region;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::format::counted;
+
+/// A tile that appears has travelled if its record has moved within this wall time. Others only come out of the bar.
+const RECENT_US: f64 = 400_000.0;
+/// MirrorMaker writes the records that have arrived within this time.
+const WRITING_US: Micros = 30_000;
+
+pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
+    for (log, rect) in column.logs() {
+        draw_lane(sheet, column, log, rect);
+        let name = &log.topic.topic().name;
+        let text = match log.topic.partition_count() {
+            1 => name.clone(),
+            count => format!("{name}, P{} of {count}", column.pair.partition),
+        };
+        let label = words_at(rect.x + 4.0, layout.name_y(log.region), layout.font, text);
+        captions.add(Ink::Soft, column.edges(), [label]);
+    }
+    draw_tail(sheet, layout, column, captions);
+    draw_tiles(sheet, layout, column);
+}
+
+fn draw_lane(sheet: &mut Sheet, column: &Column, log: &RegionLog, rect: Rect) {
+    let mut shapes = lane(rect, None);
+    let bar = column.scale.in_bar(rect, &log.stored);
+    shapes.extend(bar.into_iter().flat_map(|bar| striped(bar, Ink::Edge)));
+    let (topic, region) = (&log.topic.topic().name, log.region.name());
+    sheet.layer(format!("log-{region}-{topic}"), shapes);
+    let offsets = counted(log.log.end().saturating_sub(log.log.start()), "offset");
+    let words = format!("In {region}, P{} of {topic} has {offsets}.", column.pair.partition);
+    sheet.part(&part_name(log.region, topic), rect, words, FlowTarget::Nothing);
+}
+
+/// The records that only the source has, and their empty places in the copy. They are a fault once the source is lost.
+fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
+    let (pair, scale, origin) = (&column.pair, &column.scale, column.origin());
+    let tail = pair.tail();
+    if tail.is_empty() {
+        return;
+    }
+    let is_lost = pair.source.is_down;
+    let gap = if is_lost {
+        Ink::Bad.stroke(1.8)
+    } else {
+        Ink::Edge.stroke(1.2)
+    }
+    .dashed();
+    let slots = (tail.start.max(scale.tiles().start)..tail.end).map(|offset| scale.tile(column.copy_lane, offset));
+    let empty = scale.in_bar(column.copy_lane, &tail).into_iter().chain(slots);
+    let mut shapes: Vec<Shape> = empty.map(|rect| gap.rect(rect, 4.0)).collect();
+    let own = scale.stretch(column.source_lane, &tail);
+    let own = around(own.centre(), own.w.max(4.0) + 3.0, own.h);
+    let name = origin.name();
+    if is_lost {
+        let radius = (0.19 * own.h).min(12.0);
+        let sign = Point::new(own.right() + radius, own.centre().y);
+        shapes.extend([
+            Ink::Bad.fill().faded(0.25).rect(own, 6.0),
+            Ink::Bad.stroke(2.5).rect(own, 6.0),
+        ]);
+        shapes.extend(cross_sign(sign, radius, Ink::Bad));
+        let text = format!("{} only in {name}", column.count(pair.figures.not_copied));
+        let label = words_at(own.centre().x, 0.0, 1.1 * layout.font, &text)
+            .strong()
+            .middle();
+        let rows = [layout.name_y(origin), layout.gap_y(origin)];
+        captions.add_near(Ink::Bad, column.edges(), &label, &rows);
+    }
+    sheet.layer(format!("tail-{name}"), shapes);
+    let words = format!("Only {name} has {}.", counted(pair.figures.not_copied, "record"));
+    sheet.part(&part_name(origin, "tail"), own, words, FlowTarget::Nothing);
+}
+
+fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {
+    let (pair, origin) = (&column.pair, column.origin());
+    let repeats = pair.repeats();
+    let producer = layout.client(origin, Client::Producer);
+    let last_sent = pair.source.log.entries_backwards().next();
+    let recent_from = sheet.now.saturating_sub((RECENT_US * sheet.speed) as Micros);
+    let is_written = last_sent.is_some_and(|entry| entry.batch.max_timestamp_us >= recent_from);
+    for (offset, record) in records_from(pair.source.log, column.scale.tiles().start) {
+        let (id, rect) = (
+            (record.subject, record.sequence),
+            column.scale.tile(column.source_lane, offset),
+        );
+        let route = [
+            inner_edge(producer, origin, producer.centre().x),
+            outer_edge(column.source_lane, origin, rect.centre().x),
+        ];
+        let is_new = is_written && last_sent.is_some_and(|entry| offset + 2 >= entry.base_offset);
+        let tile = new_tile(sheet, origin, id, false, rect).along(route.into_iter().filter(|_| is_new));
+        let mut copy = copy_tile(sheet, column, offset, &tile);
+        if column.shows_offsets && repeats.iter().any(|stretch| stretch.contains(&offset)) {
+            copy = copy.map(|copy| copy.looking(RecordLook::Again));
+        }
+        // The name is with the tile that has come furthest.
+        sheet.record(if copy.is_some() { tile.without_name() } else { tile });
+        copy.into_iter().for_each(|copy| sheet.record(copy));
+    }
+}
+
+/// The tile of a record in the copy, or on its way there.
+fn copy_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) -> Option<Tile> {
+    let pair = &column.pair;
+    let latency_us = pair.source.topic.setup().systems.regions.latency_us;
+    let fetched = pair.fetched.as_ref().filter(|(offsets, _)| offsets.contains(&offset));
+    let age_us = fetched.map(|(_, age_us)| *age_us);
+    let share = if pair.copy.stored.contains(&offset) {
+        1.0
+    } else {
+        let age_us = age_us.filter(|age_us| *age_us < latency_us + WRITING_US && pair.mirror_runs == Some(true))?;
+        (age_us as f64 / latency_us as f64).min(1.0)
+    };
+    let (from, place) = (original.rect().centre(), column.scale.tile(column.copy_lane, offset));
+    let rect = around(between(from, place.centre(), share), place.w, place.h);
+    let has_moved = age_us.is_some_and(|age_us| age_us < latency_us + (RECENT_US * sheet.speed) as Micros);
+    let tile = new_tile(sheet, column.origin(), original.record_id()?, true, rect);
+    Some(tile.along(has_moved.then_some(from)))
+}
+
+/// Both regions count the records of a subject from 1. A record that a lesson names is one of east.
+fn new_tile(sheet: &Sheet, origin: Region, id: RecordId, is_copy: bool, rect: Rect) -> Tile {
+    let copy = 2 * origin as u16 + u16::from(is_copy);
+    match origin {
+        Region::East => sheet.tile(id, copy, rect),
+        Region::West => {
+            Tile::from_record(id, copy, sheet.shown.palette.mark(id.0), rect).quiet_if(sheet.is_quiet(id.0))
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! Two clusters: each log above or below its copy, MirrorMaker between them, and the clients of each region.
+
+mod clients;
+mod group;
+mod layout;
+mod link;
+mod logs;
+mod model;
+mod offsets;
+mod scale;
+
+use super::captions::Captions;
+use super::signs::{Client, machines};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::cross_sign;
+use crate::menu::parts::SystemPart;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::words_at;
+use crate::views::flow::{FlowTarget, Ink};
+use layout::Layout;
+use model::{LogPair, RegionLog, is_down};
+use partitura_engine::trace::Region;
+use partitura_lesson::Detail;
+use partitura_run::format::{capitalised, grouped};
+use scale::Scale;
+
+const REGIONS: [Region; 2] = [Region::East, Region::West];
+
+/// A log and its copy at their places.
+struct Column<'w> {
+    pair: LogPair<'w>,
+    scale: Scale,
+    source_lane: Rect,
+    copy_lane: Rect,
+    /// Whether the translated offset and the repeats are drawn.
+    shows_offsets: bool,
+}
+
+impl<'w> Column<'w> {
+    fn new(sheet: &mut Sheet, layout: &Layout, pair: LogPair<'w>) -> Self {
+        let origin = pair.source.region;
+        let source_lane = layout.lane(origin, origin);
+        let is_about_offsets = sheet.shown.details.has(Detail::Offsets);
+        Self {
+            scale: Scale::new(
+                sheet,
+                &pair,
+                source_lane,
+                is_about_offsets && !sheet.shown.details.is_free(),
+            ),
+            pair,
+            source_lane,
+            copy_lane: layout.lane(origin.other(), origin),
+            shows_offsets: is_about_offsets && !sheet.playback.is_asking(),
+        }
+    }
+
+    /// The region in which its records were written.
+    fn origin(&self) -> Region {
+        self.pair.source.region
+    }
+
+    /// The source and the copy, each with its lane.
+    fn logs(&self) -> [(&RegionLog<'w>, Rect); 2] {
+        [(&self.pair.source, self.source_lane), (&self.pair.copy, self.copy_lane)]
+    }
+
+    /// Its left and its right edge.
+    fn edges(&self) -> (f64, f64) {
+        (self.source_lane.x, self.source_lane.right())
+    }
+
+    /// A figure of the topic. It may be larger than what the one partition in the picture shows.
+    fn count(&self, records: u64) -> String {
+        match self.pair.source.topic.partition_count() {
+            1 => grouped(records),
+            _ => format!("in all {}", grouped(records)),
+        }
+    }
+}
+
+/// The name of a part in a lesson. Those of west have its name in front.
+fn part_name(region: Region, name: &str) -> String {
+    match region {
+        Region::East => name.to_owned(),
+        Region::West => format!("west {name}"),
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet) {
+    let world = sheet.run.world();
+    let Some(of_east) = LogPair::from_world(world, Region::East) else {
+        return sheet.nothing_to_show("The topic or its copy does not exist now.");
+    };
+    let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.figures.written > 0);
+    let shows_west = world.mirror_copy().is_some_and(|copy| copy.topic == sheet.world.topic);
+    let main = if shows_west { Region::West } else { Region::East };
+    let layout = Layout::new(sheet, of_west.as_ref().map(|_| main));
+    let pairs = [of_east].into_iter().chain(of_west);
+    let columns: Vec<Column> = pairs.map(|pair| Column::new(sheet, &layout, pair)).collect();
+    let mut captions = Captions::default();
+    for region in REGIONS {
+        draw_band(sheet, &layout, region);
+    }
+    for column in &columns {
+        group::keep_arrow_free(column, &mut captions);
+        let mirror = link::draw_channel(sheet, &layout, column, &mut captions);
+        logs::draw(sheet, &layout, column, &mut captions);
+        group::draw(sheet, &layout, column, &mut captions);
+        mirror
+            .into_iter()
+            .for_each(|rect| link::draw_mirror(sheet, column, rect));
+    }
+    clients::draw(sheet, &layout, &columns);
+    sheet.layer("captions", captions.shapes);
+}
+
+/// The ground of a region, with its machines and its name.
+fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
+    let (rect, name) = (layout.band(region), region.name());
+    let is_down = sheet.run.world().region(region).is_some_and(is_down);
+    let mut shapes = if is_down {
+        vec![
+            Ink::Bad.fill().faded(0.07).rect(rect, 14.0),
+            Ink::Bad.stroke(2.0).dashed().rect(rect, 14.0),
+        ]
+    } else {
+        vec![Ink::Panel.fill().edged(Ink::Edge, 1.0).rect(rect, 14.0)]
+    };
+    let (title, size) = (layout.title(region), 0.2 * rect.h);
+    let [producer, consumer] = [Client::Producer, Client::Consumer].map(|kind| layout.client(region, kind).x);
+    let (mut x, end) = (title.x, producer.min(consumer));
+    // The name comes first if there is no room for both.
+    if end - x > 1.25 * size + 3.5 * layout.font {
+        let centre = Point::new(x + size / 2.0, title.y);
+        shapes.extend(machines(centre, size, 3, is_down));
+        shapes.extend(
+            is_down
+                .then(|| cross_sign(centre, 0.42 * size, Ink::Bad))
+                .into_iter()
+                .flatten(),
+        );
+        x += 1.25 * size;
+    }
+    let label = |text: String| words_at(x, title.y, 1.25 * layout.font, text).strong();
+    let (ink, state) = if is_down {
+        (Ink::Bad, " is down")
+    } else {
+        (Ink::Text, "")
+    };
+    let long = label(format!("{}{state}", capitalised(name)));
+    shapes.push(ink.text(long.or(label(capitalised(name)), end - x)));
+    sheet.layer(format!("region-{name}"), shapes);
+    let words = format!("The region {name} is {}.", if is_down { "down" } else { "up" });
+    sheet.part(name, rect, words, FlowTarget::Part(SystemPart::Region(region), None));
+}

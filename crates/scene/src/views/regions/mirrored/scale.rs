@@ -1,0 +1,80 @@
+//! Where an offset is in a lane. The last records are tiles, and all earlier ones are pressed into a bar.
+
+use super::model::LogPair;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::around;
+use partitura_engine::base::Offset;
+use std::ops::Range;
+
+/// The eye follows at most this many records in a second of wall time. More are dots.
+const MOST_PER_S: f64 = 8.0;
+const MOST_TILES: f64 = 14.0;
+/// A bar with this many records fills half of its room. So a young log is seen to grow.
+const HALF_BAR: f64 = 25.0;
+
+/// The scale of a log and its copy.
+pub(super) struct Scale {
+    offsets: Range<Offset>,
+    left: f64,
+    /// The records in the bar, and its length.
+    bar: (f64, f64),
+    /// The distance from one tile to the next.
+    pitch: f64,
+}
+
+impl Scale {
+    /// Tiles distort the lengths. So with `keeps_lengths`, only the tail of a lost region has tiles.
+    pub(super) fn new(sheet: &mut Sheet, pair: &LogPair, lane: Rect, keeps_lengths: bool) -> Self {
+        let (tile_share, most_tiles) = match (keeps_lengths, pair.source.is_down) {
+            (false, _) => (0.62, MOST_TILES),
+            (true, true) => (0.45, (pair.tail().count() as f64).min(MOST_TILES)),
+            (true, false) => (0.45, 0.0),
+        };
+        let (room, offsets) = ((lane.w - 10.0).max(1.0), pair.source.stored.clone());
+        let pitch = (tile_share * room / MOST_TILES).min(0.7 * lane.h).max(13.0);
+        let is_slow = f64::from(pair.source.topic.rate()) * sheet.speed <= MOST_PER_S;
+        let wanted = (tile_share * room / pitch + 0.01).min(most_tiles).floor();
+        // In tenths, because a change of less than a few units is no movement.
+        let tenths = if is_slow { 10.0 * wanted } else { 0.0 };
+        let tiles = (sheet.ease(1 + pair.source.region as u32, "tiles", tenths) / 10.0).min(room / pitch);
+        let pressed = (offsets.end.saturating_sub(offsets.start) as f64 - tiles).max(0.0);
+        Self {
+            offsets,
+            left: lane.x + 5.0,
+            bar: (pressed, (room - tiles * pitch) * pressed / (pressed + HALF_BAR)),
+            pitch,
+        }
+    }
+
+    /// The left edge of the record at that offset.
+    pub(super) fn x(&self, offset: Offset) -> f64 {
+        let place = offset.min(self.offsets.end).saturating_sub(self.offsets.start) as f64;
+        let (pressed, length) = self.bar;
+        self.left + length * (place / pressed.max(1e-9)).min(1.0) + (place - pressed).max(0.0) * self.pitch
+    }
+
+    /// The offsets that have tiles.
+    pub(super) fn tiles(&self) -> Range<Offset> {
+        self.offsets.start + self.bar.0.ceil() as u64..self.offsets.end
+    }
+
+    /// The part of a lane that has those offsets.
+    pub(super) fn stretch(&self, lane: Rect, offsets: &Range<Offset>) -> Rect {
+        let x = self.x(offsets.start);
+        Rect::new(x, lane.y, (self.x(offsets.end) - x).max(0.0), lane.h)
+    }
+
+    /// The part of the bar that has those offsets; `None` if all of them are tiles.
+    pub(super) fn in_bar(&self, lane: Rect, offsets: &Range<Offset>) -> Option<Rect> {
+        let pressed = offsets.start..offsets.end.min(self.tiles().start);
+        let rect = self.stretch(lane, &pressed);
+        (!pressed.is_empty()).then(|| around(rect.centre(), rect.w, 0.62 * lane.h))
+    }
+
+    /// The tile of an offset.
+    pub(super) fn tile(&self, lane: Rect, offset: Offset) -> Rect {
+        let centre = Point::new(self.x(offset) + self.pitch / 2.0, lane.centre().y);
+        around(centre, 0.84 * self.pitch, (0.68 * lane.h).min(1.7 * self.pitch))
+    }
+}

@@ -1,0 +1,75 @@
+//! The sites are the corners of a triangle, which grows with their distance. The waits are below it.
+
+use super::model::{MOST_SITES, Stretched};
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{around, between};
+use crate::views::regions::signs::client_size;
+
+/// With this latency the triangle fills the picture.
+const FARTHEST_US: f64 = 80_000.0;
+
+/// The places of one moment.
+pub(super) struct Layout {
+    pub(super) sites: [Rect; MOST_SITES],
+    /// The margin of the ground around a site.
+    pub(super) ground: f64,
+    pub(super) producer: Rect,
+    /// The lower right corner of the room for the sites.
+    pub(super) corner: Point,
+    pub(super) waits: Rect,
+}
+
+impl Layout {
+    pub(super) fn new(sheet: &mut Sheet, model: &Stretched) -> Self {
+        let (width, height) = sheet.size;
+        let (ground, waits_height) = ((0.022 * height).min(0.018 * width), (0.25 * height).clamp(70.0, 150.0));
+        let map = Rect::new(0.0, 0.0, width, height - waits_height - 4.0).inset(ground + 5.0);
+        let (w, h) = ((0.26 * width).clamp(116.0, 280.0), (0.28 * map.h).clamp(54.0, 112.0));
+        let share = (model.farthest_us() as f64 / FARTHEST_US).min(1.0).sqrt();
+        let spread = sheet.ease(0, "spread", 100.0 * share) / 100.0;
+        let reach = |near: f64, far: f64| near + (far - near).max(0.0) * spread;
+        let dx = reach(w / 2.0 + 0.5 * ground, (map.w - w) / 2.0);
+        let dy = reach(h / 2.0 + 0.5 * ground, (map.h - h) / 2.0);
+        let Point { x, y } = map.centre();
+        let sites = [(x, y + dy), (x - dx, y - dy), (x + dx, y - dy)].map(|(x, y)| around(Point::new(x, y), w, h));
+        let place = beside(
+            &sites,
+            model.leader.unwrap_or(0),
+            client_size(sheet.font, 0.45 * h),
+            0.06 * width,
+        );
+        let (x, y) = (place.x.min(map.right() - place.w).max(map.x), place.y);
+        Self {
+            sites,
+            ground,
+            producer: Rect::new(sheet.ease(1, "x", x), sheet.ease(1, "y", y), place.w, place.h),
+            corner: Point::new(map.right(), map.bottom()),
+            waits: Rect::new(map.x, height - waits_height, map.w, waits_height - 5.0),
+        }
+    }
+
+    /// The ends of the link between two sites, on their grounds.
+    pub(super) fn link(&self, from: usize, to: usize) -> (Point, Point) {
+        let [from, to] = [from, to].map(|place| self.sites[place].inset(-0.7 * self.ground));
+        (edge_towards(from, to.centre()), edge_towards(to, from.centre()))
+    }
+}
+
+/// The producer is close to the leader: beside the lower site, or below an upper one.
+fn beside(sites: &[Rect; MOST_SITES], leader: usize, (w, h): (f64, f64), gap: f64) -> Rect {
+    let (low, own) = (sites[0], sites[leader]);
+    let below = (own.bottom() + 0.6 * h).min(low.bottom() - h);
+    match leader {
+        0 => Rect::new(low.x - gap - w, low.centre().y - h / 2.0, w, h),
+        1 => Rect::new(own.x.min(low.x - gap - w), below, w, h),
+        _ => Rect::new((own.right() - w).max(low.right() + gap), below, w, h),
+    }
+}
+
+/// Where the line from the centre of a rectangle to that point leaves it.
+pub(super) fn edge_towards(rect: Rect, point: Point) -> Point {
+    let centre = rect.centre();
+    let share = (rect.w / (point.x - centre.x).abs()).min(rect.h / (point.y - centre.y).abs()) / 2.0;
+    between(centre, point, share.min(1.0))
+}

@@ -1,0 +1,90 @@
+//! The links between the sites, and the round trip of the last write on them.
+
+use super::layout::Layout;
+use super::model::Stretched;
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::tick_sign;
+use crate::views::brokers::geometry::Point;
+use crate::views::flow::shape::{PathData, between, words_at};
+use crate::views::flow::{Ink, Shape};
+use crate::views::regions::captions::Captions;
+use crate::views::regions::signs::arrow;
+use partitura_run::format::lasted;
+
+pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
+    let (mut shapes, mut captions) = (Vec::new(), Captions::default());
+    let [low, left, right] = layout.sites.map(|site| site.centre());
+    let middle = between(low, between(left, right, 0.5), 0.6);
+    layout
+        .sites
+        .into_iter()
+        .chain([layout.producer])
+        .for_each(|rect| captions.avoid(rect));
+    for (one, other) in model.pairs() {
+        let (from, to) = layout.link(one, other);
+        let line = PathData::lines(&[(from.x, from.y), (to.x, to.y)]);
+        shapes.push(Ink::Edge.stroke(1.5).dashed().path(line));
+        let (on_line, latency) = (
+            between(from, to, 0.5),
+            lasted(model.latency_us(one, other)).replace(".0 ", " "),
+        );
+        let away = if from.y == to.y {
+            2.2
+        } else if sheet.is_narrow() {
+            2.8
+        } else {
+            4.2
+        } * sheet.font;
+        let at = between(on_line, middle, away / on_line.distance(middle).max(1.0));
+        let label = words_at(at.x, at.y, 1.1 * sheet.font, &latency).middle();
+        captions.add(Ink::Soft, (0.0, sheet.size.0), [label]);
+        let [one, other] = [one, other].map(|place| model.sites[place].rack);
+        sheet.say(format!("The racks {one} and {other} are {latency} apart."));
+    }
+    for follower in 0..model.sites.len() {
+        shapes.extend(round_trip(sheet, layout, model, follower).unwrap_or_default());
+    }
+    shapes.extend(captions.shapes);
+    sheet.layer("links", shapes);
+}
+
+/// An arrow behind the last record on its way to a follower, and one behind the fetch that reports it to the leader.
+fn round_trip(sheet: &Sheet, layout: &Layout, model: &Stretched, follower: usize) -> Option<Vec<Shape>> {
+    let leader = model.leader.filter(|leader| *leader != follower)?;
+    let (own, led) = (&model.sites[follower], &model.sites[leader]);
+    if own.is_down || led.is_down {
+        return None;
+    }
+    let (from, to) = layout.link(leader, follower);
+    let (length, width) = (from.distance(to), 0.25 * sheet.font);
+    if length < 2.5 * sheet.font {
+        return None;
+    }
+    let aside = |point: Point, by: f64| {
+        let by = by / length;
+        Point::new(point.x + by * (to.y - from.y), point.y - by * (to.x - from.x))
+    };
+    let [out_from, out_to] = [from, to].map(|end| aside(end, 2.0 * width));
+    if let Some((_, share)) = own.incoming {
+        // The record is the head of this arrow.
+        let course = Course::Arc(out_from, between(out_from, out_to, share), 0.0);
+        return Some(vec![Ink::Soft.stroke(width).path(course.path())]);
+    }
+    let copied_us = model.round_trips.copied_us(model.partition, own.broker);
+    let since_us = sheet
+        .now
+        .saturating_sub(copied_us.filter(|_| own.log.end() >= led.log.end())?);
+    let share = (since_us as f64 / model.latency_us(leader, follower).max(1) as f64).min(1.0);
+    let (start, tip) = (aside(to, -2.0 * width), aside(between(to, from, share), -2.0 * width));
+    let mut shapes = vec![
+        arrow(out_from, out_to, width, Ink::Soft),
+        arrow(start, tip, width, Ink::Ok),
+    ];
+    let radius = 0.85 * sheet.font;
+    if length > 5.0 * radius {
+        let behind = (share - 2.4 * radius / length).max(0.0);
+        shapes.extend(tick_sign(aside(between(to, from, behind), -2.0 * width), radius));
+    }
+    Some(shapes)
+}

@@ -1,0 +1,105 @@
+//! One cluster in several sites. A write travels from the leader to the far copies, and the news of that comes back.
+
+mod layout;
+mod links;
+mod model;
+mod sites;
+mod waits;
+
+use super::signs::{Client, client};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{cross_sign, tick_sign};
+use crate::views::brokers::geometry::Point;
+use crate::views::flow::shape::{around, words_at};
+use crate::views::flow::{FlowTarget, Ink, draw_tiles};
+use layout::{Layout, edge_towards};
+use model::Stretched;
+use partitura_engine::base::NodeId;
+use partitura_run::format::counted;
+
+/// The pile below the producer has at most this many records.
+const MOST_WAITING: usize = 24;
+
+pub(super) fn draw(sheet: &mut Sheet) {
+    let Some(model) = Stretched::from_sheet(sheet) else {
+        return sheet.nothing_to_show("The topic does not exist now.");
+    };
+    let layout = Layout::new(sheet, &model);
+    sites::draw_grounds(sheet, &layout, &model);
+    links::draw(sheet, &layout, &model);
+    sites::draw(sheet, &layout, &model);
+    draw_producer(sheet, &layout, &model);
+    draw_quorum(sheet, layout.corner);
+    waits::draw(sheet, layout.waits, &model);
+}
+
+/// The producer, with the records that it has no acknowledgement for.
+fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
+    let rect = layout.producer;
+    let mut shapes = Vec::new();
+    if let Some(leader) = model.leader {
+        let site = layout.sites[leader];
+        let course = Course::Arc(
+            edge_towards(rect, site.centre()),
+            edge_towards(site, rect.centre()),
+            0.0,
+        );
+        let is_live = !model.sites[leader].is_down && sheet.world.rate() > 0;
+        shapes.extend(sheet.edge(&[course], if is_live { 5.0 } else { 0.0 }));
+    }
+    shapes.extend(client(Client::Producer, rect, "producer", sheet.font, false));
+    let (in_row, pitch) = (MOST_WAITING / 2, rect.w / (MOST_WAITING / 2) as f64);
+    let pile = model
+        .unanswered
+        .iter()
+        .take(MOST_WAITING)
+        .enumerate()
+        .map(|(place, sample)| {
+            let (column, row) = ((place % in_row) as f64, (place / in_row) as f64);
+            let centre = Point::new(
+                rect.x + (column + 0.5) * pitch,
+                rect.bottom() + (row + 0.7) * 1.15 * pitch,
+            );
+            sheet
+                .tile(sample.id, 0, around(centre, 0.84 * pitch, pitch))
+                .without_name()
+        });
+    shapes.extend(draw_tiles(pile.collect::<Vec<_>>().iter()));
+    sheet.layer("producer", shapes);
+    let unanswered = sheet.run.account().traffic.unanswered(model.partition);
+    let words = format!(
+        "The producer has no acknowledgement for {}.",
+        counted(unanswered, "record")
+    );
+    sheet.target("producers", rect);
+    sheet.say(words.clone());
+    sheet
+        .thing("producer".to_owned(), rect, words, FlowTarget::Nothing)
+        .value = Some(unanswered);
+}
+
+/// A sign for each controller, while one of them is down.
+fn draw_quorum(sheet: &mut Sheet, corner: Point) {
+    let numbers = 1..=sheet.world.setup().controllers;
+    let are_up: Vec<bool> = numbers
+        .map(|number| sheet.world.is_there(NodeId::Controller(number)))
+        .collect();
+    let (up, all) = (are_up.iter().filter(|is_up| **is_up).count(), are_up.len());
+    if up == all {
+        return;
+    }
+    let (font, radius) = (sheet.font, 0.8 * sheet.font);
+    let text = format!("{up} of {all} controllers");
+    let mut shapes = vec![Ink::Soft.text(words_at(corner.x, corner.y - 0.3 * font, font, &text).end())];
+    for (place, is_up) in are_up.into_iter().rev().enumerate() {
+        let centre = Point::new(corner.x - (1.0 + 2.4 * place as f64) * radius, corner.y - 1.9 * font);
+        shapes.extend(if is_up {
+            tick_sign(centre, radius)
+        } else {
+            cross_sign(centre, radius, Ink::Bad)
+        });
+    }
+    sheet.layer("quorum", shapes);
+    sheet.say(format!("{text} run."));
+}

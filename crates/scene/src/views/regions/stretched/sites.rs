@@ -1,0 +1,117 @@
+//! Each site with its broker, and the last records of its copy.
+
+use super::layout::Layout;
+use super::model::{Site, Stretched};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{card, lane, ring};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{around, between, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::regions::signs::{crown, machines};
+use partitura_engine::base::Offset;
+use partitura_engine::log::Log;
+use partitura_engine::log::LogEntry;
+use partitura_run::account::traffic::RecordId;
+use std::ops::Range;
+
+/// The records that a copy shows.
+const TILES: u64 = 6;
+/// With more records in a second of wall time, the tiles do not travel.
+const MOST_PER_S: f64 = 8.0;
+
+/// The ground of each site. Sites that are close share one.
+pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
+    let rects = model.sites.iter().zip(layout.sites);
+    let ground = |(_, rect): (&Site, Rect)| Ink::Cell.fill().rect(rect.inset(-layout.ground), 11.0 + layout.ground);
+    sheet.layer("grounds", rects.map(ground).collect());
+}
+
+pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
+    for (place, (site, rect)) in model.sites.iter().zip(layout.sites).enumerate() {
+        let (id, leads) = (sheet.shown.view.broker_ids.of(site.broker), model.leader == Some(place));
+        let mut shapes = card(rect, site.is_down, None);
+        if site.is_down {
+            shapes.insert(1, Ink::Bad.fill().faded(0.12).rect(rect, 11.0));
+        }
+        shapes.extend(head(site, rect, &format!("broker {id}"), leads, sheet.font));
+        shapes.extend(lane(lane_of(rect), None));
+        if site.is_in_sync && !site.is_down {
+            shapes.push(
+                Ink::Ok
+                    .stroke(1.5)
+                    .rect(lane_of(rect), (0.25 * lane_of(rect).h).min(9.0)),
+            );
+        }
+        sheet.layer(format!("site-{place}"), shapes);
+        draw_records(sheet, layout, model, place);
+        let state = match (site.is_down, leads, site.is_in_sync) {
+            (true, ..) => "is down".to_owned(),
+            (_, true, _) => format!("leads P{}", model.partition),
+            (_, _, true) => "follows, and is in sync".to_owned(),
+            _ => "is not in sync".to_owned(),
+        };
+        let words = format!("Broker {id} in rack {} {state}.", site.rack);
+        sheet.target(format!("broker {}", site.broker.0), rect);
+        sheet.say(words.clone());
+        sheet.thing(format!("site-{id}"), rect, words, FlowTarget::Broker(site.broker));
+    }
+}
+
+fn lane_of(site: Rect) -> Rect {
+    let pad = 0.08 * site.h;
+    Rect::new(site.x + pad, site.y + 0.42 * site.h, site.w - 2.0 * pad, 0.5 * site.h)
+}
+
+/// The machine, its name, and the crown of a leader. A session that runs out is a ring in place of the machine.
+fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shape> {
+    let (y, size) = (rect.y + 0.22 * rect.h, 0.24 * rect.h);
+    let centre = Point::new(lane_of(rect).x + 0.6 * size, y);
+    let mut shapes = match site.session_left {
+        Some(left) => ring(centre, 0.55 * size, left, Ink::Bad).to_vec(),
+        None => machines(centre, size, 2, site.is_down),
+    };
+    let (x, crown_x) = (centre.x + 0.9 * size, rect.right() - 0.6 * size - 14.0);
+    let label = |text: String| words_at(x, y, font, text).strong();
+    let title = label(format!("{name}, rack {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
+    shapes.push(Ink::Text.text(title));
+    if leads {
+        let ink = if site.is_down { Ink::Faint } else { Ink::Warn };
+        shapes.push(crown(Point::new(crown_x, y), 0.6 * size, ink));
+    }
+    shapes
+}
+
+fn records_in(log: &Log, offsets: Range<Offset>) -> impl Iterator<Item = (Offset, RecordId)> {
+    let records = log
+        .entries_between(offsets.start, offsets.end)
+        .flat_map(LogEntry::records);
+    let within = records.filter(move |(offset, _)| offsets.contains(offset));
+    within.map(|(offset, record)| (offset, (record.subject, record.sequence)))
+}
+
+/// The tiles of a copy, and those on their way to it. An offset has the same place in all copies that are up.
+fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, place: usize) {
+    let (site, lane) = (&model.sites[place], lane_of(layout.sites[place]));
+    let end = if site.is_down { site.log.end() } else { model.end() };
+    let (first, pitch) = (end.saturating_sub(TILES), (lane.w - 6.0) / TILES as f64);
+    let slot = |offset: Offset| {
+        let x = lane.x + 3.0 + ((offset - first) as f64 + 0.5) * pitch;
+        around(Point::new(x, lane.centre().y), 0.82 * pitch, 0.72 * lane.h)
+    };
+    let (copy, leads) = (u16::from(site.broker.0), model.leader == Some(place));
+    let is_slow = f64::from(sheet.world.rate()) * sheet.speed <= MOST_PER_S;
+    let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, place));
+    let origin = link.map_or(layout.producer.centre(), |(from, _)| from);
+    for (offset, id) in records_in(site.log, first..end) {
+        let tile = sheet.tile(id, copy, slot(offset)).along(is_slow.then_some(origin));
+        sheet.record(if leads { tile } else { tile.without_name() });
+    }
+    let (Some((records, share)), Some((from, to)), Some(leader)) = (site.incoming, link, model.leader) else {
+        return;
+    };
+    let coming = site.log.end().max(first)..site.log.end() + u64::from(records);
+    for (offset, id) in records_in(model.sites[leader].log, coming) {
+        let rect = around(between(from, to, share), slot(offset).w, slot(offset).h);
+        sheet.record(sheet.tile(id, copy, rect).along([origin]).without_name());
+    }
+}

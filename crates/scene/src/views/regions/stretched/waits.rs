@@ -1,0 +1,59 @@
+//! The wait of each of the last writes, as a length.
+
+use super::model::{Stretched, Wait};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::tick_sign;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{around, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape, draw_tiles};
+use partitura_engine::base::Micros;
+use partitura_run::format::lasted;
+
+/// The bars have room for at least this wait. So a short one looks short.
+const LEAST_ROOM_US: Micros = 180_000;
+
+pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
+    let (font, all) = (sheet.font, model.waits(sheet.now));
+    let rows = if room.h < 90.0 { 3 } else { 4 };
+    let shown = &all[all.len().saturating_sub(rows)..];
+    let full_us = shown.iter().map(|wait| wait.us).fold(LEAST_ROOM_US, Micros::max);
+    let title = words_at(
+        room.x + 4.0,
+        room.y + 0.7 * font,
+        font,
+        "From send() to the acknowledgement",
+    );
+    let mut shapes = vec![Ink::Soft.text(title.fit(room.w))];
+    let (top, height) = (room.y + 1.5 * font, (room.h - 1.5 * font) / rows as f64);
+    for (place, wait) in shown.iter().enumerate() {
+        let row = Rect::new(room.x + 4.0, top + place as f64 * height, room.w - 8.0, height);
+        shapes.extend(bar(sheet, row, wait, full_us));
+    }
+    sheet.layer("waits", shapes);
+    let last = all.iter().rfind(|wait| wait.is_over).map(|wait| wait.us);
+    let words = last.map_or("No write is acknowledged yet.".to_owned(), |us| {
+        format!("The last write was acknowledged after {}.", lasted(us))
+    });
+    sheet.target("part waits", room);
+    sheet.say(words.clone());
+    sheet
+        .thing("part-waits".to_owned(), room, words, FlowTarget::Nothing)
+        .value = last;
+}
+
+/// The record, its wait, and a tick once that is over.
+fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
+    let (y, size) = (row.centre().y, 0.84 * row.h);
+    let tile = sheet.tile(wait.id, 0, around(Point::new(row.x + size / 2.0, y), 0.9 * size, size));
+    let mut shapes = draw_tiles([tile].iter());
+    let (x, room) = (row.x + 1.2 * size, row.w - 2.6 * size - 4.6 * sheet.font);
+    let length = (room * wait.us as f64 / full_us as f64).max(2.0);
+    let ink = if wait.is_over { Ink::Soft } else { Ink::Warn };
+    shapes.push(ink.fill().rect(Rect::new(x, y - 0.3 * size, length, 0.6 * size), 3.0));
+    if wait.is_over {
+        shapes.extend(tick_sign(Point::new(x + length + 0.6 * size, y), 0.48 * size));
+    }
+    let label = words_at(x + length + 1.3 * size, y, sheet.font, lasted(wait.us));
+    shapes.push(Ink::Text.text(label));
+    shapes
+}

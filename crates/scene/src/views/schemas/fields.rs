@@ -1,0 +1,168 @@
+//! The fields of schemas as pegs and as sockets. A name has one slot, and a name with a type has one form.
+
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::cross_sign;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::peg::{Peg, PegForm, pegged};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{Ink, Shape, Tile};
+use partitura_engine::wire::{Schema, SchemaField};
+use partitura_run::account::traffic::RecordId;
+
+/// With fewer fields, the slots get no higher.
+const FEWEST_SLOTS: usize = 3;
+
+/// The slots of the fields of some schemas, one below the other.
+#[derive(Debug, Clone)]
+pub(super) struct Slots {
+    names: Vec<&'static str>,
+    top: f64,
+    pub(super) height: f64,
+    /// The length of a peg.
+    pub(super) peg: f64,
+    /// The width of a record without its pegs.
+    pub(super) body: f64,
+}
+
+impl Slots {
+    /// Slots for the fields of these schemas, at the height of `room`. A record is no wider than `room`.
+    pub(super) fn new(schemas: &[Schema], room: Rect) -> Self {
+        let is_used = |name: &&str| schemas.iter().any(|schema| schema.field(name).is_some());
+        let mut names = Vec::new();
+        for name in all_fields().map(|field| field.name).filter(is_used) {
+            if !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        let peg = (0.6 * room.h / names.len().max(FEWEST_SLOTS) as f64).min(0.58 * room.w);
+        Self {
+            names,
+            top: room.y,
+            height: room.h,
+            peg,
+            body: (0.72 * peg).max(4.0),
+        }
+    }
+
+    /// The width of a record with its pegs.
+    pub(super) fn width(&self) -> f64 {
+        self.body + self.peg
+    }
+
+    pub(super) fn pitch(&self) -> f64 {
+        self.height / self.names.len().max(FEWEST_SLOTS) as f64
+    }
+
+    /// The body of a record whose pegs begin at `edge`.
+    pub(super) fn body_at(&self, edge: f64) -> Rect {
+        Rect::new(edge - self.body, self.top, self.body, self.height)
+    }
+
+    fn peg_of(&self, field: SchemaField) -> Peg {
+        let slot = self.names.iter().position(|name| *name == field.name).unwrap_or(0);
+        Peg {
+            form: form(field),
+            below: (slot as f64 + 0.5) * self.pitch(),
+            size: self.peg,
+        }
+    }
+
+    fn pegs(&self, schema: Schema) -> Vec<Peg> {
+        schema.fields().iter().map(|field| self.peg_of(*field)).collect()
+    }
+
+    /// A record whose pegs begin at `edge`. It has no letter: the picture is about its fields, not its key.
+    pub(super) fn tile(&self, sheet: &Sheet, (id, copy): (RecordId, u16), schema: Schema, edge: f64) -> Tile {
+        sheet
+            .tile(id, copy, self.body_at(edge))
+            .reading("")
+            .with_pegs(self.pegs(schema))
+    }
+
+    /// A schema in the form of its records, whose pegs begin at `edge`.
+    pub(super) fn piece(&self, schema: Schema, edge: f64, ink: Ink) -> Shape {
+        ink.fill().path(pegged(self.body_at(edge), &self.pegs(schema)))
+    }
+
+    /// The width of a reader's sockets with their back.
+    pub(super) fn depth(&self) -> f64 {
+        1.6 * self.peg
+    }
+
+    /// The sockets of a reader, which open to the left at `edge`. Those that `writer` leaves empty are red.
+    pub(super) fn sockets(&self, reader: Schema, edge: f64, writer: Option<Schema>) -> Vec<Shape> {
+        let (top, paint) = (Point::new(edge, self.top), Ink::Text.fill());
+        let back = Rect::new(edge + 1.25 * self.peg, self.top, 0.35 * self.peg, self.height);
+        let (mut shapes, mut signs) = (vec![paint.rect(back, 0.0)], Vec::new());
+        for field in reader.fields() {
+            let peg = self.peg_of(*field);
+            let y = self.top + peg.below;
+            let is_misfit = writer.is_some_and(|writer| !field.is_resolved_by(writer));
+            let block = Rect::new(edge, y - self.pitch() / 2.0, self.depth(), self.pitch() + 0.5);
+            shapes.push(if is_misfit { Ink::Bad.fill() } else { paint }.rect(block, 0.0));
+            let mut socket = PathData::default();
+            peg.add_to(&mut socket, top);
+            let inside = if field.has_default { Ink::Ok } else { Ink::Paper };
+            shapes.push(inside.fill().edged(Ink::Paper, (0.1 * self.peg).max(1.5)).path(socket));
+            if is_misfit {
+                signs.extend(cross_sign(
+                    Point::new(edge + self.depth(), y),
+                    (0.4 * self.peg).max(6.0),
+                    Ink::Bad,
+                ));
+            }
+        }
+        shapes.extend(signs);
+        shapes
+    }
+
+    /// The names of a schema's fields, each at its slot, from `x` to the right. Those that `writer` lacks are red.
+    pub(super) fn names(
+        &self,
+        schema: Schema,
+        (x, width): (f64, f64),
+        font: f64,
+        writer: Option<Schema>,
+    ) -> Vec<Shape> {
+        let size = font.min(self.pitch() / 1.3);
+        let name = |field: &SchemaField| {
+            let label = |text: String| words_at(x, self.top + self.peg_of(*field).below, size, text);
+            let default = if field.has_default { " = default" } else { "" };
+            let is_misfit = writer.is_some_and(|writer| !field.is_resolved_by(writer));
+            let [long, short] = [default, ""].map(|more| label(format!("{}{more}", field.name)).strong_if(is_misfit));
+            if is_misfit { Ink::Bad } else { Ink::Text }.text(long.or(short, width))
+        };
+        schema.fields().iter().filter(|_| size >= 10.0).map(name).collect()
+    }
+}
+
+fn all_fields() -> impl Iterator<Item = SchemaField> {
+    Schema::ALL
+        .into_iter()
+        .flat_map(|schema| schema.fields().iter().copied())
+}
+
+fn form(field: SchemaField) -> PegForm {
+    let mut earlier: Vec<SchemaField> = Vec::new();
+    for other in all_fields().take_while(|other| *other != field) {
+        if !earlier.contains(&other) {
+            earlier.push(other);
+        }
+    }
+    PegForm::ALL[earlier.len() % PegForm::ALL.len()]
+}
+
+/// `id and amount`.
+pub(super) fn listed(schema: Schema) -> String {
+    let names: Vec<&str> = schema.fields().iter().map(|field| field.name).collect();
+    match names.split_last() {
+        Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        _ => names.concat(),
+    }
+}
+
+/// The first field of the reader for which the writer's records have no value.
+pub(super) fn misfit(reader: Schema, writer: Schema) -> Option<&'static str> {
+    let field = reader.fields().iter().find(|field| !field.is_resolved_by(writer));
+    field.map(|field| field.name)
+}

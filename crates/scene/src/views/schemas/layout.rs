@@ -1,0 +1,93 @@
+//! The places of the parts: the registry above, and below it the way from the service through the topic to the reader.
+
+use super::fields::Slots;
+use super::model::Model;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::Rect;
+use partitura_engine::wire::Schema;
+
+const MARGIN: f64 = 7.0;
+/// In a lower picture the fields would have no room for their names.
+const LEAST_HEIGHT: f64 = 206.0;
+
+pub(super) struct Layout {
+    pub(super) registry: Rect,
+    pub(super) service: Rect,
+    /// The gate of the service's serializer.
+    pub(super) gate: Rect,
+    /// For the records that were not sent.
+    pub(super) bin: Rect,
+    pub(super) lane: Rect,
+    pub(super) reader: Rect,
+    /// The slots of the records, at the height of the lane.
+    pub(super) slots: Slots,
+    /// The height of a card's title.
+    pub(super) title: f64,
+    /// The room between the edge of a card and what it has.
+    pub(super) padding: f64,
+}
+
+impl Layout {
+    pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
+        let (width, height, is_narrow) = (sheet.size.0, sheet.size.1.max(LEAST_HEIGHT), sheet.is_narrow());
+        if height > sheet.size.1 {
+            sheet.grow_to(height);
+        }
+        let (title, padding) = (1.9 * sheet.font, (0.011 * width).clamp(4.0, 12.0));
+        let side = if is_narrow { 0.12 } else { 0.2 } * width;
+        let registry = Rect::new(side, MARGIN, width - 2.0 * side, 0.39 * height);
+        let top = registry.bottom() + (0.05 * height).max(12.0);
+        let card = |x: f64, w: f64| Rect::new(x, top, w, height - MARGIN - top);
+        let (own, readers) = if is_narrow { (0.235, 0.25) } else { (0.18, 0.21) };
+        let (service, reader) = (
+            card(MARGIN, own * width),
+            card(width - MARGIN - readers * width, readers * width),
+        );
+        let below = 0.28 * service.h;
+        let room = Rect::new(
+            0.0,
+            top + title + padding,
+            0.058 * width,
+            service.h - title - below - 2.0 * padding,
+        );
+
+        let records = model
+            .reader
+            .waiting
+            .iter()
+            .chain(&model.reader.read)
+            .map(|(_, schema)| *schema);
+        let schemas: Vec<Schema> = records.chain([model.writer.schema, model.reader.schema]).collect();
+        let slots = Slots::new(&schemas, room);
+        let (gate_x, gate_width) = (service.right() + room.w + 2.0 * padding, (0.014 * width).max(7.0));
+        let lane_x = gate_x + gate_width + padding;
+        let lane = Rect::new(lane_x, room.y - padding, reader.x - lane_x, room.h + 2.0 * padding);
+        Self {
+            registry,
+            service,
+            gate: Rect::new(gate_x, lane.y - gate_width, gate_width, lane.h + gate_width),
+            bin: Rect::new(
+                service.right() + 6.0,
+                lane.bottom() + 6.0,
+                1.5 * room.w + padding,
+                below - 6.0,
+            ),
+            lane,
+            reader,
+            slots,
+            title,
+            padding,
+        }
+    }
+
+    /// The place of a client's cache, at the bottom of its card.
+    pub(super) fn cache(&self, card: Rect) -> Rect {
+        let top = self.lane.bottom() + 2.0;
+        Rect::new(
+            card.x + self.padding,
+            top,
+            card.w - 2.0 * self.padding,
+            card.bottom() - self.padding - top,
+        )
+    }
+}

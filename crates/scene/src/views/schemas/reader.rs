@@ -1,0 +1,111 @@
+//! The topic with the records that wait, and the reader with its sockets.
+
+use super::fields::{listed, misfit};
+use super::gate::gate;
+use super::layout::Layout;
+use super::model::{Halt, Model, Reader};
+use super::registry::cache;
+use super::writer::origin;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{card, lane, tick_sign};
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::words_at;
+use crate::views::flow::{FlowTarget, Ink};
+use partitura_run::format::{counted, grouped};
+use partitura_run::trouble::Severity;
+
+impl Reader<'_> {
+    fn trouble(&self) -> Option<Severity> {
+        self.halt.map(|halt| match halt {
+            Halt::Waits => Severity::Warning,
+            Halt::Misfit => Severity::Fault,
+        })
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    topic(sheet, model, layout);
+    consumer(sheet, model, layout);
+    records(sheet, model, layout);
+}
+
+fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let (rect, reader, name, font) = (layout.lane, &model.reader, &model.topic.topic().name, sheet.font);
+    let mut shapes = lane(rect, reader.trouble());
+    let title = words_at(rect.x + 4.0, rect.y - 0.45 * layout.title, font + 1.0, name).strong();
+    shapes.push(Ink::Text.text(title.fit(rect.w - 8.0)));
+    if let Some(halt) = reader.halt {
+        let count = format!("{} waiting", grouped(reader.backlog));
+        shapes.push(
+            halt.ink().text(
+                words_at(rect.right() - 6.0, rect.bottom() + font, font, count)
+                    .strong()
+                    .end(),
+            ),
+        );
+    }
+    sheet.layer("topic", shapes);
+    let words = format!("The topic {name} has {} to read.", counted(reader.backlog, "record"));
+    sheet.part(name, rect, words, FlowTarget::Nothing);
+}
+
+fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let (rect, reader, slots, font) = (layout.reader, &model.reader, &layout.slots, sheet.font);
+    let (name, y) = (model.topic.group().name(), rect.y + 0.55 * layout.title);
+    let mut shapes = card(rect, reader.consumer.is_none(), reader.trouble());
+    let title = words_at(rect.x + layout.padding + 2.0, y, font + 1.0, name).strong();
+    shapes.push(Ink::Text.text(title.fit(rect.w - 2.6 * font)));
+    let stuck = reader.waiting.first().filter(|_| reader.halt == Some(Halt::Misfit));
+    let writer = stuck.map(|(_, schema)| *schema);
+    shapes.extend(slots.sockets(reader.schema, rect.x, writer));
+    let x = rect.x + slots.depth() + (0.4 * slots.peg).max(6.0) + 3.0;
+    shapes.extend(slots.names(reader.schema, (x, rect.right() - x), font, writer));
+    shapes.extend(cache(layout.cache(rect), reader.cache, reader.halt.is_some(), font));
+    if !reader.read.is_empty() {
+        shapes.extend(tick_sign(Point::new(rect.right() - 1.2 * font, y + 1.0), 0.75 * font));
+    }
+    if reader.halt == Some(Halt::Waits) {
+        let x = rect.x - layout.gate.w - 3.0;
+        shapes.extend(gate(sheet, 2, Rect { x, ..layout.gate }, reader.halt));
+    }
+    sheet.layer("reader", shapes);
+    let state = match (reader.consumer, writer.and_then(|writer| misfit(reader.schema, writer))) {
+        (None, _) => " No consumer runs.".to_owned(),
+        (_, Some(field)) => format!(" It fails at a record without a fitting {field}."),
+        _ if reader.halt == Some(Halt::Waits) => " It waits for the registry.".to_owned(),
+        _ => String::new(),
+    };
+    let words = format!("The group {name} reads {}.{state}", listed(reader.schema));
+    // A group may have the name of its topic.
+    if *name == model.topic.topic().name {
+        return sheet.say(words);
+    }
+    sheet.part(
+        name,
+        rect,
+        words,
+        reader.consumer.map_or(FlowTarget::Nothing, FlowTarget::Consumer),
+    );
+}
+
+/// The records in the sockets, and the pile behind them. A long pile is pushed together.
+fn records(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let (reader, slots, dock) = (&model.reader, &layout.slots, layout.reader.x - 1.0);
+    let first = match reader.halt {
+        Some(Halt::Misfit) => dock,
+        Some(Halt::Waits) => dock - layout.gate.w - slots.peg - 6.0,
+        None => dock - slots.width() - layout.padding,
+    };
+    let room = first - slots.body - layout.lane.x - layout.padding;
+    let pitch = (slots.width() + 0.6 * layout.padding).min(room / (reader.waiting.len().max(2) - 1) as f64);
+    let pile = reader.waiting.iter().enumerate().rev();
+    let pile = pile.map(|(place, record)| (record, first - place as f64 * pitch));
+    let mut drawn = Vec::new();
+    for (&(id, schema), edge) in pile.chain(reader.read.iter().map(|record| (record, dock))) {
+        // A record that is stored twice has a tile for each.
+        let copy = drawn.iter().filter(|other| **other == id).count() as u16;
+        drawn.push(id);
+        let tile = slots.tile(sheet, (id, copy), schema, edge);
+        sheet.record(tile.along(origin(sheet, layout)));
+    }
+}

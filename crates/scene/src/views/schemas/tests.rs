@@ -1,0 +1,94 @@
+use crate::drawing::Drawing;
+use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::views::flow::Animated;
+use crate::views::flow::Tile;
+use crate::views::flow::tests::{SIZES, WIDE, go_to, open};
+use partitura_engine::observe::Measure;
+use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
+
+fn schemas(playback: &Playback) -> Drawing {
+    drawing(playback, ViewId::Schemas, WIDE)
+}
+
+fn figure(playback: &Playback, name: &str) -> usize {
+    Measure::named(name).unwrap().read(playback.run().focus(), None, None) as usize
+}
+
+/// The tiles in the topic's lane, and those below it, in the bin.
+fn tiles(picture: &Drawing) -> (usize, usize) {
+    let lane = picture.place_of("part orders").unwrap();
+    let places = || picture.tiles().iter().map(Tile::rect);
+    (
+        places().filter(|place| lane.contains(place)).count(),
+        places().filter(|place| place.y > lane.bottom()).count(),
+    )
+}
+
+#[test]
+fn each_step_is_legible() {
+    assert_steps_are_legible(ViewId::Schemas);
+}
+
+#[test]
+fn the_picture_names_the_field_and_has_a_tile_for_each_record_that_it_stops() {
+    let mut playback = open("schema-registry", 12_200_000);
+    let refused = schemas(&playback);
+    assert!(refused.thing("part-registry").words.ends_with("because of currency."));
+    assert_eq!(tiles(&refused).1, figure(&playback, "service_failed"));
+
+    go_to(&mut playback, 22_500_000);
+    let broken = schemas(&playback);
+    assert_eq!(
+        broken.thing("part-registry").words,
+        "The schema registry has 3 schemas."
+    );
+    assert!(
+        broken
+            .thing("part-billing")
+            .words
+            .ends_with("without a fitting amount.")
+    );
+    assert_eq!((tiles(&broken).0, figure(&playback, "unprocessed")), (6, 6));
+}
+
+#[test]
+fn only_a_client_with_an_empty_cache_waits_for_the_registry() {
+    let mut playback = open("schema-registry", 0);
+    for (at_us, waiting) in [
+        (33_000_000, [false, false]),
+        (38_500_000, [true, false]),
+        (43_000_000, [true, true]),
+    ] {
+        go_to(&mut playback, at_us);
+        let picture = schemas(&playback);
+        assert_eq!(picture.thing("part-registry").words, "The schema registry is down.");
+        let waits = |part: &str| picture.thing(part).words.contains("waits for the registry");
+        assert_eq!(["part-billing", "part-service"].map(waits), waiting, "at {at_us}");
+    }
+}
+
+#[test]
+fn in_a_low_room_the_picture_grows_and_keeps_the_names_of_the_fields() {
+    let picture = drawing(&open("schema-registry", 15_500_000), ViewId::Schemas, (390.0, 150.0));
+    assert!(picture.size.1 > 200.0 && picture.says("amount"));
+    assert_eq!(picture.faults(), [""; 0]);
+}
+
+#[test]
+fn other_runs_are_legible() {
+    for link in [
+        "empty-cluster;rate=5",
+        "schema-registry;service.rate=100;partitions=3;consumers=2",
+        "schema-registry;schema.compatibility.level=NONE;consumer.schema=other-type",
+    ] {
+        let playback = open(link, 14_000_000);
+        for size in SIZES {
+            assert_eq!(
+                drawing(&playback, ViewId::Schemas, size).faults(),
+                [""; 0],
+                "{link}, {size:?}"
+            );
+        }
+    }
+}

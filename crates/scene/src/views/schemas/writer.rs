@@ -1,0 +1,97 @@
+//! The service with its schema, the gate of its serializer, and the bin for what it could not send.
+
+use super::fields::{Slots, listed};
+use super::gate::gate;
+use super::layout::Layout;
+use super::model::{Halt, Model};
+use super::registry::cache;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::card;
+use crate::menu::parts::SystemPart;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape};
+use partitura_engine::base::System;
+
+pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
+    let (rect, slots, writer, font) = (layout.service, &layout.slots, &model.writer, sheet.font);
+    let (is_down, left) = (model.is_down(System::Service), rect.x + layout.padding + 2.0);
+    let mut shapes = card(rect, is_down, None);
+    let name = words_at(left, rect.y + 0.55 * layout.title, font + 1.0, "Service").strong();
+    shapes.push(if is_down { Ink::Bad } else { Ink::Text }.text(name));
+    shapes.push(slots.piece(writer.schema, edge(layout), Ink::Edge));
+    shapes.extend(slots.names(writer.schema, (left, edge(layout) - slots.body - left), font, None));
+    let known: Vec<_> = writer.id.map(|id| (id, writer.schema)).into_iter().collect();
+    shapes.extend(cache(layout.cache(rect), &known, writer.halt.is_some(), font));
+    shapes.extend(gate(sheet, 1, layout.gate, writer.halt));
+    // The bin takes the place of the gate's name.
+    if writer.unsent.is_empty() {
+        let (gate, size) = (layout.gate, (font - 2.0).max(10.0));
+        shapes.push(Ink::Soft.text(words_at(gate.centre().x, gate.bottom() + font, size, "serializer").middle()));
+    }
+    shapes.extend(bin(sheet, model, layout));
+    sheet.layer("service", shapes);
+    if let Some(id) = writer.held {
+        let tile = slots.tile(sheet, (id, 0), writer.schema, layout.gate.x - slots.peg - 3.0);
+        sheet.record(tile.along(origin(sheet, layout)));
+    }
+    let state = match (writer.halt, writer.id) {
+        _ if is_down => "It is down.".to_owned(),
+        (Some(Halt::Misfit), _) => "It cannot send, because the registry refuses that schema.".to_owned(),
+        (Some(Halt::Waits), _) => "It waits for the registry.".to_owned(),
+        (None, Some(id)) => format!("It has schema {id} in its cache."),
+        (None, None) => "Its cache is empty.".to_owned(),
+    };
+    let words = format!("The service writes records with {}. {state}", listed(writer.schema));
+    let menu = FlowTarget::Part(SystemPart::System(System::Service), None);
+    sheet.part("service", rect, words, menu);
+}
+
+/// Where the pegs of the service's schema begin.
+fn edge(layout: &Layout) -> f64 {
+    layout.service.right() - layout.padding - layout.slots.peg
+}
+
+/// Where each record sets off; `None` if they come too fast to be followed.
+pub(super) fn origin(sheet: &Sheet, layout: &Layout) -> Option<Point> {
+    let service = sheet.run.world().service()?;
+    (!sheet.is_too_fast(service.rate())).then(|| layout.slots.body_at(edge(layout)).centre())
+}
+
+/// Adds the tiles of the records that were not sent, and returns their bin.
+fn bin(sheet: &mut Sheet, model: &Model, layout: &Layout) -> Vec<Shape> {
+    let (rect, unsent) = (layout.bin, &model.writer.unsent);
+    if unsent.is_empty() {
+        return Vec::new();
+    }
+    let (taper, rim) = (0.1 * rect.w, rect.y + 0.35 * rect.h);
+    let pitch = (rect.w - 2.0 * taper) / unsent.len().max(3) as f64;
+    let room = Rect::new(0.0, rect.y + 3.0, 0.9 * pitch, rect.h - 7.0);
+    let slots = Slots::new(&[model.writer.schema], room);
+    let route = origin(sheet, layout).map(|from| [from, Point::new(layout.gate.x - layout.slots.peg, from.y)]);
+    for (place, id) in (0..).zip(unsent) {
+        let edge = rect.x + taper + 2.0 + f64::from(place) * pitch + slots.body;
+        let tile = slots.tile(sheet, (*id, 0), model.writer.schema, edge);
+        sheet.record(tile.looking(RecordLook::Failed).along(route.into_iter().flatten()));
+    }
+    let (left, right) = (rect.x + taper, rect.right() - taper);
+    let outline = || {
+        PathData::lines(&[
+            (rect.x, rim),
+            (left, rect.bottom()),
+            (right, rect.bottom()),
+            (rect.right(), rim),
+        ])
+    };
+    let name = words_at(
+        rect.right() + 5.0,
+        rect.bottom() - 0.7 * sheet.font,
+        sheet.font,
+        "not sent",
+    );
+    vec![
+        Ink::Bad.fill().faded(0.14).path(outline()),
+        Ink::Bad.stroke(2.5).path(outline()),
+        Ink::Bad.text(name.strong()),
+    ]
+}

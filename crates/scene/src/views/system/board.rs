@@ -1,0 +1,137 @@
+//! The board in the map: the parts that no record reaches yet, and which part each node stands for.
+
+use super::card::{Card, Heading};
+use super::glyphs;
+use super::graph::{Graph, Node, Part};
+use super::layout::MapLayout;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::{FlowTarget, Ink};
+use partitura_engine::base::System;
+use partitura_engine::sim::World;
+use partitura_engine::trace::Region;
+use partitura_run::board::{Board, Connection, PartId, PartKind};
+
+impl<'w> Graph<'w> {
+    /// Adds the parts of the board that the run has not shown yet.
+    pub(super) fn add_board(&mut self, board: &Board, world: &'w World) {
+        let groups = board.parts.iter().filter(|part| part.id.is_group());
+        for group in groups.filter_map(|part| part.home) {
+            for topic in world.setup().topics_of(group) {
+                let focus = world.on(topic, group);
+                let read = self.node(&focus.topic().name, Part::Topic, focus, Region::East);
+                let reader = self.add_group(focus, Region::East);
+                self.connect(read, reader);
+            }
+        }
+        self.part_ids = self.nodes.iter().map(|node| part_of(node, board).cloned()).collect();
+        let loose = board
+            .parts
+            .iter()
+            .map(|part| &part.id)
+            .filter(|id| !board.is_in_run(id));
+        for id in loose {
+            if self.node(&id.name, Part::Loose(id.clone()), world.first(), Region::East) == self.part_ids.len() {
+                self.part_ids.push(Some(id.clone()));
+            }
+        }
+        for Connection { from, to } in board.connections.iter().filter(|one| !board.is_in_run(&one.from)) {
+            if let Some((from, to)) = self.place_of(from).zip(self.place_of(to)) {
+                self.connect(from, to);
+            }
+        }
+        self.line_up();
+    }
+
+    fn place_of(&self, id: &PartId) -> Option<usize> {
+        self.part_ids.iter().position(|own| own.as_ref() == Some(id))
+    }
+
+    /// What no source feeds waits at the right end of the map, where it is likely to be connected. Databases are last.
+    fn line_up(&mut self) {
+        let is_fed = |place: &usize| self.edges.iter().any(|(_, to)| to == place);
+        let is_waiting = |place: &usize| match &self.part_ids[*place] {
+            Some(id) => !id.is_source() && !is_fed(place),
+            None => false,
+        };
+        let (mut waiting, others): (Vec<usize>, Vec<usize>) = (0..self.nodes.len()).partition(is_waiting);
+        let is_database = |place: &usize| {
+            self.part_ids[*place]
+                .as_ref()
+                .is_some_and(|id| id.kind == PartKind::Database)
+        };
+        waiting.sort_by_key(is_database);
+        let Some(source) = others.into_iter().find(|place| !is_fed(place)) else {
+            return;
+        };
+        let mut last = self.end_of(source);
+        for place in waiting {
+            // A part that already writes into the rest has its place.
+            let end = self.end_of(place);
+            let is_joined = self.edges.iter().filter(|(_, to)| *to == end).count() > 1 || end == last;
+            if !is_joined {
+                self.neighbours.push((last, place));
+                last = if is_database(&place) { last } else { end };
+            }
+        }
+    }
+
+    /// The node at the end of the first way from a node. The edges of the board have no circle.
+    fn end_of(&self, place: usize) -> usize {
+        let next = |from: &usize| self.fed_by(*from).next().map(|(to, _)| to);
+        let way = std::iter::successors(Some(place), next).take(self.nodes.len());
+        way.last().unwrap_or(place)
+    }
+}
+
+/// Retries and dead letters belong to their group, and Connect belongs to the service.
+fn part_of<'b>(node: &Node, board: &'b Board) -> Option<&'b PartId> {
+    let (topic, group) = (node.focus.topic, node.focus.group);
+    let of_group = || (board.at_home(PartKind::Consumers, group)).or(board.at_home(PartKind::StreamStep, group));
+    match node.part {
+        _ if node.region == Region::West => None,
+        Part::Producers => board.at_home(PartKind::Producers, topic),
+        Part::Topic => board.at_home(PartKind::Topic, topic),
+        Part::Group | Part::Retries | Part::DeadLetters => of_group(),
+        Part::Sink => board.at_home(PartKind::Database, group).or_else(of_group),
+        Part::System(System::Service | System::Database | System::Connect) => board.at_home(PartKind::Service, topic),
+        Part::System(_) | Part::ShareGroup(..) | Part::ConsumersOf(_) | Part::Loose(_) => None,
+    }
+}
+
+pub(super) fn note_places(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout) {
+    for (id, rect) in graph.part_ids.iter().zip(&layout.nodes) {
+        if let Some(id) = id {
+            sheet.board_place(id.clone(), *rect);
+        }
+    }
+}
+
+/// The outline of a part, with the sign of its kind.
+pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
+    let (rect, body) = (card.ports.rect, card.body);
+    card.shapes
+        .push(Ink::Paper.fill().edged(Ink::Edge, 1.5).dashed().rect(rect, 11.0));
+    let side = body.w.min(body.h).min(72.0);
+    let sign = Rect::new(
+        body.centre().x - 0.4 * side,
+        body.centre().y - 0.45 * side,
+        0.8 * side,
+        0.9 * side,
+    );
+    match id.kind {
+        PartKind::Database => card.shapes.extend(symbols::cylinder(sign, false).0),
+        PartKind::Producers | PartKind::Service => card.shapes.extend(glyphs::servers(body, 1)),
+        _ => {
+            let centre = Point::new(sign.centre().x, sign.centre().y);
+            card.shapes
+                .push(Ink::Panel.fill().edged(Ink::Edge, 2.0).circle(centre, 0.25 * side));
+        }
+    }
+    let heading = Heading {
+        facts: vec![id.kind_words().to_owned()],
+        ..Heading::new(&id.name, "not connected", FlowTarget::Nothing)
+    };
+    card.head(rect.y, heading);
+}

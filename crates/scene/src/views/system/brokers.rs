@@ -1,0 +1,90 @@
+//! The brokers, in a strip below the map. A lesson has it only if its step marks a broker.
+
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols;
+use crate::menu::parts::SystemPart;
+use crate::process::ProcessStatus;
+use crate::views::brokers::Target;
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::shape::words_at;
+use crate::views::flow::{FlowTarget, Ink};
+use partitura_run::format::counted;
+use partitura_run::view_id::ViewId;
+
+/// The width of the button behind the brokers, with its margins.
+const BUTTON_W: f64 = 36.0;
+
+/// The height of the strip; 0 without it.
+pub(super) fn height(sheet: &Sheet) -> f64 {
+    let is_marked = sheet
+        .shown
+        .pointed
+        .targets
+        .iter()
+        .any(|target| matches!(target, Target::Broker(_)));
+    if sheet.shown.details.is_free() || is_marked {
+        38.0
+    } else {
+        0.0
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
+    if strip.h == 0.0 {
+        return;
+    }
+    let (view, troubles, world) = (sheet.shown.view.clone(), sheet.shown.marked_troubles(), sheet.world);
+    // In a challenge the number of brokers is a part of the design, and no action.
+    let has_button = sheet.shown.details.is_free() && sheet.run.scenario().challenge.is_none();
+    let button_w = if has_button { BUTTON_W } else { 0.0 };
+    let pitch = ((strip.w - 14.0 - button_w) / view.brokers.len().max(1) as f64).min(18.0 * sheet.font);
+    let left = (strip.w - button_w - pitch * view.brokers.len() as f64) / 2.0;
+    // The topics of the setup, without Kafka's own.
+    let image = world.authoritative_image();
+    let topics = image.topics.keys().filter(|topic| world.is_listed(**topic));
+    let partitions = topics.flat_map(|topic| image.partitions_of(*topic));
+    let leaders: Vec<_> = partitions.filter_map(|(_, state)| state.leader).collect();
+    let mut shapes = Vec::new();
+    for (place, broker) in view.brokers.iter().enumerate() {
+        let rect = Rect::new(
+            left + place as f64 * pitch + 3.0,
+            strip.y + 6.0,
+            pitch - 6.0,
+            strip.h - 12.0,
+        );
+        let (status, id) = (ProcessStatus::from_broker(broker, &view), view.broker_ids.of(broker.id));
+        let state = if status == ProcessStatus::Running {
+            let leads = leaders.iter().filter(|leader| **leader == broker.id).count();
+            format!("leads {}", counted(leads as u64, "partition"))
+        } else {
+            status.broker_words(broker)
+        };
+        let trouble = troubles.of_broker(broker.id).map(|trouble| trouble.severity);
+        let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
+        shapes.extend(symbols::card(rect, has_crashed, trouble));
+        let text = |text: String| words_at(rect.centre().x, rect.centre().y, sheet.font - 1.0, text).middle();
+        let short = text(format!("Broker {id}")).or(text(id.to_string()), rect.w - 6.0);
+        shapes.push(
+            trouble
+                .map_or(Ink::Soft, Ink::from)
+                .text(text(format!("Broker {id}: {state}")).or(short, rect.w - 6.0)),
+        );
+        let name = format!("broker {}", broker.id.0);
+        sheet.target(&name, rect);
+        sheet.part(
+            &name,
+            rect,
+            format!("Broker {id}: {state}."),
+            FlowTarget::Elsewhere(ViewId::Brokers.into()),
+        );
+    }
+    if button_w > 0.0 {
+        let x = left + view.brokers.len() as f64 * pitch + 3.0;
+        let rect = Rect::new(x, strip.y + 6.0, button_w - 6.0, strip.h - 12.0);
+        shapes.extend(symbols::card(rect, false, None));
+        shapes.push(Ink::Soft.text(words_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
+        let words = "Add a broker, or restart all brokers.".to_owned();
+        sheet.part("all brokers", rect, words, FlowTarget::Part(SystemPart::Brokers, None));
+    }
+    sheet.layer("brokers", shapes);
+}

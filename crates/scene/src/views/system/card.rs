@@ -1,0 +1,253 @@
+//! The box of one node: its frame, its heading and its rows.
+
+use super::graph::Node;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols;
+use crate::trouble_marks::TroubleMark;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::brokers::label::Label;
+use crate::views::flow::shape::words_at;
+use crate::views::flow::{FlowTarget, Ink, PileScale, Shape, Tile, draw_tiles};
+use partitura_engine::base::{NodeId, Offset};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::Region;
+use partitura_run::account::system::RegionTraffic;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::trouble::Troubles;
+use std::rc::Rc;
+
+/// What a row stands for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum RowOf {
+    Partition(u16),
+    /// A retry topic, from 1.
+    Tier(u8),
+    Consumer(NodeId),
+    /// All that has no row of its own.
+    Rest,
+}
+
+/// A row of a card, where edges end and named records wait.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Row {
+    pub(super) of: RowOf,
+    pub(super) rect: Rect,
+    /// The place of its first record.
+    pub(super) seat: Rect,
+    /// For a lane: the scale of its pile, and the offset at the front.
+    pub(super) pile: Option<(PileScale, Offset)>,
+    /// The stretch from left to right in which dots run.
+    pub(super) free: (f64, f64),
+}
+
+/// What edges and named records need to know of a card.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Ports {
+    pub(super) rect: Rect,
+    pub(super) rows: Vec<Row>,
+    /// Nothing passes it.
+    pub(super) is_down: bool,
+    /// The place of a named record that is in no row.
+    pub(super) seat: Rect,
+}
+
+impl Ports {
+    /// The row of a thing, or the one that it shares with others.
+    pub(super) fn row(&self, of: RowOf) -> Option<&Row> {
+        let find = |of| self.rows.iter().find(|row| row.of == of);
+        find(of).or_else(|| find(RowOf::Rest))
+    }
+}
+
+/// The words of a card.
+pub(super) struct Heading {
+    pub(super) title: String,
+    /// The title for a narrow card.
+    pub(super) short_title: Option<&'static str>,
+    /// What it is or does, in a few words.
+    pub(super) note: String,
+    /// What is wrong with it. It takes the place of the note.
+    pub(super) mark: Option<TroubleMark>,
+    pub(super) is_down: bool,
+    /// How it is doing, for the tooltip and the description.
+    pub(super) facts: Vec<String>,
+    pub(super) click: FlowTarget,
+}
+
+impl Heading {
+    pub(super) fn new(title: impl Into<String>, note: impl Into<String>, click: FlowTarget) -> Self {
+        Self {
+            title: title.into(),
+            short_title: None,
+            note: note.into(),
+            mark: None,
+            is_down: false,
+            facts: Vec::new(),
+            click,
+        }
+    }
+}
+
+/// A node while it is drawn.
+pub(super) struct Card<'c, 'w> {
+    pub(super) sheet: &'c mut Sheet<'w>,
+    pub(super) node: &'c Node<'w>,
+    pub(super) focus: Focus<'w>,
+    pub(super) traffic: &'w RegionTraffic,
+    /// The room below the heading.
+    pub(super) body: Rect,
+    pub(super) most_rows: usize,
+    pub(super) shapes: Vec<Shape>,
+    pub(super) ports: Ports,
+    tiles: Vec<Tile>,
+}
+
+impl<'c, 'w> Card<'c, 'w> {
+    pub(super) fn new(sheet: &'c mut Sheet<'w>, node: &'c Node<'w>, rect: Rect, most_rows: usize) -> Self {
+        let padding = (0.05 * rect.w).min(0.07 * rect.h).clamp(3.0, 12.0);
+        let lines = if rect.h >= 5.0 * sheet.font + 12.0 { 2.0 } else { 1.0 };
+        let head = 1.3 * lines * sheet.font + 1.5 * padding;
+        let body = Rect::new(
+            rect.x + padding,
+            rect.y + head,
+            rect.w - 2.0 * padding,
+            rect.h - head - padding,
+        );
+        let side = body.h.min(22.0);
+        Self {
+            traffic: sheet.run.account().system.of(node.region),
+            sheet,
+            node,
+            focus: node.focus,
+            body,
+            most_rows,
+            shapes: Vec::new(),
+            ports: Ports {
+                rect,
+                rows: Vec::new(),
+                is_down: false,
+                seat: Rect::new(
+                    rect.right() - 0.5 * side,
+                    rect.centre().y - side / 2.0,
+                    0.84 * side,
+                    side,
+                ),
+            },
+            tiles: Vec::new(),
+        }
+    }
+
+    /// What is wrong with a topic and a group. Only east has troubles.
+    pub(super) fn troubles(&self, focus: Focus) -> Rc<Troubles> {
+        match self.node.region {
+            Region::East => self.sheet.shown.marked_troubles_of(self.sheet.run, focus),
+            Region::West => Rc::default(),
+        }
+    }
+
+    /// Whether numbers of what is lost or repeated may be shown. One of them could be the answer to a question.
+    pub(super) fn may_tell(&self) -> bool {
+        !self.sheet.playback.is_asking()
+    }
+
+    /// Draws the box behind all that is there, and the heading.
+    pub(super) fn frame(&mut self, heading: Heading) {
+        let trouble = heading.mark.as_ref().map(|mark| mark.severity);
+        let frame = symbols::card(self.ports.rect, heading.is_down, trouble);
+        self.shapes.splice(0..0, frame);
+        self.head(self.ports.rect.y, heading);
+    }
+
+    /// Draws the heading between `top` and the body, and makes the card a part of the picture.
+    pub(super) fn head(&mut self, top: f64, heading: Heading) {
+        let (rect, body, font) = (self.ports.rect, self.body, self.sheet.font);
+        self.ports.is_down = heading.is_down;
+        let has_note = body.y - top > 2.6 * font;
+        let font = font.min(body.w / 6.6 + 1.0).max(11.0);
+        let y = (top + body.y) / 2.0 + 1.0 - if has_note { 0.65 * font } else { 0.0 };
+        let title = words_at(body.x, y, font + if has_note { 1.0 } else { 0.0 }, &heading.title).strong();
+        let smaller = title
+            .clone()
+            .size((font - 1.0).max(10.0))
+            .text(heading.short_title.unwrap_or(&heading.title));
+        self.shapes.push(Ink::Text.text(title.or(smaller, body.w)));
+        if has_note {
+            let note = |text: String| words_at(body.x, y + 1.3 * font, font - 1.0, text);
+            self.shapes.push(match &heading.mark {
+                Some(mark) => {
+                    let text = format!("{} {}", mark.severity.sign(), mark.label);
+                    Ink::from(mark.severity).text(note(text).strong().fit(body.w))
+                }
+                None => Ink::Soft.text(note(heading.note.clone()).fit(body.w)),
+            });
+        }
+        let facts = [heading.note]
+            .into_iter()
+            .chain(heading.facts)
+            .filter(|fact| !fact.is_empty());
+        let mut words = format!("{}: {}.", heading.title, facts.collect::<Vec<_>>().join(", "));
+        if let Some(mark) = heading.mark {
+            words = format!("{words} {}.", mark.sentence.trim_end_matches('.'));
+        }
+        self.sheet.part(&self.node.name, rect, words, heading.click);
+    }
+
+    /// Places for that many rows, from the top of a room.
+    pub(super) fn rows_in(room: Rect, count: usize) -> impl Iterator<Item = Rect> {
+        let pitch = room.h / count.max(1) as f64;
+        let gap = if count > 1 { (0.16 * pitch).min(10.0) } else { 0.0 };
+        let height = (room.h + gap) / count.max(1) as f64 - gap;
+        (0..count).map(move |place| Rect::new(room.x, room.y + place as f64 * (height + gap), room.w, height))
+    }
+
+    /// The width and the height of a tile in a row.
+    pub(super) fn tile_size(row: Rect) -> (f64, f64) {
+        let height = (row.h - 4.0)
+            .min(0.55 * row.h + 4.0)
+            .min(0.13 * row.w + 2.0)
+            .clamp(6.0, 30.0)
+            .round();
+        ((0.74 * height).round(), height)
+    }
+
+    /// Adds a tile that stands still. A named record is left out, because it travels.
+    pub(super) fn tile(&mut self, record: RecordId, rect: Rect) {
+        if self.sheet.named.iter().all(|(id, _)| *id != record) {
+            self.tiles.push(self.sheet.tile(record, 0, rect));
+        }
+    }
+
+    /// Adds the newest records from the left of a strip, as many as fit.
+    pub(super) fn strip(&mut self, strip: Rect, records: impl Iterator<Item = RecordId>) {
+        let (width, named) = ((0.8 * strip.h).round(), self.sheet.named.clone());
+        // The first place is that of the named records.
+        let places = u8::from(!named.is_empty())..((strip.w + 2.0) / (width + 2.0)) as u8;
+        for (place, record) in places.zip(records.filter(|record| named.iter().all(|(id, _)| id != record))) {
+            self.tile(
+                record,
+                Rect::new(strip.x + f64::from(place) * (width + 2.0), strip.y, width, strip.h),
+            );
+        }
+    }
+
+    /// A running total for the description. While the run plays it has two figures that count, so that the words of a
+    /// part do not change ten times a second.
+    pub(super) fn total(&self, number: u64) -> u64 {
+        let unit = 10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
+        if self.sheet.playback.is_playing() {
+            number / unit * unit
+        } else {
+            number
+        }
+    }
+
+    /// A small text that is centred on the y of a point.
+    pub(super) fn small(&self, at: Point, text: impl Into<String>) -> Label {
+        words_at(at.x, at.y, (self.sheet.font - 1.0).max(10.0), text)
+    }
+
+    pub(super) fn finish(mut self) -> (Vec<Shape>, Ports) {
+        self.shapes.extend(draw_tiles(self.tiles.iter()));
+        (self.shapes, self.ports)
+    }
+}

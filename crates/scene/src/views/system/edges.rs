@@ -1,0 +1,284 @@
+//! The edges of the map. An edge has a *strand* for each pair of rows that records pass between.
+
+use super::card::{Ports, RowOf};
+use super::graph::{Graph, Node, Part};
+use super::layout::MapLayout;
+use super::topics::{positions, restored_share};
+use crate::drawing::course::Course;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::Point;
+use crate::views::flow::shape::PathData;
+use crate::views::flow::{Ink, Shape, usual_rate};
+use partitura_engine::apps::application::{Restore, Role};
+use partitura_engine::base::{Micros, NodeId, System, TopicId};
+use partitura_engine::sim::Focus;
+use partitura_run::account::system::{Party, Passage, RegionTraffic};
+
+/// Records that are sent and not stored for this long, beyond `linger.ms`, do not pass.
+const STUCK_US: Micros = 700_000;
+
+/// The part of an edge between two rows. `None` is the middle of a card.
+pub(super) struct Strand<'w> {
+    /// The place of its edge in the graph.
+    pub(super) edge: usize,
+    pub(super) rows: [Option<RowOf>; 2],
+    pub(super) courses: Vec<Course>,
+    passages: Vec<&'w Passage>,
+    per_s: f64,
+}
+
+/// Records between a row of one card and a row of the next.
+type Stretch<'w> = ([Option<RowOf>; 2], Option<&'w Passage>);
+
+/// Draws all edges with their dots, and returns their strands.
+pub(super) fn draw<'w>(
+    sheet: &mut Sheet<'w>,
+    graph: &Graph<'w>,
+    layout: &MapLayout,
+    ports: &[Ports],
+) -> Vec<Strand<'w>> {
+    let mut strands: Vec<Strand> = (0..graph.edges.len())
+        .flat_map(|edge| strands(sheet, graph, edge, ports))
+        .collect();
+    let topics = graph.nodes.iter().filter(|node| matches!(node.part, Part::Topic));
+    // The scale is that of the scenario, so that an edge which gets thinner stays thinner.
+    let highest = topics
+        .map(|node| usual_rate(node.focus))
+        .chain(strands.iter().map(|strand| strand.per_s));
+    let lowest_card = ports.iter().map(|ports| ports.rect.h).fold(f64::MAX, f64::min);
+    let per_rate = (0.4 * lowest_card).min(0.6 * layout.gap) / highest.fold(1.0, f64::max);
+    for own in strands.chunk_by_mut(|a, b| a.edge == b.edge) {
+        let edge = own[0].edge;
+        let (from, to) = graph.edges[edge];
+        let id = format!("edge-{}-{}", graph.nodes[from].name, graph.nodes[to].name);
+        let width_of = |(place, strand): (usize, &Strand)| {
+            let per_s = sheet.settle(super::number_of((&id, place)), strand.per_s, 1.5 / per_rate);
+            let row = strand
+                .rows
+                .into_iter()
+                .zip([from, to])
+                .filter_map(|(row, card)| ports[card].row(row?));
+            let most = row.map(|row| 0.8 * row.rect.h).fold(f64::MAX, f64::min);
+            if per_s > 0.0 {
+                (per_s * per_rate).min(most).max(2.0)
+            } else {
+                0.0
+            }
+        };
+        let widths: Vec<f64> = own.iter().enumerate().map(width_of).collect();
+        let (mut shapes, mut above) = (Vec::new(), -widths.iter().sum::<f64>() / 2.0);
+        let restore = restore_of(&graph.nodes[from], &graph.nodes[to]);
+        for (strand, width) in own.iter_mut().zip(widths) {
+            let ends = [&ports[from], &ports[to]];
+            strand.courses = courses(strand.rows, ends, above + width / 2.0, layout.passes[edge], layout.gap);
+            above += width;
+            match restore {
+                Some(from) => shapes.extend(restoring(&strand.courses, from, 0.25 * lowest_card)),
+                None => shapes.extend(sheet.edge(&strand.courses, width)),
+            }
+            stream(sheet, strand, width, Some(&ports[to]).filter(|_| !layout.is_overview()));
+        }
+        sheet.layer(id, shapes);
+    }
+    strands
+}
+
+/// The dots of a strand. They run on in a lane of `to`, up to its pile.
+fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
+    let mut courses = strand.courses.clone();
+    if let Some(row) = strand.rows[1]
+        .and_then(|row| to?.row(row))
+        .filter(|row| row.free.0 < row.free.1)
+    {
+        let y = row.rect.centre().y;
+        courses.push(Course::Arc(Point::new(row.free.0, y), Point::new(row.free.1, y), 0.0));
+    }
+    let from_us = sheet.now.saturating_sub(sheet.crossing_us(&courses));
+    // Of many partitions in one strand, a few have enough records for its dots.
+    let passages = strand
+        .passages
+        .iter()
+        .filter(|passage| passage.per_s(sheet.now) > 0.0 || strand.passages.len() == 1);
+    let passages = passages.take(3);
+    let mut passed: Vec<_> = passages
+        .flat_map(|passage| passage.since(from_us).take_while(|(at_us, _)| *at_us >= from_us))
+        .collect();
+    if strand.passages.len() > 1 {
+        passed.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
+    }
+    sheet.stream(&courses, width, passed.into_iter());
+}
+
+/// The strands of an edge. Things that share a row share a strand.
+fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports]) -> Vec<Strand<'w>> {
+    let (from, to) = graph.edges[edge];
+    let traffic = sheet.run.account().system.of(graph.nodes[to].region);
+    let mut stretches = stretches(&graph.nodes[from], &graph.nodes[to], traffic, sheet.now);
+    if ports[from].is_down || ports[to].is_down {
+        stretches.iter_mut().for_each(|(_, passage)| *passage = None);
+    }
+    if stretches.is_empty() {
+        stretches.push(([None; 2], None));
+    }
+    let is_shared = graph.readers_of(from).len() > 1;
+    let mut strands: Vec<Strand> = Vec::new();
+    for ([left, right], passage) in stretches {
+        let drawn = |row: Option<RowOf>, card: usize| Some(ports[card].row(row?)?.of);
+        // With several readers, a strand for each lane would be a thicket.
+        let rows = [drawn(left.filter(|_| !is_shared), from), drawn(right, to)];
+        let place = strands
+            .iter()
+            .position(|strand| strand.rows == rows)
+            .unwrap_or_else(|| {
+                strands.push(Strand {
+                    edge,
+                    rows,
+                    courses: Vec::new(),
+                    passages: Vec::new(),
+                    per_s: 0.0,
+                });
+                strands.len() - 1
+            });
+        strands[place].passages.extend(passage);
+        strands[place].per_s += passage.map_or(0.0, |passage| passage.per_s(sheet.now));
+    }
+    let y_of = |row: Option<RowOf>, card: usize| row.and_then(|row| ports[card].row(row)).map_or(0.0, |row| row.rect.y);
+    let height = |strand: &Strand| y_of(strand.rows[0], from) + y_of(strand.rows[1], to);
+    strands.sort_by(|a, b| height(a).total_cmp(&height(b)));
+    strands
+}
+
+/// Who writes the node that this one feeds.
+pub(super) fn writer(node: &Node) -> Party {
+    match node.part {
+        Part::System(system) => Party::System(system),
+        Part::Producers => Party::Producers,
+        _ => Party::Output(node.focus.group),
+    }
+}
+
+/// The topic of a group's retries or dead letters.
+pub(super) fn side_topic(group: Focus, role: Role) -> Option<TopicId> {
+    group
+        .authoritative_image()
+        .topic(&group.topic_for(role))
+        .map(|(id, _)| id)
+}
+
+fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now: Micros) -> Vec<Stretch<'w>> {
+    let all = |party, topic: Option<TopicId>, rows: &dyn Fn(u16) -> [Option<RowOf>; 2]| -> Vec<Stretch> {
+        let passages = topic.into_iter().flat_map(|topic| traffic.passages(party, topic));
+        passages.map(|(index, passage)| (rows(index), Some(passage))).collect()
+    };
+    let into_row = |party, topic, row: Option<RowOf>| all(party, topic, &|_| [None, row]);
+    match (&from.part, &to.part) {
+        (Part::Loose(_), _) | (_, Part::Loose(_) | Part::Producers) => Vec::new(),
+        (_, Part::Topic) => {
+            let Some(topic) = to.focus.topic_id() else {
+                return Vec::new();
+            };
+            let patience_us = STUCK_US + to.focus.topic().producer.linger_us;
+            let is_stuck = |index| {
+                traffic
+                    .unstored_since_us(topic.partition_at(index))
+                    .is_some_and(|since_us| since_us + patience_us < now)
+            };
+            let written = traffic.passages(writer(from), topic);
+            written
+                .map(|(index, passage)| {
+                    (
+                        [None, Some(RowOf::Partition(index))],
+                        Some(passage).filter(|_| !is_stuck(index)),
+                    )
+                })
+                .collect()
+        }
+        (_, Part::Group) => {
+            let topic = from.focus.topic_id();
+            let own = positions(to.focus)
+                .into_iter()
+                .filter(|(id, ..)| Some(id.topic) == topic);
+            let rows = |index, owner| {
+                [
+                    Some(RowOf::Partition(index)),
+                    Some(RowOf::Consumer(NodeId::Consumer(owner))),
+                ]
+            };
+            own.map(|(id, _, owner)| (rows(id.index, owner), traffic.passage(Party::Group(to.focus.group), id)))
+                .collect()
+        }
+        (_, Part::ShareGroup(number, _)) => into_row(Party::ShareGroup(*number), from.focus.topic_id(), None),
+        (_, Part::Retries) => into_row(writer(from), side_topic(to.focus, Role::Retry(1)), Some(RowOf::Tier(1))),
+        (_, Part::DeadLetters) => into_row(writer(from), side_topic(to.focus, Role::DeadLetter), Some(RowOf::Rest)),
+        (_, Part::Sink) => into_row(Party::Group(to.focus.group), to.focus.topic_id(), None),
+        (_, Part::System(System::Mirror)) => into_row(Party::System(System::Mirror), to.focus.topic_id(), None),
+        (Part::Producers, Part::System(system)) => {
+            // The other brokers get the records that Kafka gets. Before a move to Kafka, only they get them.
+            let mut sent = into_row(Party::Producers, from.focus.topic_id(), Some(RowOf::Rest));
+            if to.focus.migration().is_some() {
+                sent = vec![([None, Some(RowOf::Rest)], traffic.of_system(*system))];
+            }
+            sent
+        }
+        (_, Part::System(system) | Part::ConsumersOf(system)) => vec![([None; 2], traffic.of_system(*system))],
+    }
+}
+
+/// The line of a strand. `shift` moves an end that is in no row, so that the strands lie side by side there.
+fn courses(rows: [Option<RowOf>; 2], [from, to]: [&Ports; 2], shift: f64, pass: Option<f64>, gap: f64) -> Vec<Course> {
+    let y_of = |row: Option<RowOf>, ports: &Ports| match row.and_then(|row| ports.row(row)) {
+        Some(row) => row.rect.centre().y,
+        None => ports.rect.centre().y + shift.clamp(-0.4 * ports.rect.h, 0.4 * ports.rect.h),
+    };
+    let (start, end) = (
+        Point::new(from.rect.right(), y_of(rows[0], from)),
+        Point::new(to.rect.x, y_of(rows[1], to)),
+    );
+    if end.x < start.x {
+        // To the other region, or back to an earlier topic.
+        let (upper, lower) = (from.rect.y < to.rect.y, [from.rect, to.rect]);
+        let [start, end] = [(lower[0], upper), (lower[1], !upper)];
+        let [start, end] = [start, end]
+            .map(|(rect, is_above)| Point::new(rect.centre().x, if is_above { rect.bottom() } else { rect.y }));
+        return vec![Course::Upright(start, end)];
+    }
+    let Some(y) = pass else {
+        return vec![Course::Level(start, end)];
+    };
+    let (left, right) = (Point::new(start.x + gap, y + shift), Point::new(end.x - gap, y + shift));
+    vec![
+        Course::Level(start, left),
+        Course::Level(left, right),
+        Course::Level(right, end),
+    ]
+}
+
+/// The kind of restore that uses the edge between two nodes now.
+fn restore_of(from: &Node, to: &Node) -> Option<Restore> {
+    let (group, kind) = match (&from.part, &to.part) {
+        (Part::Topic, Part::Group) => (to, Restore::Replay),
+        (Part::Group, Part::Topic) if from.writes_first(to) => (from, Restore::Changelog),
+        _ => return None,
+    };
+    restored_share(group.focus, kind).map(|_| kind)
+}
+
+/// A band with arrows towards the group. From its changelog, they point backwards.
+fn restoring(courses: &[Course], from: Restore, width: f64) -> Vec<Shape> {
+    let (mut band, mut arrows) = (PathData::default(), PathData::default());
+    let ahead = if from == Restore::Changelog { -0.02 } else { 0.02 };
+    for course in courses {
+        course.add_to(&mut band);
+        for share in [0.25, 0.5, 0.75] {
+            arrows.add_arrow(
+                course.at(share),
+                course.at(share + ahead),
+                (0.3 * width).min(0.14 * course.span()),
+            );
+        }
+    }
+    vec![
+        Ink::Focus.stroke(width).faded(0.25).path(band),
+        Ink::Focus.stroke(3.0).path(arrows),
+    ]
+}

@@ -1,0 +1,311 @@
+//! The cards of those that read: a group, a share group, and the consumers of another broker.
+
+use super::card::{Card, Heading, Row, RowOf};
+use super::layout::STORE;
+use super::topics::{click, half_pile, longest_log, positions};
+use crate::drawing::symbols::cross_sign;
+use crate::process::ProcessStatus;
+use crate::real_clients::member_names;
+use crate::trouble_marks::TroubleMark;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::{ConsumerLook, FlowTarget, Ink, striped};
+use partitura_engine::apps::application::Operation;
+use partitura_engine::apps::consumer_app::ConsumerApp;
+use partitura_engine::apps::systems::OtherConsumer;
+use partitura_engine::base::{NodeId, System};
+use partitura_engine::observe::{ShareGroupView, ShareMemberView};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::Region;
+use partitura_run::account::system::{Party, Passage};
+use partitura_run::format::{capitalised, counted, grouped};
+use partitura_run::trouble::Severity;
+use partitura_run::view_id::ViewId;
+
+/// A row of such a card.
+struct Member<'w> {
+    look: ConsumerLook,
+    /// What it reads.
+    passages: Vec<&'w Passage>,
+    /// The records that wait for it, if they are drawn here.
+    waiting: u64,
+}
+
+/// If other groups read the same topic, its lanes cannot say whose pile they have. So each consumer shows its own.
+pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
+    let group = card.focus;
+    let (name, application, troubles) = (group.group().name(), &group.group().application, card.troubles(group));
+    let (positions, view) = (positions(group), card.sheet.shown.view.clone());
+    let waiting_for = |number: u8| -> u64 {
+        let own = positions
+            .iter()
+            .filter(|(.., owner)| shares_a_topic && *owner == number);
+        let behind = own.filter_map(|(id, position, _)| {
+            let end = longest_log(group.world(), *id)?.high_watermark();
+            Some(end.saturating_sub(*position))
+        });
+        behind.sum()
+    };
+    let member = |(number, app): (u8, &ConsumerApp)| {
+        let node = NodeId::Consumer(number);
+        let own = positions.iter().filter(|(.., owner)| *owner == number);
+        let passages: Vec<&Passage> = own
+            .filter_map(|(id, ..)| card.traffic.passage(Party::Group(group.group), *id))
+            .collect();
+        let known = view
+            .consumers
+            .iter()
+            .find(|consumer| consumer.node == node && card.node.region == Region::East);
+        let per_s: f64 = passages.iter().map(|passage| passage.per_s(card.sheet.now)).sum();
+        let look = ConsumerLook {
+            client_id: None,
+            node: Some(node),
+            status: known.map_or_else(|| ProcessStatus::of(node, &group), ProcessStatus::from_consumer),
+            has_partitions: app.consumer().owned().len() > 0,
+            busy: (app.processing_us() > 0).then(|| (per_s * app.processing_us() as f64 / 1e6).min(1.0)),
+            severity: troubles.of_node(node).map(|trouble| trouble.severity),
+            notice: app
+                .restore_progress()
+                .map(|_| "restores".to_owned())
+                .filter(|_| group.is_there(node)),
+        };
+        Member {
+            look,
+            passages,
+            waiting: waiting_for(number),
+        }
+    };
+    let mut members: Vec<Member> = group.own_apps().map(member).collect();
+    for real in group.own_real_members() {
+        let mut member = Member::plain(
+            NodeId::Consumer(real.number),
+            ProcessStatus::Running,
+            !real.partitions.is_empty(),
+        );
+        member.look.client_id = Some(real.client_id.clone());
+        let passages = real
+            .partitions
+            .iter()
+            .filter_map(|id| card.traffic.passage(Party::Group(group.group), *id));
+        member.passages = passages.collect();
+        member.waiting = waiting_for(real.number);
+        members.push(member);
+    }
+    let (count, mut room) = (members.len(), card.body);
+    let mut facts = vec![
+        counted(count as u64, "consumer"),
+        // No broker knows what a real client has processed.
+        match group.is_real_group() {
+            false => format!("{} processed", grouped(card.total(group.sink().applied))),
+            true => format!("lag {}", grouped(committed_lag(group))),
+        },
+    ];
+    if card.node.has_counts() && card.most_rows > 1 {
+        let rows = 40.0 * count.clamp(1, card.most_rows) as f64;
+        room.h *= rows / (rows + STORE);
+        let top = room.bottom() + 6.0;
+        facts.extend(super::store::draw(
+            card,
+            Rect::new(room.x, top, room.w, card.body.bottom() - top),
+        ));
+    }
+    let is_down = count > 0 && members.iter().all(|member| member.look.status.is_gone());
+    draw_members(card, members, room);
+    if card.node.region == Region::East && group.group == card.sheet.world.group {
+        card.sheet.target("group", card.ports.rect);
+    }
+    let real = member_names(group);
+    let note = match application.stream.operation {
+        _ if let Some(names) = &real => names,
+        Operation::None => "group",
+        Operation::Repartition => "repartitions",
+        Operation::Count if application.stream.window_us > 0 => "counts in windows",
+        Operation::Count => "counts by key",
+        Operation::Merge => "merges counts",
+        Operation::Join => "joins",
+        Operation::Map => "stream step",
+    };
+    card.frame(Heading {
+        mark: troubles
+            .of_group()
+            .map(TroubleMark::from)
+            .or_else(|| standstill(group).filter(|_| card.may_tell())),
+        is_down,
+        facts,
+        ..Heading::new(name, note, click(card))
+    });
+}
+
+/// Why an application does not work although its group is healthy.
+fn standstill(group: Focus) -> Option<TroubleMark> {
+    let (label, sentence) = if group.own_apps().any(|(_, app)| app.waits_for_schema()) {
+        ("no schema", "It waits for the registry.")
+    } else {
+        group.stream().refusal?;
+        ("join refused", "Its topics are not co-partitioned.")
+    };
+    Some(TroubleMark {
+        severity: Severity::Fault,
+        label: label.to_owned(),
+        sentence: sentence.to_owned(),
+    })
+}
+
+/// The records of all its topics that the group has not committed.
+fn committed_lag(group: Focus) -> u64 {
+    let topics = group.setup().topics_of(group.group).into_iter();
+    let ids = topics.map(|topic| group.world().on_topic(topic)).flat_map(|topic| {
+        (0..topic.partition_count()).filter_map(move |index| Some(topic.topic_id()?.partition_at(index)))
+    });
+    let lags = ids.filter_map(|id| {
+        let committed = group.committed_offset(group.group().name(), id).flatten();
+        Some(
+            longest_log(group.world(), id)?
+                .high_watermark()
+                .saturating_sub(committed.unwrap_or(0)),
+        )
+    });
+    lags.sum()
+}
+
+pub(super) fn draw_share_group(card: &mut Card, group: &ShareGroupView) {
+    let member = |member: &ShareMemberView| {
+        let status = if member.closed {
+            ProcessStatus::Closed
+        } else {
+            member.process.into()
+        };
+        Member::plain(member.node, status, !member.partitions.is_empty())
+    };
+    draw_members(card, group.members.iter().map(member).collect(), card.body);
+    card.frame(Heading {
+        facts: vec![counted(group.members.len() as u64, "member")],
+        ..Heading::new(&group.id, "share group", FlowTarget::Elsewhere(ViewId::Queue.into()))
+    });
+}
+
+pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
+    let Some(other) = card.focus.world().other_broker(system) else {
+        return;
+    };
+    let member = |(number, consumer): (u8, &OtherConsumer)| {
+        let status = if consumer.is_up() {
+            ProcessStatus::Running
+        } else {
+            ProcessStatus::Crashed
+        };
+        let waiting = other.held_by(usize::from(number - 1));
+        Member {
+            waiting,
+            ..Member::plain(NodeId::Worker(number), status, true)
+        }
+    };
+    draw_members(card, (1..).zip(other.consumers()).map(member).collect(), card.body);
+    let (title, click) = (
+        format!("Consumers of {}", capitalised(system.title())),
+        FlowTarget::Elsewhere(ViewId::OtherBrokers.into()),
+    );
+    card.frame(Heading::new(
+        title,
+        format!("{} processed", grouped(other.figures().processed())),
+        click,
+    ));
+}
+
+impl Member<'_> {
+    fn plain(node: NodeId, status: ProcessStatus, has_partitions: bool) -> Self {
+        let look = ConsumerLook {
+            client_id: None,
+            node: Some(node),
+            status,
+            has_partitions,
+            busy: None,
+            severity: None,
+            notice: None,
+        };
+        Self {
+            look,
+            passages: Vec::new(),
+            waiting: 0,
+        }
+    }
+}
+
+/// If there is no room for all, the worst come first, and the last row stands for all others.
+fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
+    if card.most_rows == 1 && members.len() > 1 {
+        return draw_as_discs(card, &members, room);
+    }
+    if members.len() > card.most_rows {
+        members.sort_by_key(|member| {
+            (
+                member.look.severity.is_none(),
+                member.look.severity,
+                !member.look.has_partitions,
+            )
+        });
+        let others = members.len() + 1 - card.most_rows;
+        members.truncate(card.most_rows);
+        if let Some(last) = members.last_mut() {
+            (last.look.node, last.look.notice) = (None, Some(format!("{others} consumers")));
+        }
+    }
+    let rects = Card::rows_in(room, members.len());
+    for (mut member, rect) in members.into_iter().zip(rects) {
+        let part = super::number_of((&card.node.name, member.look.node));
+        member.look.busy = member.look.busy.map(|busy| card.sheet.settle(part, busy, 0.03));
+        let (shapes, strip) = member.look.shapes(rect);
+        card.shapes.extend(shapes);
+        if member.waiting > 4 {
+            let (waiting, ink) = (member.waiting as f64, member.look.severity.map_or(Ink::Warn, Ink::from));
+            let length = strip.w * waiting / (waiting + half_pile(card.focus));
+            card.shapes.extend(striped(Rect { w: length, ..strip }, ink));
+        } else if !member.look.status.is_gone() && member.look.notice.is_none() && strip.h >= 10.0 {
+            let mut last: Vec<_> = member
+                .passages
+                .iter()
+                .flat_map(|passage| passage.since(card.sheet.now).take(8))
+                .collect();
+            last.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
+            card.strip(strip, last.into_iter().map(|(_, record)| record));
+        }
+        if let Some(NodeId::Consumer(number)) = member.look.node.filter(|_| card.node.region == Region::East) {
+            card.sheet.target(format!("consumer {number}"), rect);
+        }
+        card.ports.rows.push(Row {
+            of: member.look.node.map_or(RowOf::Rest, RowOf::Consumer),
+            rect,
+            seat: Rect {
+                w: (0.8 * strip.h).round(),
+                ..strip
+            },
+            pile: None,
+            free: (0.0, 0.0),
+        });
+    }
+}
+
+/// In a single row, each consumer is a small disc. One in trouble has a cross.
+fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
+    let pitch = (room.w / members.len() as f64).min(room.h).min(26.0);
+    for (place, Member { look, .. }) in members.iter().enumerate() {
+        let (centre, radius) = (
+            Point::new(room.x + (place as f64 + 0.5) * pitch, room.centre().y),
+            0.38 * pitch,
+        );
+        match look.severity {
+            Some(severity) => card.shapes.extend(cross_sign(centre, radius, severity.into())),
+            None if look.status.runs() && look.has_partitions => {
+                card.shapes.push(Ink::Ok.stroke(0.3 * radius).circle(centre, radius));
+            }
+            None => card.shapes.push(Ink::Faint.stroke(1.0).dashed().circle(centre, radius)),
+        }
+    }
+    let side = room.h.min(20.0);
+    card.ports.rows.push(Row {
+        of: RowOf::Rest,
+        rect: room,
+        seat: Rect::new(room.right() - side, room.centre().y - side / 2.0, 0.8 * side, side),
+        pile: None,
+        free: (0.0, 0.0),
+    });
+}

@@ -1,0 +1,164 @@
+//! A lane of a card, with the pile of records that wait in it. It has the scale and the bar of *Flow*.
+
+use super::card::{Card, Row, RowOf};
+use crate::drawing::symbols;
+use crate::palette::Colour;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::around;
+use crate::views::flow::{Ink, PileScale, striped};
+use partitura_engine::base::Offset;
+use partitura_engine::log::Log;
+use partitura_engine::log::LogEntry;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::format::grouped;
+use partitura_run::trouble::Severity;
+
+/// What a lane shows.
+pub(super) struct Lane<'w> {
+    pub(super) of: RowOf,
+    pub(super) label: String,
+    /// The records in its pile.
+    pub(super) waiting: u64,
+    /// That many at the front were processed before.
+    pub(super) again: u64,
+    /// The records of its log, if they are drawn behind the pile.
+    pub(super) kept: u64,
+    pub(super) records: Records<'w>,
+    pub(super) trouble: Option<Severity>,
+}
+
+/// Where the records of a pile are found.
+pub(super) enum Records<'w> {
+    /// In a log, from one offset to before another.
+    Log(&'w Log, Offset, Offset),
+    /// The first ones.
+    Listed(Vec<RecordId>),
+}
+
+impl Lane<'_> {
+    /// A lane with these records at its front.
+    pub(super) fn listing(of: RowOf, label: String, waiting: u64, records: impl Iterator<Item = RecordId>) -> Self {
+        Self {
+            of,
+            label,
+            waiting,
+            again: 0,
+            kept: 0,
+            records: Records::Listed(records.take(MOST_TILES).collect()),
+            trouble: None,
+        }
+    }
+}
+
+const MOST_TILES: usize = 9;
+/// The records that colour the bar of a pile.
+const STRIPES: u64 = 16;
+
+/// The records of a log from one offset to before another.
+pub(super) fn records_between(log: &Log, from: Offset, to: Offset) -> impl Iterator<Item = RecordId> {
+    let records = log.entries_from(from).flat_map(LogEntry::records);
+    let records = records
+        .skip_while(move |(offset, _)| *offset < from)
+        .take_while(move |(offset, _)| *offset < to);
+    records.map(|(_, record)| (record.subject, record.sequence))
+}
+
+impl Card<'_, '_> {
+    /// Fills the body with lanes. A pile of `half` records is about half as long as its lane.
+    pub(super) fn lanes(&mut self, lanes: &[Lane], half: f64) {
+        for (lane, rect) in lanes.iter().zip(Self::rows_in(self.body, lanes.len())) {
+            self.lane(lane, rect, half);
+        }
+    }
+
+    fn lane(&mut self, lane: &Lane, rect: Rect, half: f64) {
+        let (y, tile, front) = (rect.centre().y, Self::tile_size(rect), rect.right() - 4.0);
+        self.shapes.extend(symbols::lane(rect, lane.trouble));
+        let label = self.small(Point::new(rect.x + 6.0, y), &lane.label).strong();
+        let has_label = rect.h >= 13.0 && label.width() < 0.45 * rect.w && !lane.label.is_empty();
+        let left = if has_label {
+            label.bounds().right() + 4.0
+        } else {
+            rect.x + 4.0
+        };
+        self.shapes.extend(has_label.then(|| Ink::Soft.text(label)));
+        let scale = PileScale::with_tiles(0.5, front - left, tile.0, half);
+        let high = (rect.h - 6.0).min(2.0 * tile.1).max(tile.1);
+        if lane.kept > 0 {
+            let length = scale.length(lane.kept);
+            self.shapes.extend(striped(
+                Rect::new(front - length, y - high / 2.0, length, high),
+                Ink::Line,
+            ));
+        }
+        let (first, stripes): (Vec<RecordId>, _) = match &lane.records {
+            Records::Log(log, from, to) => {
+                let first = records_between(log, *from, *to).take(scale.tiles as usize);
+                (
+                    first.collect(),
+                    self.stripes(log, *from, *to, lane.waiting, scale.tiles),
+                )
+            }
+            Records::Listed(records) => (records.clone(), vec![(0, Colour::NONE, false)]),
+        };
+        for (in_front, record) in (0..scale.tiles.min(lane.waiting)).zip(first) {
+            self.tile(
+                record,
+                around(Point::new(front - scale.centre(in_front), y), tile.0, tile.1),
+            );
+        }
+        self.shapes
+            .extend(scale.pressed(lane.waiting, lane.again, &stripes, Point::new(front, y), (tile.1, high)));
+        let end = front - scale.length(lane.waiting);
+        let count = self
+            .small(
+                Point::new(end - 4.0 - if self.sheet.named.is_empty() { 0.0 } else { tile.0 }, y),
+                grouped(lane.waiting),
+            )
+            .strong()
+            .end();
+        let has_count = lane.waiting > scale.tiles && rect.h >= 13.0 && count.bounds().x > left;
+        let free = (left, if has_count { count.bounds().x - 6.0 } else { end });
+        self.shapes
+            .extend(has_count.then(|| lane.trouble.map_or(Ink::Soft, Ink::from).text(count)));
+        self.ports.rows.push(Row {
+            of: lane.of,
+            rect,
+            seat: around(Point::new(front - scale.centre(0), y), tile.0, tile.1),
+            pile: Some((
+                scale,
+                if let Records::Log(_, from, _) = lane.records {
+                    from
+                } else {
+                    Offset::MAX
+                },
+            )),
+            free,
+        });
+    }
+
+    /// The colours of a bar: for some of its records, the number of those in front, and their look.
+    fn stripes(&self, log: &Log, from: Offset, to: Offset, waiting: u64, tiles: u64) -> Vec<(u64, Colour, bool)> {
+        if waiting <= tiles {
+            return Vec::new();
+        }
+        // At multiples of a power of two, each stripe stays the same record while the pile moves.
+        let stride = (to - from).div_ceil(STRIPES).next_power_of_two();
+        let stripe = |offset: Offset| {
+            let subject = records_between(log, offset.max(from), to)
+                .next()
+                .map(|(subject, _)| subject);
+            let colour = subject.map_or(Colour::NONE, |subject| self.sheet.shown.palette.colour(subject));
+            let in_front = offset.saturating_sub(from) * waiting / (to - from).max(1);
+            (
+                in_front,
+                colour,
+                subject.is_none_or(|subject| self.sheet.is_quiet(subject)),
+            )
+        };
+        (from - from % stride..to)
+            .step_by(stride as usize)
+            .map(stripe)
+            .collect()
+    }
+}

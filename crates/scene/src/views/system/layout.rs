@@ -1,0 +1,301 @@
+//! Gives each node a place, so that the map fills its room.
+//!
+//! The crate `graphlay` arranges each *band*: the nodes of one region that are connected. The bands are then stacked,
+//! and stretched to the room. If they do not fit, the nodes get fewer rows.
+
+use super::graph::{Graph, Node, Part};
+use crate::views::brokers::geometry::Rect;
+use graphlay::{CoordOptions, GraphBuilder, LayoutOptions, Size};
+use partitura_engine::base::System;
+use partitura_engine::trace::Region;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The usual heights in pixels, before the map is stretched: of a heading, a row, and the counts of a store.
+const HEAD: f64 = 46.0;
+const ROW: f64 = 36.0;
+pub(super) const STORE: f64 = 96.0;
+/// How far the heights may shrink and grow.
+const STRETCH: (f64, f64) = (0.64, 2.1);
+/// The width of a gap between two columns, where that of a topic is 12.
+const GAP: f64 = 4.4;
+/// The fewest and the most pixels for one such unit of width.
+const UNIT: (f64, f64) = (5.6, 27.0);
+const MARGIN: f64 = 10.0;
+
+/// All that the layout knows of a node.
+#[derive(Debug, Clone, Copy, PartialEq)]
+struct Footprint {
+    /// In the units of [`GAP`].
+    width: f64,
+    /// `None` for a node of a fixed height.
+    rows: Option<usize>,
+    has_store: bool,
+    region: Region,
+}
+
+impl Footprint {
+    fn new(node: &Node) -> Self {
+        let (width, has_rows) = match node.part {
+            Part::Topic => (12.0, true),
+            Part::Group | Part::ShareGroup(..) | Part::ConsumersOf(_) => (11.0, true),
+            Part::System(system) if System::OTHER_BROKERS.contains(&system) => (12.0, true),
+            Part::Retries | Part::DeadLetters => (9.0, true),
+            Part::Producers | Part::Sink | Part::System(_) => (7.5, false),
+            Part::Loose(_) => (8.5, false),
+        };
+        Self {
+            width,
+            rows: has_rows.then(|| node.rows()),
+            has_store: node.has_counts(),
+            region: node.region,
+        }
+    }
+
+    fn height(self, most_rows: usize) -> f64 {
+        match self.rows {
+            _ if most_rows == 1 => 62.0,
+            Some(rows) => HEAD + ROW * rows.min(most_rows) as f64 + if self.has_store { STORE } else { 0.0 },
+            None => HEAD + 2.0 * ROW,
+        }
+    }
+}
+
+/// What a layout is made from.
+#[derive(Debug, Clone, PartialEq)]
+struct Request {
+    nodes: Vec<Footprint>,
+    edges: Vec<(usize, usize)>,
+    room: (f64, f64),
+}
+
+/// Connected nodes, before they are stretched.
+#[derive(Default)]
+struct Band {
+    /// Each with its place in the graph, its column, its upper edge and its height.
+    nodes: Vec<(usize, usize, f64, f64)>,
+    /// The edges that pass a column, by their places, each with its height there.
+    passes: Vec<(usize, f64)>,
+    height: f64,
+}
+
+impl Band {
+    /// The crate puts a topic level with one of its readers. Here none of them is the main one.
+    fn centre_columns(&mut self) {
+        self.nodes.sort_by_key(|(_, column, ..)| *column);
+        let mut highest = 0.0;
+        for column in self.nodes.chunk_by_mut(|a, b| a.1 == b.1) {
+            let top = column.iter().map(|(_, _, y, _)| *y).fold(f64::MAX, f64::min);
+            let height = column
+                .iter()
+                .map(|(_, _, y, height)| y + height - top)
+                .fold(0.0, f64::max);
+            column.iter_mut().for_each(|(_, _, y, _)| *y -= top + height / 2.0);
+            highest = height.max(highest);
+        }
+        self.nodes.iter_mut().for_each(|(_, _, y, _)| *y += highest / 2.0);
+        self.height = highest;
+    }
+}
+
+/// The places of the map.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct MapLayout {
+    /// In the order of the graph's nodes.
+    pub(super) nodes: Vec<Rect>,
+    /// In the order of its edges: the y at which one passes the columns between its ends.
+    pub(super) passes: Vec<Option<f64>>,
+    /// The most partitions or consumers that have a row in one node.
+    pub(super) most_rows: usize,
+    /// The width of the gap between two columns.
+    pub(super) gap: f64,
+    /// It is larger than the room if even the smallest nodes do not fit.
+    pub(super) size: (f64, f64),
+}
+
+impl MapLayout {
+    /// Whether each node has only a single row. Then the map leaves out what only flickers.
+    pub(super) fn is_overview(&self) -> bool {
+        self.most_rows == 1
+    }
+
+    /// The graph changes seldom, and the map is drawn ten times a second. So the last layouts are kept.
+    pub(super) fn of(graph: &Graph, room: (f64, f64)) -> Rc<Self> {
+        const KEPT: usize = 8;
+        thread_local!(static LAST: RefCell<Vec<(Request, Rc<MapLayout>)>> = const { RefCell::new(Vec::new()) });
+        let request = Request {
+            nodes: graph.nodes.iter().map(Footprint::new).collect(),
+            edges: [&graph.edges[..], &graph.neighbours].concat(),
+            room,
+        };
+        LAST.with_borrow_mut(|last| {
+            if let Some((_, layout)) = last.iter().find(|(other, _)| *other == request) {
+                return layout.clone();
+            }
+            let layout = Rc::new(request.lay_out());
+            last.truncate(KEPT - 1);
+            last.insert(0, (request, layout.clone()));
+            layout
+        })
+    }
+}
+
+impl Request {
+    /// Tries the most rows first. Many small bands may stand in two blocks, side by side.
+    fn lay_out(&self) -> MapLayout {
+        let tries = [(12, 1), (8, 1), (6, 1), (4, 1), (4, 2), (3, 1), (3, 2), (1, 1), (1, 2)];
+        let fitting = tries.into_iter().find_map(|(most_rows, blocks)| {
+            let layout = self.stacked(most_rows, blocks);
+            let is_roomy = blocks == 1 || layout.gap >= 1.3 * UNIT.0 * GAP;
+            (is_roomy && layout.size.1 <= self.room.1).then_some(layout)
+        });
+        fitting.unwrap_or_else(|| self.stacked(1, 1))
+    }
+
+    /// The places of the nodes of each band. Those of east come first.
+    fn members(&self) -> Vec<Vec<usize>> {
+        let mut band_of: Vec<usize> = (0..self.nodes.len()).collect();
+        let within = self
+            .edges
+            .iter()
+            .filter(|(from, to)| self.nodes[*from].region == self.nodes[*to].region);
+        for (from, to) in within {
+            let (kept, gone) = (band_of[*from].min(band_of[*to]), band_of[*from].max(band_of[*to]));
+            band_of
+                .iter_mut()
+                .filter(|band| **band == gone)
+                .for_each(|band| *band = kept);
+        }
+        let members = |band| (0..band_of.len()).filter(|node| band_of[*node] == band).collect();
+        let mut bands: Vec<Vec<usize>> = (0..band_of.len())
+            .filter(|node| band_of[*node] == *node)
+            .map(members)
+            .collect();
+        bands.sort_by_key(|band| self.nodes[band[0]].region == Region::West);
+        bands
+    }
+
+    fn band(&self, members: &[usize], most_rows: usize) -> Band {
+        let (mut builder, mut options) = (GraphBuilder::new(), LayoutOptions::layered_default());
+        (options.spacing.node_gap, options.spacing.dummy_gap) = (if most_rows == 1 { 8.0 } else { 16.0 }, 16.0);
+        // Bands for the branches would leave large gaps.
+        options.coords = CoordOptions {
+            branch_bands: false,
+            ..CoordOptions::default()
+        };
+        let heights: Vec<f64> = members.iter().map(|node| self.nodes[*node].height(most_rows)).collect();
+        let ids: Vec<_> = heights
+            .iter()
+            .map(|height| builder.add_box(Size::new(100.0, *height)))
+            .collect();
+        let own = |node: &usize| members.iter().position(|member| member == node);
+        let edges = self.edges.iter().enumerate();
+        let edges: Vec<_> = edges
+            .filter_map(|(place, (from, to))| Some((place, own(from)?, own(to)?)))
+            .collect();
+        for (_, from, to) in &edges {
+            builder.connect(ids[*from], ids[*to]);
+        }
+        // It refuses only sizes that are not positive, and graphs that are far beyond the limits of a run.
+        let Ok(drawn) = graphlay::layout(&builder.build(), &options) else {
+            return Band::default();
+        };
+        let column = |node: usize| drawn.nodes[node].rank.unwrap_or(0) as usize;
+        let top = drawn.bounds.min.y;
+        let nodes = members.iter().zip(heights).enumerate();
+        let nodes = nodes.map(|(own, (node, height))| {
+            (
+                *node,
+                column(own),
+                drawn.nodes[own].center.y - height / 2.0 - top,
+                height,
+            )
+        });
+        let long = edges
+            .iter()
+            .zip(&drawn.edges)
+            .filter(|((_, from, to), _)| column(*to) > column(*from) + 1);
+        let passes =
+            long.filter_map(|((place, ..), route)| Some((*place, route.points.get(route.points.len() / 2)?.y - top)));
+        let mut band = Band {
+            nodes: nodes.collect(),
+            passes: passes.collect(),
+            height: drawn.bounds.height(),
+        };
+        if band.passes.is_empty() {
+            band.centre_columns();
+        }
+        band
+    }
+
+    fn stacked(&self, most_rows: usize, blocks: usize) -> MapLayout {
+        let bands: Vec<Band> = self
+            .members()
+            .iter()
+            .map(|members| self.band(members, most_rows))
+            .collect();
+        let has_regions = self.nodes.iter().any(|node| node.region == Region::West);
+        // The frame of a region needs room for its name.
+        let (between, margin) = match most_rows {
+            _ if has_regions => (62.0, 2.0 * MARGIN),
+            1 => (8.0, MARGIN),
+            _ => (20.0, MARGIN),
+        };
+        let blocks: Vec<&[Band]> = bands
+            .chunks(bands.len().div_ceil(if has_regions { 1 } else { blocks }).max(1))
+            .collect();
+        let height_of = |block: &[Band]| block.iter().map(|band| band.height + between).sum::<f64>() - between;
+        let height = blocks.iter().map(|block| height_of(block)).fold(1.0, f64::max);
+        let columns: Vec<Vec<f64>> = blocks.iter().map(|block| self.columns(block)).collect();
+        let width = columns.iter().flatten().map(|width| width + GAP).sum::<f64>() - GAP;
+        let edge = if has_regions { 16.0 } else { 0.0 };
+        let unit = ((self.room.0 - 2.0 * margin) / width).clamp(UNIT.0, UNIT.1);
+        let most = STRETCH.1.min(0.16 * unit).max(1.4);
+        let stretch = ((self.room.1 - 2.0 * margin - edge) / height).clamp(STRETCH.0, most);
+        let size = (
+            self.room.0.max((unit * width + 2.0 * margin).round()),
+            self.room.1.max((stretch * height + 2.0 * margin + edge).round()),
+        );
+        let mut layout = MapLayout {
+            nodes: vec![Rect::default(); self.nodes.len()],
+            passes: vec![None; self.edges.len()],
+            most_rows,
+            gap: unit * GAP,
+            size,
+        };
+        let mut left = (size.0 - unit * width) / 2.0;
+        for (block, columns) in blocks.iter().zip(columns) {
+            let x_of = |column: usize| left + unit * columns[..column].iter().map(|width| width + GAP).sum::<f64>();
+            let mut top = (size.1 + edge - stretch * height) / 2.0;
+            for band in *block {
+                for (node, column, y, height) in &band.nodes {
+                    let (x, width) = (x_of(*column).round(), (unit * columns[*column]).round());
+                    // A node without rows has nothing to fill more height with.
+                    let most = if self.nodes[*node].rows.is_some() {
+                        f64::MAX
+                    } else {
+                        (1.35 * width + 20.0).min(200.0)
+                    };
+                    let (middle, height) = (top + stretch * (y + height / 2.0), (stretch * height).min(most).round());
+                    layout.nodes[*node] = Rect::new(x, (middle - height / 2.0).round(), width, height);
+                }
+                for (edge, y) in &band.passes {
+                    layout.passes[*edge] = Some(top + stretch * y);
+                }
+                top += stretch * (band.height + between);
+            }
+            left = x_of(columns.len());
+        }
+        layout
+    }
+
+    /// The widths of a block's columns. Each is that of its widest node.
+    fn columns(&self, block: &[Band]) -> Vec<f64> {
+        let mut columns: Vec<f64> = Vec::new();
+        for (node, column, ..) in block.iter().flat_map(|band| &band.nodes) {
+            columns.resize(columns.len().max(column + 1), 0.0);
+            columns[*column] = columns[*column].max(self.nodes[*node].width);
+        }
+        columns
+    }
+}

@@ -1,0 +1,80 @@
+//! The map of the view *System*: all parts of a run as one graph, from left to right.
+//!
+//! `graph` says which parts there are, and `layout` gives each a place. A part draws itself as a `Card`, and says
+//! where its rows are. `edges` joins the rows, and `trail` moves the named records over them.
+
+mod board;
+mod brokers;
+mod card;
+mod edges;
+mod glyphs;
+mod graph;
+mod groups;
+mod lanes;
+mod layout;
+mod sources;
+mod store;
+mod systems;
+#[cfg(test)]
+mod tests;
+mod topics;
+mod trail;
+
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::Rect;
+use card::{Card, Ports};
+use graph::{Graph, Part};
+use layout::MapLayout;
+
+/// Draws the map.
+pub(crate) fn draw(sheet: &mut Sheet) {
+    let graph = Graph::new(sheet);
+    let strip = brokers::height(sheet);
+    let layout = MapLayout::of(&graph, (sheet.size.0, sheet.size.1 - strip));
+    if layout.is_overview() {
+        sheet.most_dots = 40.0;
+    }
+    sheet.widen_to(layout.size.0);
+    sheet.grow_to(layout.size.1 + strip);
+    systems::draw_regions(sheet, &graph, &layout);
+    let mut cards = Vec::new();
+    for (place, node) in graph.nodes.iter().enumerate() {
+        let rect = eased(sheet, &node.name, layout.nodes[place]);
+        let mut card = Card::new(sheet, node, rect, layout.most_rows);
+        match &node.part {
+            Part::Producers => sources::draw(&mut card),
+            Part::Topic => topics::draw_topic(&mut card, &graph.readers_of(place), graph.writer_of(place)),
+            Part::Retries => topics::draw_retries(&mut card),
+            Part::DeadLetters => topics::draw_dead_letters(&mut card),
+            Part::Group => groups::draw_group(&mut card, graph.shares_a_topic(place)),
+            Part::ShareGroup(_, group) => groups::draw_share_group(&mut card, group),
+            Part::Sink => systems::draw_sink(&mut card),
+            Part::System(system) => systems::draw_system(&mut card, *system),
+            Part::ConsumersOf(system) => groups::draw_other_consumers(&mut card, *system),
+            Part::Loose(id) => board::draw_loose(&mut card, id),
+        }
+        cards.push(card.finish());
+    }
+    let (shapes, ports): (Vec<_>, Vec<Ports>) = cards.into_iter().unzip();
+    let strands = edges::draw(sheet, &graph, &layout, &ports);
+    for (node, shapes) in graph.nodes.iter().zip(shapes) {
+        sheet.layer(format!("part-{}", node.name), shapes);
+    }
+    board::note_places(sheet, &graph, &layout);
+    trail::draw(sheet, &graph, &ports, &strands);
+    brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip));
+}
+
+/// A part moves to its new place when another one is added.
+fn eased(sheet: &mut Sheet, name: &str, to: Rect) -> Rect {
+    let part = number_of(name);
+    let [x, y, w, h] =
+        [("x", to.x), ("y", to.y), ("w", to.w), ("h", to.h)].map(|(name, to)| sheet.ease(part, name, to));
+    Rect::new(x, y, w, h)
+}
+
+/// A number that stays with a name when other parts come and go.
+fn number_of(name: impl std::hash::Hash) -> u32 {
+    use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
+    BuildHasherDefault::<DefaultHasher>::default().hash_one(name) as u32
+}

@@ -1,0 +1,112 @@
+//! The card of a topic's producers.
+
+use super::card::{Card, Heading};
+use super::glyphs;
+use super::topics::click;
+use crate::drawing::symbols;
+use crate::palette::Colour;
+use crate::real_clients::producer_names;
+use crate::trouble_marks::TroubleMark;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around};
+use crate::views::flow::{Ink, rate_words, striped};
+use partitura_engine::observe::Unit;
+use partitura_engine::trace::Region;
+use partitura_lesson::Detail;
+use partitura_run::format::{counted, grouped, with_unit};
+
+pub(super) fn draw(card: &mut Card) {
+    let (topic, troubles) = (card.focus, card.troubles(card.focus));
+    let (setup, writes) = (topic.topic(), topic.writes());
+    let stuck: u64 = if troubles.is_empty() {
+        0
+    } else {
+        (0..topic.partition_count())
+            .map(|index| troubles.waiting_for(index))
+            .sum()
+    };
+    let mark = troubles.of_producers().map(|trouble| TroubleMark {
+        sentence: troubles.summed_up(trouble),
+        ..trouble.into()
+    });
+    let (real, producers) = (
+        producer_names(topic),
+        usize::from(setup.producers) + topic.real_producers().count(),
+    );
+    let mut room = card.body;
+    if stuck > 0 {
+        let length = room.w * stuck as f64 / (stuck as f64 + 200.0);
+        let pile = Rect::new(room.right() - length, room.centre().y, length, room.h / 2.0);
+        card.shapes.extend(striped(
+            pile,
+            mark.as_ref().map_or(Ink::Warn, |mark| mark.severity.into()),
+        ));
+        room.h = room.h / 2.0 - 2.0;
+    }
+    let shows_size = card
+        .sheet
+        .shown
+        .details
+        .chosen()
+        .is_some_and(|details| details.has(Detail::Bytes));
+    if shows_size || writes.too_large > 0 {
+        record_and_gate(card, room);
+    } else {
+        card.shapes.extend(glyphs::servers(room, producers.min(12) as _));
+    }
+    let size = with_unit(setup.workload.value_bytes.into(), Unit::Bytes).replace(".0 ", " ");
+    let note = match if real.is_some() {
+        topic.measured_rate()
+    } else {
+        topic.rate()
+    } {
+        _ if shows_size => format!("{size} each"),
+        0 => "no traffic".to_owned(),
+        rate => rate_words(rate.into()),
+    };
+    let mut facts = vec![format!("{} acknowledged", grouped(card.total(writes.acknowledged)))];
+    facts.extend((writes.too_large > 0 && card.may_tell()).then(|| format!("{} too large", grouped(writes.too_large))));
+    if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
+        card.sheet.target("producers", card.ports.rect);
+    }
+    let (count, name) = (
+        counted(producers as u64, "producer"),
+        real.as_deref().unwrap_or(&setup.producer.client_id),
+    );
+    // A lesson counts its producers, and the board names them.
+    let is_named = !name.is_empty() && !card.sheet.playback.is_lesson();
+    facts.extend(is_named.then(|| count.clone()));
+    card.frame(Heading {
+        short_title: (!is_named).then_some("Producers"),
+        mark,
+        facts,
+        ..Heading::new(if is_named { name.to_owned() } else { count }, note, click(card))
+    });
+}
+
+/// A record as an area, in front of an opening of `max.request.size`.
+fn record_and_gate(card: &mut Card, room: Rect) {
+    let (setup, y) = (card.focus.topic(), room.centre().y);
+    let (bytes, limit) = (
+        f64::from(setup.workload.value_bytes),
+        f64::from(setup.producer.max_request_size),
+    );
+    let most = room.h.min(room.w - 12.0);
+    let opening = most * (limit / bytes.max(20.0 * limit)).sqrt();
+    let side = (opening * (bytes / limit).sqrt()).max(4.0);
+    let x = room.right() - 3.0;
+    let mut wall = PathData::lines(&[(x, room.y), (x, y - opening / 2.0 - 3.0)]);
+    wall.add_lines(&[(x, y + opening / 2.0 + 3.0), (x, room.bottom())]);
+    card.shapes.push(Ink::Text.stroke(5.0).path(wall));
+    let is_refused = card.focus.writes().too_large > 0 && card.may_tell();
+    let record = around(Point::new(x - 6.0 - side / 2.0, y), side, side);
+    card.shapes
+        .push(Ink::Key(Colour::from_rank(0)).fill().rect(record, 0.08 * side));
+    if is_refused {
+        card.shapes.extend(symbols::cross_sign(
+            Point::new(x - 4.0, y),
+            (0.12 * side).clamp(7.0, 14.0),
+            Ink::Bad,
+        ));
+    }
+}

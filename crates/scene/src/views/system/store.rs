@@ -1,0 +1,109 @@
+//! The state store of an application that counts: a column for each key, as high as its count.
+
+use super::card::Card;
+use crate::drawing::symbols;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::Ink;
+use crate::views::flow::shape::PathData;
+use partitura_engine::apps::application::Operation;
+use partitura_engine::base::{KeyId, NodeId};
+use partitura_run::format::grouped;
+use std::collections::BTreeMap;
+
+/// The most keys that have a column.
+const COLUMNS: usize = 6;
+
+/// The right count of each subject. That of a merge is the sum over the counts that it reads.
+fn right_counts(card: &Card) -> BTreeMap<KeyId, u32> {
+    let (group, setup) = (card.focus, card.focus.setup());
+    let counters = match group.group().application.stream.operation {
+        Operation::Merge => setup.writers_of(group.topic).collect(),
+        _ => vec![group.group],
+    };
+    let mut right = BTreeMap::new();
+    for (subject, count) in counters.into_iter().flat_map(|of| card.traffic.right_counts(of)) {
+        *right.entry(subject).or_default() += count;
+    }
+    right
+}
+
+/// Draws the columns into the room. A dashed outline is the right count, so what is missing is empty, and what is
+/// counted twice stands above it. Returns the same in words.
+pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
+    let group = card.focus;
+    let running = || {
+        group
+            .own_apps()
+            .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)))
+    };
+    // A column has all salted keys of its subject.
+    let count_of = |subject| {
+        let counts = running()
+            .flat_map(|(_, app)| app.stores())
+            .flat_map(|store| &store.counts);
+        let own = counts.filter(|((_, key), _)| *key == subject || group.dictionary().plain(*key) == subject);
+        own.map(|(_, count)| u64::from(*count)).sum()
+    };
+    let right = right_counts(card).into_iter().take(COLUMNS);
+    let columns: Vec<(KeyId, u64, u64)> = right
+        .map(|(subject, right)| (subject, count_of(subject), right.into()))
+        .collect();
+    let has_names = room.h >= 56.0 && room.w >= 120.0;
+    let floor = room.bottom() - if has_names { 16.0 } else { 0.0 };
+    let highest = columns
+        .iter()
+        .map(|(_, count, right)| *count.max(right))
+        .max()
+        .unwrap_or(0) as f64;
+    // The columns grow for ever, and never reach the top.
+    let per_record = (floor - room.y - 12.0).max(0.0) / (highest + 6.0);
+    let pitch = room.w / columns.len().max(1) as f64;
+    let mut words = Vec::new();
+    for (place, (subject, count, right)) in columns.into_iter().enumerate() {
+        let (x, width) = (room.x + (place as f64 + 0.16) * pitch, 0.68 * pitch);
+        let span = |from: u64, to: u64| {
+            Rect::new(
+                x,
+                floor - to as f64 * per_record,
+                width,
+                (to - from) as f64 * per_record,
+            )
+        };
+        let ink = Ink::without_letters(card.sheet.shown.palette.colour(subject));
+        let too_many = count.saturating_sub(right) * u64::from(card.may_tell());
+        card.shapes.push(ink.fill().rect(span(0, count.min(right)), 3.0));
+        if count < right {
+            card.shapes
+                .push(Ink::Soft.stroke(1.2).dashed().rect(span(0, right), 3.0));
+        } else if too_many > 0 {
+            let extra = span(right, count);
+            let line = PathData::lines(&[(x - 3.0, extra.bottom()), (x + width + 3.0, extra.bottom())]);
+            card.shapes
+                .extend([Ink::Bad.fill().rect(extra, 3.0), Ink::Text.stroke(1.5).path(line)]);
+            card.shapes
+                .extend(symbols::cross_sign(Point::new(extra.right(), extra.y), 7.0, Ink::Bad));
+        }
+        let name = card.sheet.shown.palette.text(subject);
+        if has_names {
+            let at = Point::new(x + width / 2.0, floor + 9.0);
+            let (long, short) = (
+                card.small(at, format!("{name} {}", grouped(count))),
+                card.small(at, name),
+            );
+            let label = if pitch >= 6.0 * card.sheet.font { long } else { short };
+            card.shapes.push(Ink::Soft.text(label.middle().fit(pitch - 2.0)));
+        }
+        let twice = if too_many > 0 {
+            format!(" ({} counted twice)", grouped(too_many))
+        } else {
+            String::new()
+        };
+        words.push(format!("{name} has {}{twice}", grouped(count)));
+    }
+    card.shapes.push(
+        Ink::Edge
+            .stroke(1.5)
+            .path(PathData::lines(&[(room.x, floor), (room.right(), floor)])),
+    );
+    words
+}

@@ -1,0 +1,205 @@
+//! The cards of the systems around Kafka, and the frames of two regions.
+
+use super::card::{Card, Heading, RowOf};
+use super::glyphs;
+use super::graph::{Graph, is_up};
+use super::lanes::Lane;
+use super::layout::MapLayout;
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols;
+use crate::menu::parts::SystemPart;
+use crate::process::ProcessStatus;
+use crate::trouble_marks::TroubleMark;
+use crate::views::brokers::geometry::Rect;
+use crate::views::flow::shape::words_at;
+use crate::views::flow::{FlowTarget, Ink};
+use partitura_engine::apps::systems::Service;
+use partitura_engine::base::{NodeId, System};
+use partitura_engine::trace::Region;
+use partitura_run::account::system::Party;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::format::{capitalised, counted, grouped};
+use partitura_run::trouble::Severity;
+use partitura_run::view_id::ViewId;
+
+pub(super) fn draw_system(card: &mut Card, system: System) {
+    let world = card.focus.world();
+    let (title, inside) = match system {
+        System::Service => (
+            "Service",
+            if world.database().is_some() {
+                ViewId::Outbox
+            } else {
+                ViewId::Flow
+            },
+        ),
+        System::Database => ("Database", ViewId::Outbox),
+        System::Connect => ("Connect", ViewId::Outbox),
+        System::Registry => ("Registry", ViewId::Schemas),
+        System::Mirror => ("MirrorMaker", ViewId::Regions),
+        _ => (system.title(), ViewId::OtherBrokers),
+    };
+    // Commands reach only the processes of east.
+    let part = if card.node.region == Region::West {
+        SystemPart::Region(Region::West)
+    } else {
+        SystemPart::System(system)
+    };
+    let status = ProcessStatus::of(NodeId::System(system), world);
+    let mut heading = Heading::new(title, note(card, system), FlowTarget::Part(part, Some(inside)));
+    heading.is_down = system.is_process() && !status.runs();
+    heading.facts.extend(heading.is_down.then(|| status.simple_words()));
+    heading.mark = mark(card, system).filter(|_| card.may_tell());
+    if let Some(other) = world.other_broker(system) {
+        let queued = other.queued().map(|item| (item.subject, item.sequence));
+        card.lanes(
+            &[Lane::listing(RowOf::Rest, String::new(), other.waiting(), queued)],
+            40.0,
+        );
+        heading.is_down = other.outage().is_some();
+    } else if let Some(database) = world.database().filter(|_| system == System::Database) {
+        let rows = database.rows().iter().rev().map(|row| (row.subject, row.sequence));
+        return draw_database(card, heading, rows);
+    } else {
+        card.shapes.extend(glyphs::system(system, card.body));
+    }
+    card.frame(heading);
+}
+
+fn note(card: &Card, system: System) -> String {
+    let world = card.focus.world();
+    let note = match system {
+        System::Service => world.service().map(|service| counted(service.requests(), "request")),
+        System::Database => world
+            .database()
+            .map(|database| counted(database.rows().len() as u64, "row")),
+        System::Connect => Some("reads the log".to_owned()),
+        System::Registry => world
+            .registry()
+            .map(|registry| counted(registry.schemas().len() as u64, "schema")),
+        System::Mirror => Some(format!("copies {}", card.node.region.other().name())),
+        _ => world
+            .other_broker(system)
+            .map(|other| format!("{} waiting", grouped(other.waiting()))),
+    };
+    note.unwrap_or_default()
+}
+
+/// What is wrong with a system that runs.
+fn mark(card: &Card, system: System) -> Option<TroubleMark> {
+    let world = card.focus.world();
+    let label = match system {
+        System::Service => world
+            .service()
+            .map(Service::failed)
+            .filter(|failed| *failed > 0)
+            .map(|failed| format!("{} not sent", grouped(failed))),
+        System::Database if world.connect().is_none() => {
+            let missing = card.focus.agreement()?.missing_events;
+            (missing > 0).then(|| format!("{} without an event", grouped(missing)))
+        }
+        System::Connect => world.connect()?.has_failed().then(|| "its task has failed".to_owned()),
+        _ => None,
+    }?;
+    Some(TroubleMark {
+        severity: Severity::Fault,
+        sentence: capitalised(&label),
+        label,
+    })
+}
+
+/// The place of an application's effects, with the last records that it has got.
+pub(super) fn draw_sink(card: &mut Card) {
+    let (group, effects) = (card.focus, card.focus.sink());
+    let passages = group
+        .topic_id()
+        .into_iter()
+        .flat_map(|topic| card.traffic.passages(Party::Group(group.group), topic));
+    let mut last: Vec<_> = passages
+        .flat_map(|(_, passage)| passage.since(card.sheet.now).take(12))
+        .collect();
+    last.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
+    let name = &group.group().downstream.name;
+    let mut heading = Heading::new(
+        if name.is_empty() { "Sink" } else { name },
+        format!("{} stored", grouped(effects.applied)),
+        super::topics::click(card),
+    );
+    heading.is_down = group.is_sink_down();
+    heading.facts.extend(heading.is_down.then(|| "down".to_owned()));
+    heading.facts.extend(
+        (effects.repeated > 0 && card.may_tell()).then(|| format!("{} stored twice", grouped(effects.repeated))),
+    );
+    // A count that comes again only replaces its row.
+    let has_counts = group
+        .setup()
+        .writers_of(group.topic)
+        .any(|writer| group.setup().stream_of(writer).has_counts());
+    heading.mark = (effects.repeated > 0 && !name.is_empty() && !has_counts).then(|| TroubleMark {
+        severity: Severity::Fault,
+        label: format!("{} twice", grouped(effects.repeated)),
+        sentence: "Records that came again have had a second effect.".to_owned(),
+    });
+    draw_database(card, heading, last.into_iter().map(|(_, record)| record));
+}
+
+/// A cylinder with its newest rows on top.
+fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item = RecordId>) {
+    let (shapes, side) = symbols::cylinder(card.ports.rect, heading.is_down);
+    card.shapes.extend(shapes);
+    // The heading stands below the lid.
+    let head = card.body.y - card.ports.rect.y;
+    card.body = Rect::new(card.body.x, side.y + head, card.body.w, (side.h - head).max(0.0));
+    let lines = ((card.body.h + 3.0) / 21.0) as usize;
+    for (place, line) in Card::rows_in(
+        Rect {
+            h: 21.0 * lines as f64,
+            ..card.body
+        },
+        lines,
+    )
+    .enumerate()
+    {
+        let line = Rect { h: 16.0, ..line };
+        if place == 0 {
+            card.ports.seat = Rect { w: 13.0, ..line };
+        }
+        if !heading.is_down {
+            card.strip(line, &mut rows);
+        }
+    }
+    card.head(side.y, heading);
+}
+
+/// A frame around the parts of each region, if the run has two.
+pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout) {
+    if graph.nodes.iter().all(|node| node.region == Region::East) {
+        return;
+    }
+    for region in Region::ALL {
+        let own = graph
+            .nodes
+            .iter()
+            .zip(&layout.nodes)
+            .filter(|(node, _)| node.region == region);
+        let Some(all) = own.map(|(_, rect)| *rect).reduce(|all, rect| all.union(&rect)) else {
+            continue;
+        };
+        let frame = Rect::new(6.0, all.y - 24.0, layout.size.0 - 12.0, all.h + 32.0);
+        let is_up = sheet.world.region(region).is_some_and(is_up);
+        let (ink, state) = if is_up { (Ink::Soft, "") } else { (Ink::Bad, ", down") };
+        let words = format!("Region {}{state}", region.name());
+        let name = words_at(frame.right() - 14.0, frame.y + 12.0, sheet.font, &words)
+            .strong()
+            .end();
+        let mut shapes = vec![ink.fill().faded(0.07).rect(frame, 14.0), ink.text(name)];
+        shapes.extend((!is_up).then(|| ink.stroke(1.5).dashed().rect(frame, 14.0)));
+        sheet.layer(region.name(), shapes);
+        sheet.part(
+            region.name(),
+            frame,
+            words + ".",
+            FlowTarget::Part(SystemPart::Region(region), Some(ViewId::Regions)),
+        );
+    }
+}

@@ -1,0 +1,293 @@
+//! The cards of a topic, of a group's retry topics, and of its dead letters.
+
+use super::card::{Card, Heading, RowOf};
+use super::graph::{Node, Part};
+use super::lanes::{Lane, Records, records_between};
+use crate::destination::Destination;
+use crate::menu::parts::SystemPart;
+use crate::trouble_marks::TroubleMark;
+use crate::views::flow::{FlowTarget, usual_rate};
+use partitura_engine::apps::application::{Restore, Role};
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::{NodeId, Offset, PartitionId};
+use partitura_engine::observe::TierView;
+use partitura_engine::server::broker::Replica;
+use partitura_engine::sim::{Focus, World};
+use partitura_engine::trace::Region;
+use partitura_lesson::Detail;
+use partitura_run::account::system::{Party, Passage};
+use partitura_run::format::{counted, grouped, lasted};
+use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubles};
+use partitura_run::view_id::ViewId;
+use std::rc::Rc;
+
+/// A pile of this many records comes and goes with each batch.
+const PASSING: u64 = 9;
+
+/// The log of a partition: that of its leader, or else the longest on any disk.
+pub(super) fn longest_log(world: &World, id: PartitionId) -> Option<&Replica> {
+    let leader = world
+        .authoritative_image()
+        .leader(id)
+        .and_then(|leader| world.replica_at(leader, id));
+    let replicas = || world.brokers().filter_map(|broker| broker.replica(id));
+    leader.or_else(|| replicas().max_by_key(|replica| replica.log().end()))
+}
+
+/// The next offset of each partition that a running consumer of the group has, with that consumer.
+pub(super) fn positions(group: Focus) -> Vec<(PartitionId, Offset, u8)> {
+    let running = group
+        .own_apps()
+        .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)));
+    let owned = running.flat_map(|(number, app)| app.consumer().owned().map(move |owned| (owned, number)));
+    let mut positions: Vec<_> = owned
+        .filter(|(owned, _)| owned.is_placed)
+        .map(|(owned, number)| (owned.partition, owned.processed, number))
+        .collect();
+    for member in group.own_real_members() {
+        let own = member.partitions.iter();
+        positions.extend(own.map(|id| (*id, group.position_of(&member, *id).unwrap_or(0), member.number)));
+    }
+    positions
+}
+
+/// How far a group has come with rebuilding its state from that kind of topic, from 0 to 1.
+pub(super) fn restored_share(group: Focus, from: Restore) -> Option<f64> {
+    let running = group
+        .own_apps()
+        .filter(|(number, _)| group.is_there(NodeId::Consumer(*number)));
+    let (read, all) = running
+        .filter_map(|(_, app)| app.restore_progress())
+        .reduce(|a, b| (a.0 + b.0, a.1 + b.1))?;
+    (group.setup().stream_of(group.group).restore == from).then(|| read as f64 / all.max(1) as f64)
+}
+
+/// A reader of a topic, and where it is.
+struct Reader<'n, 'w> {
+    node: &'n Node<'w>,
+    positions: Vec<(PartitionId, Offset, u8)>,
+    restored: Option<f64>,
+    troubles: Rc<Troubles>,
+}
+
+impl Reader<'_, '_> {
+    /// The next offset that it reads, and the highest that it has reached.
+    fn front(&self, card: &Card, id: PartitionId, replica: &Replica) -> (Offset, Offset) {
+        let focus = self.node.focus;
+        if let Part::ShareGroup(_, group) = &self.node.part {
+            let lag = group
+                .partitions
+                .iter()
+                .find(|state| state.partition == id.index)
+                .map_or(0, |state| state.lag);
+            return (replica.high_watermark().saturating_sub(lag), 0);
+        }
+        if let Some(share) = self.restored {
+            return ((share * replica.high_watermark() as f64) as Offset, 0);
+        }
+        let reached = card
+            .traffic
+            .passage(Party::Group(focus.group), id)
+            .map_or(0, Passage::reached);
+        let position = self
+            .positions
+            .iter()
+            .find(|(other, ..)| *other == id)
+            .map(|(_, position, _)| *position);
+        let committed = || focus.committed_offset(focus.group().name(), id).flatten();
+        // A group that has not begun may begin at the end.
+        let first = if focus.reads().processed == 0 && focus.own_apps().next().is_some() {
+            replica.high_watermark()
+        } else {
+            reached
+        };
+        (position.or_else(committed).unwrap_or(first), reached)
+    }
+}
+
+/// A lane has the pile of the reader that is furthest behind. Without a reader, it has all its records.
+pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Node>) {
+    let topic = card.focus;
+    let readers: Vec<Reader> = readers
+        .iter()
+        .map(|node| Reader {
+            node,
+            positions: positions(node.focus),
+            restored: restored_share(node.focus, Restore::Replay),
+            troubles: match node.part {
+                Part::Group => card.troubles(topic.world().on(topic.topic, node.focus.group)),
+                _ => Rc::default(),
+            },
+        })
+        .collect();
+    let restored = writer.and_then(|writer| restored_share(writer.focus, Restore::Changelog));
+    let (id, count, troubles) = (topic.topic_id(), topic.partition_count(), card.troubles(topic));
+    let (mut lanes, mut kept) = (Vec::new(), 0);
+    for id in (0..count).filter_map(|index| Some(id?.partition_at(index))) {
+        let Some(replica) = longest_log(topic.world(), id) else {
+            continue;
+        };
+        let mut lane = lane(card, id, replica, &readers, restored);
+        let own = troubles
+            .all_of_partition(id.index)
+            .filter(|trouble| trouble.kind.area() != TroubleArea::Reading);
+        lane.trouble = own
+            .map(|trouble| trouble.severity)
+            .find(|severity| *severity == Severity::Fault)
+            .or(lane.trouble);
+        kept += replica.log().records();
+        lanes.push(lane);
+    }
+    let waiting: u64 = lanes.iter().map(|lane| lane.waiting).sum();
+    if lanes.len() > card.most_rows {
+        keep_the_worst(&mut lanes, card.most_rows);
+    }
+    for lane in &mut lanes {
+        if let RowOf::Partition(index) = lane.of {
+            lane.label = format!("P{index}");
+        }
+        if card.most_rows == 1 && !readers.is_empty() && lane.waiting <= PASSING && lane.trouble.is_none() {
+            lane.waiting = 0;
+        }
+    }
+    card.lanes(&lanes, half_pile(topic));
+    if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
+        for row in card.ports.rows.clone() {
+            if let RowOf::Partition(index) = row.of {
+                card.sheet.target(format!("partition {index}"), row.rect);
+            }
+        }
+    }
+    // Waiting records are on the card of the producers, and a lag is on that of its group.
+    let is_own = |trouble: &&Trouble| {
+        !trouble.partitions.is_empty()
+            && trouble.kind != TroubleKind::RecordsWait
+            && trouble.kind.area() != TroubleArea::Reading
+    };
+    let challenge = card
+        .sheet
+        .run
+        .scenario()
+        .challenge
+        .as_ref()
+        .filter(|_| topic.topic().producers > 0);
+    let note = match (challenge, topic.key_rule()) {
+        _ if topic.topic().log.cleanup.compact => "topic, compacted".to_owned(),
+        (None, _) => "topic".to_owned(),
+        (Some(_), KeyRule::None) => "no key".to_owned(),
+        (Some(challenge), KeyRule::Subject) => format!("key: {}", challenge.subject),
+        (Some(challenge), KeyRule::Salt { .. }) => format!("key: {} + salt", challenge.subject),
+        (Some(challenge), KeyRule::Compound { part, .. }) => format!("key: {} + {part}", challenge.subject),
+    };
+    let mut facts = vec![counted(count.into(), "partition"), counted(card.total(kept), "record")];
+    let is_behind = !readers.is_empty() && (waiting > PASSING || !card.sheet.playback.is_playing());
+    facts.extend(is_behind.then(|| format!("{} not read yet", grouped(card.total(waiting)))));
+    card.frame(Heading {
+        mark: troubles.iter().find(is_own).map(TroubleMark::from),
+        facts,
+        ..Heading::new(&topic.topic().name, note, click(card))
+    });
+}
+
+/// A click leads into the flow. West has none.
+pub(super) fn click(card: &Card) -> FlowTarget {
+    match card.node.region {
+        Region::East => FlowTarget::Elsewhere(Destination::flow(card.focus)),
+        west => FlowTarget::Part(SystemPart::Region(west), Some(ViewId::Regions)),
+    }
+}
+
+/// The pile that fills half of a lane: the records of a few seconds.
+pub(super) fn half_pile(topic: Focus) -> f64 {
+    (4.0 * usual_rate(topic) / f64::from(topic.topic().partitions.max(1))).max(25.0)
+}
+
+fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reader], restored: Option<f64>) -> Lane<'w> {
+    let (log, end) = (replica.log(), replica.high_watermark());
+    let fronts = readers.iter().map(|reader| (reader.front(card, id, replica), reader));
+    let slowest = fronts.min_by_key(|((front, _), _)| *front);
+    let (front, reached) = slowest.map_or(((restored.unwrap_or(0.0) * end as f64) as Offset, 0), |(front, _)| {
+        front
+    });
+    let front = front.max(log.start()).min(end);
+    let waiting = match slowest {
+        // The offset of a transaction's marker is no record.
+        Some(_) if front == end || records_between(log, front, end).next().is_none() => 0,
+        Some(_) => end - front,
+        None => (log.records() as f64 * (1.0 - restored.unwrap_or(0.0))) as u64,
+    };
+    let trouble = slowest.and_then(|(_, reader)| reader.troubles.of_partition_in(id.index, TroubleArea::Reading));
+    let shows_log = card
+        .sheet
+        .shown
+        .details
+        .chosen()
+        .is_some_and(|details| details.has(Detail::Offsets));
+    Lane {
+        of: RowOf::Partition(id.index),
+        label: String::new(),
+        waiting,
+        again: reached.saturating_sub(front).min(waiting),
+        kept: if shows_log { log.records() } else { 0 },
+        records: Records::Log(log, front, end),
+        trouble: trouble.map(|trouble| trouble.severity),
+    }
+}
+
+/// Leaves that many lanes. The last one stands for all others, and has the pile of the worst of them.
+fn keep_the_worst(lanes: &mut Vec<Lane>, most: usize) {
+    // Small piles come and go all the time, and must not reorder the lanes.
+    let size = |lane: &Lane| lane.waiting.max(31).ilog2();
+    lanes.sort_by_key(|lane| (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(size(lane))));
+    let others = lanes.len() + 1 - most;
+    lanes[most - 1..].sort_by_key(|lane| (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(lane.waiting)));
+    lanes.truncate(most);
+    if let Some(last) = lanes.last_mut() {
+        (last.of, last.label) = (RowOf::Rest, if most > 1 { format!("+{others}") } else { String::new() });
+    }
+}
+
+pub(super) fn draw_retries(card: &mut Card) {
+    let tiers = card.focus.retries().tiers;
+    let lane = |tier: &TierView| {
+        let records = tier.first.iter().map(|failed| (failed.subject, failed.sequence));
+        Lane::listing(RowOf::Tier(tier.tier), lasted(tier.delay_us), tier.waiting, records)
+    };
+    let mut lanes: Vec<Lane> = tiers.iter().map(lane).collect();
+    if lanes.len() > card.most_rows {
+        keep_the_worst(&mut lanes, card.most_rows);
+    }
+    card.lanes(&lanes, 40.0);
+    let name = card.focus.topic_for(Role::Retry(1));
+    let title = if tiers.len() > 1 {
+        format!("{}…{}", name, tiers.len())
+    } else {
+        name
+    };
+    card.frame(Heading {
+        short_title: Some("Retries"),
+        facts: tiers
+            .iter()
+            .map(|tier| format!("{} in {}", counted(tier.waiting, "record"), tier.topic))
+            .collect(),
+        ..Heading::new(title, counted(tiers.len() as u64, "retry topic"), click(card))
+    });
+}
+
+pub(super) fn draw_dead_letters(card: &mut Card) {
+    let retries = card.focus.retries();
+    let letters = retries
+        .dead_letters
+        .iter()
+        .map(|failed| (failed.subject, failed.sequence));
+    let lane = Lane {
+        trouble: (retries.dead > 0 && card.may_tell()).then_some(Severity::Warning),
+        ..Lane::listing(RowOf::Rest, String::new(), retries.dead, letters)
+    };
+    card.lanes(&[lane], 40.0);
+    let title = card.focus.topic_for(Role::DeadLetter);
+    card.frame(Heading {
+        short_title: Some("Dead"),
+        ..Heading::new(title, counted(retries.dead, "dead letter"), click(card))
+    });
+}

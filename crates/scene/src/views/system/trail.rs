@@ -1,0 +1,241 @@
+//! The named records on the map. Each is as far as it has come, and so it stops where the fault is.
+//!
+//! A topic gives a record to each of its readers. So the record has a tile for each of them from there on.
+
+use super::card::{Ports, RowOf};
+use super::edges::{Strand, side_topic, writer};
+use super::graph::{Graph, Node, Part};
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::around;
+use crate::views::flow::{FlowTarget, RecordLook};
+use partitura_engine::apps::application::Role;
+use partitura_engine::base::{Offset, System, TopicId};
+use partitura_run::account::system::{Hop, Party, Trail};
+
+/// The most tiles of one record.
+const MOST_TILES: usize = 8;
+
+/// A record in a node.
+#[derive(Clone, Copy, Default)]
+struct Visit {
+    row: Option<RowOf>,
+    offset: Option<Offset>,
+}
+
+/// Where one tile of a record is.
+struct Stop {
+    node: usize,
+    visit: Visit,
+    /// It is the same from one moment to the next.
+    copy: u16,
+    route: Vec<Point>,
+    /// Whether a reader has yet to take it from here.
+    waits: bool,
+    has_failed: bool,
+}
+
+struct Walk<'a, 'w> {
+    graph: &'a Graph<'w>,
+    strands: &'a [Strand<'w>],
+    ports: &'a [Ports],
+    trail: &'a Trail,
+    stops: Vec<Stop>,
+}
+
+pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &[Strand]) {
+    let trails = &sheet.run.account().system.trails;
+    for trail in sheet.named.clone().iter().filter_map(|(id, _)| trails.of(*id)) {
+        let mut walk = Walk {
+            graph,
+            strands,
+            ports,
+            trail,
+            stops: Vec::new(),
+        };
+        let visits: Vec<Option<Visit>> = graph.nodes.iter().map(|node| walk.visit(node)).collect();
+        let is_fed = |node| {
+            graph
+                .edges
+                .iter()
+                .any(|(from, to)| *to == node && visits[*from].is_some())
+        };
+        let Some(origin) = (0..visits.len()).find(|node| visits[*node].is_some() && !is_fed(*node)) else {
+            continue;
+        };
+        walk.go_on(&visits, &mut vec![origin], 0, vec![ports[origin].rect.centre()]);
+        let stops = walk.stops;
+        let main = stops.iter().position(|stop| stop.waits).unwrap_or(0);
+        for (place, stop) in stops.into_iter().enumerate() {
+            let rect = seat(&ports[stop.node], stop.visit);
+            let look = match graph.nodes[stop.node].part {
+                Part::DeadLetters => RecordLook::Dead,
+                _ if stop.has_failed => RecordLook::Failed,
+                _ => RecordLook::Plain,
+            };
+            let tile = sheet.tile(trail.id, stop.copy, rect).looking(look).along(stop.route);
+            sheet.record(if place == main { tile } else { tile.without_name() });
+            if place == main {
+                let (subject, sequence) = (sheet.shown.palette.text(trail.id.0), trail.id.1);
+                let verb = if stop.waits { "waits in" } else { "has reached" };
+                let words = format!(
+                    "Record {sequence} about {subject} {verb} {}.",
+                    graph.nodes[stop.node].name
+                );
+                sheet.say(words.clone());
+                sheet.thing(format!("record-{subject}:{sequence}"), rect, words, FlowTarget::Nothing);
+            }
+        }
+    }
+}
+
+impl Walk<'_, '_> {
+    /// Where the record is or was in a node; `None` if it has not come there.
+    fn visit(&self, node: &Node) -> Option<Visit> {
+        let own = self.trail.hops.iter().filter(|(region, _)| *region == node.region);
+        let mut hops = own.map(|(_, hop)| *hop).rev();
+        let (topic, group) = (node.focus.topic_id(), Party::Group(node.focus.group));
+        let in_row = |row| Visit {
+            row: Some(row),
+            offset: None,
+        };
+        let is_stored = |hop, topic: Option<TopicId>| matches!(hop, Hop::Stored(id, _) if Some(id.topic) == topic);
+        hops.find_map(|hop| match (&node.part, hop) {
+            (Part::Producers | Part::System(_), Hop::Sent(party, id))
+                if party == writer(node) && Some(id.topic) == topic =>
+            {
+                Some(Visit::default())
+            }
+            (Part::System(system), Hop::Sent(Party::Producers, id))
+                if System::OTHER_BROKERS.contains(system) && Some(id.topic) == topic =>
+            {
+                Some(in_row(RowOf::Rest))
+            }
+            (Part::Topic, Hop::Stored(id, offset)) if is_stored(hop, topic) => Some(Visit {
+                row: Some(RowOf::Partition(id.index)),
+                offset: Some(offset),
+            }),
+            (Part::Group, Hop::Read(party, consumer, id)) if party == group && node.focus.is_listed(id.topic) => {
+                Some(in_row(RowOf::Consumer(consumer)))
+            }
+            (Part::ShareGroup(number, _), Hop::Read(party, member, _)) if party == Party::ShareGroup(*number) => {
+                Some(in_row(RowOf::Consumer(member)))
+            }
+            (Part::Retries, Hop::Stored(..)) => {
+                let mut tiers = 1..=node.focus.group().application.tiers();
+                tiers
+                    .find(|tier| is_stored(hop, side_topic(node.focus, Role::Retry(*tier))))
+                    .map(|tier| in_row(RowOf::Tier(tier)))
+            }
+            (Part::DeadLetters, Hop::Stored(..)) => {
+                is_stored(hop, side_topic(node.focus, Role::DeadLetter)).then(|| in_row(RowOf::Rest))
+            }
+            (Part::Sink, Hop::Read(party, ..)) if party == group && !self.is_sent_on(node) => Some(Visit::default()),
+            (Part::System(own) | Part::ConsumersOf(own), Hop::Reached(system)) if *own == system => {
+                Some(Visit::default())
+            }
+            _ => None,
+        })
+    }
+
+    /// Whether the last thing that the node's application did with the record was to hand it to its retries.
+    fn is_sent_on(&self, node: &Node) -> bool {
+        let (group, hops) = (node.focus.group, self.trail.hops.iter().rev());
+        let is_own = |hop: &Hop| match *hop {
+            Hop::Read(Party::Group(of), ..) | Hop::Sent(Party::Output(of), _) => of == group,
+            _ => false,
+        };
+        let last = hops.map(|(_, hop)| *hop).find(is_own);
+        matches!(last, Some(Hop::Sent(_, id)) if !node.focus.is_listed(id.topic))
+    }
+
+    /// Follows the record from the last node of `path`, which has the nodes that it has passed.
+    fn go_on(&mut self, visits: &[Option<Visit>], path: &mut Vec<usize>, copy: u16, route: Vec<Point>) {
+        let (graph, Some(&node)) = (self.graph, path.last()) else {
+            return;
+        };
+        let visit = visits[node].unwrap_or_default();
+        let is_topic = matches!(graph.nodes[node].part, Part::Topic);
+        let next: Vec<usize> = graph
+            .fed_by(node)
+            .map(|(next, _)| next)
+            .filter(|next| !path.contains(next))
+            .collect();
+        let mut ways = 0;
+        for (place, next) in (0_u16..).zip(next) {
+            // Each way has its own tile. The first way keeps the one that has come here.
+            let branch = if is_topic { place } else { ways };
+            let copy = if branch == 0 {
+                copy
+            } else {
+                copy.wrapping_mul(31).wrapping_add(next as u16 + 1)
+            };
+            if let Some(arrival) = visits[next] {
+                let mut route = route.clone();
+                route.extend(self.way(node, visit, next, arrival));
+                path.push(next);
+                self.go_on(visits, path, copy, route);
+                path.pop();
+            } else if is_topic {
+                let failure = Hop::Failed(graph.nodes[next].focus.group);
+                let has_failed = self.trail.hops.iter().any(|(_, hop)| *hop == failure);
+                self.stop(Stop {
+                    node,
+                    visit,
+                    copy,
+                    route: route.clone(),
+                    waits: true,
+                    has_failed,
+                });
+            } else {
+                continue;
+            }
+            ways += 1;
+        }
+        if ways == 0 {
+            let has_failed = matches!(graph.nodes[node].part, Part::Retries);
+            self.stop(Stop {
+                node,
+                visit,
+                copy,
+                route,
+                waits: false,
+                has_failed,
+            });
+        }
+    }
+
+    fn stop(&mut self, stop: Stop) {
+        if self.stops.len() < MOST_TILES && self.stops.iter().all(|other| other.copy != stop.copy) {
+            self.stops.push(stop);
+        }
+    }
+
+    /// The points of the strand between two visits.
+    fn way(&self, from: usize, left: Visit, to: usize, right: Visit) -> Vec<Point> {
+        let drawn = |visit: Visit, node: usize| visit.row.and_then(|row| self.ports[node].row(row)).map(|row| row.of);
+        let rows = [drawn(left, from), drawn(right, to)];
+        let own = self
+            .strands
+            .iter()
+            .filter(|strand| self.graph.edges[strand.edge] == (from, to));
+        let best = own.max_by_key(|strand| (0..2).filter(|end| strand.rows[*end] == rows[*end]).count());
+        best.into_iter()
+            .flat_map(|strand| &strand.courses)
+            .flat_map(|course| course.points())
+            .collect()
+    }
+}
+
+/// The place of a tile in a card. In a lane, it is its place in the pile.
+fn seat(ports: &Ports, visit: Visit) -> Rect {
+    let Some(row) = visit.row.and_then(|row| ports.row(row)) else {
+        return ports.seat;
+    };
+    let behind = row.pile.zip(visit.offset);
+    let shift = behind.map_or(0.0, |((scale, front), offset)| {
+        scale.length(offset.saturating_sub(front))
+    });
+    let centre = Point::new((row.seat.centre().x - shift).max(row.rect.x + 8.0), row.seat.centre().y);
+    around(centre, row.seat.w.max(12.0), row.seat.h.max(14.0))
+}

@@ -1,0 +1,124 @@
+//! The time axis, and the clock that moves along it.
+
+use super::model::{WINDOWS, WindowsModel};
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::Point;
+use crate::views::flow::Ink;
+use crate::views::flow::shape::{PathData, words_at};
+use partitura_engine::log::Timestamp;
+use partitura_run::format::{moment, short_moment};
+use std::f64::consts::TAU;
+
+/// Where each time is.
+pub(super) struct Axis {
+    from: Timestamp,
+    size_us: i64,
+    /// The x of `from`.
+    origin: f64,
+    /// The width of a window.
+    pub(super) span: f64,
+    left: f64,
+    right: f64,
+    /// The y below the axis and its clock.
+    bottom: f64,
+}
+
+impl Axis {
+    pub(super) fn new(sheet: &mut Sheet, model: &WindowsModel, bottom: f64) -> Self {
+        let left = if sheet.is_narrow() { 8.0 } else { 20.0 };
+        // The last window needs room at its right for a late record.
+        let span = (sheet.size.0 - 2.0 * left) / (WINDOWS as f64 + 0.08);
+        let scrolled = (model.from / model.size_us) as f64 * span;
+        let shift = (scrolled - sheet.ease(0, "scrolled", scrolled)).clamp(-span, span);
+        Self {
+            from: model.from,
+            size_us: model.size_us,
+            origin: left + shift,
+            span,
+            left,
+            right: sheet.size.0 - left,
+            bottom,
+        }
+    }
+
+    /// The x of a time. One beyond the axis is at its end.
+    pub(super) fn x(&self, time: Timestamp) -> f64 {
+        let windows = (time as f64 - self.from as f64) / self.size_us as f64;
+        (self.origin + windows * self.span).clamp(self.left, self.right)
+    }
+
+    /// The x of the start of a window, which can be beyond the axis while that scrolls.
+    pub(super) fn start_x(&self, start: Timestamp) -> f64 {
+        self.origin + ((start - self.from) / self.size_us) as f64 * self.span
+    }
+
+    /// Whether the axis reaches that time.
+    pub(super) fn has(&self, time: Timestamp) -> bool {
+        self.x(time) < self.right
+    }
+
+    /// A time as the timeline writes it, but shorter: `1:10`.
+    pub(super) fn words(&self, time: Timestamp) -> String {
+        let write = if self.size_us % 1_000_000 == 0 {
+            short_moment
+        } else {
+            moment
+        };
+        let text = write(time.unsigned_abs());
+        let sign = if time < 0 { "−" } else { "" };
+        format!("{sign}{}", text.strip_prefix('0').unwrap_or(&text))
+    }
+
+    /// Its lines reach down to `floor`.
+    pub(super) fn draw(&self, sheet: &mut Sheet, model: &WindowsModel, floor: f64) {
+        let font = sheet.font;
+        let radius = (self.bottom - font - 10.0) / 2.0;
+        let y = self.bottom - radius - 1.0;
+        let mut line = PathData::lines(&[(self.left, y), (self.right, y)]);
+        line.add_arrow(Point::new(self.left, y), Point::new(self.right, y), 6.0);
+        let (mut borders, mut shapes) = (PathData::default(), Vec::new());
+        for start in (0..=WINDOWS).map(|place| model.from + place * model.size_us) {
+            let x = self.x(start);
+            line.add_lines(&[(x, y - 6.0), (x, y + 6.0)]);
+            borders.add_lines(&[(x, y), (x, floor)]);
+            let label = words_at(x, 2.0 + font / 2.0, font, self.words(start)).middle();
+            let label = label.fit(0.6 * self.span);
+            let (half, baseline) = (label.width() / 2.0 + 1.0, label.at.y);
+            shapes.push(Ink::Soft.text(label.at(x.min(sheet.size.0 - half).max(half), baseline)));
+        }
+        shapes.extend([Ink::Line.stroke(1.5).path(borders), Ink::Edge.stroke(1.5).path(line)]);
+        sheet.layer("axis", shapes);
+        self.draw_clock(sheet, Point::new(self.x(sheet.now.cast_signed()), y), radius, floor);
+    }
+
+    /// The records arrive at the line below it.
+    fn draw_clock(&self, sheet: &mut Sheet, centre: Point, radius: f64, floor: f64) {
+        let radius = radius.min(centre.x).min(sheet.size.0 - centre.x);
+        let turn = (sheet.now % 60_000_000) as f64 / 60e6 * TAU;
+        let hands = PathData::lines(&[
+            (centre.x + 0.42 * radius, centre.y + 0.1 * radius),
+            (centre.x, centre.y),
+            (
+                centre.x + 0.7 * radius * turn.sin(),
+                centre.y - 0.7 * radius * turn.cos(),
+            ),
+        ]);
+        let line = PathData::lines(&[(centre.x, centre.y), (centre.x, floor)]);
+        let now = self.words(sheet.now.cast_signed());
+        let label = words_at(0.0, centre.y - 0.8 * sheet.font, sheet.font, format!("now {now}")).strong();
+        let (baseline, away) = (label.at.y, radius + 5.0);
+        let label = if centre.x + away + label.width() < sheet.size.0 {
+            label.at(centre.x + away, baseline)
+        } else {
+            label.end().at(centre.x - away, baseline)
+        };
+        let shapes = vec![
+            Ink::Edge.stroke(1.2).dashed().path(line),
+            Ink::Panel.fill().edged(Ink::Text, 2.0).circle(centre, radius - 1.0),
+            Ink::Text.stroke(2.0).path(hands),
+            Ink::Text.text(label),
+        ];
+        sheet.layer("clock", shapes);
+        sheet.say(format!("The clock is at {now}."));
+    }
+}

@@ -1,0 +1,149 @@
+//! The shape of a bucket, its lid, and the places of the records in it.
+
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around};
+use crate::views::flow::{Ink, Shape};
+
+/// A bucket with more records than this shows a level in place of tiles.
+const MOST_TILES: u64 = 64;
+/// The angle of an open half of the lid, in radians from its closed position.
+const OPEN: f64 = 1.95;
+/// The room between the records and the wall.
+const WALL: f64 = 4.0;
+
+/// A bucket that gets narrower towards its floor.
+pub(super) struct Bucket {
+    /// It is as wide as its mouth.
+    pub(super) rect: Rect,
+    /// By how much each wall leans in.
+    lean: f64,
+    /// The records that fill it.
+    capacity: u64,
+    /// The side of the square for one record.
+    cell: f64,
+}
+
+impl Bucket {
+    pub(super) fn new(rect: Rect, capacity: u64) -> Self {
+        let mut bucket = Self {
+            rect,
+            lean: (0.07 * rect.w).min(0.2 * rect.h),
+            capacity,
+            cell: 40.0,
+        };
+        while bucket.cell > 3.0 && bucket.columns().sum::<u64>() < capacity.min(MOST_TILES) {
+            bucket.cell -= 0.5;
+        }
+        bucket
+    }
+
+    /// Whether each record has a place of its own.
+    pub(super) fn has_tiles(&self) -> bool {
+        self.capacity <= MOST_TILES
+    }
+
+    pub(super) fn cell(&self) -> f64 {
+        self.cell
+    }
+
+    /// By how much a wall has leaned in at that height above the floor.
+    fn lean_at(&self, height: f64) -> f64 {
+        self.lean * (1.0 - height / self.rect.h)
+    }
+
+    /// The number of records in each layer, from the floor up.
+    fn columns(&self) -> impl Iterator<Item = u64> {
+        let layers = ((self.rect.h - 2.0 * WALL) / self.cell) as u32;
+        (0..layers).map(|layer| {
+            let width = self.rect.w - 2.0 * (WALL + self.lean_at(f64::from(layer) * self.cell));
+            (width / self.cell) as u64
+        })
+    }
+
+    /// The centre of the record with that number, from 0. If the bucket shows a level, it is on that level.
+    pub(super) fn place(&self, number: u64) -> Point {
+        let (middle, floor) = (self.rect.centre().x, self.rect.bottom() - WALL);
+        let mut rest = number;
+        for (layer, columns) in self.columns().enumerate().filter(|_| self.has_tiles()) {
+            if rest < columns {
+                let across = rest as f64 - (columns as f64 - 1.0) / 2.0;
+                return Point::new(middle + across * self.cell, floor - (layer as f64 + 0.5) * self.cell);
+            }
+            rest -= columns;
+        }
+        Point::new(middle, floor - self.level(number) - self.cell / 2.0)
+    }
+
+    /// The point next to `place` at which a square with that side is within the walls, and below the lid.
+    pub(super) fn holding(&self, place: Point, side: f64) -> Point {
+        let room = self.rect.inset(side / 2.0 + WALL + 2.0);
+        let x = place.x.min(room.right() - self.lean).max(room.x + self.lean);
+        Point::new(x, place.y.max(room.y).min(room.bottom()))
+    }
+
+    fn level(&self, count: u64) -> f64 {
+        (count as f64 / self.capacity as f64).min(1.0) * (self.rect.h - 2.0 * WALL)
+    }
+
+    /// The walls and the floor, up to that height.
+    fn outline(&self, height: f64, inset: f64) -> PathData {
+        let (rect, lean) = (self.rect.inset(inset), self.lean_at(height));
+        let top = rect.bottom() - height;
+        let corners = [
+            Point::new(rect.x + lean, top),
+            Point::new(rect.x + self.lean, rect.bottom()),
+            Point::new(rect.right() - self.lean, rect.bottom()),
+            Point::new(rect.right() - lean, top),
+        ];
+        PathData::rounded(&corners, 7.0)
+    }
+
+    /// A bucket whose window has not begun is only hinted at.
+    pub(super) fn body(&self, has_begun: bool, shut: f64) -> Vec<Shape> {
+        let outline = self.outline(self.rect.h, 0.0);
+        if !has_begun {
+            return vec![Ink::Edge.stroke(1.5).dashed().path(outline)];
+        }
+        let ground = if shut > 0.5 { Ink::Cell } else { Ink::Panel };
+        vec![ground.fill().edged(Ink::Soft, 2.5).path(outline)]
+    }
+
+    /// That many records as a level.
+    pub(super) fn fill(&self, count: u64, ink: Ink) -> Shape {
+        ink.fill()
+            .faded(0.7)
+            .path(self.outline(self.level(count).max(2.0), WALL))
+    }
+
+    /// The two halves of the lid. `shut` goes from 0 for open to 1. An open half is `reach` long, so that it fits.
+    pub(super) fn lid(&self, shut: f64, reach: f64) -> Shape {
+        let (angle, rect) = (OPEN * (1.0 - shut), self.rect);
+        let length = reach + (rect.w / 2.0 - reach) * shut.powi(3);
+        let mut halves = PathData::default();
+        for (hinge, inwards) in [(rect.x, 1.0), (rect.right(), -1.0)] {
+            let tip = (hinge + inwards * length * angle.cos(), rect.y - length * angle.sin());
+            halves.add_lines(&[(hinge, rect.y), tip]);
+        }
+        let ink = if shut > 0.0 { Ink::Text } else { Ink::Soft };
+        ink.stroke(self.lid_width()).path(halves)
+    }
+
+    pub(super) fn lid_width(&self) -> f64 {
+        (0.05 * self.rect.h).clamp(4.0, 9.0)
+    }
+}
+
+/// A padlock that is `size` high, and stands on `foot`.
+pub(super) fn padlock(foot: Point, size: f64, ink: Ink) -> [Shape; 3] {
+    let body = around(Point::new(foot.x, foot.y - 0.3 * size), 0.8 * size, 0.6 * size);
+    let radius = 0.23 * size;
+    let mut shackle = PathData::lines(&[(foot.x - radius, body.y), (foot.x - radius, body.y - 0.12 * size)]);
+    shackle
+        .add('a', &[radius, radius, 0.0, 0.0, 1.0, 2.0 * radius, 0.0])
+        .add('V', &[body.y]);
+    [
+        ink.stroke(0.12 * size).path(shackle),
+        ink.fill().rect(body, 0.1 * size),
+        Ink::Paper.fill().circle(body.centre(), 0.1 * size),
+    ]
+}

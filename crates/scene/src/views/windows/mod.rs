@@ -1,0 +1,54 @@
+//! The scene *Windows*: a time axis with a bucket for each window of a count.
+//!
+//! A record leaves the clock at its arrival, and travels to the bucket of its timestamp. Below the buckets, the stream
+//! time moves along each window and its grace period. Then a lid closes, and a late record falls beside the bucket.
+//!
+//! **Invariant:** the engine says which window a record is in, and whether that is closed.
+
+mod axis;
+mod bucket;
+mod model;
+mod records;
+mod row;
+#[cfg(test)]
+mod tests;
+
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::Rect;
+use axis::Axis;
+use model::WindowsModel;
+use partitura_engine::sim::World;
+
+/// The least height of the buckets of one store, with their bars.
+const LEAST_ROW: f64 = 100.0;
+
+/// Whether the run counts in windows.
+pub(crate) fn applies(world: &World) -> bool {
+    world.setup().groups.iter().any(model::has_windows)
+}
+
+pub(crate) fn draw(sheet: &mut Sheet) {
+    let top = (0.12 * sheet.size.1).clamp(44.0, 66.0);
+    // Two applications can always be compared.
+    let most_rows = (((sheet.size.1 - top - 4.0) / LEAST_ROW) as usize).max(2);
+    let Some(model) = WindowsModel::new(sheet.world, &sheet.run.account().streams, most_rows) else {
+        return sheet.nothing_to_show("No application of this run counts in windows.");
+    };
+    let room = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * LEAST_ROW);
+    if top + room + 4.0 > sheet.size.1 + 0.5 {
+        sheet.grow_to(top + room + 4.0);
+    }
+    let axis = Axis::new(sheet, &model, top);
+    axis.draw(sheet, &model, top + room - 2.0 * sheet.font);
+    let height = room / model.rows.len() as f64;
+    let eased = sheet.ease(0, "row height", height).max(height);
+    for (place, row) in model.rows.iter().enumerate() {
+        // The first row shrinks, and makes room for a new one.
+        let own = if place == 0 { eased } else { height };
+        let rect = Rect::new(4.0, top + place as f64 * height, sheet.size.0 - 8.0, own);
+        row::draw(sheet, &axis, row, place, rect, model.capacity());
+    }
+    if model.left_out > 0 {
+        sheet.say(format!("{} more stores are not drawn.", model.left_out));
+    }
+}

@@ -1,0 +1,205 @@
+//! The records of one window: on their way from the clock, in its bucket, or beside it.
+
+use super::axis::Axis;
+use super::bucket::Bucket;
+use super::model::{Arrival, Window};
+use crate::drawing::course::{Course, point_along};
+use crate::drawing::sheet::Sheet;
+use crate::drawing::symbols::{cross_sign, tick_sign};
+use crate::palette::KeyMark;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, around, between};
+use crate::views::flow::{FlowTarget, Ink, Tile, draw_tiles};
+use partitura_lesson::Symptom;
+use partitura_run::RecordName;
+
+/// The wall time of a record's way, in microseconds. One of the story, or one that is dropped, takes longer.
+const USUAL_WAY_US: f64 = 700_000.0;
+const SLOW_WAY_US: f64 = 2_200_000.0;
+/// The most records that are on their way to one bucket. More are there at once.
+const MOST_ON_THEIR_WAY: usize = 16;
+
+/// The records that have come to one window.
+#[derive(Clone, Copy)]
+pub(super) struct Delivery<'d> {
+    pub(super) axis: &'d Axis,
+    pub(super) window: &'d Window,
+    pub(super) bucket: &'d Bucket,
+    /// The place of its row, from 0.
+    pub(super) row: usize,
+    /// The y at which records set off.
+    pub(super) sky: f64,
+}
+
+impl Delivery<'_> {
+    /// How much of its way a record has behind it, from 0 to 1.
+    fn progress(&self, sheet: &Sheet, record: &Arrival, is_slow: bool) -> f64 {
+        let wall_us = if is_slow { SLOW_WAY_US } else { USUAL_WAY_US };
+        let way_us = (wall_us * sheet.speed).min((self.window.end - self.window.start) as f64 / 3.0);
+        (sheet.now.saturating_sub(record.at_us) as f64 / way_us).min(1.0)
+    }
+
+    /// The known records of the count, each with its number in the bucket and its progress.
+    fn counted<'s>(&'s self, sheet: &'s Sheet) -> impl Iterator<Item = (u64, &'s Arrival, f64)> {
+        let (count, known) = (self.window.count, &self.window.counted);
+        (count - known.len() as u64..).zip(known).map(move |(number, record)| {
+            let is_slow = is_of_story(sheet, record);
+            let travels = is_slow || count - number <= MOST_ON_THEIR_WAY as u64;
+            let progress = if travels {
+                self.progress(sheet, record, is_slow)
+            } else {
+                1.0
+            };
+            (number, record, progress)
+        })
+    }
+
+    /// The number of counted records that have not reached the bucket.
+    pub(super) fn on_their_way(&self, sheet: &Sheet) -> u64 {
+        self.counted(sheet).filter(|(.., progress)| *progress < 1.0).count() as u64
+    }
+
+    /// The side of a record that stands out.
+    fn large(&self) -> f64 {
+        let room = (0.2 * self.axis.span).min(0.45 * self.bucket.rect.h);
+        (0.75 * room).clamp(16.0, 38.0)
+    }
+
+    /// The point above the bucket at the timestamp of the record.
+    fn mouth(&self, record: &Arrival) -> Point {
+        let (rect, margin) = (self.bucket.rect, 0.6 * self.large());
+        let x = self.axis.x(record.timestamp).min(rect.right() - margin);
+        Point::new(x.max(rect.x + margin), rect.y - margin)
+    }
+
+    /// From the clock back to the timestamp, and from there down to `end`.
+    fn way(&self, record: &Arrival, end: Point) -> Vec<Point> {
+        let start = Point::new(self.axis.x(record.at_us.cast_signed()), self.sky + 0.2 * self.large());
+        let mouth = self.mouth(record);
+        let turn = Point::new(mouth.x, start.y);
+        let bend = (0..=8).map(|step| f64::from(step) / 8.0);
+        let bend = bend.map(|share| between(between(start, turn, share), between(turn, mouth, share), share));
+        bend.chain([end]).collect()
+    }
+
+    /// The same way up to the lid, and from there over the rim to `end`.
+    fn way_past(&self, record: &Arrival, end: Point) -> Vec<Point> {
+        let mut way = self.way(record, end);
+        way.pop();
+        let lid = way.pop().unwrap_or(end);
+        let rim = Point::new(end.x, self.bucket.rect.y + 0.1 * self.bucket.rect.h);
+        way.extend(Course::Arc(lid, rim, 0.22 * (lid.y - self.sky)).points());
+        way.push(end);
+        way
+    }
+
+    /// `id` is that of the window.
+    pub(super) fn draw(&self, sheet: &mut Sheet, id: &str) {
+        self.draw_counted(sheet, id);
+        self.draw_dropped(sheet, id);
+    }
+
+    fn draw_counted(&self, sheet: &mut Sheet, id: &str) {
+        let (window, side) = (self.window, self.bucket.cell() * 0.86);
+        let has_tiles = self.bucket.has_tiles() && window.counted.len() as u64 == window.count;
+        let (mut resting, mut shapes, mut travellers) = (Vec::new(), Vec::new(), Vec::new());
+        for (number, record, progress) in self.counted(sheet) {
+            let place = self.bucket.place(number);
+            if is_of_story(sheet, record) {
+                let (way, side) = (self.way(record, self.bucket.holding(place, self.large())), self.large());
+                let ink = Ink::without_letters(sheet.shown.palette.colour(record.id.0));
+                shapes.push(ink.stroke(3.0).path(trail(&way, progress)));
+                if progress == 1.0 {
+                    shapes.extend(tick_sign(self.mouth(record), 0.45 * side));
+                }
+                let tile = sheet.tile(
+                    record.id,
+                    self.row as u16,
+                    around(point_along(&way, progress), side, side),
+                );
+                travellers.push(tile.reading(sheet.shown.palette.text(record.id.0)).along([way[0]]));
+            } else if progress < 1.0 {
+                let way = self.way(record, place);
+                let rect = around(point_along(&way, progress), side, side);
+                travellers.push(self.quiet_tile(sheet, record, rect).along([way[0]]));
+            } else if has_tiles {
+                resting.push(self.quiet_tile(sheet, record, around(place, side, side)));
+            }
+        }
+        let mut content = draw_tiles(resting.iter());
+        if !has_tiles {
+            content.push(self.bucket.fill(window.count - self.on_their_way(sheet), Ink::Edge));
+        }
+        sheet.layer(format!("{id}-content"), content);
+        sheet.layer(format!("{id}-trails"), shapes);
+        travellers.into_iter().for_each(|tile| sheet.record(tile));
+    }
+
+    /// Letters on a whole bucket of records would be noise.
+    fn quiet_tile(&self, sheet: &Sheet, record: &Arrival, rect: Rect) -> Tile {
+        let (subject, palette) = (record.id.0, &sheet.shown.palette);
+        let mark = KeyMark {
+            colour: palette.colour(subject),
+            ..KeyMark::blank()
+        };
+        Tile::from_record(record.id, self.row as u16, mark, rect).quiet_if(!palette.story().contains(&subject))
+    }
+
+    /// The last dropped records lie on top of each other, between this bucket and the next one.
+    fn draw_dropped(&self, sheet: &mut Sheet, id: &str) {
+        let (rect, side) = (self.bucket.rect, self.large());
+        let x = (rect.centre().x + self.axis.span / 2.0).min(sheet.size.0 - side / 2.0 - 2.0);
+        let room = ((rect.h / (side + 4.0)) as usize).max(1);
+        let dropped = &self.window.dropped[self.window.dropped.len().saturating_sub(room)..];
+        let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(Symptom::Dropped));
+        for (number, record) in dropped.iter().enumerate() {
+            let place = Point::new(x, rect.bottom() - side / 2.0 - 2.0 - number as f64 * (side + 4.0));
+            let (way, progress) = (self.way_past(record, place), self.progress(sheet, record, true));
+            let at = point_along(&way, progress);
+            let is_recent = (sheet.now.saturating_sub(record.at_us) as f64) < 2.0 * SLOW_WAY_US * sheet.speed;
+            let is_last = number + 1 == dropped.len();
+            let has_trail = is_of_story(sheet, record) || is_recent && is_last;
+            shapes.extend(has_trail.then(|| fault.stroke(3.0).path(trail(&way, progress))));
+            if progress == 1.0 {
+                shapes.push(fault.fill().rect(around(place, side + 9.0, side + 9.0), 0.3 * side));
+            }
+            if progress == 1.0 && is_last {
+                // With a trail, the cross is where the record has hit the lid.
+                let above = Point::new(x, (place.y - 1.25 * side).max(rect.y));
+                let centre = if has_trail { self.mouth(record) } else { above };
+                shapes.extend(cross_sign(centre, 0.45 * side, fault));
+            }
+            // It can be in the bucket as well, if it was processed twice.
+            let tile = sheet.tile(record.id, u16::MAX - self.row as u16, around(at, side, side));
+            let name = name_of(sheet, record);
+            sheet.record(tile.quiet_if(false).reading(&name.subject).along([way[0]]));
+            let time = self.axis.words(record.timestamp);
+            let words = format!("{} from {time} was dropped: its window was closed.", name.words());
+            let own = around(place, side, side);
+            sheet.thing(format!("{id}-dropped-{number}"), own, words, FlowTarget::Record(name));
+        }
+        sheet.layer(format!("{id}-dropped"), shapes);
+    }
+}
+
+/// Whether a person follows the record, or the step points at it. That also holds after a use of the step's control.
+fn is_of_story(sheet: &Sheet, record: &Arrival) -> bool {
+    let step = sheet.playback.step().filter(|_| sheet.playback.control_use().is_some());
+    let pointers = step.into_iter().flat_map(|step| &step.highlight);
+    let mut names = pointers.filter_map(|pointer| RecordName::from_target(&pointer.target));
+    sheet.named.iter().any(|(id, _)| *id == record.id) || names.any(|name| name == name_of(sheet, record))
+}
+
+fn name_of(sheet: &Sheet, record: &Arrival) -> RecordName {
+    RecordName {
+        subject: sheet.shown.palette.text(record.id.0).to_owned(),
+        sequence: record.id.1,
+    }
+}
+
+/// That share of a way, as a line.
+fn trail(way: &[Point], share: f64) -> PathData {
+    const STEPS: u8 = 48;
+    let points = (0..=STEPS).map(|step| point_along(way, share * f64::from(step) / f64::from(STEPS)));
+    PathData::lines(&points.map(|point| (point.x, point.y)).collect::<Vec<_>>())
+}

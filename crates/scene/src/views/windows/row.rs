@@ -1,0 +1,208 @@
+//! The buckets of one store. Below them are the windows as lengths, and the stream time.
+
+use super::axis::Axis;
+use super::bucket::{Bucket, padlock};
+use super::model::{Row, Window};
+use super::records::Delivery;
+use crate::drawing::sheet::Sheet;
+use crate::views::brokers::geometry::{Point, Rect};
+use crate::views::flow::shape::{PathData, words_at};
+use crate::views::flow::{FlowTarget, Ink, Shape};
+use partitura_run::format::{counted, delay, grouped};
+
+/// The share of a window's width that its bucket has. The rest is for the records that fall beside it.
+const MOUTH: f64 = 0.82;
+
+/// The heights within a row.
+struct Levels {
+    /// The records travel between this and the mouths.
+    sky: f64,
+    mouth: f64,
+    floor: f64,
+    /// The height of the bar of a window. Neighbours take turns on two lines.
+    bar: f64,
+    /// The middle of the last line, with the stream time.
+    caption: f64,
+}
+
+impl Levels {
+    fn new(rect: Rect, font: f64) -> Self {
+        let bar = (0.045 * rect.h).clamp(6.0, 20.0);
+        let floor = rect.bottom() - font - 2.0 * bar - 16.0;
+        Self {
+            sky: rect.y + 2.0,
+            mouth: rect.y + (0.4 * (floor - rect.y)).clamp(font + 22.0, 170.0),
+            floor,
+            bar,
+            caption: rect.bottom() - font / 2.0 - 3.0,
+        }
+    }
+
+    fn bar_y(&self, window: &Window) -> f64 {
+        self.floor + 5.0 + window.number().rem_euclid(2) as f64 * (self.bar + 2.0)
+    }
+}
+
+/// `place` is that of the row, from 0. `capacity` is the count that fills a bucket.
+pub(super) fn draw(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, rect: Rect, capacity: u64) {
+    let levels = Levels::new(rect, sheet.font);
+    for window in &row.windows {
+        let x = axis.start_x(window.start) + (1.0 - MOUTH) / 2.0 * axis.span;
+        let own = Rect::new(x, levels.mouth, MOUTH * axis.span, levels.floor - levels.mouth);
+        let delivery = Delivery {
+            axis,
+            window,
+            bucket: &Bucket::new(own, capacity),
+            row: place,
+            sky: levels.sky,
+        };
+        draw_window(sheet, &delivery, row, &levels);
+    }
+    draw_stream_time(sheet, axis, row, place, &levels);
+}
+
+fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Levels) {
+    let Delivery {
+        axis, window, bucket, ..
+    } = *delivery;
+    let number = window.number();
+    let id = format!("window-{}-{number}", delivery.row);
+    // The lid waits for the records that were counted, and are still on their way.
+    let is_shut = window.is_closed && delivery.on_their_way(sheet) == 0;
+    let part = 1 + 8 * delivery.row as u32 + number.rem_euclid(8) as u32;
+    let shut = sheet.ease(part, "shut", if is_shut { 100.0 } else { 0.0 }) / 100.0;
+    let has_begun = window.count > 0 || window.is_closed || window.start <= sheet.now.cast_signed();
+    let (rect, height) = (bucket.rect, levels.mouth - levels.sky);
+
+    let mut shapes = bucket.body(has_begun, shut);
+    shapes.extend(bars(axis, window, row, levels, sheet.font));
+    shapes.extend(has_begun.then(|| bucket.lid(shut, (0.7 * height).min(0.2 * axis.span))));
+    let size = (0.3 * height).clamp(15.0, 38.0);
+    let foot = Point::new(rect.x + 0.14 * rect.w, rect.y - bucket.lid_width() / 2.0);
+    if shut > 0.9 {
+        shapes.extend(padlock(foot, size, Ink::Text));
+    }
+    if has_begun {
+        let count = grouped(window.count.saturating_sub(delivery.on_their_way(sheet)));
+        let label = words_at(foot.x + 0.6 * size, foot.y - 0.42 * size, 0.72 * size, count).strong();
+        shapes.push(if is_shut { Ink::Text } else { Ink::Soft }.text(label.fit(0.7 * rect.w)));
+    }
+    sheet.layer(id.clone(), shapes);
+
+    let state = if window.is_closed { "closed" } else { "open" };
+    let (from, to) = (axis.words(window.start), axis.words(window.end));
+    let words = format!(
+        "The window from {from} to {to} is {state}, and has {}.",
+        counted(window.count, "record")
+    );
+    if has_begun {
+        sheet.say(format!("{}: {words}", name(row)));
+    }
+    sheet.thing(id.clone(), rect, words, FlowTarget::Nothing).value = Some(window.count);
+    // A step that marks the application means the grace period of the oldest window that still waits.
+    let waiting = row
+        .windows
+        .iter()
+        .find(|window| !window.is_closed)
+        .or(row.windows.last());
+    if waiting.is_some_and(|waiting| waiting.start == window.start) {
+        let (end, closes) = (axis.x(window.end), axis.x(window.closes_at) + levels.bar + 6.0);
+        let grace = Rect::new(
+            end,
+            levels.bar_y(window),
+            closes.min(sheet.size.0 - 4.0) - end,
+            levels.bar,
+        );
+        sheet.target(format!("part {}", row.group), grace.inset(-1.0));
+    }
+    delivery.draw(sheet, &id);
+}
+
+/// The window and its grace period as lengths. They are solid as far as the stream time has come.
+fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> Vec<Shape> {
+    let y = levels.bar_y(window);
+    let reached = row.stream_time.map_or(0.0, |time| axis.x(time));
+    let [start, end, closes] = [window.start, window.end, window.closes_at].map(|time| axis.x(time));
+    let mut shapes = Vec::new();
+    for (from, to, ink) in [(start, end, Ink::Edge), (end, closes, Ink::Warn)] {
+        let part = |to: f64| (to > from).then(|| Rect::new(from, y, to - from, levels.bar));
+        shapes.extend(part(to).map(|whole| ink.fill().faded(0.25).rect(whole, 2.0)));
+        shapes.extend(part(to.min(reached)).map(|passed| ink.fill().rect(passed, 2.0)));
+    }
+    if axis.has(window.closes_at) {
+        let size = levels.bar + 3.0;
+        let ink = if window.is_closed { Ink::Text } else { Ink::Edge };
+        shapes.extend(padlock(
+            Point::new(closes + 0.4 * size + 3.0, y + levels.bar),
+            size,
+            ink,
+        ));
+        let label = words_at(
+            closes + size + 6.0,
+            y + levels.bar / 2.0,
+            font.min(levels.bar),
+            "grace ends",
+        );
+        let (bounds, next_end) = (label.bounds(), axis.x(2 * window.end - window.start));
+        let fits = levels.bar >= 12.0 && bounds.right() < next_end && reached < bounds.x;
+        shapes.extend(fits.then(|| Ink::Soft.text(label)));
+    }
+    shapes
+}
+
+/// The marker of the stream time, and the name of the row.
+fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, levels: &Levels) {
+    let (font, width) = (sheet.font, sheet.size.0);
+    let grace = delay(row.grace_us);
+    let title = words_at(
+        8.0,
+        levels.sky + font / 2.0,
+        font,
+        format!("{} · grace {grace}", name(row)),
+    );
+    let (title, mut shapes) = (title.strong().fit(0.6 * width), Vec::new());
+    if let Some(time) = row.stream_time {
+        let x = axis.x(time);
+        let (tip, side) = (levels.caption - 0.5 * font, 0.55 * font);
+        let mut head = PathData::lines(&[(x, tip - 2.0), (x + side, tip + font), (x - side, tip + font)]);
+        head.add('z', &[]);
+        let stem = PathData::lines(&[(x, levels.floor + 2.0), (x, tip)]);
+        shapes.extend([Ink::Focus.stroke(2.5).path(stem), Ink::Focus.fill().path(head)]);
+        let label = |away: f64| {
+            words_at(
+                x + away,
+                levels.caption,
+                font,
+                format!("stream time {}", axis.words(time)),
+            )
+        };
+        let sides = [label(side + 4.0).strong(), label(-side - 4.0).strong().end()];
+        let free = sides.into_iter().find(|label| {
+            let bounds = label.bounds();
+            bounds.x > 0.0 && bounds.right() < width
+        });
+        shapes.extend(free.map(|label| Ink::Focus.text(label)));
+    }
+    let time = row
+        .stream_time
+        .map_or("not known yet".to_owned(), |time| axis.words(time));
+    let mut words = format!(
+        "{} has a grace period of {grace}. Its stream time is {time}.",
+        name(row)
+    );
+    if row.late > 0 {
+        words += &format!(" The application has dropped {}.", counted(row.late, "late record"));
+    }
+    sheet.say(words.clone());
+    let thing = sheet.thing(format!("store-{place}"), title.bounds(), words, FlowTarget::Nothing);
+    thing.value = Some(row.late);
+    shapes.push(Ink::Text.text(title));
+    sheet.layer(format!("stream-time-{place}"), shapes);
+}
+
+fn name(row: &Row) -> String {
+    match row.partition {
+        Some(partition) => format!("{} P{partition}", row.group),
+        None => row.group.clone(),
+    }
+}
