@@ -1,8 +1,7 @@
 //! The shapes of the view *Flow* as SVG.
 
 use crate::components::svg::px;
-use partitura_scene::views::brokers::label::Align;
-use partitura_scene::views::flow::{Ink, Outline, Paint, Shape};
+use partitura_draw::{Align, Ink, Outline, Paint, Shape};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,7 +24,7 @@ fn colour(ink: Ink) -> AttrValue {
 fn shape(shape: &Shape) -> Html {
     match shape {
         Shape::Figure(outline, paint) => figure(outline, paint),
-        Shape::Text(label, ink) => {
+        Shape::Text(label) => {
             let anchor = match label.align {
                 Align::Start => None,
                 Align::Middle => Some("middle"),
@@ -38,7 +37,7 @@ fn shape(shape: &Shape) -> Html {
                     y={px(label.at.y)}
                     font-size={px(label.size)}
                     text-anchor={anchor}
-                    fill={colour(*ink)}
+                    fill={colour(label.ink)}
                 >
                     { &label.text }
                 </text>

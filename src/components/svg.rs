@@ -1,7 +1,6 @@
 //! Plain shapes in SVG.
 
-use partitura_scene::views::brokers::geometry::{Point, Rect};
-use partitura_scene::views::brokers::label::{Align, Label};
+use partitura_draw::{Align, Label, Point, Rect};
 use std::fmt::Write;
 use yew::{AttrValue, Classes, Html, classes, html};
 
@@ -49,10 +48,10 @@ pub fn polyline(points: &[Point]) -> String {
 /// A label with the colours of `brokers.css`.
 pub fn text(label: &Label) -> Html {
     let class = classes!(
-        label.tone.class(),
+        label.ink.token().trim_start_matches("--"),
         label.strong.then_some("heavy"),
         label.mono.then_some("mono"),
-        label.detail.map(|detail| format!("of-{}", detail.name()))
+        label.detail.map(|detail| format!("of-{detail}"))
     );
     let anchor = match label.align {
         Align::Start => None,

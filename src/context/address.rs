@@ -1,8 +1,7 @@
 //! The address bar: its fragment holds the run.
 
 use super::{Problems, SitePage};
-use crate::browser::file_text;
-use crate::browser::prefers_stillness;
+use crate::browser::{file_text, prefers_stillness};
 use partitura_engine::sim::Selection;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed};

@@ -1,59 +1,11 @@
 //! A key has one colour and one letter, everywhere on the page.
 
+use partitura_draw::{Colour, KeyMark, RecordLook, Tile, TileId};
 use partitura_engine::base::{Dictionary, KeyId};
 use partitura_engine::observe::RecordView;
+use partitura_run::account::traffic::RecordId;
 use partitura_run::{RecordName, Run};
 use std::collections::BTreeSet;
-
-/// One of the eight colours of keys, or the neutral one.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Colour(u8);
-
-impl Colour {
-    /// Further keys are neutral, so that no two keys have the same colour.
-    pub const COUNT: usize = 8;
-    /// For keys outside of the workload.
-    pub const NONE: Colour = Colour(Self::COUNT as u8);
-    /// The neutral one is last.
-    pub fn all() -> [Self; Self::COUNT + 1] {
-        std::array::from_fn(|index| Self(index as u8))
-    }
-
-    /// The colour of the key of that rank, from 0.
-    pub fn for_key(rank: usize) -> Self {
-        Self(rank.min(Self::COUNT) as u8)
-    }
-
-    /// The colours in turn, for things that are no keys.
-    pub fn from_rank(rank: usize) -> Self {
-        Self((rank % Self::COUNT) as u8)
-    }
-
-    /// Its place in [`Colour::all`], from 0 to [`Colour::COUNT`].
-    pub fn index(self) -> usize {
-        self.0 as usize
-    }
-
-    /// Its CSS class: `k0` to `k7`, or `kn` for the neutral one.
-    pub fn class(self) -> &'static str {
-        ["k0", "k1", "k2", "k3", "k4", "k5", "k6", "k7", "kn"][self.index()]
-    }
-
-    /// The custom property in `theme.css`.
-    pub fn token(self) -> &'static str {
-        [
-            "--key-0",
-            "--key-1",
-            "--key-2",
-            "--key-3",
-            "--key-4",
-            "--key-5",
-            "--key-6",
-            "--key-7",
-            "--key-none",
-        ][self.index()]
-    }
-}
 
 /// Colours and letters of keys by their place in the workload: the first key is orange.
 #[derive(Debug, Clone, Default)]
@@ -172,6 +124,14 @@ fn initials(key: &str, count: usize) -> Option<String> {
     (!first.is_empty() && first.chars().all(char::is_alphanumeric)).then(|| partitura_run::format::capitalised(&first))
 }
 
+/// The look of the key with that rank, from 0, as in a run of its own.
+pub fn mark_of_rank(rank: usize) -> KeyMark {
+    KeyMark {
+        letters: letters(rank),
+        colour: Colour::for_key(rank),
+    }
+}
+
 /// A … Z, AA … ZZ, AAA …
 fn letters(rank: usize) -> String {
     let mut label = Vec::new();
@@ -189,6 +149,21 @@ fn first_letters(text: &str) -> &str {
     }
     let end = text.char_indices().nth(2).map_or(text.len(), |(end, _)| end);
     if end == 0 { "?" } else { &text[..end] }
+}
+
+/// The id of a tile of that record. `copy` tells apart several tiles of one record.
+pub(crate) fn tile_id((subject, sequence): RecordId, copy: u16) -> TileId {
+    TileId {
+        subject: subject.index() as u32,
+        sequence,
+        copy,
+    }
+}
+
+/// The record that a tile stands for; `None` for a key that a person has typed.
+pub fn record_of(tile: &Tile) -> Option<RecordId> {
+    let subject = KeyId::from_index(tile.id.subject).filter(|_| tile.look != RecordLook::Typed)?;
+    Some((subject, tile.id.sequence))
 }
 
 /// A smaller tile has space for its letter only.
@@ -228,33 +203,6 @@ pub fn said(records: &[RecordView], palette: &Palette) -> String {
         }
     }
     named.join(", ")
-}
-
-/// How a key and its records look, everywhere on the page.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct KeyMark {
-    /// One or two characters of the key: `7` for `cart-7`, `D` for `dora`.
-    pub letters: String,
-    /// Neutral after eight keys.
-    pub colour: Colour,
-}
-
-impl KeyMark {
-    /// Neutral and without letters, for an offset that has no record.
-    pub fn blank() -> Self {
-        Self {
-            letters: String::new(),
-            colour: Colour::NONE,
-        }
-    }
-
-    /// Of the key with that rank, from 0, as in a run of its own.
-    pub fn from_rank(rank: usize) -> Self {
-        Self {
-            letters: letters(rank),
-            colour: Colour::for_key(rank),
-        }
-    }
 }
 
 /// A record in a list, with letter and colour of its subject.

@@ -3,10 +3,11 @@
 use crate::details::ShownDetails;
 use crate::lesson::points::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
+use crate::trouble_marks::symptom_ink;
 use crate::views::brokers::captions::captions;
 use crate::views::brokers::consumers::show_group;
 use crate::views::brokers::{Captions, Tagged, Target};
-use crate::views::flow::Ink;
+use partitura_draw::Ink;
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
@@ -116,7 +117,7 @@ impl ShownRun {
 
     /// The colour of a symptom in a picture: red, or a quiet one if the lesson intends it.
     pub fn ink_of(&self, symptom: Symptom) -> Ink {
-        Ink::of_symptom(symptom, self.intended)
+        symptom_ink(symptom, self.intended)
     }
 
     /// The troubles that a view names in words: none while a question is open, because they could be its answer.

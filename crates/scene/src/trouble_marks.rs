@@ -1,8 +1,23 @@
 //! [Troubles](partitura_run::trouble) as the views mark them: a few words on the thing that they are about.
 
+use partitura_draw::Ink;
+use partitura_lesson::{Symptom, Symptoms};
 use partitura_run::format::grouped;
 use partitura_run::trouble::{Severity, Trouble, TroubleKind, Troubles};
 use std::collections::BTreeMap;
+
+/// Red for a fault, and amber for a warning.
+pub(crate) fn trouble_ink(severity: Severity) -> Ink {
+    match severity {
+        Severity::Fault => Ink::Bad,
+        Severity::Warning => Ink::Warn,
+    }
+}
+
+/// Red, or a quiet colour if the symptom is intended.
+pub(crate) fn symptom_ink(symptom: Symptom, intended: Symptoms) -> Ink {
+    if intended.has(symptom) { Ink::Soft } else { Ink::Bad }
+}
 
 /// A badge on a thing that has a trouble.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,14 +1,13 @@
 //! Checks that the start page in `index.html`, visible before the app loads, matches the
 //! scenarios. `UPDATE=1` rewrites it.
 
+use partitura_draw::{Align, Ink, Motion, Outline, Paint, Rect, Shape};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, SUBJECTS, Scenario};
 use partitura_run::Side;
 use partitura_run::link::{Link, MovedLink};
 use partitura_scene::lesson::live;
 use partitura_scene::shown::ShownRun;
-use partitura_scene::views::brokers::geometry::Rect;
-use partitura_scene::views::brokers::label::Align;
-use partitura_scene::views::flow::{FlowScene, Ink, Motion, Outline, Paint, Shape};
+use partitura_scene::views::flow::FlowScene;
 use std::fmt::Write as _;
 use std::fs;
 use std::rc::Rc;
@@ -101,7 +100,8 @@ fn element(shape: &Shape) -> String {
     };
     match shape {
         Shape::Figure(outline, paint) => figure(outline, paint),
-        Shape::Text(label, ink) => {
+        Shape::Text(label) => {
+            let ink = &label.ink;
             let align = match label.align {
                 Align::Start => "",
                 Align::Middle => "middle",

@@ -5,7 +5,7 @@
 
 pub mod svg;
 
-use partitura_scene::palette::KeyMark;
+use partitura_draw::KeyMark;
 use yew::{AttrValue, Html, Properties, classes, component, html};
 
 #[derive(PartialEq, Properties)]

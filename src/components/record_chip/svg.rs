@@ -1,7 +1,7 @@
 //! Records and keys in SVG. However many records a cell has, they are one path for each colour and one text.
 
 use crate::components::svg::{path, px};
-use partitura_scene::palette::Colour;
+use partitura_draw::Colour;
 use partitura_scene::views::brokers::cells::RecordTile;
 use partitura_scene::views::brokers::rows::Chip;
 use std::fmt::Write;

@@ -2,10 +2,9 @@
 
 use super::{ChangeCounts, PageState};
 use crate::browser::{is_narrower, prefers_stillness, storage};
-use crate::context::PanelTab;
 use crate::context::address::{self, Opened};
 use crate::context::proof::ProofState;
-use crate::context::{PageLayout, Problems};
+use crate::context::{PageLayout, PanelTab, Problems};
 use partitura_run::RecordName;
 use partitura_run::link::Origin;
 use partitura_run::playback::Playback;

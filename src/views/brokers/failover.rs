@@ -1,12 +1,12 @@
 //! What explains a failover, as SVG: heartbeats, sessions, ISRs, crowns, and records that wait or are lost.
 
 use crate::components::svg::{boxes, outline, path, polyline, px, rect, text};
+use partitura_draw::{Point, Rect};
 use partitura_scene::views::brokers::close_up::LogLength;
 use partitura_scene::views::brokers::failover::crown::{Crown, CrownTrail};
 use partitura_scene::views::brokers::failover::heartbeats::{ControllerBox, HeartbeatWire, SessionRing, SessionState};
 use partitura_scene::views::brokers::failover::isr::IsrOutline;
 use partitura_scene::views::brokers::failover::piles::{LostPile, Pile, ProducerBuffer, Vessel};
-use partitura_scene::views::brokers::geometry::{Point, Rect};
 use partitura_scene::views::brokers::layout::Layout;
 use std::f64::consts::TAU;
 use std::fmt::Write;

@@ -2,10 +2,10 @@
 
 use crate::browser::{clear, context_of, now_ms, theme_values, wake_frames};
 use gloo::utils::window;
+use partitura_draw::{Colour, Point};
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::{Flight, FlightKind};
-use partitura_scene::palette::{Colour, Palette};
-use partitura_scene::views::brokers::geometry::Point;
+use partitura_scene::palette::Palette;
 use partitura_scene::views::brokers::journey::{Journey, Rates, in_line};
 use partitura_scene::views::brokers::layout::Layout;
 use std::cell::RefCell;

@@ -3,6 +3,7 @@
 use super::failover;
 use crate::components::record_chip::svg::{key_dot, tiles};
 use crate::components::svg::{boxes, outline, path, polyline, px, rect, text};
+use partitura_draw::Rect;
 use partitura_run::trouble::Severity;
 use partitura_scene::views::brokers::cells::{RecordTile, ReplicaCell};
 use partitura_scene::views::brokers::columns::{BrokerHead, ControllerSeat};
@@ -11,7 +12,6 @@ use partitura_scene::views::brokers::consumers::GroupHead;
 use partitura_scene::views::brokers::cursors::Flag;
 use partitura_scene::views::brokers::excerpt::SummaryRow;
 use partitura_scene::views::brokers::focus::Target;
-use partitura_scene::views::brokers::geometry::Rect;
 use partitura_scene::views::brokers::grid::Detail;
 use partitura_scene::views::brokers::label::Badge;
 use partitura_scene::views::brokers::layout::Layout;
@@ -336,7 +336,7 @@ pub(super) fn summary_row(summary: &SummaryRow, on_next_page: &Callback<()>) -> 
     let marks = summary.marks.chunk_by(|a, b| a.0 == b.0).map(|alike| {
         let mut d = String::new();
         alike.iter().for_each(|(_, mark)| boxes(&mut d, mark));
-        path(classes!("summary-mark", alike[0].0.class()), d)
+        path(classes!("summary-mark", alike[0].0.token().trim_start_matches("--")), d)
     });
     let inner = html! {
         <>{ outline("outline", &summary.rect, 8.0) }{ for summary.labels.iter().map(text) }{ for marks }</>

@@ -3,7 +3,7 @@
 use super::failover::gliding;
 use crate::components::shapes::Shapes;
 use crate::components::svg::text;
-use partitura_scene::views::brokers::geometry::Point;
+use partitura_draw::Point;
 use partitura_scene::views::brokers::rolling::RollingLayout;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use super::machine::colour;
 use crate::components::svg::{path, px, rect};
-use partitura_scene::views::brokers::geometry::Rect;
+use partitura_draw::Rect;
 use partitura_scene::views::disks::{DiskLevel, Stratum};
 use yew::prelude::*;
 

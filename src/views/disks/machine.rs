@@ -3,9 +3,9 @@
 use super::block::blocks;
 use super::level::level;
 use crate::components::svg::{path, px, rect};
+use partitura_draw::{Point, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_scene::process::ProcessStatus;
-use partitura_scene::views::brokers::geometry::{Point, Rect};
 use partitura_scene::views::disks::{CopyLane, CopyRole, Machine, WayToDisk};
 use web_sys::Element;
 use yew::prelude::*;

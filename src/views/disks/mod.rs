@@ -14,10 +14,10 @@ use crate::panel::events::show_causes_by_id;
 use crate::views::mark_area::mark_areas;
 use block::blocks;
 use machine::{colour, machine};
+use partitura_draw::Point;
 use partitura_run::format::grouped;
 use partitura_scene::lesson::marks::MarkPlace;
 use partitura_scene::views::brokers::Target;
-use partitura_scene::views::brokers::geometry::Point;
 use partitura_scene::views::disks::{DisksScene, Machine, RackFrame, Receipts};
 use yew::prelude::*;
 

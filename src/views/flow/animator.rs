@@ -5,7 +5,8 @@
 use super::pen::Pen;
 use crate::browser::{now_ms, prefers_stillness};
 use gloo::render::{AnimationFrame, request_animation_frame};
-use partitura_scene::views::flow::{Animated, Dot, Motion, Sprites, Tile};
+use partitura_draw::{Dot, Motion, Sprites, Tile};
+use partitura_scene::views::flow::Animated;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;

@@ -1,8 +1,7 @@
 //! The shapes of a scene on a canvas.
 
 use crate::browser::{clear, context_of, theme_values};
-use partitura_scene::views::brokers::label::Align;
-use partitura_scene::views::flow::{Dot, Ink, Outline, Paint, Shape};
+use partitura_draw::{Align, Dot, Ink, Outline, Paint, Shape};
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
 use wasm_bindgen::JsValue;
@@ -73,8 +72,8 @@ impl Pen {
     pub(super) fn shape(&mut self, shape: &Shape) {
         match shape {
             Shape::Figure(outline, paint) => self.figure(outline, paint),
-            Shape::Text(label, ink) => {
-                self.begin_text(*ink, label.strong, label.align);
+            Shape::Text(label) => {
+                self.begin_text(label.ink, label.strong, label.align);
                 self.write(&label.text, (label.at.x, label.at.y), label.size);
             }
             Shape::Letters { letters, y, size } => {

@@ -1,8 +1,8 @@
 //! What can be clicked in a picture, or chosen with the keyboard, and its tooltip.
 
 use crate::components::svg::px;
+use partitura_draw::Rect;
 use partitura_scene::views::brokers::focus::FocusStep;
-use partitura_scene::views::brokers::geometry::Rect;
 use partitura_scene::views::flow::{FlowTarget, FlowThing, next_thing};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;

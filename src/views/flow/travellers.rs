@@ -3,7 +3,8 @@
 use super::animator::Animator;
 use crate::components::shapes::Shapes;
 use crate::components::svg::px;
-use partitura_scene::views::flow::{Animated, Layer, Shape};
+use partitura_draw::{Layer, Shape};
+use partitura_scene::views::flow::Animated;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;

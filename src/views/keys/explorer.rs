@@ -4,7 +4,7 @@ use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
 use partitura_engine::sim::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
 use partitura_run::intent::Intent;
-use partitura_scene::palette::KeyMark;
+use partitura_scene::palette::mark_of_rank;
 use partitura_scene::views::keys::change::{PartitionCountChange, change};
 use partitura_scene::views::keys::figures::{LoadFigures, figures};
 use partitura_scene::views::keys::run_load::RunLoad;
@@ -124,7 +124,7 @@ impl Explorer {
         let is_own = self.is_own && self.own.is_some();
         let tile = |at: KeyAt, rank: usize| {
             let of_run = || props.run.tiles.get(at as usize).cloned();
-            if is_own { None } else { of_run() }.unwrap_or_else(|| KeyMark::from_rank(rank))
+            if is_own { None } else { of_run() }.unwrap_or_else(|| mark_of_rank(rank))
         };
         let keys = self.keys(props);
         let (figures, change) = (figures(keys, n, &tile), change(keys, n, m, &tile));

@@ -16,8 +16,7 @@ use partitura_run::intent::Intent;
 use partitura_scene::views::log::scene::{LogScene, Topic};
 use partitura_scene::views::log::strip::ColumnContent;
 use partitura_scene::views::log::writers::{Writer, WriterState};
-use strip::OnOpen;
-use strip::copy;
+use strip::{OnOpen, copy};
 use yew::{Callback, Html, classes, component, html};
 
 #[component]

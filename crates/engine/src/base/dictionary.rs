@@ -25,6 +25,11 @@ impl KeyId {
     pub fn index(self) -> usize {
         self.0.get() as usize - 1
     }
+
+    /// The key with that [index](Self::index); `None` if no key can have it.
+    pub fn from_index(index: u32) -> Option<Self> {
+        NonZeroU32::MIN.checked_add(index).map(Self)
+    }
 }
 
 impl ValueId {

@@ -1,10 +1,8 @@
 //! The column of the lamps, and their wires.
 
 use super::Lamp;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::brokers::label::{Label, LabelTone};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{Ink, Shape};
+use crate::trouble_marks::trouble_ink;
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::EventId;
 use std::f64::consts::PI;
 use std::rc::Rc;
@@ -59,7 +57,7 @@ impl LampPanel {
         for (place, lamp) in lamps.iter().enumerate() {
             let y = room.y + pitch * place as f64;
             let frame = Rect::new(room.x + gutter, y, room.w - gutter - 4.0, pitch - gap);
-            let lit = lamp.alert.map(|_| Ink::from(lamp.severity()));
+            let lit = lamp.alert.map(|_| trouble_ink(lamp.severity()));
             shapes.extend(frame_with_lamp(frame, lit));
             labels.extend(captions(lamp, frame));
             if let (Some(alert), Some(ink), Some(words)) = (lamp.alert, lit, lamp.sentence()) {
@@ -136,11 +134,11 @@ fn beacon(centre: Point, size: f64, lit: Option<Ink>) -> Vec<Shape> {
 
 fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
     let (name_tone, state_tone) = match lamp.alert {
-        Some(_) => (LabelTone::Ink, lamp.severity().into()),
-        None => (LabelTone::Soft, LabelTone::Faint),
+        Some(_) => (Ink::Text, trouble_ink(lamp.severity())),
+        None => (Ink::Soft, Ink::Faint),
     };
     let name = |label: Label, width: f64| {
-        let [long, medium, short] = lamp.names().map(|name| label.clone().text(name).tone(name_tone));
+        let [long, medium, short] = lamp.names().map(|name| label.clone().text(name).ink(name_tone));
         long.or(medium.or(short, width), width)
     };
     if frame.w < WIDE_FRAME {
@@ -151,8 +149,8 @@ fn captions(lamp: &Lamp, frame: Rect) -> Vec<Label> {
     let width = frame.right() - left;
     let has_three_lines = lamp.alert.is_some() && frame.h >= 52.0;
     let top = middle - if has_three_lines { 16.0 } else { 8.0 };
-    let state = words_at(left, top + 16.0, 12.0, lamp.state()).tone(state_tone);
-    let why = has_three_lines.then(|| words_at(left, top + 32.0, 11.0, "Why?").tone(LabelTone::Focus));
+    let state = words_at(left, top + 16.0, 12.0, lamp.state()).ink(state_tone);
+    let why = has_three_lines.then(|| words_at(left, top + 32.0, 11.0, "Why?").ink(Ink::Focus));
     let lines = [
         name(words_at(left, top, 10.5, ""), width),
         state.strong_if(lamp.alert.is_some()).fit(width),

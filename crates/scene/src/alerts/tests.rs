@@ -3,11 +3,10 @@
 use super::*;
 use crate::shown::ShownRun;
 use crate::views::brokers::Captions;
-use crate::views::brokers::geometry::Rect;
-use crate::views::brokers::label::Label;
 use crate::views::brokers::layout::Layout;
 use crate::views::disks::{DisksScene, Stratum};
 use crate::views::flow::tests::{SIZES, go_to, open, open_step};
+use partitura_draw::{Label, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::Metric;
 use partitura_run::Side;

@@ -1,11 +1,7 @@
 //! An edge between two parts. It is live only while records pass, and its width is their rate.
 
-use super::course::Course;
 use super::sheet::Sheet;
-use crate::palette::Colour;
-use crate::views::brokers::geometry::Point;
-use crate::views::flow::shape::PathData;
-use crate::views::flow::{Dot, Ink, Shape};
+use partitura_draw::{Colour, Course, Dot, Ink, PathData, Point, Shape};
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::RecordId;
 

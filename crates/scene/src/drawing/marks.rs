@@ -3,10 +3,10 @@
 use super::Drawing;
 use super::sheet::Sheet;
 use crate::lesson::marks::MarkPlace;
+use crate::palette::record_of;
 use crate::shown::ShownRun;
-use crate::views::brokers::geometry::Rect;
 use crate::views::brokers::{Tagged, Target};
-use crate::views::flow::{Ink, Shape, TagPlaces};
+use partitura_draw::{Ink, Rect, Shape, TagPlaces};
 
 impl Drawing {
     /// The places of the things that a step marks, as far as the page needs them now.
@@ -31,7 +31,7 @@ impl Sheet<'_> {
         let texts = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
         let texts = texts.filter_map(Shape::text_bounds);
         let named = drawing.tiles.iter().filter(|tile| tile.is_named());
-        let taken = texts.chain(named.map(|tile| tile.rect().inset(-3.0))).collect();
+        let taken = texts.chain(named.map(|tile| tile.rect.inset(-3.0))).collect();
         let mut places = TagPlaces::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), taken);
         drawing.tiles.iter_mut().for_each(|tile| places.name(tile));
         for (name, label) in marks {
@@ -45,7 +45,7 @@ impl Sheet<'_> {
                 .labels
                 .extend(label.into_iter().flat_map(|text| places.label(rect.inset(-2.0), &text)));
         }
-        let is_drawn = |id| drawing.tiles.iter().any(|tile| tile.record_id() == Some(id));
+        let is_drawn = |id| drawing.tiles.iter().any(|tile| record_of(tile) == Some(id));
         for ((subject, sequence), _) in self.named.iter().filter(|(id, _)| !is_drawn(*id)) {
             let subject = self.shown.palette.text(*subject);
             drawing.missing.push(format!("record {subject}:{sequence}"));

@@ -5,12 +5,10 @@
 //!
 //! **Invariant:** each tile and each dot is a record of the run.
 
-pub(crate) mod course;
 mod edge;
 mod marks;
 mod pictures;
 pub(crate) mod sheet;
-pub(crate) mod symbols;
 #[cfg(test)]
 pub(crate) mod tests;
 
@@ -18,9 +16,9 @@ pub use pictures::{PICTURES, Picture};
 
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
-use crate::views::brokers::geometry::Rect;
-use crate::views::flow::{Animated, Dot, FlowThing, Layer, Motion, Shape, Sprites, Tile};
+use crate::views::flow::{Animated, FlowThing};
 use edge::Stream;
+use partitura_draw::{Dot, Layer, Motion, Rect, Shape, Sprites, Tile};
 use partitura_engine::base::Micros;
 use partitura_run::board::PartId;
 use partitura_run::playback::Playback;

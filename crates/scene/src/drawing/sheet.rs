@@ -1,12 +1,11 @@
 //! A drawing while it is made: what it is drawn from, and how a picture adds to it.
 
 use super::{Drawing, DrawingRequest};
+use crate::palette::tile_id;
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::Shape;
-use crate::views::flow::shape::words_at;
-use crate::views::flow::{FlowTarget, FlowThing, Ink, Layer, Motion, Mover, Tile, virtual_per_wall};
+use crate::views::flow::{FlowTarget, FlowThing, virtual_per_wall};
+use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::account::traffic::RecordId;
@@ -173,7 +172,7 @@ impl<'r> Sheet<'r> {
     /// The tile of a record, with the letter and the colour of its key. A record of the story has a frame and a name.
     /// `copy` tells apart several tiles of one record, such as its row and its event.
     pub(crate) fn tile(&self, record: RecordId, copy: u16, rect: Rect) -> Tile {
-        let tile = Tile::from_record(record, copy, self.shown.palette.mark(record.0), rect);
+        let tile = Tile::new(tile_id(record, copy), self.shown.palette.mark(record.0), rect);
         match self.named.iter().find(|(id, _)| *id == record) {
             Some((_, label)) => tile.named(label.clone().unwrap_or_default()),
             None => tile.quiet_if(self.is_quiet(record.0)),
@@ -188,12 +187,12 @@ impl<'r> Sheet<'r> {
 
     /// Where a number of a part is on its way to `to`. So a change of the layout is a short movement.
     pub(crate) fn ease(&mut self, part: u32, name: &'static str, to: f64) -> f64 {
-        self.motion.ease(Mover::Part(part), name, to)
+        self.motion.ease(part, name, to)
     }
 
     /// The last value of a measured number, unless the new one differs by more than 7 % and by more than `least`.
     pub(crate) fn settle(&mut self, part: u32, value: f64, least: f64) -> f64 {
-        self.motion.settle(Mover::Part(part), value, least)
+        self.motion.settle(part, value, least)
     }
 
     /// A sentence in place of the picture.

@@ -1,8 +1,8 @@
 //! Each step that shows a drawing, at each size: no two texts overlap, and all that the step marks is in view.
 
 use super::*;
-use crate::views::flow::Ink;
 use crate::views::flow::tests::{SIZES, go_to, open_step};
+use partitura_draw::Ink;
 use partitura_lesson::{BUILT_IN, Scenario};
 use std::collections::BTreeSet;
 
@@ -32,7 +32,7 @@ impl Drawing {
     /// Whether one of its layers has exactly that text.
     pub(crate) fn says(&self, text: &str) -> bool {
         let mut shapes = self.layers.iter().flat_map(|layer| layer.shapes.iter());
-        shapes.any(|shape| matches!(shape, Shape::Text(label, _) if label.text == text))
+        shapes.any(|shape| matches!(shape, Shape::Text(label) if label.text == text))
     }
 
     /// The thing with that id.
@@ -55,7 +55,7 @@ impl Drawing {
             .flat_map(|layer| layer.shapes.iter())
             .chain(&self.labels);
         let text = |shape: Shape| match shape {
-            Shape::Text(label, ink) if ink != Ink::OnKey && !label.text.is_empty() => {
+            Shape::Text(label) if label.ink != Ink::OnKey && !label.text.is_empty() => {
                 Some((label.bounds(), label.text))
             }
             _ => None,
@@ -69,12 +69,12 @@ impl Drawing {
         }
         let layers = self.layers.iter().map(|layer| format!("layer {}", layer.id));
         let things = self.things.iter().map(|thing| format!("thing {}", thing.id));
-        let tiles = self.tiles.iter().map(|tile| format!("tile {:?}", tile.id()));
+        let tiles = self.tiles.iter().map(|tile| format!("tile {:?}", tile.id));
         let mut seen = BTreeSet::new();
         let twice = layers.chain(things).chain(tiles).filter(|id| !seen.insert(id.clone()));
         faults.extend(twice.map(|id| format!("{id} is there twice")));
         let places = self.things.iter().map(|thing| (&*thing.id, thing.rect));
-        let places = places.chain(self.tiles.iter().map(|tile| ("a tile", tile.rect())));
+        let places = places.chain(self.tiles.iter().map(|tile| ("a tile", tile.rect)));
         faults.extend(
             places
                 .filter(|(_, rect)| !sheet.contains(rect))

@@ -5,10 +5,9 @@
 //! A broker has its place among the brokers in it, and not its id.
 
 use super::points::Pointed;
-use crate::palette::Palette;
-use crate::views::brokers::geometry::Rect;
+use crate::palette::{Palette, record_of};
 use crate::views::brokers::{Tagged, Target};
-use crate::views::flow::Tile;
+use partitura_draw::{Rect, Tile};
 use partitura_run::account::traffic::RecordId;
 
 /// A thing that a step can mark: its name, and its place in the picture in CSS pixels.
@@ -84,7 +83,7 @@ impl Pointed {
 
     /// The records among these tiles. A marked key is at the first of its records.
     pub(crate) fn tile_places(&self, tiles: &[Tile], palette: &Palette) -> Vec<MarkPlace> {
-        let records = || tiles.iter().filter_map(|tile| Some((tile.record_id()?, tile.rect())));
+        let records = || tiles.iter().filter_map(|tile| Some((record_of(tile)?, tile.rect)));
         let keys = self.targets.iter().filter_map(|target| {
             let (_, rect) = records().find(|((subject, _), _)| *target == Target::Key(*subject))?;
             target.mark_place(palette, rect)

@@ -6,8 +6,7 @@ use crate::process::ProcessStatus;
 use partitura_engine::apps::application::MigrationStep;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::sim::{Command, World};
-use partitura_engine::trace::ProcessFault;
-use partitura_engine::trace::Region;
+use partitura_engine::trace::{ProcessFault, Region};
 use partitura_run::format::capitalised;
 use partitura_run::view_id::ViewId;
 

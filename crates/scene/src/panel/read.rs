@@ -1,7 +1,7 @@
 //! The rows of the panel *Read*.
 
-use crate::palette::KeyMark;
 use crate::palette::Palette;
+use partitura_draw::KeyMark;
 use partitura_engine::base::KeyId;
 use partitura_run::Run;
 use partitura_run::account::reading::{ProcessedRecords, ReadRecord};

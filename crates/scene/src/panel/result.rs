@@ -1,14 +1,13 @@
 //! The outcome of the records, and trials of the same run with other settings.
 
-use crate::palette::KeyMark;
 use crate::palette::Palette;
+use partitura_draw::KeyMark;
 use partitura_engine::base::{EventId, Micros};
 use partitura_engine::observe::{MergedSubject, Readings};
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::LedgerColumn;
-use partitura_lesson::{Span, Text};
-use partitura_lesson::{Symptom, Symptoms};
+use partitura_lesson::{Span, Symptom, Symptoms, Text};
 use partitura_run::Run;
 use partitura_run::format::{grouped, lasted};
 use partitura_run::plan::{Action, Plan};

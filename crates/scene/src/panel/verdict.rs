@@ -1,7 +1,8 @@
 //! What became of the records of real clients, for the panel *Result*. It has only what a broker can know.
 
-use crate::palette::{KeyMark, Palette};
+use crate::palette::Palette;
 use crate::real_clients::client_name;
+use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{ExternalFigures, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
 use partitura_run::real_client;

@@ -2,12 +2,11 @@
 
 pub mod history;
 
-use crate::views::brokers::label::LabelTone;
+use partitura_draw::Ink;
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
-use partitura_engine::sim::World;
-use partitura_engine::sim::{Command, ProcessState};
+use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
 use partitura_run::trouble::is_cut_off;
 
@@ -236,11 +235,11 @@ impl ProcessStatus {
     }
 
     /// The colour of its words in the view *Brokers*.
-    pub(crate) fn tone(self) -> LabelTone {
+    pub(crate) fn tone(self) -> Ink {
         match self {
-            Self::Running | Self::Working | Self::Idle | Self::Closed | Self::Removed => LabelTone::Soft,
-            Self::Fenced | Self::Crashed | Self::DiskLost | Self::PoweredOff => LabelTone::Bad,
-            _ => LabelTone::Warn,
+            Self::Running | Self::Working | Self::Idle | Self::Closed | Self::Removed => Ink::Soft,
+            Self::Fenced | Self::Crashed | Self::DiskLost | Self::PoweredOff => Ink::Bad,
+            _ => Ink::Warn,
         }
     }
 

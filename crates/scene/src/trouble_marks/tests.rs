@@ -4,8 +4,8 @@ mod intended;
 mod looks;
 
 use crate::shown::ShownRun;
-use crate::views::flow::{Layer, Shape};
 use looks::{Moment, VIEWS};
+use partitura_draw::{Layer, Shape};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::parse_action;
 use partitura_engine::trace::{ActionForm, MemberDoes};
@@ -202,7 +202,7 @@ fn system_counts_the_leaders_of_all_topics_and_marks_each_topic_with_its_own_tro
     let system = moment.system();
     assert!((1..=3).all(|broker| system.says(&format!("Broker {broker}: leads 2 partitions"))));
     let is_marked = |layer: &&Layer| {
-        let is_mark = |shape: &Shape| matches!(shape, Shape::Text(label, _) if label.text == "✕ lag grows");
+        let is_mark = |shape: &Shape| matches!(shape, Shape::Text(label) if label.text == "✕ lag grows");
         layer.shapes.iter().any(is_mark)
     };
     let marked: Vec<&str> = system.layers.iter().filter(is_marked).map(|layer| &*layer.id).collect();

@@ -6,7 +6,7 @@ use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 
 /// The key of the records of a route.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RouteKey {
     /// The subject itself.
     Own,

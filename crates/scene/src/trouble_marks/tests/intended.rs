@@ -6,7 +6,7 @@ use crate::drawing::tests::drawing;
 use crate::shown::ShownRun;
 use crate::timeline::scene::TimelineScene;
 use crate::views::flow::tests::{WIDE, go_to, open_step};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Ink, Shape};
 use partitura_engine::trace::MarkKind;
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::headline::HeadlineTone;
@@ -19,7 +19,7 @@ use std::rc::Rc;
 fn is_red(shape: &Shape) -> bool {
     match shape {
         Shape::Figure(_, paint) => [paint.fill, paint.stroke.map(|(ink, _)| ink)].contains(&Some(Ink::Bad)),
-        Shape::Text(_, ink) => *ink == Ink::Bad,
+        Shape::Text(label) => label.ink == Ink::Bad,
         Shape::Letters { .. } => false,
     }
 }

@@ -5,21 +5,20 @@ use crate::drawing::tests::drawing;
 use crate::shown::ShownRun;
 use crate::trouble_marks::{TopicMarks, TroubleMark};
 use crate::views::brokers::Captions;
-use crate::views::brokers::label::LabelTone;
 use crate::views::brokers::layout::Layout;
 use crate::views::clients::ClientsScene;
 use crate::views::disks::DisksScene;
-use crate::views::flow::{FlowModel, FlowRequest, FlowScene, Ink, Motion, Shape};
+use crate::views::flow::{FlowModel, FlowRequest, FlowScene};
 use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
 use crate::views::log::scene::LogScene;
 use crate::views::queue::QueueScene;
 use crate::views::retries::scene::RetriesScene;
-use partitura_run::Run;
-use partitura_run::Side;
+use partitura_draw::{Ink, Motion, Shape};
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Severity;
 use partitura_run::view_id::{ChartLanes, ChartWindow, ViewId};
+use partitura_run::{Run, Side};
 
 /// The worst thing that a view draws; `None` if it looks healthy.
 type Alarm = fn(&Moment) -> Option<Severity>;
@@ -150,9 +149,9 @@ fn brokers(moment: &Moment) -> Option<Severity> {
     let layout = Layout::from_view(&shown.view, &shown.palette, &captions, (1000.0, 600.0));
     let labels = layout.columns.iter().flat_map(|column| &column.labels);
     let labels = labels.chain(&layout.group.labels).chain(&layout.strip.labels);
-    let tones = labels.filter_map(|label| match label.tone {
-        LabelTone::Bad => Some(Severity::Fault),
-        LabelTone::Warn => Some(Severity::Warning),
+    let tones = labels.filter_map(|label| match label.ink {
+        Ink::Bad => Some(Severity::Fault),
+        Ink::Warn => Some(Severity::Warning),
         _ => None,
     });
     let is_red = layout.rows.iter().any(|row| row.is_faulty) || layout.quorum.seats.iter().any(|seat| seat.down);

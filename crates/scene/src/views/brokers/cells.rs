@@ -3,12 +3,11 @@
 use super::close_up::LogLength;
 use super::cursors::{self, Cursors};
 use super::face::Face;
-use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
-use super::label::{Label, LabelTone};
 use super::warmth::{Warmth, load};
-use crate::palette::{self, Colour, Palette};
+use crate::palette::{self, Palette};
 use crate::process::ProcessStatus;
+use partitura_draw::{Colour, Ink, Label, Point, Rect};
 use partitura_engine::base::{BrokerId, BrokerIds, KeyId, LeaderEpoch, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 
@@ -40,26 +39,26 @@ impl Role {
     }
 
     /// CSS class, word in the cell with its colour, and words in the title.
-    pub fn look(self) -> (&'static str, &'static str, LabelTone, &'static str) {
+    pub fn look(self) -> (&'static str, &'static str, Ink, &'static str) {
         match self {
-            Role::Leader(_) => ("leader", "leader", LabelTone::Ink, "leader"),
-            Role::Absent(_) => ("absent", "offline", LabelTone::Bad, "leader, but it does not answer"),
+            Role::Leader(_) => ("leader", "leader", Ink::Text, "leader"),
+            Role::Absent(_) => ("absent", "offline", Ink::Bad, "leader, but it does not answer"),
             Role::Deposed => (
                 "deposed",
                 "was leader",
-                LabelTone::Bad,
+                Ink::Bad,
                 "old leader, does not know the new one yet",
             ),
-            Role::InSync(_) => ("in-sync", "follower", LabelTone::Soft, "follower, in sync"),
+            Role::InSync(_) => ("in-sync", "follower", Ink::Soft, "follower, in sync"),
             Role::Eligible(_) => (
                 "eligible",
                 "eligible (ELR)",
-                LabelTone::Warn,
+                Ink::Warn,
                 "follower, out of sync, eligible to lead (ELR)",
             ),
-            Role::OutOfSync(_) => ("out-of-sync", "out of sync", LabelTone::Warn, "follower, out of sync"),
-            Role::Fenced(_) => ("fenced", "fenced", LabelTone::Warn, "fenced"),
-            Role::Offline(_) => ("offline", "offline", LabelTone::Soft, "offline"),
+            Role::OutOfSync(_) => ("out-of-sync", "out of sync", Ink::Warn, "follower, out of sync"),
+            Role::Fenced(_) => ("fenced", "fenced", Ink::Warn, "fenced"),
+            Role::Offline(_) => ("offline", "offline", Ink::Soft, "offline"),
         }
     }
 }

@@ -4,12 +4,12 @@ use super::cells::{RecordTile, ReplicaCell, ReplicaInCluster, Role, Watermark};
 use super::columns::BrokerHead;
 use super::cursors::Cursors;
 use super::failover::heartbeats::pulse;
-use super::geometry::{Point, Rect};
 use super::grid::Grid;
-use super::label::{Label, LabelTone, brief};
+use super::label::brief;
 use super::warmth::Warmth;
-use crate::palette::{Colour, Palette};
+use crate::palette::Palette;
 use crate::process::ProcessStatus;
+use partitura_draw::{Colour, Ink, Label, Point, Rect};
 use partitura_engine::observe::{BrokerView, ClusterView, RecordView};
 use partitura_lesson::Detail;
 
@@ -170,13 +170,13 @@ fn cell_labels(view: &ReplicaInCluster, role: Role, face: &CellFace, crown_place
     let (left, right) = (crown_place.x + crown * 0.8, face.slots.right() - 2.0);
     let line = |x: f64, tone, text: &str| Label::new(x, crown_place.y + size * 0.4, size, tone, text);
     let (word, tone) = match role {
-        Role::Leader(_) => ("leader", LabelTone::Ink),
-        Role::Absent(_) => ("leader", LabelTone::Bad),
-        Role::Deposed => ("old leader", LabelTone::Bad),
-        Role::InSync(_) => ("follower", LabelTone::Soft),
-        _ if view.is_eligible() => ("eligible", LabelTone::Warn),
-        Role::Offline(_) => ("offline", LabelTone::Soft),
-        _ => ("out of sync", LabelTone::Warn),
+        Role::Leader(_) => ("leader", Ink::Text),
+        Role::Absent(_) => ("leader", Ink::Bad),
+        Role::Deposed => ("old leader", Ink::Bad),
+        Role::InSync(_) => ("follower", Ink::Soft),
+        _ if view.is_eligible() => ("eligible", Ink::Warn),
+        Role::Offline(_) => ("offline", Ink::Soft),
+        _ => ("out of sync", Ink::Warn),
     };
     let name = line(left, tone, word).strong_if(role.has_crown());
     // Without a crown, the word may take its place.
@@ -188,9 +188,9 @@ fn cell_labels(view: &ReplicaInCluster, role: Role, face: &CellFace, crown_place
     let behind = view.longest_end.saturating_sub(view.replica.log_end);
     let note = |tone, text: String| line(right, tone, &text).size((size - 3.0).max(10.0)).end();
     let note = match (view.truncated(), role) {
-        (Some(cut), _) => Some(note(LabelTone::Bad, format!("{} deleted", brief(cut.records))).strong()),
-        (None, Role::Leader(epoch)) => Some(note(LabelTone::Soft, format!("epoch {epoch}")).detail(Detail::Epoch)),
-        _ if behind >= FAR_BEHIND => Some(note(LabelTone::Soft, format!("−{}", brief(behind)))),
+        (Some(cut), _) => Some(note(Ink::Bad, format!("{} deleted", brief(cut.records))).strong()),
+        (None, Role::Leader(epoch)) => Some(note(Ink::Soft, format!("epoch {epoch}")).detail(Detail::Epoch.name())),
+        _ if behind >= FAR_BEHIND => Some(note(Ink::Soft, format!("−{}", brief(behind)))),
         _ => None,
     };
     let note = note.filter(|note| name.bounds().right() + 2.0 <= note.bounds().x);

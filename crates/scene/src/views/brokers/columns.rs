@@ -1,13 +1,14 @@
 //! A broker: its name, its state, its rack, its heartbeat.
 
 use super::failover::heartbeats::SessionRing;
-use super::geometry::{Point, Rect};
 use super::grid::Grid;
-use super::label::{Badge, Kind, Label, LabelTone, seconds};
+use super::label::{Badge, Kind, seconds};
 use super::layout::Captions;
 use super::offices::{controller_title, offices, place_badges};
 use super::warmth::{HeatBar, load};
 use crate::process::ProcessStatus;
+use crate::trouble_marks::trouble_ink;
+use partitura_draw::{Ink, Label, Point, Rect};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{BrokerView, ClusterView, ControllerView};
 use partitura_engine::sim::ProcessState;
@@ -102,7 +103,7 @@ impl BrokerHead {
         let permille = broker.heat_permille.filter(|_| !self.status.is_gone());
         let bar = HeatBar::new(Rect::new(left, bottom - 5.0, right - left, 4.0), permille);
         let size = if grid.spacious { 10.5 } else { 9.0 };
-        let characters = (right - left) / Label::new(0.0, 0.0, size, LabelTone::Soft, "0").mono().width();
+        let characters = (right - left) / Label::new(0.0, 0.0, size, Ink::Soft, "0").mono().width();
         let line = |x: f64, word: &str, figure: String| {
             let label = Label::new(x, bottom - 10.0, size, bar.warmth.tone(), format!("{word}{figure}")).mono();
             if bar.warmth.is_hot() { label.strong() } else { label }
@@ -120,9 +121,9 @@ impl BrokerHead {
         self.heat = Some(bar);
     }
 
-    pub(super) fn tone(&self) -> LabelTone {
+    pub(super) fn tone(&self) -> Ink {
         match self.status {
-            ProcessStatus::Running => self.disk_trouble.map_or(LabelTone::Ink, LabelTone::from),
+            ProcessStatus::Running => self.disk_trouble.map_or(Ink::Text, trouble_ink),
             status => status.tone(),
         }
     }
@@ -153,22 +154,22 @@ impl BrokerHead {
         self.badges = place_badges(&offices(broker, view), left, right, y + 58.0);
         let silent = silence.map(|us| (format!("no heartbeat {}", seconds(us)), seconds(us)));
         let silent_tone = if broker.unfenced || broker.process == ProcessState::Stopped {
-            LabelTone::Warn
+            Ink::Warn
         } else {
-            LabelTone::Bad
+            Ink::Bad
         };
-        let line = |tone: LabelTone, text: String| Label::new(start, y + 41.0, 11.0, tone, text);
+        let line = |tone: Ink, text: String| Label::new(start, y + 41.0, 11.0, tone, text);
         let second = match (self.notice(), &broker.rack) {
             (Some(word), _) => {
                 let long = line(tone, self.said(&word, broker));
                 let shorter = long.clone().size(10.0).or(line(tone, word).strong(), end - start);
                 long.strong().or(shorter, end - start)
             }
-            (None, Some(rack)) if rack.starts_with("rack") => line(LabelTone::Soft, rack.clone()),
-            (None, Some(rack)) => line(LabelTone::Soft, format!("rack {rack}")),
-            (None, None) => line(LabelTone::Soft, format!("leads {}", broker.leads)),
+            (None, Some(rack)) if rack.starts_with("rack") => line(Ink::Soft, rack.clone()),
+            (None, Some(rack)) => line(Ink::Soft, format!("rack {rack}")),
+            (None, None) => line(Ink::Soft, format!("leads {}", broker.leads)),
         };
-        let below = |tone: LabelTone, text: String| Label::new(left, y + 58.0, 11.0, tone, text);
+        let below = |tone: Ink, text: String| Label::new(left, y + 58.0, 11.0, tone, text);
         match silent {
             Some((long, short)) if self.badges.is_empty() => {
                 let short = below(silent_tone, format!("silent {short}"));
@@ -176,15 +177,14 @@ impl BrokerHead {
             }
             Some((_, short)) => {
                 let beside = Label::new(right, y + 41.0, 10.5, silent_tone, short);
-                let beside = beside.mono().end().detail(Detail::Heartbeats);
+                let beside = beside.mono().end().detail(Detail::Heartbeats.name());
                 if second.width() <= beside.bounds().x - 6.0 - left {
                     self.labels.push(beside);
                 }
             }
             None if self.status.is_gone() && self.badges.is_empty() => {
                 let known = if broker.unfenced { "not noticed yet" } else { "fenced" };
-                self.labels
-                    .push(below(LabelTone::Soft, known.to_owned()).fit(right - left));
+                self.labels.push(below(Ink::Soft, known.to_owned()).fit(right - left));
             }
             None => {}
         }
@@ -224,7 +224,7 @@ impl BrokerHead {
         match (self.notice(), silence) {
             (Some(word), _) => self.labels.push(line.text(word).fit(right - left)),
             (None, Some(us)) if right - left >= 40.0 => {
-                self.labels.push(line.text(seconds(us)).tone(LabelTone::Warn).mono());
+                self.labels.push(line.text(seconds(us)).ink(Ink::Warn).mono());
             }
             _ => self.heartbeat(broker, view.now_us, Rect::new(left, y + 26.0, right - left, 8.0)),
         }
@@ -383,9 +383,9 @@ impl Quorum {
             .map(|(place, controller)| seat(view, controller, left + SEAT * place as f64, y))
             .collect();
         let word = if count > 1.0 { "controllers" } else { "controller" };
-        let name = Label::new(left - 6.0, y, 11.0, LabelTone::Faint, word)
+        let name = Label::new(left - 6.0, y, 11.0, Ink::Faint, word)
             .end()
-            .detail(Detail::Offices);
+            .detail(Detail::Offices.name());
         let labelled = grid.captions.is_some() && !seats.is_empty();
         let free = if labelled { name.bounds().x - 8.0 } else { right };
         let from = if grid.captions.is_some() {
@@ -394,7 +394,7 @@ impl Quorum {
             left + SEAT * count
         };
         let lost = (view.active_controller.is_none() && !view.controllers.is_empty()).then(|| {
-            let long = Label::new(from, y, 11.0, LabelTone::Bad, LOST).strong();
+            let long = Label::new(from, y, 11.0, Ink::Bad, LOST).strong();
             let short = long.clone().text(LOST_SHORT);
             long.or(short, free - from)
         });

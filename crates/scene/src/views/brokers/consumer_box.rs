@@ -1,12 +1,13 @@
 //! A consumer: its partitions, its lag, its load, and when the lag is gone.
 
 use super::drains;
-use super::geometry::Rect;
-use super::label::{Label, LabelTone, brief, grouped};
+use super::label::{brief, grouped};
 use super::layout::Captions;
 use super::warmth::{Warmth, load};
 use crate::process::ProcessStatus;
 use crate::real_clients::{client_name, consumer_name};
+use crate::trouble_marks::trouble_ink;
+use partitura_draw::{Ink, Label, Rect};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, Drain, Drains, GroupView};
 use partitura_lesson::Detail;
@@ -64,15 +65,15 @@ impl ConsumerBox {
             .map(|trouble| trouble.severity);
         // A lag of 0 is no good news during a fault: the records may not get as far as the log.
         let lag_tone = match severity {
-            Some(severity) => severity.into(),
-            None if behind => LabelTone::Warn,
-            None if troubles.worst().is_some_and(Trouble::is_fault) => LabelTone::Soft,
-            None => LabelTone::Ok,
+            Some(severity) => trouble_ink(severity),
+            None if behind => Ink::Warn,
+            None if troubles.worst().is_some_and(Trouble::is_fault) => Ink::Soft,
+            None => Ink::Ok,
         };
         let pad = if rect.w >= 90.0 { 12.0 } else { 6.0 };
         let (left, right, space) = (rect.x + pad, rect.right() - pad, rect.w - 2.0 * pad);
         let name = |y: f64, size: f64, space: f64| {
-            let ink = if gone { LabelTone::Soft } else { LabelTone::Ink };
+            let ink = if gone { Ink::Soft } else { Ink::Text };
             let long = Label::new(
                 left,
                 rect.y + y,
@@ -92,7 +93,7 @@ impl ConsumerBox {
         };
         let lag = |y: f64, size: f64| {
             let long = Label::new(left, rect.y + y, size, lag_tone, format!("lag {}", grouped(view.lag)));
-            let long = long.mono().strong().detail(Detail::Lag);
+            let long = long.mono().strong().detail(Detail::Lag.name());
             let short = long
                 .clone()
                 .text(format!("lag {}", brief(view.lag)))
@@ -101,7 +102,7 @@ impl ConsumerBox {
             let small = short.clone().size(10.0);
             long.or(short.or(small, space), space)
         };
-        let soft = |y: f64, text: &str| Label::new(left, rect.y + y, 11.0, LabelTone::Soft, text);
+        let soft = |y: f64, text: &str| Label::new(left, rect.y + y, 11.0, Ink::Soft, text);
         let owns = owns(view);
         let partitions = owns.replace("owns ", "");
         let owned = |y: f64| soft(y, &owns).or(soft(y, &partitions), space);
@@ -110,14 +111,14 @@ impl ConsumerBox {
         let asked = view.heat_permille.filter(|_| !idle).map(|_| {
             let (warmth, load) = (Warmth::from_permille(view.heat_permille), load(view.heat_permille));
             let heat = soft(0.0, &load)
-                .tone(warmth.tone())
+                .ink(warmth.tone())
                 .strong_if(warmth.is_hot())
-                .detail(Detail::Load);
+                .detail(Detail::Load.name());
             heat.clone().text(format!("load {load}")).or(heat, space)
         });
         // Its state, if that is unusual.
         let notice = |y: f64| {
-            let label = |words: String| soft(y, &words).tone(status.tone()).strong_if(gone);
+            let label = |words: String| soft(y, &words).ink(status.tone()).strong_if(gone);
             Some(label(status.notice()?).or(label(status.short_notice()?), space))
         };
         let owned_or_notice = |y: f64| notice(y).unwrap_or_else(|| owned(y));
@@ -133,7 +134,7 @@ impl ConsumerBox {
                 labels.push(name(lines[0], if h >= 70.0 { 12.5 } else { 11.5 }, space));
                 labels.extend(notice(lines[1]));
                 if h >= 50.0 {
-                    let again = |text| soft(lines[2], text).tone(LabelTone::Focus);
+                    let again = |text| soft(lines[2], text).ink(Ink::Focus);
                     labels.push(again("start again…").or(again("again…"), space));
                 }
                 // Its partitions have no other owner while it stands beside them.
@@ -145,11 +146,11 @@ impl ConsumerBox {
                 let second = if h < 88.0 { owned_or_notice(40.0) } else { owned(40.0) };
                 labels.extend([name(22.0, 12.5, space - 14.0), second, lag(61.0, 13.0)]);
                 let wide = space >= 80.0;
-                let state = Some(soft(0.0, view.state).detail(Detail::Group));
+                let state = Some(soft(0.0, view.state).detail(Detail::Group.name()));
                 let told = notice(0.0);
                 let state = told.clone().or(state.filter(|state| wide || state.width() <= space));
                 let drain = drains::line(when).filter(|_| wide);
-                let drain = drain.map(|text| soft(0.0, &text).tone(LabelTone::Warn).detail(Detail::Lag));
+                let drain = drain.map(|text| soft(0.0, &text).ink(Ink::Warn).detail(Detail::Lag.name()));
                 // The drain comes and goes, so it is last: then nothing moves. Without a line of its own, it is beside
                 // the lag.
                 let (below, has_line) = match (h, asked) {
@@ -190,7 +191,7 @@ impl ConsumerBox {
                 let y = h / 2.0 + 3.6;
                 let mut tail = lag(y, 10.0).text(brief(view.lag)).at(right, rect.y + y).end();
                 if let Some(word) = status.sign().or(idle.then_some("idle")) {
-                    tail = tail.text(word).tone(status.tone()).strong_if(false);
+                    tail = tail.text(word).ink(status.tone()).strong_if(false);
                     tail.mono = false;
                 }
                 let name = name(y, 10.0, space - tail.width() - 4.0);
@@ -231,9 +232,9 @@ fn beside(labels: &mut Vec<Label>, when: Drains, right: f64) {
     for line in lines.into_iter().flatten() {
         for text in words.iter().flatten() {
             let size = line.size.min(11.0);
-            let drain = Label::new(right, line.at.y, size, LabelTone::Warn, text.as_str())
+            let drain = Label::new(right, line.at.y, size, Ink::Warn, text.as_str())
                 .end()
-                .detail(Detail::Lag);
+                .detail(Detail::Lag.name());
             if line.bounds().right() + 6.0 <= drain.bounds().x {
                 return labels.push(drain);
             }

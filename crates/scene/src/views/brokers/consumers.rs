@@ -1,11 +1,11 @@
 //! The group: its head, and its consumers beside the rows that they own.
 
 use super::consumer_box::{ConsumerBox, number};
-use super::geometry::Rect;
 use super::grid::Grid;
-use super::label::{Label, LabelTone, brief};
+use super::label::brief;
 use super::layout::Captions;
 use crate::process::ProcessStatus;
+use partitura_draw::{Ink, Label, Rect};
 use partitura_engine::observe::{ClusterView, ConsumerView};
 use partitura_lesson::Detail;
 use std::ops::Range;
@@ -137,12 +137,12 @@ impl GroupHead {
         };
         let calm = matches!(group.state, "" | "Stable");
         let (told, tone) = match group.state {
-            "" | "Stable" => (captions.assignor.as_str(), LabelTone::Soft),
-            "Empty" | "Dead" => (group.state, LabelTone::Soft),
-            state => (state, LabelTone::Warn),
+            "" | "Stable" => (captions.assignor.as_str(), Ink::Soft),
+            "Empty" | "Dead" => (group.state, Ink::Soft),
+            state => (state, Ink::Warn),
         };
         let small = if grid.spacious { 11.0 } else { 10.0 };
-        let line = |text: &str, tone: LabelTone| Label::new(rect.x, top + second, small, tone, text);
+        let line = |text: &str, tone: Ink| Label::new(rect.x, top + second, small, tone, text);
         let both = match (told, generation.as_str()) {
             (told, "") => line(told, tone),
             ("", generation) => line(generation, tone),
@@ -154,19 +154,19 @@ impl GroupHead {
             line(told, tone)
         };
         let how = if both.width() <= rect.w { both } else { short };
-        let mut name = Label::new(rect.x, top + first, size, LabelTone::Ink, name).strong();
+        let mut name = Label::new(rect.x, top + first, size, Ink::Text, name).strong();
         if name.width() > rect.w {
             name.size = (rect.w * 0.99 / name.width() * size).max(9.5);
         }
         let mut faults = captions.troubles.iter().filter(|trouble| trouble.is_fault());
         let how = match faults.find(|fault| fault.is_of_group) {
-            Some(fault) => line(fault.kind.label(), LabelTone::Bad).strong(),
-            None => how.detail(Detail::Group),
+            Some(fault) => line(fault.kind.label(), Ink::Bad).strong(),
+            None => how.detail(Detail::Group.name()),
         };
         let mut labels = vec![name.fit(rect.w), how.fit(rect.w)];
         if grid.spacious {
-            let third = |text: &str| Label::new(rect.x, top + 59.0, 10.5, LabelTone::Faint, text);
-            let legend = third("◂ committed  ▹ position").detail(Detail::Commits);
+            let third = |text: &str| Label::new(rect.x, top + 59.0, 10.5, Ink::Faint, text);
+            let legend = third("◂ committed  ▹ position").detail(Detail::Commits.name());
             let legend = legend.size(9.5);
             labels.extend(match others(view) {
                 Some(others) => Some(third(&others).fit(rect.w)),

@@ -93,10 +93,10 @@ pub(super) fn said(partition: &PartitionView) -> String {
 #[cfg(test)]
 mod tests {
     use super::super::cells::ReplicaCell;
-    use super::super::geometry::Rect;
     use super::super::layout::Layout;
     use super::super::sample;
     use super::*;
+    use partitura_draw::Rect;
     use partitura_engine::observe::ClusterView;
 
     const SIZES: [(f64, f64); 5] = [

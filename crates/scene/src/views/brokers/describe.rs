@@ -11,8 +11,7 @@ use crate::alerts::Lamp;
 use crate::process::ProcessStatus;
 use partitura_engine::observe::{BrokerView, ClusterView, Drains, PartitionView};
 use partitura_engine::sim::ProcessState;
-use partitura_run::format::counted;
-use partitura_run::format::time_left;
+use partitura_run::format::{counted, time_left};
 
 /// Up to this many rows, all are described; beyond, only the unusual ones.
 const ROWS_IN_WORDS: usize = 8;

@@ -2,11 +2,12 @@
 
 use super::consumer_box::number;
 use super::focus::Target;
-use super::geometry::Rect;
 use super::grid::{Counts, Grid};
-use super::label::{Label, LabelTone, brief};
+use super::label::brief;
 use super::layout::Captions;
+use crate::trouble_marks::trouble_ink;
 use crate::worst_first::{PartitionHealth, rank};
+use partitura_draw::{Ink, Label, Rect};
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_run::format::counted;
 use partitura_run::trouble::Troubles;
@@ -14,10 +15,10 @@ use std::borrow::Cow;
 use std::cmp::Reverse;
 
 impl PartitionHealth {
-    fn tone(self) -> LabelTone {
+    fn tone(self) -> Ink {
         match self {
-            Self::Troubled(severity, _) => severity.into(),
-            Self::Fine => LabelTone::Soft,
+            Self::Troubled(severity, _) => trouble_ink(severity),
+            Self::Fine => Ink::Soft,
         }
     }
 
@@ -148,8 +149,8 @@ impl<'v> Excerpt<'v> {
                 .filter(|consumer| is_troubled(consumer, self.troubles))
                 .count();
             let (tone, state) = match troubled {
-                0 => (LabelTone::Soft, format!("lag {}", brief(lag))),
-                _ => (LabelTone::Warn, format!("{troubled} in trouble")),
+                0 => (Ink::Soft, format!("lag {}", brief(lag))),
+                _ => (Ink::Warn, format!("{troubled} in trouble")),
             };
             let space = grid.group.w - 10.0;
             let line = |y: f64, text: &str| Label::new(grid.group.x + 6.0, y, 11.5, tone, text);
@@ -188,7 +189,7 @@ pub struct SummaryRow {
     /// How many there are, and how they are doing.
     pub labels: Vec<Label>,
     /// A mark for each partition, the worst first, with its colour.
-    pub marks: Vec<(LabelTone, Rect)>,
+    pub marks: Vec<(Ink, Rect)>,
     /// Text for screen readers.
     pub title: String,
     /// Whether a click shows the next partitions.

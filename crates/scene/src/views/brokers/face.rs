@@ -1,9 +1,9 @@
 //! The places of the parts of a cell, and its texts. A small cell shows less.
 
 use super::cells::{RecordTile, ReplicaInCluster, Role, Watermark};
-use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
-use super::label::{Label, LabelTone, brief};
+use super::label::brief;
+use partitura_draw::{Ink, Label, Point, Rect};
 use partitura_engine::observe::ReplicaView;
 use partitura_lesson as lesson;
 
@@ -110,27 +110,23 @@ impl Face {
             (10.5, self.rect.y + 14.0)
         };
         let (_, words, tone, _) = role.look();
-        let behind = |n: u64, tone: LabelTone| (format!("−{}", brief(n)), format!("−{}", brief(n)), tone);
-        let still = |word: &str, short: &str| (word.to_owned(), short.to_owned(), LabelTone::Faint);
+        let behind = |n: u64, tone: Ink| (format!("−{}", brief(n)), format!("−{}", brief(n)), tone);
+        let still = |word: &str, short: &str| (word.to_owned(), short.to_owned(), Ink::Faint);
         let state = match role {
             Role::Leader(epoch) | Role::Absent(epoch) => {
-                Some((format!("epoch {epoch}"), format!("e{epoch}"), LabelTone::Soft))
+                Some((format!("epoch {epoch}"), format!("e{epoch}"), Ink::Soft))
             }
             // A few records are always on their way: it is in sync all the same.
             Role::InSync(n) if n < BEHIND_TO_SHOW => Some(still("in sync", "✓")),
-            Role::InSync(n) => Some((
-                format!("in sync −{}", brief(n)),
-                format!("✓−{}", brief(n)),
-                LabelTone::Soft,
-            )),
+            Role::InSync(n) => Some((format!("in sync −{}", brief(n)), format!("✓−{}", brief(n)), Ink::Soft)),
             // It has all records, but the controller does not know it yet.
             Role::OutOfSync(0) | Role::Eligible(0) => Some(still("caught up", "")),
-            Role::OutOfSync(n) | Role::Eligible(n) => Some(behind(n, LabelTone::Warn)),
+            Role::OutOfSync(n) | Role::Eligible(n) => Some(behind(n, Ink::Warn)),
             // As the controller sees it.
             Role::Offline(_) | Role::Fenced(_) if view.replica.in_sync => Some(still("in sync", "✓")),
             Role::Offline(_) | Role::Fenced(_) if view.is_eligible() => Some(still("ELR", "ELR")),
             Role::Offline(0) | Role::Fenced(0) | Role::Deposed => None,
-            Role::Offline(n) | Role::Fenced(n) => Some(behind(n, LabelTone::Faint)),
+            Role::Offline(n) | Role::Fenced(n) => Some(behind(n, Ink::Faint)),
         };
         let leads = role.has_crown();
         let left = self.slots.x + 2.0 + if leads { 17.0 } else { 0.0 };
@@ -146,7 +142,12 @@ impl Face {
         } else {
             lesson::Detail::Sync
         };
-        let state = |text| Label::new(right, y, size - 0.5, tone, text).mono().end().detail(detail);
+        let state = |text| {
+            Label::new(right, y, size - 0.5, tone, text)
+                .mono()
+                .end()
+                .detail(detail.name())
+        };
         let fits = |name: f64, state: &Label| left + name + 6.0 + state.width() <= right;
         let (long, short) = (state(long), state(short));
         if fits(name.width(), &long) {
@@ -172,21 +173,21 @@ impl Face {
         let y = self.slots.bottom() + if self.detail == Detail::Full { 15.0 } else { 14.0 };
         let (Some(last), Some(tile)) = (replica.last.last(), tiles.last()) else {
             let middle = self.slots.centre().y + 4.0;
-            labels.push(Label::new(self.slots.x + 2.0, middle, 11.0, LabelTone::Faint, "empty"));
+            labels.push(Label::new(self.slots.x + 2.0, middle, 11.0, Ink::Faint, "empty"));
             return;
         };
         let first = last.offset + 1 - tiles.len() as u64;
-        let first = Label::new(self.slots.x, y, 9.5, LabelTone::Faint, first.to_string())
+        let first = Label::new(self.slots.x, y, 9.5, Ink::Faint, first.to_string())
             .mono()
-            .detail(lesson::Detail::Offsets);
-        let last = Label::new(tile.rect.right(), y, 9.5, LabelTone::Faint, last.offset.to_string())
+            .detail(lesson::Detail::Offsets.name());
+        let last = Label::new(tile.rect.right(), y, 9.5, Ink::Faint, last.offset.to_string())
             .mono()
             .end()
-            .detail(lesson::Detail::Offsets);
+            .detail(lesson::Detail::Offsets.name());
         let (from, to) = (first.bounds().right() + 6.0, last.bounds().x);
         if let Some(truncation) = view.truncated() {
             let middle = self.slots.centre().x;
-            let label = |text| Label::new(middle, y, 9.5, LabelTone::Bad, text).strong().middle();
+            let label = |text| Label::new(middle, y, 9.5, Ink::Bad, text).strong().middle();
             let long = label(format!("truncated {}", brief(truncation.records)));
             let between = long.bounds().x >= from && long.bounds().right() + 6.0 <= to;
             if between {
@@ -204,15 +205,11 @@ impl Face {
         labels.push(last);
         let line = y + 14.0;
         if let Some(watermark) = watermark.filter(|_| line + 4.0 <= self.rect.bottom()) {
-            let tone = if watermark.counts {
-                LabelTone::Ok
-            } else {
-                LabelTone::Faint
-            };
+            let tone = if watermark.counts { Ink::Ok } else { Ink::Faint };
             let label = Label::new(watermark.x, line, 9.5, tone, format!("HW {}", replica.high_watermark))
                 .mono()
                 .middle()
-                .detail(lesson::Detail::Watermark);
+                .detail(lesson::Detail::Watermark.name());
             let half = label.width() / 2.0;
             let (least, most) = (self.slots.x + half, self.slots.right() - half);
             if least <= most {
@@ -230,8 +227,8 @@ fn behind(first: &Label, beyond: [Option<u64>; 2], right: f64) -> Option<Label> 
         first
             .clone()
             .text(text)
-            .tone(LabelTone::Soft)
-            .detail(lesson::Detail::Commits)
+            .ink(Ink::Soft)
+            .detail(lesson::Detail::Commits.name())
     };
     let both = match beyond {
         [Some(committed), Some(position)] if committed != position => {

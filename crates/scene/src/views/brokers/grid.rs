@@ -5,9 +5,9 @@ mod counts;
 
 pub use counts::Counts;
 
-use super::geometry::{Point, Rect};
 use super::parts::GridParts;
 use crate::alerts::LampPanel;
+use partitura_draw::{Point, Rect};
 
 /// How much a row shows, by its height.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

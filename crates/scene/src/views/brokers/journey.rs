@@ -1,7 +1,7 @@
 //! The paths of records in flight: from the producers to a leader, from there to followers and consumers.
 
-use super::geometry::Point;
 use super::layout::Layout;
+use partitura_draw::Point;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::{Flight, FlightKind};
 
@@ -224,9 +224,9 @@ impl Rates {
 
 #[cfg(test)]
 mod tests {
-    use super::super::geometry::Rect;
     use super::super::sample;
     use super::*;
+    use partitura_draw::Rect;
     use partitura_engine::base::{PartitionId, TopicId};
 
     fn corner() -> Journey {

@@ -1,8 +1,8 @@
 //! The lamps beside the grid, with wires from the rows, the consumers or the brokers that they are about.
 
-use super::geometry::Point;
 use super::layout::Layout;
 use crate::alerts::{Lamp, LampPanel};
+use partitura_draw::Point;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Metric;
 

@@ -8,9 +8,7 @@ use super::excerpt::{Excerpt, SummaryRow};
 use super::failover::FailoverLayout;
 use super::failover::facts::FailoverFacts;
 use super::focus::{FocusGrid, Target};
-use super::geometry::{Point, Rect};
 use super::grid::{Counts, Detail, Grid};
-use super::label::{Label, LabelTone};
 use super::parts::GridParts;
 use super::rolling::{RollingFacts, RollingLayout};
 use super::rows::{RowFacts, RowHead};
@@ -19,6 +17,7 @@ use crate::alerts::{Lamp, LampPanel};
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::trouble_marks::TroubleMark;
+use partitura_draw::{Ink, Label, Point, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, Drain, ReplicaView};
 use partitura_run::trouble::Troubles;
@@ -414,7 +413,7 @@ pub(super) fn notes(view: &ClusterView, grid: &Grid, is_excerpt: bool) -> Vec<La
         // Without an active controller, this place has the message about that.
         if grid.controller.is_none() && (view.active_controller.is_some() || view.controllers.is_empty()) {
             let text = "brokers hold the copies";
-            notes.push(Label::new(left, columns, 11.0, LabelTone::Faint, text));
+            notes.push(Label::new(left, columns, 11.0, Ink::Faint, text));
         }
         let width = left - grid.heads.0 - 8.0;
         let lines = if is_excerpt {
@@ -422,7 +421,7 @@ pub(super) fn notes(view: &ClusterView, grid: &Grid, is_excerpt: bool) -> Vec<La
         } else {
             ["partitions keep", "records in order"]
         };
-        let line = |(text, y)| Label::new(grid.heads.0, y, 11.0, LabelTone::Faint, text).fit(width);
+        let line = |(text, y)| Label::new(grid.heads.0, y, 11.0, Ink::Faint, text).fit(width);
         notes.extend(lines.into_iter().zip([rows, rows + 16.0]).map(line));
     }
     if grid.columns.is_empty() || view.partitions.is_empty() {
@@ -435,7 +434,7 @@ pub(super) fn notes(view: &ClusterView, grid: &Grid, is_excerpt: bool) -> Vec<La
             left + 8.0,
             grid.top + grid.pitch / 2.0,
             13.0,
-            LabelTone::Soft,
+            Ink::Soft,
             text,
         ));
     }

@@ -1,11 +1,11 @@
 //! Where the things are that a step can mark.
 
 use super::Target;
-use super::geometry::Rect;
 use super::layout::Layout;
 use crate::lesson::marks::{MarkPlace, record_place};
 use crate::lesson::points::Pointed;
 use crate::palette::Palette;
+use partitura_draw::Rect;
 
 impl Layout {
     /// The places that the page needs now.

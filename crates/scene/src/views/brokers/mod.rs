@@ -20,7 +20,6 @@ pub mod excerpt;
 mod face;
 pub mod failover;
 pub mod focus;
-pub mod geometry;
 pub mod grid;
 pub mod journey;
 pub mod label;

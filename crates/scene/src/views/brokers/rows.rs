@@ -2,12 +2,12 @@
 
 use super::drains;
 use super::failover::facts::PartitionFacts;
-use super::geometry::{Point, Rect};
 use super::grid::{Detail, Grid};
-use super::label::{Badge, Kind, Label, LabelTone, grouped, seconds};
+use super::label::{Badge, Kind, grouped, seconds};
 use super::metrics::{Metric, metrics};
 use super::warmth::{HeatBar, MEDIUM_BAR_PX, TALL_BAR_PX, THIN_BAR_PX, Warmth, load};
-use crate::palette::{Colour, Palette};
+use crate::palette::Palette;
+use partitura_draw::{Colour, Ink, Label, Point, Rect};
 use partitura_engine::base::{BrokerIds, KeyId, Micros};
 use partitura_engine::observe::{ClusterView, Drain, PartitionView};
 use partitura_lesson as lesson;
@@ -118,7 +118,7 @@ impl RowHead {
 
     fn name(&self, y: f64, size: f64) -> Label {
         let text = format!("P{}", self.partition);
-        Label::new(self.rect.x, self.rect.y + y, size, LabelTone::Ink, text).strong()
+        Label::new(self.rect.x, self.rect.y + y, size, Ink::Text, text).strong()
     }
 
     /// Draws the bar of the share or of the load.
@@ -138,7 +138,7 @@ impl RowHead {
         if let Some(heat) = &mut self.heat {
             let (asked, warmth) = (load(seen.partition.heat_permille), heat.bar.warmth);
             let text = if with_word { format!("load {asked}") } else { asked };
-            let label = label.mono().text(text).tone(warmth.tone());
+            let label = label.mono().text(text).ink(warmth.tone());
             heat.label = Some(label.strong_if(warmth.is_hot()));
         } else {
             self.share = Some(self.share(seen, label));
@@ -147,13 +147,13 @@ impl RowHead {
 
     fn share(&self, seen: &RowFacts, label: Label) -> Label {
         let is_warned = self.hot && !seen.has_heat();
-        let tone = if is_warned { LabelTone::Warn } else { LabelTone::Soft };
+        let tone = if is_warned { Ink::Warn } else { Ink::Soft };
         let text = percent(seen.share_permille);
-        label.mono().text(text).tone(tone).strong_if(is_warned)
+        label.mono().text(text).ink(tone).strong_if(is_warned)
     }
 
     fn at(&self, x: f64, y: f64, size: f64) -> Label {
-        Label::new(x, self.rect.y + y, size, LabelTone::Soft, String::new())
+        Label::new(x, self.rect.y + y, size, Ink::Soft, String::new())
     }
 
     /// Name; share or load with its bar; keys; what is unusual.
@@ -187,7 +187,7 @@ impl RowHead {
         }
         self.labels.push(name);
         self.chips = chips(view, palette, Point::new(x + 8.0, rect.y + 70.0), 8.0, w);
-        let below = |tone: LabelTone, text: String| {
+        let below = |tone: Ink, text: String| {
             let label = Label::new(x, rect.y + (rect.h - 3.0).min(93.0), 11.0, tone, text);
             label.clone().strong().or(label.size(10.0), w + 8.0)
         };
@@ -196,10 +196,10 @@ impl RowHead {
         let fault = fault.map(|fault| fault.kind.label().to_owned());
         let fault = lost.map(|lost| format!("{} lost", grouped(lost))).or(fault);
         if let Some(fault) = fault.filter(|_| rect.h >= 90.0 && !taken) {
-            self.labels.push(below(LabelTone::Bad, fault));
+            self.labels.push(below(Ink::Bad, fault));
         } else if self.hot && rect.h >= 96.0 && !taken {
             self.labels
-                .push(below(LabelTone::Warn, why_hot(view)).detail(lesson::Detail::Load));
+                .push(below(Ink::Warn, why_hot(view)).detail(lesson::Detail::Load.name()));
         } else if self.hot && !seen.has_heat() && rect.h < 96.0 && self.badges.is_empty() {
             self.labels.push(word_hot(x + w, rect.y + 20.0).end());
         }
@@ -288,9 +288,9 @@ impl RowHead {
     /// Where no badge fits: a sign in the margin.
     fn warn(&mut self, seen: &RowFacts, y: f64) {
         let tone = match metrics(seen.partition).first().map(|worst| worst.kind()) {
-            _ if self.is_faulty => LabelTone::Bad,
-            Some(Kind::Bad) => LabelTone::Bad,
-            Some(Kind::Warn) => LabelTone::Warn,
+            _ if self.is_faulty => Ink::Bad,
+            Some(Kind::Bad) => Ink::Bad,
+            Some(Kind::Warn) => Ink::Warn,
             _ => return,
         };
         let sign = Label::new(self.rect.x - 8.0, y, 11.0, tone, "!");
@@ -299,9 +299,9 @@ impl RowHead {
 }
 
 fn word_hot(x: f64, y: f64) -> Label {
-    Label::new(x, y, 10.5, LabelTone::Warn, "hot")
+    Label::new(x, y, 10.5, Ink::Warn, "hot")
         .strong()
-        .detail(lesson::Detail::Load)
+        .detail(lesson::Detail::Load.name())
 }
 
 /// A subject as a dot with its letter. A subject with salted or compound keys is still one dot.

@@ -1,10 +1,11 @@
 //! The producers: who they are or what holds them up, and how the last key found its partition.
 
 use super::failover::piles::ProducerBuffer;
-use super::geometry::Rect;
 use super::grid::Grid;
-use super::label::{Label, LabelTone, grouped, seconds};
+use super::label::{grouped, seconds};
 use super::layout::Captions;
+use crate::trouble_marks::trouble_ink;
+use partitura_draw::{Ink, Label, Rect};
 use partitura_engine::observe::ClusterView;
 use partitura_run::trouble::{Trouble, TroubleKind};
 
@@ -114,7 +115,7 @@ impl ProducerStrip {
             return Self::line(rect, captions, &troubles, filled, shown);
         }
         let name_y = rect.y + if in_one { 22.0 } else { 20.0 };
-        let name = Label::new(left, name_y, 12.5, LabelTone::Ink, "Producers").strong();
+        let name = Label::new(left, name_y, 12.5, Ink::Text, "Producers").strong();
         let mut labels = Vec::with_capacity(2);
         let about_space = if captions.no_computation {
             space - 24.0
@@ -157,7 +158,7 @@ impl ProducerStrip {
     /// One line, without the computation. `shown` is how full the buffer is, if that matters.
     fn line(rect: Rect, captions: &Captions, troubles: &[String], filled: Option<u64>, shown: Option<u64>) -> Self {
         let (y, right) = (rect.y + 16.0, rect.right() - 10.0);
-        let name = Label::new(rect.x + 10.0, y, 11.0, LabelTone::Ink, "Producers").strong();
+        let name = Label::new(rect.x + 10.0, y, 11.0, Ink::Text, "Producers").strong();
         let left = name.bounds().right() + 8.0;
         let end = right - shown.map_or(0.0, |_| rect.w * 0.3);
         Self {
@@ -186,11 +187,7 @@ impl Buffer {
 
     /// The last line of a narrow strip: the bar, with its figure to the right.
     fn beneath(filled: u64, left: f64, right: f64, middle: f64) -> Self {
-        let tone = if filled >= NEARLY_FULL {
-            LabelTone::Bad
-        } else {
-            LabelTone::Soft
-        };
+        let tone = if filled >= NEARLY_FULL { Ink::Bad } else { Ink::Soft };
         let label = Label::new(right, middle + 3.0, 9.0, tone, format!("buffer {}\u{a0}%", filled / 10));
         let longest = 12.0 * 9.0 * 0.58;
         let track = Rect::new(left, middle - 1.5, right - left - longest - 6.0, 3.0);
@@ -199,11 +196,7 @@ impl Buffer {
 
     /// Between the name and the computation: the bar, with its figure to the right.
     fn beside(filled: u64, left: f64, right: f64, baseline: f64) -> Self {
-        let tone = if filled >= NEARLY_FULL {
-            LabelTone::Bad
-        } else {
-            LabelTone::Soft
-        };
+        let tone = if filled >= NEARLY_FULL { Ink::Bad } else { Ink::Soft };
         let label = |text: String| Label::new(right, baseline, 10.5, tone, text).mono().end();
         let figure = format!("{}\u{a0}%", filled / 10);
         let long = label(format!("buffer {figure}"));
@@ -225,12 +218,12 @@ impl Buffer {
 /// Who the producers are, or what holds them up. A long text gets a slightly smaller font, and then loses whole parts.
 fn about(troubles: &[String], captions: &Captions, size: f64, space: f64) -> Label {
     let (text, tone) = if troubles.is_empty() {
-        (captions.producers.clone(), LabelTone::Soft)
+        (captions.producers.clone(), Ink::Soft)
     } else {
         let worst = captions.troubles.of_producers();
         (
             troubles.join(" · "),
-            worst.map_or(LabelTone::Warn, |worst| worst.severity.into()),
+            worst.map_or(Ink::Warn, |worst| trouble_ink(worst.severity)),
         )
     };
     let mut label = Label::new(0.0, 0.0, size, tone, text);
@@ -257,7 +250,7 @@ fn computation(captions: &Captions, x: f64, y: f64, width: f64, step: f64) -> Ve
     // A little less than fits, or rounding cuts the last letter.
     let size = (0.999 * space / longest as f64).clamp(SMALLEST, 11.5);
     let label = |(i, line): (usize, &String)| {
-        let tone = if i == last { LabelTone::Ink } else { LabelTone::Soft };
+        let tone = if i == last { Ink::Text } else { Ink::Soft };
         let label = Label::new(x, y + step * i as f64, size, tone, line.as_str()).mono();
         label.fit(width).strong_if(i == last)
     };

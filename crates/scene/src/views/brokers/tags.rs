@@ -2,10 +2,9 @@
 
 use super::failover::crown::{Crown, CrownTrail};
 use super::focus::Target;
-use super::geometry::{Point, Rect};
-use super::label::{Label, LabelTone};
 use super::layout::Layout;
 use super::rows::Chip;
+use partitura_draw::{Ink, Label, Point, Rect};
 use partitura_engine::base::KeyId;
 
 /// What a label names.
@@ -80,7 +79,7 @@ impl Layout {
             800.0.. if self.grid.parts.close_up => (13.0, 22.0),
             _ => (11.0, 18.0),
         };
-        let label = Label::new(0.0, 0.0, size, LabelTone::Ink, text).strong().middle();
+        let label = Label::new(0.0, 0.0, size, Ink::Text, text).strong().middle();
         let width = label.width() + 0.7 * height;
         let best = Rect::new(about.centre().x - width / 2.0, about.y - height / 2.0, width, height);
         let sheet = Rect::new(0.0, 0.0, self.grid.size.0, self.grid.size.1).inset(1.0);

@@ -1,7 +1,6 @@
 //! Load in proportion to capacity: in steps, in figures and as a bar. The thresholds are only here.
 
-use super::geometry::Rect;
-use super::label::LabelTone;
+use partitura_draw::{Ink, Rect};
 use partitura_engine::observe::ClusterView;
 
 /// How thick the bar in the head of a tall row is. It shows the load of the partition, or else its share.
@@ -14,16 +13,16 @@ pub(super) const THIN_BAR_PX: f64 = 3.0;
 partitura_run::table! {
     /// Load in proportion to the capacity, as a word, a CSS class and a colour.
     #[derive(PartialOrd, Ord, Default)]
-    pub enum Warmth: (Option<&'static str>, Option<&'static str>, LabelTone) {
+    pub enum Warmth: (Option<&'static str>, Option<&'static str>, Ink) {
         /// There is capacity left, or no limit.
         #[default]
-        Cool = (None, None, LabelTone::Soft),
+        Cool = (None, None, Ink::Soft),
         /// From 60 %: a peak can fill it.
-        Warm = (Some("warm"), Some("is-warm"), LabelTone::Warn),
+        Warm = (Some("warm"), Some("is-warm"), Ink::Warn),
         /// From 80 %: work waits now and then.
-        Hot = (Some("hot"), Some("is-hot"), LabelTone::Warn),
+        Hot = (Some("hot"), Some("is-hot"), Ink::Warn),
         /// Above 100 %: work waits longer and longer.
-        Over = (Some("over"), Some("is-over"), LabelTone::Bad),
+        Over = (Some("over"), Some("is-over"), Ink::Bad),
     }
 }
 
@@ -54,7 +53,7 @@ impl Warmth {
     }
 
     /// The colour of the figure.
-    pub fn tone(self) -> LabelTone {
+    pub fn tone(self) -> Ink {
         self.row().2
     }
 }

@@ -11,7 +11,7 @@ mod zones;
 use crate::lesson::marks::MarkPlace;
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
-use crate::views::flow::Shape;
+use partitura_draw::Shape;
 use partitura_engine::setup::Setup;
 use partitura_run::Side;
 use partitura_run::playback::Playback;

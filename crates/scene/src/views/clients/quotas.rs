@@ -3,10 +3,7 @@
 //! A rate is the width of a band, and a quota the opening of a gate. Clients with one id go through one gate.
 
 use super::sheet::{Sheet, highest_load, per_second};
-use crate::drawing::course::Course;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::Ink;
-use crate::views::flow::shape::{around, words_at};
+use partitura_draw::{Course, Ink, Point, Rect, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::wire::QuotaType;
 use partitura_run::account::clients::Transfers;

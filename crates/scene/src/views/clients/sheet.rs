@@ -1,13 +1,9 @@
 //! What the three pictures are drawn from, and the shapes that they share.
 
 use super::ClientsScene;
-use crate::drawing::course::Course;
-use crate::palette::Colour;
 use crate::shown::ShownRun;
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::brokers::{Tagged, Target};
-use crate::views::flow::Ink;
-use crate::views::flow::shape::{PathData, around, words_at};
+use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::observe::Unit;

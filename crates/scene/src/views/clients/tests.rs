@@ -2,9 +2,8 @@
 
 use super::{ClientsPicture, ClientsScene};
 use crate::shown::ShownRun;
-use crate::views::brokers::geometry::Rect;
 use crate::views::flow::tests::{open, open_step};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Ink, Rect, Shape};
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::Side;
 use partitura_run::playback::Playback;
@@ -43,7 +42,7 @@ fn no_two_texts_overlap_in_any_step_and_none_is_cut_off() {
             for scene in SIZES.map(|size| scene(&playback, None, size)) {
                 let sheet = Rect::new(0.0, 0.0, scene.size.0, scene.size.1);
                 let texts = scene.shapes.iter().filter_map(|shape| match shape {
-                    Shape::Text(label, _) => Some((label.bounds(), &label.text)),
+                    Shape::Text(label) => Some((label.bounds(), &label.text)),
                     _ => None,
                 });
                 let texts: Vec<_> = texts.collect();

@@ -4,9 +4,7 @@
 //! it before. Producers with one id take the key from each other.
 
 use super::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::Ink;
-use crate::views::flow::shape::{PathData, around};
+use partitura_draw::{Ink, PathData, Point, Rect, around};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
 use partitura_lesson::Symptom;

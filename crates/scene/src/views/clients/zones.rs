@@ -3,11 +3,7 @@
 //! A rate is the width of a band. A band that leaves its zone adds to the bar below the columns.
 
 use super::sheet::{Sheet, highest_load, per_second};
-use crate::drawing::course::Course;
-use crate::palette::Colour;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::Ink;
-use crate::views::flow::shape::{PathData, around};
+use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_lesson::Symptom;

@@ -1,9 +1,6 @@
 //! The crown of an active controller, and that of a leader.
 
-use crate::palette::Colour;
-use crate::views::brokers::geometry::Point;
-use crate::views::flow::shape::PathData;
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Colour, Ink, PathData, Point, Shape};
 
 pub(super) fn outline(centre: Point, width: f64) -> PathData {
     const CORNERS: [(f64, f64); 7] = [

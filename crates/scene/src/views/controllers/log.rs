@@ -2,10 +2,7 @@
 
 use super::crown;
 use crate::drawing::sheet::Sheet;
-use crate::palette::Colour;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{around, between, words_at};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{BrokerIds, Micros, Offset};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};
 

@@ -3,14 +3,12 @@
 use super::crown::crown;
 use super::log::{LogCopy, MetadataLog};
 use super::places::{Places, strip};
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{card, cross_sign};
 use crate::process::ProcessStatus;
 use crate::views::brokers::failover::heartbeats::is_cut;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{card, cross_sign};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ClusterView, ControllerView};
 use partitura_engine::wire::QuorumRole;

@@ -1,12 +1,11 @@
 //! The way of the records: from the producers to the leader, and from there to the consumers.
 
 use super::places::Places;
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{card, cross_sign};
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::trouble_marks::trouble_ink;
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{card, cross_sign};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_run::account::traffic::Samples;
@@ -74,7 +73,7 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
 fn client(sheet: &Sheet, rect: Rect, [long, short]: [&str; 2], trouble: Option<Severity>) -> (Vec<Shape>, Rect) {
     let size = sheet.font.min(rect.w / 6.0).max(10.0);
     let name = |text: &str| words_at(rect.centre().x, rect.y + size, size, text).strong().middle();
-    let mut shapes = card(rect, false, trouble);
+    let mut shapes = card(rect, false, trouble.map(trouble_ink));
     shapes.push(Ink::Text.text(name(long).or(name(short), rect.w - 2.0)));
     let top = rect.y + 3.2 * size;
     (

@@ -2,9 +2,8 @@
 
 use super::crown::crown;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
 use std::f64::consts::PI;
 
 const WORDS: &str = "Before Kafka 4.0, not played: ZooKeeper is a second system with servers of its own. It keeps the \

@@ -1,6 +1,6 @@
 //! Records as square blocks. All blocks of a picture stand for the same number of records, so an area is an amount.
 
-use crate::views::brokers::geometry::{Point, Rect};
+use partitura_draw::{Point, Rect};
 
 /// What has become of the records of a block.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

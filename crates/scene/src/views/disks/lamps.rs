@@ -2,7 +2,7 @@
 
 use super::Machine;
 use crate::alerts::{Lamp, LampPanel};
-use crate::views::brokers::geometry::{Point, Rect};
+use partitura_draw::{Point, Rect};
 use partitura_engine::sim::Metric;
 
 /// The wire of a full disk begins at its limit. That of a missing copy begins on top of its machine.

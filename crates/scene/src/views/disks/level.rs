@@ -1,7 +1,7 @@
 //! How full a disk of limited size is, as a level in its cylinder.
 
 use super::machine::{MachinePlaces, replica_of};
-use crate::views::brokers::geometry::Rect;
+use partitura_draw::Rect;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::PartitionView;
 use partitura_engine::sim::{Command, Focus, Metric};

@@ -6,7 +6,7 @@ use crate::lesson::marks::MarkPlace;
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
 use crate::views::brokers::Target;
-use crate::views::brokers::geometry::{Point, Rect};
+use partitura_draw::{Point, Rect};
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::{BrokerView, PartitionView};
 use partitura_engine::server::broker::Replica;

@@ -5,7 +5,7 @@ use super::machine::{CopyRole, Machine, MachinePlaces, MachineScale, replica_of,
 use crate::alerts::{Lamp, LampPanel};
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
-use crate::views::brokers::geometry::{Point, Rect};
+use partitura_draw::{Point, Rect};
 use partitura_engine::observe::{BrokerView, PartitionView};
 use partitura_engine::sim::Focus;
 use partitura_lesson::Detail;

@@ -3,7 +3,7 @@
 use super::{BlockState, CopyRole, DisksScene, Machine};
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
-use crate::views::brokers::geometry::Rect;
+use partitura_draw::Rect;
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};

@@ -1,8 +1,6 @@
 //! What the page needs to move the records of a picture.
 
-use super::shape::Shape;
-use super::sprites::Sprites;
-use super::tile::{Tile, draw_tiles};
+use partitura_draw::{Shape, Sprites, Tile, draw_tiles};
 use std::rc::Rc;
 
 /// A picture whose records travel: that of *Flow*, and each drawing of *System*.
@@ -18,7 +16,7 @@ pub trait Animated {
 
     /// The chosen travellers at their places: first the records and their own names, then the labels of a lesson.
     fn draw_travellers(&self, is_chosen: impl Fn(&Tile) -> bool) -> [Rc<[Shape]>; 2] {
-        let travellers = self.tiles().iter().filter(|tile| tile.record.travels);
+        let travellers = self.tiles().iter().filter(|tile| tile.travel.is_some());
         let tiles: Vec<&Tile> = travellers.filter(|tile| !tile.merges && is_chosen(tile)).collect();
         let names = |is_label: bool| {
             let named = tiles.iter().filter(move |tile| tile.has_label() == is_label);

@@ -2,10 +2,9 @@
 
 use super::layout::{PlacedCard, card_shapes};
 use super::model::{FlowConsumer, Mood, mood};
-use super::shape::Shape;
 use crate::process::ProcessStatus;
 use crate::real_clients::consumer_name;
-use crate::views::brokers::geometry::Rect;
+use partitura_draw::{Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_run::trouble::Severity;
 

@@ -2,7 +2,8 @@
 
 use super::layout::rate_words;
 use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail};
-use super::record::{FlowRecord, RecordLook, Station, TileId};
+use super::record::{FlowRecord, FlowRecordId, Station};
+use partitura_draw::RecordLook;
 use partitura_run::format::{counted, delay, grouped};
 
 /// The whole picture in a few sentences.  The page puts what is wrong in front of them.
@@ -102,8 +103,8 @@ fn lane_name(lane: &FlowLane) -> String {
 fn record_name(record: &FlowRecord, model: &FlowModel) -> String {
     match (&record.title, record.id) {
         (Some(title), _) => title.words.clone(),
-        (None, TileId::Record(id) | TileId::Copy(id, _)) => model.story.name(id).words(),
-        (None, TileId::Typed(..)) => "your key".to_owned(),
+        (None, FlowRecordId::Record(id)) => model.story.name(id).words(),
+        (None, FlowRecordId::Typed(..)) => "your key".to_owned(),
     }
 }
 
@@ -150,7 +151,7 @@ pub(super) fn side_lane_words(lane: &SideLane) -> String {
 pub(super) fn station_words(record: &FlowRecord) -> String {
     let partition = record.partition;
     match (record.station, record.look) {
-        (Station::Source | Station::Producer | Station::Stop(_), _) => format!("on its way to P{partition}"),
+        (Station::Source | Station::Producer, _) => format!("on its way to P{partition}"),
         (Station::Lane, RecordLook::Failed) => format!("has failed, and blocks P{partition}"),
         (Station::Lane, _) => format!("waits in P{partition}"),
         (_, RecordLook::Skipped) => "skipped after a failure".to_owned(),

@@ -1,22 +1,9 @@
 //! Records that are too many to follow. Some of them are dots that run along the bands and the links.
 
 use super::layout::FlowScene;
-use super::shape::{Ink, around, on_curve};
-use crate::palette::Colour;
-use crate::views::brokers::geometry::Point;
+use partitura_draw::{Colour, Dot, Ink, Point, around, on_curve};
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::{Sample, Samples, Traffic};
-
-/// A record in flight.
-#[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Dot {
-    /// Where it is.
-    pub centre: Point,
-    /// The colour of its key.
-    pub ink: Ink,
-    /// It is not of the story, and steps back.
-    pub is_quiet: bool,
-}
 
 /// The wall time in which a dot crosses the picture.
 const CROSSING_MS: f64 = 2_600.0;

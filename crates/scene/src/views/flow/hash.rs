@@ -1,8 +1,8 @@
 //! How a key finds its partition, as a chain of boxes below the picture. The numbers are those of the engine's hashes.
 
 use super::model::{FlowBand, FlowSource, Story};
-use crate::palette::Colour;
 use crate::views::brokers::computation;
+use partitura_draw::Colour;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::producer::key_hash::Algorithm;
 use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;

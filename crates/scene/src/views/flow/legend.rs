@@ -1,11 +1,7 @@
 //! The marks of the picture, each with its meaning.
 
 use super::layout::striped;
-use super::record::{FlowRecord, RecordLook, Station, TileId};
-use super::shape::{Ink, PathData, Shape};
-use super::tile::Tile;
-use crate::palette::{Colour, KeyMark};
-use crate::views::brokers::geometry::{Point, Rect};
+use partitura_draw::{Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, around};
 
 /// The width and the height of a sample.
 pub const LEGEND_SAMPLE: (f64, f64) = (80.0, 36.0);
@@ -14,23 +10,12 @@ pub const LEGEND_SAMPLE: (f64, f64) = (80.0, 36.0);
 pub fn legend() -> Vec<(Vec<Shape>, &'static str)> {
     let (key, at) = (Ink::Key(Colour::for_key(0)), |x| Point::new(x, LEGEND_SAMPLE.1 / 2.0));
     let tile = |x, look, timer: Option<f64>| {
-        let record = FlowRecord {
-            id: TileId::Typed(0, 0),
-            mark: KeyMark {
-                letters: "7".to_owned(),
-                colour: Colour::for_key(0),
-            },
-            is_quiet: false,
-            look,
-            title: None,
-            timer: timer.map(|left| (left, String::new())),
-            key: None,
-            partition: 0,
-            station: Station::Lane,
-            came: (Station::Lane, 0.0),
-            travels: false,
+        let mark = KeyMark {
+            letters: "7".to_owned(),
+            colour: Colour::for_key(0),
         };
-        Tile::new(&record, at(x), (16.0, 20.0)).shapes()
+        let tile = Tile::new(TileId::default(), mark, around(at(x), 16.0, 20.0));
+        Tile { look, timer, ..tile }.shapes()
     };
     let band = vec![
         key.fill().faded(0.5).rect(Rect::new(2.0, 9.0, 70.0, 18.0), 0.0),

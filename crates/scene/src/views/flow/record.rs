@@ -1,11 +1,12 @@
 //! A record in the picture: how it looks, where it is, and where it came from.
 
-use crate::palette::KeyMark;
+use crate::palette::tile_id;
+use partitura_draw::{KeyMark, Point, RecordLook, RecordTitle, Rect, Tile, TileId, Travel, around};
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_run::account::traffic::{RecordId, RouteKey};
 
 /// A band from a source to a lane.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct BandId {
     /// `None` for all keys without a row of their own.
     pub(super) source: Option<KeyId>,
@@ -16,10 +17,8 @@ pub(crate) struct BandId {
 
 /// What a tile stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum TileId {
+pub(crate) enum FlowRecordId {
     Record(RecordId),
-    /// One of the tiles that a drawing has for a record.
-    Copy(RecordId, u16),
     /// A key that a person has typed: its hash, and its partition.
     Typed(i32, u16),
 }
@@ -38,41 +37,11 @@ pub(crate) enum Station {
     Retry(u8),
     RetryDone(u8),
     Dead,
-    /// In a drawing, after that many points of its route.
-    Stop(usize),
-}
-
-/// The state of a record, as its tile shows it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum RecordLook {
-    Plain,
-    /// It is read, or was read, for the second time.
-    Again,
-    /// It was read after a later one.
-    Late,
-    Skipped,
-    /// Its last attempt has failed.
-    Failed,
-    Dead,
-    /// A member of a share group holds it.
-    Acquired(u8),
-    /// It is no record, only a key.
-    Typed,
-}
-
-/// The name of a record of the story.
-#[derive(Debug, Clone, PartialEq)]
-pub(super) struct RecordTitle {
-    pub(super) words: String,
-    /// Whether a step of the lesson has written the words.
-    pub(super) is_label: bool,
-    /// Its place among the named records in the order of sending, from 1; `None` if it is the only one.
-    pub(super) rank: Option<usize>,
 }
 
 #[derive(Debug, Clone, PartialEq)]
 pub(super) struct FlowRecord {
-    pub(super) id: TileId,
+    pub(super) id: FlowRecordId,
     pub(super) mark: KeyMark,
     /// It is not of the story, and steps back.
     pub(super) is_quiet: bool,
@@ -92,8 +61,88 @@ pub(super) struct FlowRecord {
 impl FlowRecord {
     pub(super) fn subject(&self) -> Option<KeyId> {
         match self.id {
-            TileId::Record((subject, _)) | TileId::Copy((subject, _), _) => Some(subject),
-            TileId::Typed(..) => None,
+            FlowRecordId::Record((subject, _)) => Some(subject),
+            FlowRecordId::Typed(..) => None,
+        }
+    }
+}
+
+impl FlowRecordId {
+    pub(super) fn of_tile(self) -> TileId {
+        match self {
+            Self::Record(id) => tile_id(id, 0),
+            // No record of this view has a second copy.
+            Self::Typed(hash, partition) => TileId {
+                subject: hash.cast_unsigned(),
+                sequence: partition.into(),
+                copy: 1,
+            },
+        }
+    }
+}
+
+impl Station {
+    /// Its number among the stops of a tile.
+    pub(super) fn stop(self) -> usize {
+        let (kind, number) = match self {
+            Self::Source => (0, 0),
+            Self::Producer => (1, 0),
+            Self::Lane => (2, 0),
+            Self::Consumer(node) => (3, usize::from(node.number())),
+            Self::Listed(node) => (4, usize::from(node.number())),
+            Self::Retry(tier) => (5, tier.into()),
+            Self::RetryDone(tier) => (6, tier.into()),
+            Self::Dead => (7, 0),
+        };
+        8 * number + kind
+    }
+}
+
+/// A record at its place.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct PlacedRecord {
+    pub(super) record: FlowRecord,
+    pub(super) rect: Rect,
+    /// It has no place of its own, and vanishes into the bar of a pile.
+    pub(super) merges: bool,
+}
+
+impl PlacedRecord {
+    /// A typed key and a named record get more room than that size, if they need it.
+    pub(super) fn new(record: &FlowRecord, centre: Point, (width, height): (f64, f64)) -> Self {
+        let rect = match &record.title {
+            None if record.look == RecordLook::Typed => {
+                let letters = record.mark.letters.chars().count() as f64;
+                let needed = 10.0 + letters * 0.66 * (0.46 * height).clamp(10.0, 14.0);
+                around(centre, needed.max(width), height)
+            }
+            None => around(centre, width, height),
+            Some(RecordTitle { rank: None, .. }) => around(centre, width.max(16.0), height.max(20.0)),
+            Some(_) => around(centre, width.max(28.0), height.max(20.0)),
+        };
+        Self {
+            record: record.clone(),
+            rect,
+            merges: false,
+        }
+    }
+
+    pub(super) fn tile(&self) -> Tile {
+        let record = &self.record;
+        Tile {
+            look: record.look,
+            is_quiet: record.is_quiet,
+            title: record.title.clone(),
+            timer: record.timer.as_ref().map(|(left, _)| *left),
+            travel: record.travels.then(|| Travel {
+                stop: record.station.stop(),
+                came: (record.came.0.stop(), record.came.1),
+                route: Vec::new(),
+                hurries: matches!(record.station, Station::Retry(_)),
+            }),
+            batch: (record.station == Station::Producer).then_some(record.partition),
+            merges: self.merges,
+            ..Tile::new(record.id.of_tile(), record.mark.clone(), self.rect)
         }
     }
 }

@@ -6,6 +6,7 @@ mod quantities;
 
 use super::*;
 use crate::shown::ShownRun;
+use partitura_draw::{Motion, Shape};
 use partitura_engine::base::Micros;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
@@ -94,7 +95,7 @@ fn a_run_without_producers_has_its_pictures() {
 fn texts(scene: &FlowScene) -> Vec<String> {
     let shapes = scene.layers.iter().flat_map(|layer| layer.shapes.iter());
     let text = |shape: &Shape| match shape {
-        Shape::Text(label, _) => Some(label.text.replace(['\u{a0}', '\u{202f}'], " ")),
+        Shape::Text(label) => Some(label.text.replace(['\u{a0}', '\u{202f}'], " ")),
         _ => None,
     };
     shapes.chain(&scene.labels).filter_map(text).collect()

@@ -3,7 +3,7 @@
 use crate::destination::Destination;
 use crate::menu::parts::SystemPart;
 use crate::views::brokers::focus::FocusStep;
-use crate::views::brokers::geometry::Rect;
+use partitura_draw::Rect;
 use partitura_engine::base::BrokerId;
 use partitura_run::RecordName;
 use partitura_run::view_id::ViewId;

@@ -1,10 +1,8 @@
 //! The way of a record from one station to another, along the bands, the links and the chutes.
 
 use super::layout::{FlowScene, PlacedBand};
-use super::record::{FlowRecord, Station, TileId};
-use super::shape::on_curve;
-use super::tile::Tile;
-use crate::views::brokers::geometry::Point;
+use super::record::{FlowRecord, FlowRecordId, Station};
+use partitura_draw::{Point, Tile, on_curve};
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_run::account::traffic::RouteKey;
 
@@ -27,15 +25,23 @@ impl FlowScene {
             .or_else(|| bands.next())
     }
 
-    /// The points that a tile passes from that station to its own. Its own place is not among them.
-    pub(super) fn way(&self, from: Station, tile: &Tile) -> Vec<Point> {
-        let (record, to) = (&tile.record, tile.record.station);
+    /// The points that a tile passes from that stop to its own. Its own place is not among them.
+    pub(super) fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
+        let Some(record) = self.record(tile) else {
+            return Vec::new();
+        };
+        let to = record.station;
+        // No way begins at a consumer.
+        let starts = [to, Station::Source, Station::Producer, Station::Lane, Station::Dead];
+        let mut starts = starts
+            .into_iter()
+            .chain(self.side_lanes.iter().map(|lane| lane.station));
+        let mut at = starts.find(|station| station.stop() == from);
         let lane = self.lane(record.partition).map(|lane| lane.rect);
         let mut way = Vec::new();
-        let mut at = from;
-        if at == Station::Source {
+        if at == Some(Station::Source) {
             let band = match record.id {
-                TileId::Typed(..) => self
+                FlowRecordId::Typed(..) => self
                     .bands
                     .iter()
                     .find(|band| band.id.is_none() && self.lanes[band.lane].partition == Some(record.partition)),
@@ -45,17 +51,17 @@ impl FlowScene {
                 .into_iter()
                 .flat_map(|band| (0..=STEPS).map(|step| band.at(f64::from(step) / f64::from(STEPS))));
             way.extend(points.filter(|point| to != Station::Producer || point.x < tile.rect.x));
-            at = Station::Producer;
+            at = Some(Station::Producer);
         }
-        if at == Station::Producer && to != at {
+        if at == Some(Station::Producer) && at != Some(to) {
             way.extend(lane.map(|lane| Point::new(lane.x + 16.0, lane.centre().y)));
-            at = Station::Lane;
+            at = Some(Station::Lane);
         }
-        if at == Station::Dead && to != at {
+        if at == Some(Station::Dead) && at != Some(to) {
             way.extend(lane.into_iter().flat_map(|lane| self.way_back(lane.centre().y)));
-            at = Station::Lane;
+            at = Some(Station::Lane);
         }
-        if at == Station::Lane
+        if at == Some(Station::Lane)
             && !matches!(to, Station::Lane | Station::Producer)
             && let Some(node) = self.reader(record)
         {
@@ -68,19 +74,30 @@ impl FlowScene {
             way.extend(self.card(node).map(|card| card.dial().0));
         }
         let side_lane = |station| self.side_lanes.iter().find(|lane| lane.station == station);
-        if let Some(card) = side_lane(at).and_then(|lane| lane.card).filter(|_| to != at) {
+        if let Some(card) = at
+            .and_then(side_lane)
+            .and_then(|lane| lane.card)
+            .filter(|_| at != Some(to))
+        {
             way.push(card.dial().0);
         }
-        if let Some(lane) = side_lane(to).filter(|_| to != at) {
+        if let Some(lane) = side_lane(to).filter(|_| at != Some(to)) {
             let exit = way.last().map(|last| Point::new(lane.chute[0].x, last.y));
             way.extend(exit.into_iter().chain(lane.chute));
         }
         if let Station::Listed(node) = to
-            && let Some(card) = self.card(node).filter(|_| to != at)
+            && let Some(card) = self.card(node).filter(|_| at != Some(to))
         {
             way.push(Point::new(card.rect.right(), card.rect.centre().y));
         }
         way
+    }
+
+    /// The record of a tile.
+    pub(super) fn record(&self, tile: &Tile) -> Option<&FlowRecord> {
+        let mut records = self.records.iter().map(|placed| &placed.record);
+        let stop = tile.travel.as_ref().map(|travel| travel.stop);
+        records.find(|record| record.id.of_tile() == tile.id && stop.is_none_or(|stop| stop == record.station.stop()))
     }
 
     /// The consumer that a record passes.

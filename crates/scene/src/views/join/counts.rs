@@ -3,11 +3,10 @@
 use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{cross_sign, tick_sign};
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::brokers::label::brief;
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{cross_sign, tick_sign};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::Focus;
 use partitura_run::format::grouped;

@@ -2,10 +2,8 @@
 
 use super::journey::{MOST_PARTITIONS, Stop};
 use super::topology::{TopicRole, Topology, partitions};
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::around;
+use partitura_draw::{Course, Point, Rect, around};
 
 /// The least and the most height for a task.
 const BAND: (f64, f64) = (66.0, 250.0);

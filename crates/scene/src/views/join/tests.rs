@@ -23,7 +23,7 @@ fn things<'d>(drawing: &'d Drawing, start: &str) -> Vec<(&'d str, Option<u64>)> 
 
 fn is_named_record_in(drawing: &Drawing, id: &str) -> bool {
     let named = drawing.tiles().iter().find(|tile| tile.is_named());
-    named.is_some_and(|tile| drawing.thing(id).rect.contains(&tile.rect()))
+    named.is_some_and(|tile| drawing.thing(id).rect.contains(&tile.rect))
 }
 
 #[test]

@@ -5,10 +5,10 @@ use super::journey::{Journey, Stop};
 use super::topology::{TopicRole, partitions};
 use crate::destination::Destination;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{card, lane};
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape, Tile, draw_tiles};
+use crate::palette::tile_id;
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{card, lane};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, words, words_at};
 use partitura_engine::sim::Focus;
 use partitura_run::format::counted;
 
@@ -99,7 +99,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
         }
         for (journey, slot) in scene.in_lane(sheet, role, index) {
             let subject = journey.id.0;
-            let tile = Tile::from_record(journey.id, 0, sheet.shown.palette.mark(subject), slot);
+            let tile = Tile::new(tile_id(journey.id, 0), sheet.shown.palette.mark(subject), slot);
             tiles.push(tile.quiet_if(sheet.is_quiet(subject)));
         }
     }

@@ -7,11 +7,9 @@ use super::lines::{LineKind, kind_of};
 use super::rows::{Pieces, reading};
 use super::tasks::Task;
 use super::topics::is_named;
-use crate::drawing::course::point_along;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::around;
-use crate::views::flow::{Ink, Shape, Tile};
+use crate::palette::tile_id;
+use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, point_along};
 use std::collections::BTreeMap;
 
 /// The most records that are on their way at once, besides those of the story.
@@ -54,7 +52,7 @@ fn tile(sheet: &Sheet, journey: &Journey, rect: Rect) -> Tile {
     let subject = journey.id.0;
     // A row can have the id of a record of the stream, which the story means.
     let tile = if journey.is_row {
-        Tile::from_record(journey.id, 1, sheet.shown.palette.mark(subject), rect).quiet_if(sheet.is_quiet(subject))
+        Tile::new(tile_id(journey.id, 1), sheet.shown.palette.mark(subject), rect).quiet_if(sheet.is_quiet(subject))
     } else {
         sheet.tile(journey.id, 0, rect)
     };

@@ -1,7 +1,7 @@
 //! Another number of partitions: which keys move, and what that breaks.
 
 use super::words::{part, percent};
-use crate::palette::KeyMark;
+use partitura_draw::KeyMark;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_keys::{KeyAt, Keys, moved};
 use partitura_run::format::{counted, grouped};
@@ -116,7 +116,7 @@ mod tests {
     }
 
     fn of(from: u32, to: u32) -> PartitionCountChange {
-        change(&users(1000), from, to, &|_, rank| KeyMark::from_rank(rank))
+        change(&users(1000), from, to, &|_, rank| crate::palette::mark_of_rank(rank))
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The load of each partition as bars, and the heaviest keys.
 
 use super::words::{self, percent, ratio};
-use crate::palette::KeyMark;
+use partitura_draw::KeyMark;
 use partitura_keys::{KeyAt, Keys, Skew, shares};
 use partitura_run::format::counted;
 
@@ -176,7 +176,7 @@ mod tests {
 
     fn of(list: &[(&str, u128)], partitions: u32) -> LoadFigures {
         let keys = Keys::weighted(list.iter().map(|(key, weight)| (*key, weight * ONE)));
-        figures(&keys, partitions, &|_, rank| KeyMark::from_rank(rank))
+        figures(&keys, partitions, &|_, rank| crate::palette::mark_of_rank(rank))
     }
 
     #[test]

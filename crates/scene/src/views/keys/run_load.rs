@@ -1,7 +1,7 @@
 //! The load of the open run: its keys with their weights.
 
-use crate::palette::KeyMark;
 use crate::palette::Palette;
+use partitura_draw::KeyMark;
 use partitura_engine::base::KeyId;
 use partitura_engine::setup::Setting;
 use partitura_keys::{Keys, ONE, Weight};

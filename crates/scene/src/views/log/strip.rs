@@ -1,7 +1,7 @@
 //! A log as a strip of columns. A short log has a column for each offset. A long one shows the ends of its segments.
 
-use crate::palette::KeyMark;
 use crate::palette::Palette;
+use partitura_draw::KeyMark;
 use partitura_engine::base::{Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry};
 use partitura_run::format::shortened;

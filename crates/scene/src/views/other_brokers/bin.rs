@@ -3,12 +3,10 @@
 use super::consumers::{Deliveries, OtherSide};
 use super::icons;
 use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::tick_sign;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around, words_at};
-use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape, Tile};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::tick_sign;
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, words_at};
 use partitura_run::account::other_brokers::ProcessedMessage;
 use partitura_run::format::counted;
 

@@ -3,12 +3,10 @@
 use super::MOST_LANES;
 use super::row::{Job, LEAST_PILE, Row, TileRole, Way, is_named, pile_ground};
 use super::worker::{Worker, WorkerState, share_passed};
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
 use crate::menu::parts::SystemPart;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::PathData;
-use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape};
 use partitura_engine::apps::systems::{MessageInWork, OtherBroker, OtherConsumer};
 use partitura_engine::base::System;
 use partitura_run::Run;

@@ -3,10 +3,9 @@
 use super::consumers::OtherSide;
 use super::row::{Job, Row, TileRole, Way, pile_ground};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::cross_sign;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around, words_at};
-use crate::views::flow::{FlowTarget, Ink, RecordLook};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::cross_sign;
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, around, words_at};
 use partitura_engine::base::Micros;
 use partitura_run::format::counted;
 

@@ -1,8 +1,6 @@
 //! The forms by which the parts of this picture are recognised. Each fills its rectangle.
 
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::PathData;
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 use std::f64::consts::TAU;
 
 /// The point at these shares of the width and the height.

@@ -4,14 +4,12 @@ use super::log_strip::{LogStrip, StoredState};
 use super::row::{Job, LEAST_PILE, Row, TileRole, Way, pile_ground};
 use super::worker::{Worker, WorkerState, share_passed};
 use super::{MOST_LANES, producer};
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols;
 use crate::process::ProcessStatus;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape};
+use crate::trouble_marks::trouble_ink;
+use crate::views::flow::FlowTarget;
 use crate::worst_first::rank;
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, signs, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
@@ -169,7 +167,7 @@ impl<'r> Lane<'r> {
     fn draw(&self, sheet: &mut Sheet, row: &mut Row) {
         let (rect, index) = (self.rect, self.index);
         let mut ground = producer::edge(sheet, &[self.entry], true, Some(index));
-        ground.extend(symbols::lane(rect, None));
+        ground.extend(signs::lane(rect, None));
         if !sheet.is_narrow() {
             let name = words_at(
                 rect.x + 1.35 * sheet.font,
@@ -186,7 +184,7 @@ impl<'r> Lane<'r> {
         let trouble = troubles.of_partition_in(index, TroubleArea::Reading);
         if self.waiting() >= LEAST_PILE || trouble.is_some() && self.waiting() > 0 {
             let (left, right) = (self.marker().x, self.strip.x(self.log.end()) + 3.0);
-            let ink = trouble.map_or(Ink::Warn, |trouble| trouble.severity.into());
+            let ink = trouble.map_or(Ink::Warn, |trouble| trouble_ink(trouble.severity));
             shapes.extend(pile_ground(Rect::new(left, rect.y, right - left, rect.h), ink));
         }
         let state = |offset: u64| match self.blocking {

@@ -5,9 +5,7 @@
 
 use super::row::{Job, Row, TileRole, Way, is_named};
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::PathData;
-use crate::views::flow::{Ink, RecordLook, Shape};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape};
 use std::collections::BTreeMap;
 use std::ops::Range;
 

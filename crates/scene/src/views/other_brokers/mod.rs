@@ -22,8 +22,8 @@ mod tests;
 mod worker;
 
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
 use consumers::OtherSide;
+use partitura_draw::{Point, Rect};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
 use partitura_lesson::Target;

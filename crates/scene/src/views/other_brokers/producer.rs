@@ -1,11 +1,10 @@
 //! The producer, which gives each job to all brokers, and its edges.
 
 use super::icons;
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::card;
-use crate::views::brokers::geometry::Rect;
-use crate::views::flow::{FlowTarget, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::card;
+use partitura_draw::{Course, Rect, Shape};
 use partitura_engine::base::Micros;
 use partitura_run::format::counted;
 

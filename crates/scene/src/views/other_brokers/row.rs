@@ -2,9 +2,7 @@
 
 use super::producer;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{around, words_at};
-use crate::views::flow::{Ink, Shape, Tile, draw_tiles};
+use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, draw_tiles, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::wire::WorkItem;
 use partitura_run::account::traffic::RecordId;

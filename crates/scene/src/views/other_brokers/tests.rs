@@ -2,8 +2,10 @@
 
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::palette::record_of;
+use crate::views::flow::Animated;
 use crate::views::flow::tests::{SIZES, WIDE, go_to, open, open_step};
-use crate::views::flow::{Animated, Ink, Shape};
+use partitura_draw::{Ink, Shape};
 use partitura_engine::base::{Micros, System};
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
@@ -21,9 +23,9 @@ fn value(drawing: &Drawing, id: &str) -> u64 {
 /// The ids of the things that have a tile of the first job with that key on them.
 fn places_of<'d>(drawing: &'d Drawing, playback: &Playback, key: &str) -> Vec<&'d str> {
     let id = playback.run().world().dictionary().find_key(key).map(|key| (key, 1));
-    let tiles = || drawing.tiles().iter().filter(|tile| tile.record_id() == id);
+    let tiles = || drawing.tiles().iter().filter(|tile| record_of(tile) == id);
     let things = drawing.things.iter().filter(|thing| !thing.id.starts_with("part-"));
-    let things = things.filter(|thing| tiles().any(|tile| thing.rect.contains(&tile.rect())));
+    let things = things.filter(|thing| tiles().any(|tile| thing.rect.contains(&tile.rect)));
     things.map(|thing| &*thing.id).collect()
 }
 

@@ -2,10 +2,8 @@
 
 use super::icons;
 use super::row::Row;
-use crate::drawing::symbols::card;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::around;
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::signs::card;
+use partitura_draw::{Ink, Point, Rect, Shape, around};
 use partitura_engine::base::Micros;
 
 /// How a consumer is doing.

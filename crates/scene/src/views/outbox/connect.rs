@@ -2,13 +2,11 @@
 
 use super::layout::Layout;
 use super::model::Model;
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{card, plug};
 use crate::menu::parts::SystemPart;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{card, plug};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Connect};
 use partitura_engine::base::System;
 use partitura_run::format::grouped;

@@ -2,7 +2,7 @@
 
 use super::model::Model;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
+use partitura_draw::{Point, Rect};
 
 const MARGIN: f64 = 7.0;
 /// The least distance from one line to the next.

@@ -1,8 +1,7 @@
 //! One request, with all that has become of it.
 
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::Rect;
-use crate::views::flow::Tile;
+use partitura_draw::{Rect, Tile};
 use partitura_run::account::requests::Request;
 use partitura_run::format::capitalised;
 

@@ -2,9 +2,8 @@
 
 use super::line::{Gap, Line};
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::Point;
-use partitura_engine::apps::systems::Connect;
-use partitura_engine::apps::systems::{Database, Service};
+use partitura_draw::Point;
+use partitura_engine::apps::systems::{Connect, Database, Service};
 use partitura_engine::base::{Micros, NodeId, ServiceWrites, System};
 use partitura_engine::observe::DatabaseAgreement;
 use partitura_engine::sim::Focus;

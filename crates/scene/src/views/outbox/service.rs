@@ -3,11 +3,10 @@
 use super::layout::Layout;
 use super::model::Model;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{card, cross_sign};
 use crate::menu::parts::SystemPart;
-use crate::views::brokers::geometry::Point;
-use crate::views::flow::shape::{PathData, around, between, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{card, cross_sign};
+use partitura_draw::{Ink, PathData, Point, Shape, around, between, words_at};
 use partitura_engine::base::{ServiceWrites, System};
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {

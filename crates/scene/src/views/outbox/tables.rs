@@ -5,11 +5,10 @@ use super::line::{Gap, Line, Place};
 use super::model::Model;
 use super::topic::hole;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::cylinder;
 use crate::menu::parts::SystemPart;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around, words, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::cylinder;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words, words_at};
 use partitura_engine::base::System;
 use partitura_run::format::counted;
 

@@ -1,8 +1,10 @@
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::drawing::{Drawing, DrawingRequest};
+use crate::palette::record_of;
 use crate::shown::ShownRun;
+use crate::views::flow::Animated;
 use crate::views::flow::tests::{SIZES, WIDE, go_to, open};
-use crate::views::flow::{Animated, Motion, Sprites};
+use partitura_draw::{Motion, Sprites};
 use partitura_run::Side;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
@@ -19,8 +21,8 @@ fn tiles<const N: usize>(playback: &Playback, (key, sequence): (&str, u32), part
     );
     parts.map(|part| {
         let place = picture.place_of(&format!("part {part}")).unwrap();
-        let own = picture.tiles().iter().filter(|tile| tile.record_id() == Some(id));
-        own.filter(|tile| place.contains(&tile.rect())).count()
+        let own = picture.tiles().iter().filter(|tile| record_of(tile) == Some(id));
+        own.filter(|tile| place.contains(&tile.rect)).count()
     })
 }
 
@@ -96,7 +98,7 @@ fn an_event_that_waits_for_connect_is_no_hole() {
 fn at_a_high_rate_the_lines_reach_back_to_events_that_have_arrived() {
     let picture = outbox(&open("dual-write;service.rate=200;service.writes=outbox", 6_500_000));
     let topic = picture.place_of("part orders").unwrap();
-    let events = picture.tiles().iter().filter(|tile| topic.contains(&tile.rect()));
+    let events = picture.tiles().iter().filter(|tile| topic.contains(&tile.rect));
     assert!(events.count() >= 3);
 }
 

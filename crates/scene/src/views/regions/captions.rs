@@ -1,9 +1,6 @@
 //! Short texts beside things that move. Each takes a free place, or is left out.
 
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::brokers::label::Label;
-use crate::views::flow::shape::{around, between};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Ink, Label, Point, Rect, Shape, around, between};
 
 /// The texts of one picture. An earlier one keeps its place.
 #[derive(Default)]

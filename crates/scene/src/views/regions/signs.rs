@@ -1,9 +1,7 @@
 //! The small pictures that say what a part of a region is.
 
-use crate::drawing::symbols::card;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around, words_at};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::signs::card;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
 
 /// A kind of client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,11 +1,8 @@
 //! The fields of schemas as pegs and as sockets. A name has one slot, and a name with a type has one form.
 
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::cross_sign;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::peg::{Peg, PegForm, pegged};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{Ink, Shape, Tile};
+use partitura_draw::signs::cross_sign;
+use partitura_draw::{Ink, PathData, Peg, PegForm, Point, Rect, Shape, Tile, pegged, words_at};
 use partitura_engine::wire::{Schema, SchemaField};
 use partitura_run::account::traffic::RecordId;
 

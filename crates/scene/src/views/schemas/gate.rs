@@ -2,9 +2,7 @@
 
 use super::model::Halt;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::Rect;
-use crate::views::flow::shape::PathData;
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Ink, PathData, Rect, Shape};
 
 impl Halt {
     pub(super) fn ink(self) -> Ink {

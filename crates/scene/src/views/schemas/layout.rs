@@ -3,7 +3,7 @@
 use super::fields::Slots;
 use super::model::Model;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::Rect;
+use partitura_draw::Rect;
 use partitura_engine::wire::Schema;
 
 const MARGIN: f64 = 7.0;

@@ -7,10 +7,10 @@ use super::model::{Halt, Model, Reader};
 use super::registry::cache;
 use super::writer::origin;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{card, lane, tick_sign};
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::words_at;
-use crate::views::flow::{FlowTarget, Ink};
+use crate::trouble_marks::trouble_ink;
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{card, lane, tick_sign};
+use partitura_draw::{Ink, Point, Rect, words_at};
 use partitura_run::format::{counted, grouped};
 use partitura_run::trouble::Severity;
 
@@ -31,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 
 fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, reader, name, font) = (layout.lane, &model.reader, &model.topic.topic().name, sheet.font);
-    let mut shapes = lane(rect, reader.trouble());
+    let mut shapes = lane(rect, reader.trouble().map(trouble_ink));
     let title = words_at(rect.x + 4.0, rect.y - 0.45 * layout.title, font + 1.0, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.w - 8.0)));
     if let Some(halt) = reader.halt {
@@ -52,7 +52,7 @@ fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
 fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (rect, reader, slots, font) = (layout.reader, &model.reader, &layout.slots, sheet.font);
     let (name, y) = (model.topic.group().name(), rect.y + 0.55 * layout.title);
-    let mut shapes = card(rect, reader.consumer.is_none(), reader.trouble());
+    let mut shapes = card(rect, reader.consumer.is_none(), reader.trouble().map(trouble_ink));
     let title = words_at(rect.x + layout.padding + 2.0, y, font + 1.0, name).strong();
     shapes.push(Ink::Text.text(title.fit(rect.w - 2.6 * font)));
     let stuck = reader.waiting.first().filter(|_| reader.halt == Some(Halt::Misfit));

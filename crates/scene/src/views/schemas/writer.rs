@@ -6,11 +6,10 @@ use super::layout::Layout;
 use super::model::{Halt, Model};
 use super::registry::cache;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::card;
 use crate::menu::parts::SystemPart;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::card;
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, words_at};
 use partitura_engine::base::System;
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {

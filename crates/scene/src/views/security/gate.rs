@@ -1,8 +1,6 @@
 //! The three checks, and their signs: a padlock, a key and a list.
 
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around};
 use partitura_engine::wire::Credentials;
 
 /// A check of a broker, in the order in which a client meets them.

@@ -3,7 +3,7 @@
 use super::gate::Gate;
 use super::model::Client;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::Rect;
+use partitura_draw::Rect;
 
 pub(super) struct Places {
     pub(super) rows: Vec<Row>,

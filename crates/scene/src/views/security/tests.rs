@@ -10,11 +10,7 @@ const SECOND: u64 = 1_000_000;
 
 fn stored(drawing: &Drawing, topic: &str) -> usize {
     let lane = drawing.place_of(&format!("part {topic}")).unwrap();
-    drawing
-        .tiles()
-        .iter()
-        .filter(|tile| lane.contains(&tile.rect()))
-        .count()
+    drawing.tiles().iter().filter(|tile| lane.contains(&tile.rect)).count()
 }
 
 #[test]

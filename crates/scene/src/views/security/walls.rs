@@ -4,10 +4,8 @@ use super::gate::Gate;
 use super::model::Client;
 use super::places::{Places, Row};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::cross_sign;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::signs::cross_sign;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 
 pub(super) fn draw(sheet: &mut Sheet, clients: &[Client], places: &Places) {
     let distance = places.wall(Gate::Password).x - places.wall(Gate::Tls).x;

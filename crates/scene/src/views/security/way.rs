@@ -4,14 +4,12 @@ use super::gate::Gate;
 use super::model::Client;
 use super::places::{Places, Row};
 use crate::destination::Destination;
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{card, lane};
-use crate::palette::{Colour, KeyMark};
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::RecordLook;
-use crate::views::flow::shape::{PathData, around, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape, Tile};
+use crate::palette::tile_id;
+use crate::trouble_marks::trouble_ink;
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{card, lane};
+use partitura_draw::{Colour, Course, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, around, words_at};
 use partitura_engine::wire::Credentials;
 use partitura_run::format::counted;
 use partitura_run::trouble::Severity;
@@ -73,7 +71,11 @@ fn named(sheet: &Sheet, rect: Rect, name: &str) -> (Option<Shape>, Rect) {
 
 /// It carries a sign for each gate. A wrong one is struck out, and a missing one leaves a gap.
 fn producer(sheet: &mut Sheet, client: &Client, rect: Rect) -> Vec<Shape> {
-    let mut shapes = card(rect, false, client.closed_gate().map(|_| Severity::Fault));
+    let mut shapes = card(
+        rect,
+        false,
+        client.closed_gate().map(|_| Severity::Fault).map(trouble_ink),
+    );
     let (name, room) = named(sheet, rect, "Producer");
     shapes.extend(name);
     let size = (room.w * 0.26).min(room.h * 0.85);
@@ -108,7 +110,11 @@ fn tile(client: &Client, number: u64, is_refused: bool, centre: Point, size: f64
         ..KeyMark::blank()
     };
     let copy = 2 * client.number + u16::from(is_refused);
-    Tile::from_record((client.subject, number as u32), copy, mark, around(centre, size, size))
+    Tile::new(
+        tile_id((client.subject, number as u32), copy),
+        mark,
+        around(centre, size, size),
+    )
 }
 
 fn topic(sheet: &mut Sheet, client: &Client, row: &Row, places: &Places) -> Vec<Shape> {

@@ -5,9 +5,8 @@ use super::glyphs;
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::{FlowTarget, Ink};
+use crate::views::flow::FlowTarget;
+use partitura_draw::{Ink, Point, Rect, signs};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
 use partitura_engine::trace::Region;
@@ -121,7 +120,7 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
         0.9 * side,
     );
     match id.kind {
-        PartKind::Database => card.shapes.extend(symbols::cylinder(sign, false).0),
+        PartKind::Database => card.shapes.extend(signs::cylinder(sign, false).0),
         PartKind::Producers | PartKind::Service => card.shapes.extend(glyphs::servers(body, 1)),
         _ => {
             let centre = Point::new(sign.centre().x, sign.centre().y);

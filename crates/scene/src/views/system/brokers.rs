@@ -1,13 +1,12 @@
 //! The brokers, in a strip below the map. A lesson has it only if its step marks a broker.
 
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols;
 use crate::menu::parts::SystemPart;
 use crate::process::ProcessStatus;
+use crate::trouble_marks::trouble_ink;
 use crate::views::brokers::Target;
-use crate::views::brokers::geometry::Rect;
-use crate::views::flow::shape::words_at;
-use crate::views::flow::{FlowTarget, Ink};
+use crate::views::flow::FlowTarget;
+use partitura_draw::{Ink, Rect, signs, words_at};
 use partitura_run::format::counted;
 use partitura_run::view_id::ViewId;
 
@@ -61,12 +60,12 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         };
         let trouble = troubles.of_broker(broker.id).map(|trouble| trouble.severity);
         let has_crashed = status.is_gone() && !matches!(status, ProcessStatus::Stopped | ProcessStatus::Removed);
-        shapes.extend(symbols::card(rect, has_crashed, trouble));
+        shapes.extend(signs::card(rect, has_crashed, trouble.map(trouble_ink)));
         let text = |text: String| words_at(rect.centre().x, rect.centre().y, sheet.font - 1.0, text).middle();
         let short = text(format!("Broker {id}")).or(text(id.to_string()), rect.w - 6.0);
         shapes.push(
             trouble
-                .map_or(Ink::Soft, Ink::from)
+                .map_or(Ink::Soft, trouble_ink)
                 .text(text(format!("Broker {id}: {state}")).or(short, rect.w - 6.0)),
         );
         let name = format!("broker {}", broker.id.0);
@@ -81,7 +80,7 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
     if button_w > 0.0 {
         let x = left + view.brokers.len() as f64 * pitch + 3.0;
         let rect = Rect::new(x, strip.y + 6.0, button_w - 6.0, strip.h - 12.0);
-        shapes.extend(symbols::card(rect, false, None));
+        shapes.extend(signs::card(rect, false, None));
         shapes.push(Ink::Soft.text(words_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
         let words = "Add a broker, or restart all brokers.".to_owned();
         sheet.part("all brokers", rect, words, FlowTarget::Part(SystemPart::Brokers, None));

@@ -2,12 +2,9 @@
 
 use super::graph::Node;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols;
-use crate::trouble_marks::TroubleMark;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::brokers::label::Label;
-use crate::views::flow::shape::words_at;
-use crate::views::flow::{FlowTarget, Ink, PileScale, Shape, Tile, draw_tiles};
+use crate::trouble_marks::{TroubleMark, trouble_ink};
+use crate::views::flow::{FlowTarget, PileScale};
+use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
@@ -153,7 +150,7 @@ impl<'c, 'w> Card<'c, 'w> {
     /// Draws the box behind all that is there, and the heading.
     pub(super) fn frame(&mut self, heading: Heading) {
         let trouble = heading.mark.as_ref().map(|mark| mark.severity);
-        let frame = symbols::card(self.ports.rect, heading.is_down, trouble);
+        let frame = signs::card(self.ports.rect, heading.is_down, trouble.map(trouble_ink));
         self.shapes.splice(0..0, frame);
         self.head(self.ports.rect.y, heading);
     }
@@ -176,7 +173,7 @@ impl<'c, 'w> Card<'c, 'w> {
             self.shapes.push(match &heading.mark {
                 Some(mark) => {
                     let text = format!("{} {}", mark.severity.sign(), mark.label);
-                    Ink::from(mark.severity).text(note(text).strong().fit(body.w))
+                    trouble_ink(mark.severity).text(note(text).strong().fit(body.w))
                 }
                 None => Ink::Soft.text(note(heading.note.clone()).fit(body.w)),
             });

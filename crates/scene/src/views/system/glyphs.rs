@@ -1,9 +1,7 @@
 //! The signs of the parts that hold no records.
 
-use crate::drawing::symbols::plug;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::signs::plug;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around};
 use partitura_engine::base::System;
 
 /// A small machine for each process, as many as fit.

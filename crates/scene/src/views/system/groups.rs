@@ -3,12 +3,12 @@
 use super::card::{Card, Heading, Row, RowOf};
 use super::layout::STORE;
 use super::topics::{click, half_pile, longest_log, positions};
-use crate::drawing::symbols::cross_sign;
 use crate::process::ProcessStatus;
 use crate::real_clients::member_names;
-use crate::trouble_marks::TroubleMark;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::{ConsumerLook, FlowTarget, Ink, striped};
+use crate::trouble_marks::{TroubleMark, trouble_ink};
+use crate::views::flow::{ConsumerLook, FlowTarget, striped};
+use partitura_draw::signs::cross_sign;
+use partitura_draw::{Ink, Point, Rect};
 use partitura_engine::apps::application::Operation;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::apps::systems::OtherConsumer;
@@ -256,7 +256,10 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
         let (shapes, strip) = member.look.shapes(rect);
         card.shapes.extend(shapes);
         if member.waiting > 4 {
-            let (waiting, ink) = (member.waiting as f64, member.look.severity.map_or(Ink::Warn, Ink::from));
+            let (waiting, ink) = (
+                member.waiting as f64,
+                member.look.severity.map_or(Ink::Warn, trouble_ink),
+            );
             let length = strip.w * waiting / (waiting + half_pile(card.focus));
             card.shapes.extend(striped(Rect { w: length, ..strip }, ink));
         } else if !member.look.status.is_gone() && member.look.notice.is_none() && strip.h >= 10.0 {
@@ -293,7 +296,7 @@ fn draw_as_discs(card: &mut Card, members: &[Member], room: Rect) {
             0.38 * pitch,
         );
         match look.severity {
-            Some(severity) => card.shapes.extend(cross_sign(centre, radius, severity.into())),
+            Some(severity) => card.shapes.extend(cross_sign(centre, radius, trouble_ink(severity))),
             None if look.status.runs() && look.has_partitions => {
                 card.shapes.push(Ink::Ok.stroke(0.3 * radius).circle(centre, radius));
             }

@@ -1,14 +1,11 @@
 //! A lane of a card, with the pile of records that wait in it. It has the scale and the bar of *Flow*.
 
 use super::card::{Card, Row, RowOf};
-use crate::drawing::symbols;
-use crate::palette::Colour;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::around;
-use crate::views::flow::{Ink, PileScale, striped};
+use crate::trouble_marks::trouble_ink;
+use crate::views::flow::{PileScale, striped};
+use partitura_draw::{Colour, Ink, Point, Rect, around, signs};
 use partitura_engine::base::Offset;
-use partitura_engine::log::Log;
-use partitura_engine::log::LogEntry;
+use partitura_engine::log::{Log, LogEntry};
 use partitura_run::account::traffic::RecordId;
 use partitura_run::format::grouped;
 use partitura_run::trouble::Severity;
@@ -73,7 +70,7 @@ impl Card<'_, '_> {
 
     fn lane(&mut self, lane: &Lane, rect: Rect, half: f64) {
         let (y, tile, front) = (rect.centre().y, Self::tile_size(rect), rect.right() - 4.0);
-        self.shapes.extend(symbols::lane(rect, lane.trouble));
+        self.shapes.extend(signs::lane(rect, lane.trouble.map(trouble_ink)));
         let label = self.small(Point::new(rect.x + 6.0, y), &lane.label).strong();
         let has_label = rect.h >= 13.0 && label.width() < 0.45 * rect.w && !lane.label.is_empty();
         let left = if has_label {
@@ -120,7 +117,7 @@ impl Card<'_, '_> {
         let has_count = lane.waiting > scale.tiles && rect.h >= 13.0 && count.bounds().x > left;
         let free = (left, if has_count { count.bounds().x - 6.0 } else { end });
         self.shapes
-            .extend(has_count.then(|| lane.trouble.map_or(Ink::Soft, Ink::from).text(count)));
+            .extend(has_count.then(|| lane.trouble.map_or(Ink::Soft, trouble_ink).text(count)));
         self.ports.rows.push(Row {
             of: lane.of,
             rect,

@@ -4,8 +4,8 @@
 //! and stretched to the room. If they do not fit, the nodes get fewer rows.
 
 use super::graph::{Graph, Node, Part};
-use crate::views::brokers::geometry::Rect;
 use graphlay::{CoordOptions, GraphBuilder, LayoutOptions, Size};
+use partitura_draw::Rect;
 use partitura_engine::base::System;
 use partitura_engine::trace::Region;
 use std::cell::RefCell;

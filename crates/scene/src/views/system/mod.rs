@@ -21,10 +21,10 @@ mod topics;
 mod trail;
 
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::Rect;
 use card::{Card, Ports};
 use graph::{Graph, Part};
 use layout::MapLayout;
+use partitura_draw::Rect;
 
 /// Draws the map.
 pub(crate) fn draw(sheet: &mut Sheet) {

@@ -3,13 +3,10 @@
 use super::card::{Card, Heading};
 use super::glyphs;
 use super::topics::click;
-use crate::drawing::symbols;
-use crate::palette::Colour;
 use crate::real_clients::producer_names;
-use crate::trouble_marks::TroubleMark;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around};
-use crate::views::flow::{Ink, rate_words, striped};
+use crate::trouble_marks::{TroubleMark, trouble_ink};
+use crate::views::flow::{rate_words, striped};
+use partitura_draw::{Colour, Ink, PathData, Point, Rect, around, signs};
 use partitura_engine::observe::Unit;
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
@@ -39,7 +36,7 @@ pub(super) fn draw(card: &mut Card) {
         let pile = Rect::new(room.right() - length, room.centre().y, length, room.h / 2.0);
         card.shapes.extend(striped(
             pile,
-            mark.as_ref().map_or(Ink::Warn, |mark| mark.severity.into()),
+            mark.as_ref().map_or(Ink::Warn, |mark| trouble_ink(mark.severity)),
         ));
         room.h = room.h / 2.0 - 2.0;
     }
@@ -103,7 +100,7 @@ fn record_and_gate(card: &mut Card, room: Rect) {
     card.shapes
         .push(Ink::Key(Colour::from_rank(0)).fill().rect(record, 0.08 * side));
     if is_refused {
-        card.shapes.extend(symbols::cross_sign(
+        card.shapes.extend(signs::cross_sign(
             Point::new(x - 4.0, y),
             (0.12 * side).clamp(7.0, 14.0),
             Ink::Bad,

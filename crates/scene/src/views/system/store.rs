@@ -1,10 +1,7 @@
 //! The state store of an application that counts: a column for each key, as high as its count.
 
 use super::card::Card;
-use crate::drawing::symbols;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::Ink;
-use crate::views::flow::shape::PathData;
+use partitura_draw::{Ink, PathData, Point, Rect, signs};
 use partitura_engine::apps::application::Operation;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_run::format::grouped;
@@ -81,7 +78,7 @@ pub(super) fn draw(card: &mut Card, room: Rect) -> Vec<String> {
             card.shapes
                 .extend([Ink::Bad.fill().rect(extra, 3.0), Ink::Text.stroke(1.5).path(line)]);
             card.shapes
-                .extend(symbols::cross_sign(Point::new(extra.right(), extra.y), 7.0, Ink::Bad));
+                .extend(signs::cross_sign(Point::new(extra.right(), extra.y), 7.0, Ink::Bad));
         }
         let name = card.sheet.shown.palette.text(subject);
         if has_names {

@@ -6,13 +6,11 @@ use super::graph::{Graph, is_up};
 use super::lanes::Lane;
 use super::layout::MapLayout;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols;
 use crate::menu::parts::SystemPart;
 use crate::process::ProcessStatus;
 use crate::trouble_marks::TroubleMark;
-use crate::views::brokers::geometry::Rect;
-use crate::views::flow::shape::words_at;
-use crate::views::flow::{FlowTarget, Ink};
+use crate::views::flow::FlowTarget;
+use partitura_draw::{Ink, Rect, signs, words_at};
 use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::trace::Region;
@@ -145,7 +143,7 @@ pub(super) fn draw_sink(card: &mut Card) {
 
 /// A cylinder with its newest rows on top.
 fn draw_database(card: &mut Card, heading: Heading, mut rows: impl Iterator<Item = RecordId>) {
-    let (shapes, side) = symbols::cylinder(card.ports.rect, heading.is_down);
+    let (shapes, side) = signs::cylinder(card.ports.rect, heading.is_down);
     card.shapes.extend(shapes);
     // The heading stands below the lid.
     let head = card.body.y - card.ports.rect.y;

@@ -3,9 +3,9 @@
 use crate::destination::Destination;
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::views::brokers::geometry::Rect;
 use crate::views::flow::tests::{SIZES, WIDE, go_to, open, open_step};
-use crate::views::flow::{Animated, FlowTarget, Ink, Outline, Shape};
+use crate::views::flow::{Animated, FlowTarget};
+use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
@@ -56,7 +56,7 @@ fn stops(map: &Drawing) -> Vec<&str> {
             .filter_map(|thing| Some((thing.id.strip_prefix("part-")?, thing.rect)))
     };
     let part_of = |rect: Rect| parts().find(|(_, part)| part.overlaps(&rect)).unwrap().0;
-    map.tiles().iter().map(|tile| part_of(tile.rect())).collect()
+    map.tiles().iter().map(|tile| part_of(tile.rect)).collect()
 }
 
 /// The map after following the first record from that second on, for that many seconds.

@@ -2,9 +2,7 @@
 
 use super::model::{WINDOWS, WindowsModel};
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::Point;
-use crate::views::flow::Ink;
-use crate::views::flow::shape::{PathData, words_at};
+use partitura_draw::{Ink, PathData, Point, words_at};
 use partitura_engine::log::Timestamp;
 use partitura_run::format::{moment, short_moment};
 use std::f64::consts::TAU;

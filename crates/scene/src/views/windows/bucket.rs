@@ -1,8 +1,6 @@
 //! The shape of a bucket, its lid, and the places of the records in it.
 
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around};
 
 /// A bucket with more records than this shows a level in place of tiles.
 const MOST_TILES: u64 = 64;

@@ -14,9 +14,9 @@ mod row;
 mod tests;
 
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::Rect;
 use axis::Axis;
 use model::WindowsModel;
+use partitura_draw::Rect;
 use partitura_engine::sim::World;
 
 /// The least height of the buckets of one store, with their bars.

@@ -3,13 +3,11 @@
 use super::axis::Axis;
 use super::bucket::Bucket;
 use super::model::{Arrival, Window};
-use crate::drawing::course::{Course, point_along};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{cross_sign, tick_sign};
-use crate::palette::KeyMark;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around, between};
-use crate::views::flow::{FlowTarget, Ink, Tile, draw_tiles};
+use crate::palette::tile_id;
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::{cross_sign, tick_sign};
+use partitura_draw::{Course, Ink, KeyMark, PathData, Point, Rect, Tile, around, between, draw_tiles, point_along};
 use partitura_lesson::Symptom;
 use partitura_run::RecordName;
 
@@ -142,7 +140,7 @@ impl Delivery<'_> {
             colour: palette.colour(subject),
             ..KeyMark::blank()
         };
-        Tile::from_record(record.id, self.row as u16, mark, rect).quiet_if(!palette.story().contains(&subject))
+        Tile::new(tile_id(record.id, self.row as u16), mark, rect).quiet_if(!palette.story().contains(&subject))
     }
 
     /// The last dropped records lie on top of each other, between this bucket and the next one.

@@ -5,9 +5,8 @@ use super::bucket::{Bucket, padlock};
 use super::model::{Row, Window};
 use super::records::Delivery;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_run::format::{counted, delay, grouped};
 
 /// The share of a window's width that its bucket has. The rest is for the records that fall beside it.

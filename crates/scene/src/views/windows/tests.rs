@@ -1,7 +1,8 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::views::flow::tests::{SIZES, WIDE, open, open_step};
-use crate::views::flow::{Animated, FlowThing, Tile};
+use crate::views::flow::{Animated, FlowThing};
+use partitura_draw::Tile;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
 
@@ -17,7 +18,7 @@ fn named(drawing: &Drawing) -> Vec<&Tile> {
 }
 
 fn holds(bucket: &FlowThing, tile: &Tile) -> bool {
-    bucket.rect.contains(&tile.rect().inset(tile.rect().w / 4.0))
+    bucket.rect.contains(&tile.rect.inset(tile.rect.w / 4.0))
 }
 
 #[test]
@@ -29,7 +30,7 @@ fn each_step_is_legible() {
 fn a_click_within_the_grace_period_travels_back_into_its_bucket() {
     let on_its_way = wide(&open_step(LESSON, 1, 64_000_000));
     let first = on_its_way.thing("window-0-0");
-    assert!(named(&on_its_way)[0].rect().x > first.rect.right());
+    assert!(named(&on_its_way)[0].rect.x > first.rect.right());
     assert!(first.words.contains("is open"), "{}", first.words);
 
     let end = wide(&open_step(LESSON, 1, 76_000_000));
@@ -45,7 +46,7 @@ fn a_late_click_stays_beside_its_bucket_and_is_in_that_of_a_longer_grace_period(
     let [short, next, long] = ["window-0-0", "window-0-1", "window-1-0"].map(|id| drawing.thing(id));
     let tiles = named(&drawing);
     assert!(!holds(short, tiles[0]) && !holds(next, tiles[0]) && holds(long, tiles[1]));
-    assert_eq!(drawing.thing("window-0-0-dropped-0").rect, tiles[0].rect());
+    assert_eq!(drawing.thing("window-0-0-dropped-0").rect, tiles[0].rect);
     assert_eq!(long.value, short.value.map(|count| count + 1));
     let both = long.value.zip(drawing.thing("window-1-1").value).map(|(a, b)| a + b);
     assert_eq!(both, Some(playback.run().focus().counts(None).sum()));

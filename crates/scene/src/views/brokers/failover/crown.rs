@@ -3,8 +3,8 @@
 use super::facts::FailoverFacts;
 use super::heartbeats::point_on;
 use crate::views::brokers::cells::{ReplicaCell, Role};
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::brokers::grid::Grid;
+use partitura_draw::{Point, Rect};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::PartitionView;
 

@@ -2,9 +2,9 @@
 
 use super::facts::FailoverFacts;
 use crate::process::ProcessStatus;
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::brokers::grid::Grid;
-use crate::views::brokers::label::{Label, LabelTone, seconds};
+use crate::views::brokers::label::seconds;
+use partitura_draw::{Ink, Label, Point, Rect};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::sim::CutView;
@@ -51,16 +51,16 @@ impl ControllerBox {
                     }
                     None => "picks the leaders".to_owned(),
                 };
-                ("Controller", LabelTone::Ink, place)
+                ("Controller", Ink::Text, place)
             }
-            None => ("No active controller", LabelTone::Bad, "no new leaders".to_owned()),
+            None => ("No active controller", Ink::Bad, "no new leaders".to_owned()),
         };
         let (middle, space) = (rect.centre(), rect.w - 8.0);
         let line = |y: f64, size, tone, text: &str| Label::new(middle.x, middle.y + y, size, tone, text).middle();
         let labels = if rect.h >= 40.0 {
             vec![
                 line(-2.0, 15.0, tone, name).strong(),
-                line(13.0, 11.0, LabelTone::Soft, &place),
+                line(13.0, 11.0, Ink::Soft, &place),
             ]
         } else {
             vec![line(4.0, (rect.h * 0.5).clamp(10.5, 13.0), tone, name).strong()]
@@ -182,7 +182,7 @@ impl SessionRing {
         };
         let countdown = (state == SessionState::Expiring && grid.parts.countdown).then(|| {
             let size = (radius * 0.44).max(10.0);
-            let label = Label::new(centre.x, centre.y + size * 0.36, size, LabelTone::Bad, seconds(left_us));
+            let label = Label::new(centre.x, centre.y + size * 0.36, size, Ink::Bad, seconds(left_us));
             let (label, whole) = (label.strong().middle(), left_us.div_ceil(1_000_000));
             if label.width() <= 1.5 * radius {
                 label

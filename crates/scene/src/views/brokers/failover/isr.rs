@@ -1,8 +1,7 @@
 //! The in-sync replicas of a partition as a set: one outline around its members.
 
-use crate::views::brokers::geometry::Rect;
 use crate::views::brokers::grid::Grid;
-use crate::views::brokers::label::{Label, LabelTone};
+use partitura_draw::{Ink, Label, Rect};
 use partitura_engine::observe::{ClusterView, PartitionView};
 
 /// The outline of one ISR. It is the union of its rectangles.
@@ -35,9 +34,9 @@ impl IsrOutline {
         let whole = runs.first()?.union(runs.last()?);
         let name = (margin >= 6.0).then(|| {
             let (tone, text) = if partition.under_min_isr {
-                (LabelTone::Bad, "too few")
+                (Ink::Bad, "too few")
             } else {
-                (LabelTone::Ok, "in sync")
+                (Ink::Ok, "in sync")
             };
             let label = Label::new(0.0, 0.0, 12.0, tone, text).strong().middle();
             let width = label.width() + 12.0;

@@ -10,12 +10,12 @@ pub mod piles;
 mod tests;
 
 use super::cells::ReplicaCell;
-use super::geometry::Point;
 use super::grid::Grid;
 use crown::Crown;
 use facts::FailoverFacts;
 use heartbeats::{ControllerBox, HeartbeatWire, is_cut};
 use isr::IsrOutline;
+use partitura_draw::Point;
 use partitura_engine::observe::ClusterView;
 use piles::LostPile;
 

@@ -2,9 +2,9 @@
 
 use super::facts::FailoverFacts;
 use crate::process::ProcessStatus;
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::brokers::grid::Grid;
-use crate::views::brokers::label::{Label, LabelTone, brief, grouped};
+use crate::views::brokers::label::{brief, grouped};
+use partitura_draw::{Ink, Label, Point, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
 
@@ -104,13 +104,13 @@ impl ProducerBuffer {
             1 => "Producer",
             _ => "Producers",
         };
-        let title = |text| line(0.32, size, LabelTone::Ink, text).strong();
+        let title = |text| line(0.32, size, Ink::Text, text).strong();
         let mut labels = vec![title(name).or(title("buffer"), space)];
         if grid.parts.close_up && stuck > 0 {
-            let count = |text: String| line(0.7, size, LabelTone::Warn, &text).strong();
+            let count = |text: String| line(0.7, size, Ink::Warn, &text).strong();
             labels.push(count(format!("{} wait", grouped(stuck))).or(count(brief(stuck)), space));
         } else if labels[0].text != "buffer" {
-            labels.push(line(0.7, (size - 4.0).max(10.0), LabelTone::Soft, "buffer").fit(space));
+            labels.push(line(0.7, (size - 4.0).max(10.0), Ink::Soft, "buffer").fit(space));
         }
         Some(Self {
             rect,
@@ -141,13 +141,7 @@ impl Vessel {
         let count = (facts.is_stuck && head > 0.0 && is_counted).then(|| {
             let top = pile.squares().last().map_or(space.bottom(), |square| square.y);
             let size = if rect.w >= 90.0 { 14.0 } else { 11.0 };
-            let label = Label::new(
-                rect.centre().x,
-                top - 5.0,
-                size,
-                LabelTone::Warn,
-                grouped(facts.waiting),
-            );
+            let label = Label::new(rect.centre().x, top - 5.0, size, Ink::Warn, grouped(facts.waiting));
             let label = label.strong().middle();
             label.clone().or(label.text(brief(facts.waiting)), rect.w)
         });
@@ -227,7 +221,7 @@ impl LostPile {
                 rect.centre().x,
                 top.y - 7.0,
                 size,
-                LabelTone::Bad,
+                Ink::Bad,
                 format!("{} lost", brief(lost)),
             );
             let label = label.strong().middle();

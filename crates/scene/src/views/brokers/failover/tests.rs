@@ -2,10 +2,9 @@
 
 use super::heartbeats::SessionState;
 use crate::shown::ShownRun;
-use crate::views::brokers::geometry::Rect;
-use crate::views::brokers::label::LabelTone;
 use crate::views::brokers::layout::Layout;
 use crate::views::brokers::{Captions, Target};
+use partitura_draw::{Ink, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::intent::Intent;
@@ -176,7 +175,7 @@ fn records_that_wait_for_a_broker_that_is_cut_off_leave_nothing_green() {
     go_to(&mut playback, 42_000_000);
     for size in STAGES {
         let (layout, _) = drawn(&playback, size, 0);
-        let said = |label: &crate::views::brokers::label::Label| label.text.ends_with("records wait for broker 1");
+        let said = |label: &partitura_draw::Label| label.text.ends_with("records wait for broker 1");
         assert!(
             layout.strip.is_stuck && layout.strip.labels.iter().any(said),
             "{:?}",
@@ -184,7 +183,7 @@ fn records_that_wait_for_a_broker_that_is_cut_off_leave_nothing_green() {
         );
         assert!(layout.rows.iter().any(|row| row.is_faulty));
         let mut labels = layout.consumers.iter().flat_map(|consumer| &consumer.labels);
-        assert!(labels.all(|label| label.tone != LabelTone::Ok));
+        assert!(labels.all(|label| label.ink != Ink::Ok));
     }
 }
 

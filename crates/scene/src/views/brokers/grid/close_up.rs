@@ -1,8 +1,8 @@
 //! The grid of a close-up, which gives all space to the brokers and to what explains a failover.
 
 use super::{Counts, Detail, Grid};
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::brokers::parts::GridParts;
+use partitura_draw::{Point, Rect};
 
 /// The distance between two rows, at least and at most.
 const PITCH: (f64, f64) = (34.0, 330.0);

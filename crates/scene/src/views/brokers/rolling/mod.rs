@@ -10,12 +10,9 @@ pub use facts::RollingFacts;
 pub use signs::Barrier;
 
 use super::cells::ReplicaCell;
-use super::geometry::{Point, Rect};
 use super::grid::Grid;
-use super::label::{Label, LabelTone};
-use crate::drawing::symbols::tick_sign;
-use crate::views::flow::shape::{PathData, around, words_at};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::signs::tick_sign;
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, ReplicaView};
 use partitura_engine::sim::Rolled;
@@ -216,7 +213,7 @@ impl Track<'_> {
             _ if self.facts.is_upgrade => "installs",
             _ => "restarts",
         };
-        let label = words_at(own.centre().x + self.radius + 8.0, self.y - 11.0, 12.0, word).tone(LabelTone::Soft);
+        let label = words_at(own.centre().x + self.radius + 8.0, self.y - 11.0, 12.0, word).ink(Ink::Soft);
         labels.extend(Some(label).filter(|label| label.width() + 2.0 * self.radius + 8.0 <= column.w / 2.0));
     }
 

@@ -1,10 +1,7 @@
 //! The shapes of a rolling restart: a version, a barrier, an hourglass.
 
-use crate::drawing::symbols::{cross_sign, ring};
-use crate::palette::Colour;
-use crate::views::brokers::geometry::Point;
-use crate::views::flow::shape::{PathData, around};
-use crate::views::flow::{Ink, Shape};
+use partitura_draw::signs::{cross_sign, ring};
+use partitura_draw::{Colour, Ink, PathData, Point, Shape, around};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Rolled;
 use std::f64::consts::PI;

@@ -1,8 +1,8 @@
 //! Records that wait in front of `send()`, because the producer's buffer is full.
 
 use super::FlowScene;
-use crate::views::brokers::geometry::Rect;
-use crate::views::flow::shape::{Ink, PathData, Shape, words_at};
+use crate::trouble_marks::trouble_ink;
+use partitura_draw::{Ink, PathData, Rect, Shape, words_at};
 use partitura_run::format::grouped;
 
 impl FlowScene {
@@ -16,7 +16,7 @@ impl FlowScene {
             .model
             .producers_trouble
             .as_ref()
-            .map_or(Ink::Warn, |trouble| trouble.severity.into());
+            .map_or(Ink::Warn, |trouble| trouble_ink(trouble.severity));
         let (share, count) = (
             backlog as f64 / (backlog as f64 + 6.0 * self.model.half_lag),
             grouped(backlog),

@@ -2,15 +2,14 @@
 
 use super::{FlowScene, rate_words};
 use crate::destination::Destination;
+use crate::trouble_marks::trouble_ink;
 use crate::views::brokers::Target;
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::flow::columns::spread;
 use crate::views::flow::model::{FlowSource, TypedKey};
-use crate::views::flow::motion::{Motion, Mover};
-use crate::views::flow::record::BandId;
-use crate::views::flow::shape::{Ink, PathData, Shape, around, between, on_curve, words_at};
+use crate::views::flow::mover::Mover;
+use crate::views::flow::record::{BandId, PlacedRecord};
 use crate::views::flow::thing::FlowTarget;
-use crate::views::flow::tile::Tile;
+use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, words_at};
 
 use partitura_run::account::traffic::RouteKey;
 use partitura_run::view_id::ViewId;
@@ -208,7 +207,7 @@ impl FlowScene {
             Ink::Edge
         };
         let trouble = self.model.producers_trouble.as_ref().filter(|_| !self.model.has_keys);
-        let bar = trouble.map_or(ink, |trouble| trouble.severity.into());
+        let bar = trouble.map_or(ink, |trouble| trouble_ink(trouble.severity));
         let mut shapes = vec![
             bar.fill()
                 .rect(around(Point::new(columns.source - 2.0, y), 5.0, width.max(7.0)), 2.0),
@@ -328,10 +327,10 @@ impl FlowScene {
         ];
 
         self.bands.push(band);
-        let mut tile = Tile::new(&typed.record, rect.centre(), tile);
+        let mut tile = PlacedRecord::new(&typed.record, rect.centre(), tile);
         tile.rect.x = self.lanes[lane].room.0 + 4.0;
         self.lanes[lane].free.0 = tile.rect.right() + 6.0;
-        self.tiles.push(tile);
+        self.add_tiles(vec![tile]);
         shapes
     }
 

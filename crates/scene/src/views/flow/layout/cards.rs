@@ -1,15 +1,14 @@
 //! A consumer: a dial that shows how busy it is, and the last records that it has handled.
 
 use super::FlowScene;
-use crate::views::brokers::geometry::{Point, Rect};
+use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
 use crate::views::flow::describe::consumer_words;
 use crate::views::flow::model::{FlowConsumer, Mood};
-use crate::views::flow::motion::{Motion, Mover};
-use crate::views::flow::record::FlowRecord;
-use crate::views::flow::shape::{Ink, PathData, Shape, around, words_at};
+use crate::views::flow::mover::Mover;
+use crate::views::flow::record::{FlowRecord, PlacedRecord};
 use crate::views::flow::thing::FlowTarget;
-use crate::views::flow::tile::Tile;
+use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 
 use partitura_run::view_id::ViewId;
@@ -60,12 +59,12 @@ impl PlacedCard {
     }
 
     /// The newest record is next to the dial, and pushes the older ones to the right.
-    pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<Tile> {
+    pub(super) fn trail(&self, records: &[FlowRecord], right: f64) -> Vec<PlacedRecord> {
         let strip = self.strip(right);
         let (size, mut x, y) = (((0.84 * strip.h).round().max(15.0), strip.h), strip.x, strip.centre().y);
         let mut tiles = Vec::new();
         for record in records {
-            let mut tile = Tile::new(record, Point::new(0.0, y), size);
+            let mut tile = PlacedRecord::new(record, Point::new(0.0, y), size);
             let gap = if record.title.is_some() { 3.0 } else { 0.0 };
             tile.rect.x = x + gap;
             if tile.rect.right() > right {
@@ -157,7 +156,7 @@ pub(in crate::views::flow) fn card_shapes(
     busy: Option<f64>,
     has_records: bool,
 ) -> (Vec<Shape>, f64) {
-    let (rect, trouble) = (card.rect, consumer.severity.map(Ink::from));
+    let (rect, trouble) = (card.rect, consumer.severity.map(trouble_ink));
     let frame = match (consumer.mood, trouble) {
         (Mood::Crashed, _) => Ink::Paper.fill().edged(Ink::Bad, 1.5).dashed(),
         (_, Some(ink)) => Ink::Panel.fill().edged(ink, 2.0),

@@ -3,10 +3,10 @@
 use super::FlowScene;
 use super::pile::striped;
 use super::tail::left_edge;
-use crate::drawing::symbols::cylinder_paths;
-use crate::views::brokers::geometry::{Point, Rect};
+use crate::trouble_marks::symptom_ink;
 use crate::views::flow::model::FlowDatabase;
-use crate::views::flow::shape::{Ink, PathData, words_at};
+use partitura_draw::signs::cylinder_paths;
+use partitura_draw::{Ink, PathData, Point, Rect, words_at};
 use partitura_lesson::Symptom;
 use partitura_run::format::grouped;
 
@@ -46,7 +46,7 @@ impl FlowScene {
         if effects.repeated > 0 {
             // They lie on top of what belongs there.
             let (width, top) = (length(effects.repeated), body.y - bow - 16.0);
-            let ink = Ink::of_symptom(Symptom::Repeated, self.model.intended);
+            let ink = symptom_ink(Symptom::Repeated, self.model.intended);
             shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), ink));
             let count = grouped(effects.repeated);
             let label = words_at(x, top - 11.0, 12.0, format!("{count} stored twice"))

@@ -2,9 +2,9 @@
 
 use super::pile::striped;
 use super::{FlowScene, PlacedLane};
-use crate::views::brokers::geometry::{Point, Rect};
+use crate::trouble_marks::trouble_ink;
 use crate::views::flow::model::FlowLane;
-use crate::views::flow::shape::{Ink, Shape, around, words_at};
+use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
 use partitura_run::format::grouped;
 use partitura_run::trouble::Severity;
 
@@ -13,7 +13,7 @@ impl FlowScene {
         let severity = lane.closed.as_ref().map(|closed| closed.severity);
         let (rect, ink, y) = (
             placed.rect,
-            severity.map_or(Ink::Soft, Ink::from),
+            severity.map_or(Ink::Soft, trouble_ink),
             placed.rect.centre().y,
         );
         let mut shapes = Vec::new();

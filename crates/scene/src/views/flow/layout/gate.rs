@@ -1,9 +1,9 @@
 //! The hash, as a gate that every band passes.
 
 use super::FlowScene;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{Ink, PathData, Shape};
+use crate::trouble_marks::trouble_ink;
 use crate::views::flow::thing::FlowTarget;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 use partitura_run::view_id::ViewId;
 
 impl FlowScene {
@@ -15,7 +15,7 @@ impl FlowScene {
         let gate = Rect::new(columns.gate.0, top, columns.gate.1 - columns.gate.0, bottom - top);
         let model = self.model.clone();
         let trouble = model.producers_trouble.as_ref();
-        let edge = trouble.map_or(Ink::Edge, |trouble| trouble.severity.into());
+        let edge = trouble.map_or(Ink::Edge, |trouble| trouble_ink(trouble.severity));
         let mut mesh = PathData::default();
         for row in 0..((gate.h - 8.0) / 11.0) as usize {
             let y = gate.y + 6.0 + 11.0 * row as f64;

@@ -3,14 +3,14 @@
 use super::pile::PileScale;
 use super::{FlowScene, PlacedBand, rate_words};
 use crate::destination::Destination;
-use crate::views::brokers::geometry::{Point, Rect};
+use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
 use crate::views::flow::describe::lane_words;
 use crate::views::flow::model::{FlowLane, FlowSource};
-use crate::views::flow::motion::{Motion, Mover};
-use crate::views::flow::shape::{Ink, Shape, around, words_at};
+use crate::views::flow::mover::Mover;
+use crate::views::flow::record::PlacedRecord;
 use crate::views::flow::thing::FlowTarget;
-use crate::views::flow::tile::Tile;
+use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, words_at};
 use partitura_run::format::{grouped, seconds};
 use partitura_run::trouble::TroubleKind;
 use partitura_run::view_id::ViewId;
@@ -127,7 +127,7 @@ impl FlowScene {
             shapes.extend(self.marks(lane, &placed, place == 0));
             shapes.extend(self.entrance(lane, &placed));
             let texts = shapes.iter().filter_map(|shape| match shape {
-                Shape::Text(label, _) => Some(label.bounds()).filter(|text| text.overlaps(&placed.rect.inset(8.0))),
+                Shape::Text(label) => Some(label.bounds()).filter(|text| text.overlaps(&placed.rect.inset(8.0))),
                 _ => None,
             });
             self.lanes[place].free.1 = texts.map(|text| text.x).fold(placed.free.1, f64::min);
@@ -161,10 +161,10 @@ impl FlowScene {
             .map(|trouble| trouble.severity)
             .min();
         if let Some(severity) = trouble {
-            let ink = Ink::from(severity);
+            let ink = trouble_ink(severity);
             shapes.extend([ink.fill().faded(0.14).rect(rect, 9.0), ink.stroke(2.0).rect(rect, 9.0)]);
         } else if let Some(weak) = &lane.weak {
-            shapes.push(Ink::from(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
+            shapes.push(trouble_ink(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
         }
         let (is_narrow, is_high) = (self.columns.is_narrow, rect.h >= 38.0 && !self.columns.is_narrow);
         let x = rect.x + if is_narrow { 5.0 } else { 11.0 };
@@ -221,13 +221,13 @@ impl FlowScene {
             y,
             (placed.tile.1, (placed.rect.h - 10.0).max(placed.tile.1)),
         );
-        let mut tiles: Vec<Tile> = Vec::new();
+        let mut tiles: Vec<PlacedRecord> = Vec::new();
         for (in_front, record) in &lane.records {
             let is_pressed = *in_front >= scale.tiles && record.title.is_none();
             if is_pressed && !record.travels {
                 continue;
             }
-            let mut tile = Tile::new(record, Point::new(front - scale.centre(*in_front), y), placed.tile);
+            let mut tile = PlacedRecord::new(record, Point::new(front - scale.centre(*in_front), y), placed.tile);
             if *in_front == 0 {
                 tile.rect.x += ring;
             }
@@ -250,7 +250,7 @@ impl FlowScene {
         let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
         for (place, record) in lane.arriving.iter().enumerate().rev() {
             let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * place.min(5) as f64;
-            tiles.push(Tile::new(record, Point::new(x, y), placed.tile));
+            tiles.push(PlacedRecord::new(record, Point::new(x, y), placed.tile));
         }
         let room = (placed.room.0, front);
         let count = self.count(lane, &PlacedLane { room, ..placed.clone() }, &tiles);
@@ -260,12 +260,12 @@ impl FlowScene {
     }
 
     /// The number beside the pile, or on it if the pile is long.
-    fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[Tile]) -> Vec<Shape> {
+    fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[PlacedRecord]) -> Vec<Shape> {
         let trouble = lane
             .held
             .as_ref()
             .or(lane.closed.as_ref().or(lane.weak.as_ref()).filter(|_| lane.stuck == 0));
-        let ink = trouble.map_or(Ink::Soft, |trouble| trouble.severity.into());
+        let ink = trouble.map_or(Ink::Soft, |trouble| trouble_ink(trouble.severity));
         let count = grouped(lane.waiting);
         let texts = match trouble {
             _ if lane.partition.is_none() && lane.waiting > 0 => {

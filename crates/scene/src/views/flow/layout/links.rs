@@ -1,10 +1,9 @@
 //! The lines from the lanes to the consumers. In a rebalance they let go of their consumer, and reach for another one.
 
 use super::FlowScene;
-use crate::views::brokers::geometry::Point;
 use crate::views::flow::model::FlowLink;
-use crate::views::flow::motion::{Motion, Mover};
-use crate::views::flow::shape::{Ink, PathData, between, on_curve};
+use crate::views::flow::mover::Mover;
+use partitura_draw::{Ink, Motion, PathData, Point, between, on_curve};
 use partitura_engine::base::NodeId;
 
 /// A line that has reached its consumer.
@@ -22,7 +21,12 @@ const WHOLE: f64 = 100.0;
 impl FlowScene {
     pub(super) fn draw_links(&mut self, motion: &mut Motion) {
         let model = self.model.clone();
-        let mut ids = motion.links();
+        let partitions = self.lanes.iter().filter_map(|lane| lane.partition);
+        let nodes = || self.cards.iter().filter_map(|card| card.node);
+        let pairs = partitions.flat_map(|partition| nodes().map(move |node| (partition, node)));
+        let was_linked =
+            |(partition, node): &(u16, NodeId)| motion.last(Mover::Link(*partition, *node), "reach").is_some();
+        let mut ids: Vec<_> = pairs.filter(was_linked).collect();
         ids.extend(model.links.iter().map(|link| (link.partition, link.node)));
         ids.sort_unstable();
         ids.dedup();

@@ -2,9 +2,9 @@
 
 use super::pile::striped;
 use super::{FlowScene, PlacedLane};
-use crate::views::brokers::geometry::Rect;
+use crate::trouble_marks::symptom_ink;
 use crate::views::flow::model::FlowLane;
-use crate::views::flow::shape::{Ink, PathData, Shape, words_at};
+use partitura_draw::{Ink, PathData, Rect, Shape, words_at};
 use partitura_lesson::Symptom;
 use partitura_run::format::grouped;
 
@@ -24,7 +24,7 @@ impl FlowScene {
             _ => position - placed.scale.length(records.min(lane.waiting)),
         };
         let is_stake = !lane.is_read && records > 0;
-        let skipped = Ink::of_symptom(Symptom::Skipped, self.model.intended);
+        let skipped = symptom_ink(Symptom::Skipped, self.model.intended);
         let stretch = Rect::new(
             position.min(committed),
             y - placed.tile.1 / 2.0,

@@ -22,26 +22,15 @@ pub(super) use links::PlacedLink;
 pub(crate) use pile::{PileScale, striped};
 pub(super) use side_lanes::PlacedSideLane;
 
+use super::Animated;
 use super::columns::{ColumnHead, Columns};
 use super::model::FlowModel;
-use super::motion::{Motion, Mover};
-use super::record::{RecordLook, Station, TileId};
-use super::shape::Shape;
+use super::record::{FlowRecordId, PlacedRecord, Station};
 use super::thing::{FlowTarget, FlowThing};
-use super::tile::{Tile, draw_tiles};
-use super::{Animated, Sprites};
-use crate::views::brokers::geometry::Rect;
+use crate::views::flow::mover::Mover;
+use partitura_draw::{Layer, Motion, RecordLook, Rect, Shape, Sprites, Tile, draw_tiles};
 use partitura_run::format::rate;
 use std::rc::Rc;
-
-/// Shapes that belong together. A layer that is equal to the last one is not drawn again.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Layer {
-    /// It is the same from one layout to the next: `lane-3`.
-    pub id: String,
-    /// From the back to the front.
-    pub shapes: Rc<[Shape]>,
-}
 
 /// The picture at one moment of the run and of its movements.
 #[derive(Debug, Clone, PartialEq)]
@@ -58,6 +47,8 @@ pub struct FlowScene {
     pub labels: Vec<Shape>,
     /// What can be clicked. A later thing covers an earlier one.
     pub things: Vec<FlowThing>,
+    pub(super) records: Vec<PlacedRecord>,
+    /// One for each of the records.
     pub(super) tiles: Vec<Tile>,
     pub(super) bands: Vec<PlacedBand>,
     pub(super) lanes: Vec<PlacedLane>,
@@ -88,6 +79,7 @@ impl FlowScene {
             layers: Vec::new(),
             labels: Vec::new(),
             things: Vec::new(),
+            records: Vec::new(),
             tiles: Vec::new(),
             bands: Vec::new(),
             lanes: Vec::new(),
@@ -113,12 +105,15 @@ impl FlowScene {
         scene.draw_tags();
         scene.add_records();
         motion.end();
+        if model.lanes.is_empty() {
+            motion.forget();
+        }
         scene
     }
 
     /// The records that the eye follows. While they move, they are drawn on the canvas.
     pub fn travellers(&self) -> impl Iterator<Item = &Tile> + Clone {
-        self.tiles.iter().filter(|tile| tile.record.travels)
+        self.tiles.iter().filter(|tile| tile.travel.is_some())
     }
 
     fn add_layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
@@ -127,10 +122,11 @@ impl FlowScene {
     }
 
     /// Keeps the tiles of a row, and returns the shapes of those that do not travel.
-    fn add_tiles(&mut self, tiles: Vec<Tile>) -> Vec<Shape> {
-        let shapes = draw_tiles(tiles.iter().filter(|tile| !tile.record.travels));
-        self.tiles.extend(tiles);
-        shapes
+    fn add_tiles(&mut self, records: Vec<PlacedRecord>) -> Vec<Shape> {
+        let first = self.tiles.len();
+        self.tiles.extend(records.iter().map(PlacedRecord::tile));
+        self.records.extend(records);
+        draw_tiles(self.tiles[first..].iter().filter(|tile| tile.travel.is_none()))
     }
 
     fn add_thing(&mut self, id: String, target: FlowTarget, rect: Rect, words: String, value: Option<u64>) {
@@ -148,8 +144,8 @@ impl FlowScene {
         /// Smaller tiles are too hard to hit, and too many for the keyboard.
         const LEAST_HEIGHT: f64 = 16.0;
         let mut records = Vec::new();
-        for Tile { record, rect, .. } in &self.tiles {
-            let TileId::Record(id) = record.id else { continue };
+        for PlacedRecord { record, rect, .. } in &self.records {
+            let FlowRecordId::Record(id) = record.id else { continue };
             let has_failed = matches!(record.look, RecordLook::Failed | RecordLook::Dead | RecordLook::Skipped);
             let is_retried = matches!(record.station, Station::Retry(_) | Station::RetryDone(_));
             if record.title.is_none() && !(has_failed || is_retried || self.model.has_real_records)

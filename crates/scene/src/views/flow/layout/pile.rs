@@ -1,9 +1,7 @@
 //! A lag is a length. The first records of a pile are tiles, and the others are pressed into a bar.
 
-use crate::palette::Colour;
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::flow::model::FlowLane;
-use crate::views::flow::shape::{Ink, PathData, Shape};
+use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape};
 use std::collections::BTreeMap;
 
 /// The length of a pile for each number of records. All lanes have the same scale, and it never changes while the run

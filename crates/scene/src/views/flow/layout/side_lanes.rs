@@ -2,13 +2,11 @@
 //! topic while its delay runs down.
 
 use super::{FlowScene, PlacedCard};
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::flow::describe::side_lane_words;
 use crate::views::flow::model::SideLane;
-use crate::views::flow::record::{Station, TileId};
-use crate::views::flow::shape::{Ink, PathData, Shape, between, words_at};
+use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
 use crate::views::flow::thing::FlowTarget;
-use crate::views::flow::tile::Tile;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, between, words_at};
 use partitura_run::format::{delay, grouped};
 use partitura_run::view_id::ViewId;
 
@@ -240,7 +238,7 @@ fn bin(centre: Point, radius: f64, ink: Ink) -> Vec<Shape> {
 }
 
 /// A few records are large. Many are small, in several rows.
-fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<Tile> {
+fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<PlacedRecord> {
     const SMALL: f64 = 9.0;
     let height = (0.5 * rect.h).clamp(14.0, 28.0).round();
     let large = ((0.84 * height).round().max(15.0), height);
@@ -262,12 +260,12 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<Tile> {
             };
             let x = wanted.min(free).max(left + pitch) - pitch / 2.0;
             free = x - pitch / 2.0;
-            tiles.push(Tile::new(record, Point::new(x, rect.centre().y), large));
+            tiles.push(PlacedRecord::new(record, Point::new(x, rect.centre().y), large));
             continue;
         }
         // Dead letters pile up, and so do records that are overdue.
         let (x, row) = match (lane.tier, record.id) {
-            (Some(_), TileId::Record((subject, sequence))) if *over < 1.0 => (
+            (Some(_), FlowRecordId::Record((subject, sequence))) if *over < 1.0 => (
                 left + (right - left - SMALL) * over,
                 subject.index() + sequence as usize,
             ),
@@ -275,7 +273,7 @@ fn waiting(lane: &SideLane, rect: Rect, is_narrow: bool) -> Vec<Tile> {
         };
         let y = rect.centre().y + (SMALL + 2.0) * ((row % rows) as f64 - (rows as f64 - 1.0) / 2.0);
         if x >= left {
-            let mut tile = Tile::new(record, Point::new(x + SMALL / 2.0, y), (SMALL, SMALL));
+            let mut tile = PlacedRecord::new(record, Point::new(x + SMALL / 2.0, y), (SMALL, SMALL));
             tile.record.timer = None;
             tiles.push(tile);
         }

@@ -3,13 +3,10 @@
 use super::FlowScene;
 use crate::lesson::marks::MarkPlace;
 use crate::views::brokers::Target;
-use crate::views::brokers::geometry::Rect;
 use crate::views::flow::FlowTarget;
 use crate::views::flow::columns::Columns;
-use crate::views::flow::record::{RecordLook, Station};
-use crate::views::flow::shape::{Ink, Shape};
-use crate::views::flow::tag_places::{TAG_HEIGHT, TagPlaces};
-use crate::views::flow::tile::Tile;
+use crate::views::flow::record::{PlacedRecord, Station};
+use partitura_draw::{Ink, RecordLook, Rect, Shape, TAG_HEIGHT, TagPlaces, Tile};
 use partitura_engine::base::NodeId;
 
 impl FlowScene {
@@ -25,7 +22,7 @@ impl FlowScene {
 
     pub(super) fn draw_tags(&mut self) {
         let model = self.model.clone();
-        let has_name = |tile: &Tile| tile.record.title.is_some() || tile.record.timer.is_some();
+        let has_name = |tile: &Tile| tile.title.is_some() || tile.timer.is_some();
         let mut taken = self.text_rects();
         self.covered = taken
             .iter()
@@ -46,9 +43,10 @@ impl FlowScene {
         } else {
             size.0
         };
-        for tile in self.tiles.iter_mut().filter(|tile| tile.rect.x < list) {
-            let (title, timer) = (tile.record.title.as_ref(), tile.record.timer.as_ref());
-            let is_blocking = tile.record.look == RecordLook::Failed && tile.record.station == Station::Lane;
+        let placed = self.tiles.iter_mut().zip(&self.records);
+        for (tile, PlacedRecord { record, .. }) in placed.filter(|(tile, _)| tile.rect.x < list) {
+            let (title, timer) = (record.title.as_ref(), record.timer.as_ref());
+            let is_blocking = record.look == RecordLook::Failed && record.station == Station::Lane;
             let text = match (title, timer) {
                 (Some(title), Some((_, left))) => format!("{} · {left}", title.words),
                 (Some(title), None) => title.words.clone(),

@@ -1,11 +1,10 @@
 //! Right of the consumers: their counts flow into one sum, or the named records line up as they are read.
 
 use super::FlowScene;
-use crate::views::brokers::geometry::{Point, Rect};
+use crate::trouble_marks::symptom_ink;
 use crate::views::flow::model::{FlowModel, FlowSum, Tail};
-use crate::views::flow::record::{FlowRecord, RecordLook, Station};
-use crate::views::flow::shape::{Ink, PathData, words_at};
-use crate::views::flow::tile::Tile;
+use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
 use partitura_lesson::Symptom;
 use partitura_run::format::grouped;
 
@@ -93,7 +92,7 @@ impl FlowScene {
             Some(sent) if sent == sum.total => (Ink::Ok, "✓ exact".to_owned()),
             Some(sent) if sent > sum.total => (Ink::Soft, format!("of {}", grouped(sent))),
             Some(sent) => (
-                Ink::of_symptom(Symptom::Repeated, self.model.intended),
+                symptom_ink(Symptom::Repeated, self.model.intended),
                 format!("+{}", grouped(sum.total - sent)),
             ),
         };
@@ -157,7 +156,7 @@ impl FlowScene {
             } else {
                 slot.centre().y
             };
-            let mut tile = Tile::new(record, Point::new(0.0, y), (22.0, (slot.h - 10.0).min(26.0)));
+            let mut tile = PlacedRecord::new(record, Point::new(0.0, y), (22.0, (slot.h - 10.0).min(26.0)));
             tile.rect.x = slot.x + 10.0;
             let name = record.title.as_ref().map_or("", |title| &title.words);
             let (x, name_y) = if is_high {
@@ -171,7 +170,7 @@ impl FlowScene {
                 Some((first, second)) => vec![line(name_y - 7.0, first), line(name_y + 5.0, second)],
                 None => vec![line(name_y, name)],
             };
-            let to = if tile.has_label() {
+            let to = if tile.tile().has_label() {
                 &mut self.labels
             } else {
                 &mut shapes

@@ -1,11 +1,11 @@
 //! The partitions, each with the records that wait in it.
 
 use super::{FlowConsumer, Moment, Story, sources};
-use crate::palette::Colour;
 use crate::views::brokers::Target;
 use crate::views::flow::columns::Columns;
-use crate::views::flow::record::{FlowRecord, RecordLook, Station, TileId};
+use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use crate::worst_first::rank;
+use partitura_draw::{Colour, RecordLook};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::PartitionView;
@@ -305,7 +305,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
     const WAY_MS: f64 = 1_400.0;
     const MOST_ARRIVING: u64 = 6;
     let handled = consumers.iter().flat_map(|consumer| &consumer.records);
-    let handled: Vec<TileId> = handled.map(|record| record.id).collect();
+    let handled: Vec<FlowRecordId> = handled.map(|record| record.id).collect();
     for lane in lanes {
         let Some(index) = lane.partition else { continue };
         let is_new = |id, lane: &FlowLane| {
@@ -314,8 +314,8 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
                 .named
                 .iter()
                 .any(|record| record.id == id && record.handled.is_some());
-            let is_placed =
-                handled.contains(&TileId::Record(id)) || placed.any(|record| record.id == TileId::Record(id));
+            let is_placed = handled.contains(&FlowRecordId::Record(id))
+                || placed.any(|record| record.id == FlowRecordId::Record(id));
             !is_placed && !is_listed && moment.traffic.detours.get(id).is_none()
         };
         let sent = moment
@@ -351,7 +351,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
                 .iter()
                 .map(|(_, record)| record)
                 .chain(&lane.arriving)
-                .all(|record| record.id != TileId::Record(id))
+                .all(|record| record.id != FlowRecordId::Record(id))
             {
                 let mut record = story.record(id, index, Station::Producer, detour.since_us);
                 (record.came.0, record.travels) = (Station::Dead, true);

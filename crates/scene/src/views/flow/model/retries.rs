@@ -2,7 +2,8 @@
 
 use super::consumers::handled;
 use super::{Moment, Story, Tail};
-use crate::views::flow::record::{FlowRecord, RecordLook, Station};
+use crate::views::flow::record::{FlowRecord, Station};
+use partitura_draw::RecordLook;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::{Detour, DetourPlace, Handler, RecordId};

@@ -1,11 +1,11 @@
 //! The keys on the left, and the bands that lead from them to the lanes.
 
 use super::{FlowLane, Moment, Story};
-use crate::palette::{Colour, KeyMark};
 use crate::real_clients::producer_names;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::hash::partitioners;
-use crate::views::flow::record::{BandId, FlowRecord, RecordLook, Station, TileId};
+use crate::views::flow::record::{BandId, FlowRecord, FlowRecordId, Station};
+use partitura_draw::{Colour, KeyMark, RecordLook};
 use partitura_engine::base::KeyId;
 use partitura_engine::base::murmur2::murmur2;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
@@ -61,7 +61,7 @@ pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
         text: key.to_owned(),
         subject: moment.world.dictionary().find_key(key),
         record: FlowRecord {
-            id: TileId::Typed(murmur2(key.as_bytes()), partition),
+            id: FlowRecordId::Typed(murmur2(key.as_bytes()), partition),
             mark: KeyMark {
                 letters: shortened(key, 10),
                 colour: Colour::NONE,

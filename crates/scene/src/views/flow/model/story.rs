@@ -2,8 +2,9 @@
 
 use super::Moment;
 
-use crate::palette::{Colour, KeyMark, Palette};
-use crate::views::flow::record::{FlowRecord, RecordLook, RecordTitle, Station, TileId};
+use crate::palette::Palette;
+use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
+use partitura_draw::{Colour, KeyMark, RecordLook, RecordTitle};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_lesson::Detail;
 use partitura_run::RecordName;
@@ -165,7 +166,7 @@ impl Story {
     pub(super) fn record(&self, id: RecordId, partition: u16, station: Station, sent_us: Micros) -> FlowRecord {
         let title = self.titles.iter().find(|(other, _)| *other == id);
         FlowRecord {
-            id: TileId::Record(id),
+            id: FlowRecordId::Record(id),
             mark: self.mark(id.0),
             is_quiet: title.is_none() && self.is_quiet(id.0),
             look: RecordLook::Plain,

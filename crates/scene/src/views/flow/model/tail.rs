@@ -3,8 +3,8 @@
 use super::consumers::handled;
 use super::sources::salt;
 use super::{Moment, Story};
-use crate::palette::KeyMark;
-use crate::views::flow::record::{FlowRecord, RecordLook, Station, TileId};
+use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
+use partitura_draw::{KeyMark, RecordLook};
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::observe::EffectFigures;
 use partitura_engine::trace::PartialCount;
@@ -84,7 +84,7 @@ impl Tail {
 
     /// Whether that record has its tile here.
     pub(super) fn lists(&self, id: RecordId) -> bool {
-        matches!(self, Self::Order(records) if records.iter().any(|record| record.id == TileId::Record(id)))
+        matches!(self, Self::Order(records) if records.iter().any(|record| record.id == FlowRecordId::Record(id)))
     }
 }
 

@@ -1,8 +1,8 @@
 //! Each step that shows the flow, at each size: no two texts overlap, and each named record is in view.
 
 use super::*;
-use crate::views::brokers::geometry::Rect;
-use crate::views::flow::record::TileId;
+use crate::palette::record_of;
+use partitura_draw::{Ink, Rect, Shape, Tile};
 use partitura_lesson::{BUILT_IN, Scenario};
 
 fn faults(scene: &FlowScene) -> Vec<String> {
@@ -15,7 +15,7 @@ fn faults(scene: &FlowScene) -> Vec<String> {
         .flat_map(|layer| layer.shapes.iter())
         .chain(&scene.labels);
     let text = |shape: Shape| match shape {
-        Shape::Text(label, ink) if ink != Ink::OnKey && !label.text.is_empty() => Some((label.bounds(), label.text)),
+        Shape::Text(label) if label.ink != Ink::OnKey && !label.text.is_empty() => Some((label.bounds(), label.text)),
         _ => None,
     };
     let texts: Vec<(Rect, String)> = shapes.cloned().chain(names).filter_map(text).collect();
@@ -25,10 +25,7 @@ fn faults(scene: &FlowScene) -> Vec<String> {
         faults.extend(covered.map(|(_, other)| format!("\"{text}\" covers \"{other}\"")));
     }
     for record in scene.model.story.named.iter().filter(|record| record.handled.is_none()) {
-        let mut tiles = scene
-            .tiles
-            .iter()
-            .filter(|tile| tile.record.id == TileId::Record(record.id));
+        let mut tiles = scene.tiles.iter().filter(|tile| record_of(tile) == Some(record.id));
         let is_seen = |tile: &Tile| sheet.contains(&tile.rect) && !tile.merges && tile.callout.is_some();
         if !tiles.next().is_some_and(is_seen) || tiles.next().is_some() {
             faults.push(format!(

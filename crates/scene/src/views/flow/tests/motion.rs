@@ -1,7 +1,9 @@
 //! Things keep their identity: a record travels, a band splits, and a link lets go.
 
 use super::*;
-use crate::views::flow::record::{Station, TileId};
+use crate::palette::record_of;
+use crate::views::flow::record::Station;
+use partitura_draw::{Dot, Motion, Sprites, Tile, around};
 
 /// Plays at that speed, and calls `look` with each layout and its travellers, ten times a second.
 fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: impl FnMut(&FlowScene, &[Tile])) {
@@ -22,10 +24,10 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
 #[test]
 fn a_failed_record_travels_through_each_retry_topic_to_the_dead_letters_and_back() {
     let mut playback = open("retry-topics", 5_000_000);
-    let id = TileId::Record((playback.run().world().dictionary().find_key("order-9").unwrap(), 14));
+    let id = (playback.run().world().dictionary().find_key("order-9").unwrap(), 14);
     let (mut lanes, mut last) = (Vec::new(), None);
     watch(&mut playback, 25_500_000, 100_000, |scene, tiles| {
-        let Some(tile) = tiles.iter().find(|tile| tile.record.id == id) else {
+        let Some(tile) = tiles.iter().find(|tile| record_of(tile) == Some(id)) else {
             return assert_eq!(last, None, "it has vanished");
         };
         let at = tile.rect.centre();
@@ -50,9 +52,9 @@ fn a_failed_record_travels_through_each_retry_topic_to_the_dead_letters_and_back
     let mut playback = open_step("retry-topics", 4, 61_500_000);
     let (mut leftmost, mut end) = (f64::INFINITY, None);
     watch(&mut playback, 63_700_000, 100_000, |scene, tiles| {
-        for tile in tiles.iter().filter(|tile| tile.record.id == id) {
+        for tile in tiles.iter().filter(|tile| record_of(tile) == Some(id)) {
             leftmost = leftmost.min(tile.rect.centre().x - scene.columns.lane.0);
-            end = Some(tile.record.station);
+            end = scene.record(tile).map(|record| record.station);
         }
     });
     assert!(leftmost < -10.0, "a redrive goes back to the entrance of the lane");
@@ -93,6 +95,6 @@ fn each_dot_is_on_a_way_that_records_take() {
     let hot = found.iter().filter(|dot| !dot.is_quiet).count();
     assert!(hot * 10 > found.len() * 4, "{hot} of {}", found.len());
     // No key goes to P0 or to P4.
-    let is_in = |dot: &Dot, lane: usize| scene.lanes[lane].rect.overlaps(&shape::around(dot.centre, 1.0, 1.0));
+    let is_in = |dot: &Dot, lane: usize| scene.lanes[lane].rect.overlaps(&around(dot.centre, 1.0, 1.0));
     assert!(!found.iter().any(|dot| is_in(dot, 0) || is_in(dot, 4)));
 }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::views::flow::layout::PlacedBand;
 use crate::views::flow::model::Tail;
-use crate::views::flow::record::RecordLook;
+use partitura_draw::{Motion, RecordLook};
 use partitura_engine::base::murmur2::partition_of;
 use proptest::prelude::*;
 
@@ -130,11 +130,7 @@ fn a_typed_key_falls_into_the_lane_of_its_hash() {
     for key in ["cart-7", "Ada", "ü", &"long ".repeat(40)] {
         let model = model_with(&playback, WIDE, Some(key));
         let scene = FlowScene::new(&model, &mut Motion::default());
-        let tile = scene
-            .tiles
-            .iter()
-            .find(|tile| tile.record.look == RecordLook::Typed)
-            .unwrap();
+        let tile = scene.tiles.iter().find(|tile| tile.look == RecordLook::Typed).unwrap();
         let partition = partition_of(key, 6);
         assert!(scene.lane(partition).unwrap().rect.contains(&tile.rect), "{key}");
         assert_eq!(model.hash[0].boxes.last().unwrap().result, format!("P{partition}"));

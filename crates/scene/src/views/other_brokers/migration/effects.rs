@@ -3,12 +3,11 @@
 use super::Board;
 use super::model::{Column, Columns};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{cross_sign, cylinder};
 use crate::menu::parts::SystemPart;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, pile_ground};
+use partitura_draw::signs::{cross_sign, cylinder};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 use partitura_run::format::{counted, grouped};
 

@@ -10,9 +10,8 @@ use super::consumers::OtherSide;
 use super::producer;
 use super::row::Row;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::around;
 use model::{Column, Columns};
+use partitura_draw::{Point, Rect, around};
 use partitura_engine::apps::application::MigrationSide;
 
 /// The columns move to the left by this many at a time.

@@ -2,14 +2,11 @@
 
 use super::Board;
 use super::model::Columns;
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::around;
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, title};
 use crate::views::other_brokers::{icons, producer};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, around, signs};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 
 pub(super) fn draw(
@@ -53,7 +50,7 @@ pub(super) fn draw(
     let x = board.x(reader);
     shapes.extend(match side {
         MigrationSide::Queue => draw_queue(sheet, row, board, columns, reader),
-        MigrationSide::Kafka => symbols::lane(lane, None),
+        MigrationSide::Kafka => signs::lane(lane, None),
     });
 
     let entry = [from, corner, end];

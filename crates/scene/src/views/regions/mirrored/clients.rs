@@ -4,15 +4,12 @@ use super::layout::{Layout, inner_edge, outer_edge};
 use super::link::last_batches;
 use super::model::{has_running_consumer, is_down};
 use super::{Column, REGIONS, part_name};
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
 use crate::menu::parts::SystemPart;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::words_at;
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
 use crate::views::regions::signs::{Client, arrow, client};
-use partitura_engine::sim::Focus;
-use partitura_engine::sim::World;
+use partitura_draw::{Course, Ink, Point, Rect, Shape, words_at};
+use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
 
 const KINDS: [Client; 2] = [Client::Producer, Client::Consumer];

@@ -3,11 +3,10 @@
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::{Column, part_name};
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape, striped};
+use crate::views::flow::{FlowTarget, striped};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::{again, arrow};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::trace::Region;
 use partitura_run::format::counted;
 

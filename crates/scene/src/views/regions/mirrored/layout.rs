@@ -1,8 +1,8 @@
 //! East is above west. The records of east are in the left column, and those of west in the right one.
 
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
 use crate::views::regions::signs::{Client, client_size};
+use partitura_draw::{Point, Rect};
 use partitura_engine::trace::Region;
 
 /// In a lower picture, the names of the topics do not fit between their lanes and the edge of the region.

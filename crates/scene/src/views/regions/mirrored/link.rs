@@ -3,14 +3,12 @@
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::model::{LogPair, RegionLog};
 use super::{Column, REGIONS};
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::card;
 use crate::menu::parts::SystemPart;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around, between, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
 use crate::views::regions::captions::Captions;
+use partitura_draw::signs::card;
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{Micros, System};
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;

@@ -5,12 +5,12 @@ use super::model::RegionLog;
 use super::offsets::records_from;
 use super::{Column, part_name};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{cross_sign, lane};
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{around, between, words_at};
-use crate::views::flow::{FlowTarget, Ink, RecordLook, Shape, Tile, striped};
+use crate::palette::{record_of, tile_id};
+use crate::views::flow::{FlowTarget, striped};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::Client;
+use partitura_draw::signs::{cross_sign, lane};
+use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, Tile, around, between, words_at};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::trace::Region;
 use partitura_run::account::traffic::RecordId;
@@ -127,10 +127,10 @@ fn copy_tile(sheet: &Sheet, column: &Column, offset: Offset, original: &Tile) ->
         let age_us = age_us.filter(|age_us| *age_us < latency_us + WRITING_US && pair.mirror_runs == Some(true))?;
         (age_us as f64 / latency_us as f64).min(1.0)
     };
-    let (from, place) = (original.rect().centre(), column.scale.tile(column.copy_lane, offset));
+    let (from, place) = (original.rect.centre(), column.scale.tile(column.copy_lane, offset));
     let rect = around(between(from, place.centre(), share), place.w, place.h);
     let has_moved = age_us.is_some_and(|age_us| age_us < latency_us + (RECENT_US * sheet.speed) as Micros);
-    let tile = new_tile(sheet, column.origin(), original.record_id()?, true, rect);
+    let tile = new_tile(sheet, column.origin(), record_of(original)?, true, rect);
     Some(tile.along(has_moved.then_some(from)))
 }
 
@@ -140,7 +140,7 @@ fn new_tile(sheet: &Sheet, origin: Region, id: RecordId, is_copy: bool, rect: Re
     match origin {
         Region::East => sheet.tile(id, copy, rect),
         Region::West => {
-            Tile::from_record(id, copy, sheet.shown.palette.mark(id.0), rect).quiet_if(sheet.is_quiet(id.0))
+            Tile::new(tile_id(id, copy), sheet.shown.palette.mark(id.0), rect).quiet_if(sheet.is_quiet(id.0))
         }
     }
 }

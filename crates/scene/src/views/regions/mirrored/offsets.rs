@@ -1,8 +1,7 @@
 //! Finds records and stretches in a log, without reading all of it.
 
 use partitura_engine::base::Offset;
-use partitura_engine::log::LogEntry;
-use partitura_engine::log::{Log, Record};
+use partitura_engine::log::{Log, LogEntry, Record};
 use std::ops::Range;
 
 /// The offsets at which a log is probed for stretches.

@@ -2,8 +2,7 @@
 
 use super::model::LogPair;
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::around;
+use partitura_draw::{Point, Rect, around};
 use partitura_engine::base::Offset;
 use std::ops::Range;
 

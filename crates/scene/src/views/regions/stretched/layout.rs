@@ -2,9 +2,8 @@
 
 use super::model::{MOST_SITES, Stretched};
 use crate::drawing::sheet::Sheet;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{around, between};
 use crate::views::regions::signs::client_size;
+use partitura_draw::{Point, Rect, around, between};
 
 /// With this latency the triangle fills the picture.
 const FARTHEST_US: f64 = 80_000.0;

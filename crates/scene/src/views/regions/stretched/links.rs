@@ -2,14 +2,11 @@
 
 use super::layout::Layout;
 use super::model::Stretched;
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::tick_sign;
-use crate::views::brokers::geometry::Point;
-use crate::views::flow::shape::{PathData, between, words_at};
-use crate::views::flow::{Ink, Shape};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::arrow;
+use partitura_draw::signs::tick_sign;
+use partitura_draw::{Course, Ink, PathData, Point, Shape, between, words_at};
 use partitura_run::format::lasted;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {

@@ -7,14 +7,12 @@ mod sites;
 mod waits;
 
 use super::signs::{Client, client};
-use crate::drawing::course::Course;
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{cross_sign, tick_sign};
-use crate::views::brokers::geometry::Point;
-use crate::views::flow::shape::{around, words_at};
-use crate::views::flow::{FlowTarget, Ink, draw_tiles};
+use crate::views::flow::FlowTarget;
 use layout::{Layout, edge_towards};
 use model::Stretched;
+use partitura_draw::signs::{cross_sign, tick_sign};
+use partitura_draw::{Course, Ink, Point, around, draw_tiles, words_at};
 use partitura_engine::base::NodeId;
 use partitura_run::format::counted;
 

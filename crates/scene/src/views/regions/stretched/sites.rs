@@ -3,14 +3,12 @@
 use super::layout::Layout;
 use super::model::{Site, Stretched};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::{card, lane, ring};
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{around, between, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape};
+use crate::views::flow::FlowTarget;
 use crate::views::regions::signs::{crown, machines};
+use partitura_draw::signs::{card, lane, ring};
+use partitura_draw::{Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::Offset;
-use partitura_engine::log::Log;
-use partitura_engine::log::LogEntry;
+use partitura_engine::log::{Log, LogEntry};
 use partitura_run::account::traffic::RecordId;
 use std::ops::Range;
 

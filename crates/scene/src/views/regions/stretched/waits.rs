@@ -2,10 +2,9 @@
 
 use super::model::{Stretched, Wait};
 use crate::drawing::sheet::Sheet;
-use crate::drawing::symbols::tick_sign;
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{around, words_at};
-use crate::views::flow::{FlowTarget, Ink, Shape, draw_tiles};
+use crate::views::flow::FlowTarget;
+use partitura_draw::signs::tick_sign;
+use partitura_draw::{Ink, Point, Rect, Shape, around, draw_tiles, words_at};
 use partitura_engine::base::Micros;
 use partitura_run::format::lasted;
 

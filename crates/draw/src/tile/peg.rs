@@ -1,35 +1,41 @@
 //! A field of a record as a peg on its right side. A reader's socket has the same outline.
 
-use super::shape::PathData;
-use crate::views::brokers::geometry::{Point, Rect};
+use crate::{PathData, Point, Rect};
 
 /// The outline of a peg.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum PegForm {
+pub enum PegForm {
+    /// A half circle.
     Round,
+    /// A square.
     Square,
+    /// A triangle.
     Pointed,
+    /// A swallow's tail.
     Forked,
+    /// A ramp.
     Slanted,
 }
 
 /// A peg, or a socket, at an upright edge.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct Peg {
-    pub(crate) form: PegForm,
+pub struct Peg {
+    /// Its outline.
+    pub form: PegForm,
     /// How far its middle is below the top of the edge, in pixels.
-    pub(crate) below: f64,
+    pub below: f64,
     /// Its length and its height, in pixels.
-    pub(crate) size: f64,
+    pub size: f64,
 }
 
 impl PegForm {
-    pub(crate) const ALL: [Self; 5] = [Self::Round, Self::Square, Self::Pointed, Self::Forked, Self::Slanted];
+    /// All forms.
+    pub const ALL: [Self; 5] = [Self::Round, Self::Square, Self::Pointed, Self::Forked, Self::Slanted];
 }
 
 impl Peg {
     /// Adds its outline, right of the edge that begins at `top`.
-    pub(crate) fn add_to(&self, path: &mut PathData, top: Point) {
+    pub fn add_to(&self, path: &mut PathData, top: Point) {
         let (size, half) = (self.size, self.size / 2.0);
         let at = |along: f64, across: f64| (top.x + along * size, top.y + self.below + across * half);
         let (first, last) = (at(0.0, -1.0), at(0.0, 1.0));
@@ -49,7 +55,7 @@ impl Peg {
 }
 
 /// The outline of a body with pegs on its right side.
-pub(crate) fn pegged(body: Rect, pegs: &[Peg]) -> PathData {
+pub fn pegged(body: Rect, pegs: &[Peg]) -> PathData {
     let mut path = PathData::default();
     path.add_box(body, body.w.min(body.h) / 5.0);
     // They overlap the body a little, so that no seam is seen.

@@ -1,21 +1,20 @@
 //! Finds a place for each name and label, where it covers no other text.
 
-use super::shape::{Ink, Shape, words_at};
-use super::tile::{NAME_SIZE, Tile};
-use crate::views::brokers::geometry::Rect;
+use crate::tile::NAME_SIZE;
+use crate::{Ink, Rect, Shape, Tile, words_at};
 
 /// The height of the frame of a name or a label.
-pub(super) const TAG_HEIGHT: f64 = 19.0;
+pub const TAG_HEIGHT: f64 = 19.0;
 
 /// The room for names and labels in one picture.
-pub(crate) struct TagPlaces {
+pub struct TagPlaces {
     room: Rect,
     taken: Vec<Rect>,
 }
 
 impl TagPlaces {
     /// `taken` has the texts that are there already.
-    pub(crate) fn new(room: Rect, taken: Vec<Rect>) -> Self {
+    pub fn new(room: Rect, taken: Vec<Rect>) -> Self {
         Self { room, taken }
     }
 
@@ -24,27 +23,27 @@ impl TagPlaces {
     }
 
     /// Gives a tile that has a name a frame for it.
-    pub(crate) fn name(&mut self, tile: &mut Tile) {
-        let title = tile.record.title.as_ref().filter(|title| !title.words.is_empty());
+    pub fn name(&mut self, tile: &mut Tile) {
+        let title = tile.title.as_ref().filter(|title| !title.words.is_empty());
         if let Some(words) = title.map(|title| title.words.clone()) {
             self.call_out(tile, words);
         }
     }
 
     /// Gives a tile a frame with that text.
-    pub(super) fn call_out(&mut self, tile: &mut Tile, text: String) {
+    pub fn call_out(&mut self, tile: &mut Tile, text: String) {
         let label = words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest());
-        let near = tile.rect.inset(if tile.record.timer.is_some() { -10.0 } else { -5.0 });
+        let near = tile.rect.inset(if tile.timer.is_some() { -10.0 } else { -5.0 });
         tile.callout = Some((self.find(near, label.width() + 8.0, true), label.text));
     }
 
     /// The width of a step's label.
-    pub(super) fn label_width(&self, text: &str) -> f64 {
+    pub fn label_width(&self, text: &str) -> f64 {
         words_at(0.0, 0.0, NAME_SIZE, text).strong().fit(self.widest()).width() + 10.0
     }
 
     /// A step's label, at the upper or the lower edge of a thing.
-    pub(crate) fn label(&mut self, near: Rect, text: &str) -> [Shape; 2] {
+    pub fn label(&mut self, near: Rect, text: &str) -> [Shape; 2] {
         let frame = self.find(near, self.label_width(text), false);
         let label = words_at(frame.centre().x, frame.centre().y, NAME_SIZE, text).strong();
         [

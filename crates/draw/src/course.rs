@@ -1,11 +1,10 @@
 //! The line in the middle of a band.
 
-use crate::views::brokers::geometry::Point;
-use crate::views::flow::shape::{PathData, between, on_curve};
+use crate::{PathData, Point, between, on_curve};
 
 /// One piece of the line in the middle of a band.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) enum Course {
+pub enum Course {
     /// A curve that leaves and arrives level.
     Level(Point, Point),
     /// A curve that leaves and arrives upright.
@@ -16,7 +15,7 @@ pub(crate) enum Course {
 
 impl Course {
     /// The point at that share of it, from 0 to 1.
-    pub(crate) fn at(self, share: f64) -> Point {
+    pub fn at(self, share: f64) -> Point {
         let turned = |point: Point| Point::new(point.y, point.x);
         match self {
             Self::Level(from, to) => on_curve(from, to, share),
@@ -29,23 +28,25 @@ impl Course {
     }
 
     /// Points along it, with both ends, as the route of a tile.
-    pub(crate) fn points(self) -> impl Iterator<Item = Point> {
+    pub fn points(self) -> impl Iterator<Item = Point> {
         const STEPS: u8 = 8;
         (0..=STEPS).map(move |step| self.at(f64::from(step) / f64::from(STEPS)))
     }
 
     /// The distance between its ends.
-    pub(crate) fn span(self) -> f64 {
+    pub fn span(self) -> f64 {
         self.at(0.0).distance(self.at(1.0))
     }
 
-    pub(crate) fn path(self) -> PathData {
+    /// As a path of its own.
+    pub fn path(self) -> PathData {
         let mut path = PathData::default();
         self.add_to(&mut path);
         path
     }
 
-    pub(crate) fn add_to(self, path: &mut PathData) {
+    /// Adds it to a path.
+    pub fn add_to(self, path: &mut PathData) {
         match self {
             Self::Level(from, to) => path.add_curve(from, to),
             Self::Upright(from, to) => {
@@ -63,7 +64,7 @@ impl Course {
 }
 
 /// The point at that share of the length of a line through these points, from 0 to 1.
-pub(crate) fn point_along(points: &[Point], share: f64) -> Point {
+pub fn point_along(points: &[Point], share: f64) -> Point {
     let pieces = || {
         points
             .windows(2)

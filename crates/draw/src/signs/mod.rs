@@ -1,15 +1,12 @@
 //! The shapes that say what a part is, and how it is doing. They are the same in all pictures.
 
-use crate::views::brokers::geometry::{Point, Rect};
-use crate::views::flow::shape::{PathData, around};
-use crate::views::flow::{Ink, Shape};
-use partitura_run::trouble::Severity;
+use crate::{Ink, PathData, Point, Rect, Shape, around};
 
 /// The box of a part. One that is down is dashed, and has a cross on its corner.
-pub(crate) fn card(rect: Rect, is_down: bool, trouble: Option<Severity>) -> Vec<Shape> {
+pub fn card(rect: Rect, is_down: bool, trouble: Option<Ink>) -> Vec<Shape> {
     let paint = match (is_down, trouble) {
         (true, _) => Ink::Paper.fill().edged(Ink::Bad, 1.5).dashed(),
-        (false, Some(severity)) => Ink::Panel.fill().edged(severity.into(), 2.0),
+        (false, Some(ink)) => Ink::Panel.fill().edged(ink, 2.0),
         (false, None) => Ink::Panel.fill().edged(Ink::Edge, 1.0),
     };
     let mut shapes = vec![paint.rect(rect, 11.0)];
@@ -20,10 +17,9 @@ pub(crate) fn card(rect: Rect, is_down: bool, trouble: Option<Severity>) -> Vec<
 }
 
 /// The ground of a partition. Its trouble tints it.
-pub(crate) fn lane(rect: Rect, trouble: Option<Severity>) -> Vec<Shape> {
+pub fn lane(rect: Rect, trouble: Option<Ink>) -> Vec<Shape> {
     let corner = (0.25 * rect.h).min(9.0);
-    let tint = |severity: Severity| {
-        let ink = Ink::from(severity);
+    let tint = |ink: Ink| {
         [
             ink.fill().faded(0.14).rect(rect, corner),
             ink.stroke(1.5).rect(rect, corner),
@@ -34,13 +30,13 @@ pub(crate) fn lane(rect: Rect, trouble: Option<Severity>) -> Vec<Shape> {
 }
 
 /// A disc with a cross: it has failed, or is refused.
-pub(crate) fn cross_sign(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
+pub fn cross_sign(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
     let cross = PathData::cross(centre, 0.38 * radius);
     [disc(centre, radius, ink), Ink::Paper.stroke(0.22 * radius).path(cross)]
 }
 
 /// A disc with a tick: it has succeeded.
-pub(crate) fn tick_sign(centre: Point, radius: f64) -> [Shape; 2] {
+pub fn tick_sign(centre: Point, radius: f64) -> [Shape; 2] {
     let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
     let tick = PathData::lines(&[at(-0.45, 0.05), at(-0.12, 0.38), at(0.45, -0.32)]);
     [
@@ -54,7 +50,7 @@ fn disc(centre: Point, radius: f64, ink: Ink) -> Shape {
 }
 
 /// A ring of which that share is left, for a timeout.
-pub(crate) fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
+pub fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
     let width = (0.3 * radius).max(2.0);
     // The round end of an empty arc would be a dot.
     let ink = if left > 0.0 { ink } else { Ink::Line };
@@ -63,7 +59,7 @@ pub(crate) fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2
 }
 
 /// A plug, the sign of Kafka Connect. It reaches about `size` to each side.
-pub(crate) fn plug(centre: Point, size: f64) -> PathData {
+pub fn plug(centre: Point, size: f64) -> PathData {
     let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
     let mut path = PathData::default();
     path.add_box(around(centre, 0.9 * size, 1.2 * size), 0.25 * size);
@@ -78,7 +74,7 @@ pub(crate) fn plug(centre: Point, size: f64) -> PathData {
 }
 
 /// The side of a cylinder from `top` down, and the whole cylinder with its lid. It bulges by `bow` above and below.
-pub(crate) fn cylinder_paths(body: Rect, bow: f64, top: f64) -> [PathData; 2] {
+pub fn cylinder_paths(body: Rect, bow: f64, top: f64) -> [PathData; 2] {
     let mut side = PathData::default();
     side.add('M', &[body.x, top]).add('V', &[body.bottom()]);
     side.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), body.bottom()])
@@ -90,7 +86,7 @@ pub(crate) fn cylinder_paths(body: Rect, bow: f64, top: f64) -> [PathData; 2] {
 }
 
 /// A database that fills the rectangle, and the free room on its side.
-pub(crate) fn cylinder(rect: Rect, is_down: bool) -> (Vec<Shape>, Rect) {
+pub fn cylinder(rect: Rect, is_down: bool) -> (Vec<Shape>, Rect) {
     let bow = (0.08 * rect.w).min(0.1 * rect.h).min(14.0);
     let body = Rect::new(rect.x, rect.y + bow, rect.w, rect.h - 2.0 * bow);
     let [side, whole] = cylinder_paths(body, bow, body.y);

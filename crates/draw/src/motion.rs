@@ -1,21 +1,7 @@
 //! Turns each change of the layout into a short movement, and keeps small changes of a measured rate out of it.
 
-use super::record::BandId;
-use partitura_engine::base::{KeyId, Micros, NodeId};
 use std::collections::BTreeMap;
-
-/// A part of the picture that keeps its identity.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Mover {
-    Source(Option<KeyId>),
-    Band(BandId),
-    /// `None` for the lane of all other partitions.
-    Lane(Option<u16>),
-    Consumer(Option<NodeId>),
-    Link(u16, NodeId),
-    /// A part of a drawing, which numbers its parts itself.
-    Part(u32),
-}
+use std::hash::{DefaultHasher, Hash, Hasher};
 
 #[derive(Debug, Clone, Copy)]
 struct Eased {
@@ -25,13 +11,13 @@ struct Eased {
     is_used: bool,
 }
 
-/// The memory of one picture between two layouts.
+/// The memory of one picture between two layouts. A *part* is any value that stays the same for one thing.
 #[derive(Debug, Clone, Default)]
 pub struct Motion {
     /// By the part and the name of one of its numbers.
-    eased: BTreeMap<(Mover, &'static str), Eased>,
+    eased: BTreeMap<(u64, &'static str), Eased>,
     /// With whether the last layout has asked for it.
-    settled: BTreeMap<Mover, (f64, bool)>,
+    settled: BTreeMap<u64, (f64, bool)>,
     now_ms: f64,
     ends_ms: f64,
     virtual_ms: f64,
@@ -60,34 +46,35 @@ impl Motion {
         self.now_ms < self.ends_ms
     }
 
-    /// Nothing moves into a picture that had no lanes, another size, or a distant moment. `speed` is virtual time for
+    /// Nothing moves into a picture that was empty, or had, another size, or a distant moment. `speed` is virtual time for
     /// each unit of wall time.
-    pub(crate) fn begin(&mut self, size: (f64, f64), now: Micros, speed: f64) {
-        let virtual_ms = now as f64 / 1_000.0;
+    pub fn begin(&mut self, size: (f64, f64), now_us: u64, speed: f64) {
+        let virtual_ms = now_us as f64 / 1_000.0;
         self.has_jumped =
             (std::mem::replace(&mut self.virtual_ms, virtual_ms) - virtual_ms).abs() > 1_500.0 * speed.max(1.0);
-        let had_lanes = self
-            .eased
-            .keys()
-            .any(|(mover, _)| matches!(mover, Mover::Lane(_) | Mover::Part(_)));
-        self.is_instant = self.is_still || self.size != size || !had_lanes || self.has_jumped;
+        self.is_instant = self.is_still || self.size != size || self.eased.is_empty() || self.has_jumped;
         self.size = size;
     }
 
     /// Whether this layout is of a moment far from that of the last one.
-    pub(crate) fn has_jumped(&self) -> bool {
+    pub fn has_jumped(&self) -> bool {
         self.has_jumped
     }
 
     /// Forgets the parts that are gone.
-    pub(crate) fn end(&mut self) {
+    pub fn end(&mut self) {
         self.eased.retain(|_, eased| std::mem::take(&mut eased.is_used));
         self.settled.retain(|_, (_, is_used)| std::mem::take(is_used));
     }
 
+    /// Forgets all places, so that nothing moves into the next layout.
+    pub fn forget(&mut self) {
+        self.eased.clear();
+    }
+
     /// The last value, unless the new one differs by more than 7 %, and by more than `least`.
-    pub(crate) fn settle(&mut self, mover: Mover, value: f64, least: f64) -> f64 {
-        let (kept, is_used) = self.settled.entry(mover).or_insert((value, true));
+    pub fn settle(&mut self, part: impl Hash, value: f64, least: f64) -> f64 {
+        let (kept, is_used) = self.settled.entry(id(part)).or_insert((value, true));
         if self.is_exact || value == 0.0 || *kept == 0.0 || (*kept - value).abs() > least.max(0.07 * value) {
             *kept = value;
         }
@@ -96,14 +83,14 @@ impl Motion {
     }
 
     /// Where that number is on its way to `to`.
-    pub(crate) fn ease(&mut self, mover: Mover, name: &'static str, to: f64) -> f64 {
-        self.ease_from(mover, name, to, to)
+    pub fn ease(&mut self, part: impl Hash, name: &'static str, to: f64) -> f64 {
+        self.ease_from(part, name, to, to)
     }
 
     /// The same for a part that begins at `from` when it is new.
-    pub(super) fn ease_from(&mut self, mover: Mover, name: &'static str, from: f64, to: f64) -> f64 {
+    pub fn ease_from(&mut self, part: impl Hash, name: &'static str, from: f64, to: f64) -> f64 {
         let now_ms = self.now_ms;
-        let eased = self.eased.entry((mover, name)).or_insert(Eased {
+        let eased = self.eased.entry((id(part), name)).or_insert(Eased {
             from,
             to: from,
             since_ms: f64::NEG_INFINITY,
@@ -121,18 +108,15 @@ impl Motion {
     }
 
     /// Where that number was in the last layout.
-    pub(super) fn last(&self, mover: Mover, name: &'static str) -> Option<f64> {
-        self.eased.get(&(mover, name)).map(|eased| eased.value(self.now_ms))
+    pub fn last(&self, part: impl Hash, name: &'static str) -> Option<f64> {
+        self.eased.get(&(id(part), name)).map(|eased| eased.value(self.now_ms))
     }
+}
 
-    /// The links of the last layout.
-    pub(super) fn links(&self) -> Vec<(u16, NodeId)> {
-        let link = |(mover, _): &(Mover, &str)| match mover {
-            Mover::Link(partition, node) => Some((*partition, *node)),
-            _ => None,
-        };
-        self.eased.keys().filter_map(link).collect()
-    }
+fn id(part: impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    part.hash(&mut hasher);
+    hasher.finish()
 }
 
 impl Eased {
@@ -149,7 +133,7 @@ mod tests {
 
     fn place(motion: &mut Motion, now_ms: f64, is_still: bool, to: f64) -> f64 {
         motion.at(now_ms, is_still, true).begin((800.0, 600.0), 0, 1.0);
-        let place = motion.ease(Mover::Lane(Some(0)), "y", to);
+        let place = motion.ease("lane", "y", to);
         motion.end();
         place
     }

@@ -1,73 +1,23 @@
-//! A record at its place, and the shapes that draw it.
+//! The shapes that draw a tile.
 
-use super::peg::{Peg, pegged};
-use super::record::{FlowRecord, RecordLook, Station};
-use super::shape::{Ink, PathData, Shape, around, words_at};
-use crate::views::brokers::geometry::{Point, Rect};
+use super::{RecordLook, Tile, pegged};
+use crate::{Ink, PathData, Point, Rect, Shape, words_at};
 use std::collections::BTreeMap;
-
-/// A record at its place.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Tile {
-    pub(super) record: FlowRecord,
-    pub(super) rect: Rect,
-    /// The frame of its name, and the words that fit into it.
-    pub(super) callout: Option<(Rect, String)>,
-    /// It has no place of its own, and vanishes into the bar of a pile.
-    pub(super) merges: bool,
-    /// In a drawing, the points that it has passed.
-    pub(super) route: Vec<Point>,
-    /// In a drawing, its fields. They stand out on the right of its place.
-    pub(super) pegs: Vec<Peg>,
-}
 
 /// The opacity of a record that is not of the story.
 const QUIET: f64 = 0.7;
 /// The font size of a name.
-pub(super) const NAME_SIZE: f64 = 12.0;
+pub(crate) const NAME_SIZE: f64 = 12.0;
 
 impl Tile {
-    pub(super) fn new(record: &FlowRecord, centre: Point, (width, height): (f64, f64)) -> Self {
-        let has_rank = record.title.as_ref().is_some_and(|title| title.rank.is_some());
-        let rect = match (&record.title, has_rank) {
-            (None, _) if record.look == RecordLook::Typed => {
-                let letters = record.mark.letters.chars().count() as f64;
-                around(
-                    centre,
-                    (10.0 + letters * 0.66 * (0.46 * height).clamp(10.0, 14.0)).max(width),
-                    height,
-                )
-            }
-            (None, _) => around(centre, width, height),
-            (Some(_), false) => around(centre, width.max(16.0), height.max(20.0)),
-            (Some(_), true) => around(centre, width.max(28.0), height.max(20.0)),
-        };
-        Self {
-            record: record.clone(),
-            rect,
-            callout: None,
-            merges: false,
-            pegs: Vec::new(),
-            route: Vec::new(),
-        }
-    }
-
-    /// Whether a step of the lesson has written its name.
-    pub(super) fn has_label(&self) -> bool {
-        self.record.title.as_ref().is_some_and(|title| title.is_label)
-    }
-
     /// The colour of a tile that is only a box with letters, and whether it is quiet.
     fn plain_look(&self) -> Option<(Ink, bool)> {
-        let record = &self.record;
-        match record.look {
+        match self.look {
             // A word needs the spacing of its font.
-            _ if !self.pegs.is_empty() || record.mark.letters.chars().count() > 2 => None,
+            _ if !self.pegs.is_empty() || self.mark.letters.chars().count() > 2 => None,
             // Records in a producer lie on top of each other.
-            _ if record.title.is_some() || record.timer.is_some() || record.station == Station::Producer => None,
-            // A row of tiles gives each letter the same width, which is too coarse for words.
-            _ if record.mark.letters.chars().count() > 2 => None,
-            RecordLook::Plain => Some((Ink::Key(record.mark.colour), record.is_quiet)),
+            _ if self.title.is_some() || self.timer.is_some() || self.batch.is_some() => None,
+            RecordLook::Plain => Some((Ink::Key(self.mark.colour), self.is_quiet)),
             RecordLook::Failed if self.rect.h < 13.0 => Some((Ink::Warn, false)),
             RecordLook::Dead if self.rect.h < 13.0 => Some((Ink::Bad, false)),
             _ => None,
@@ -75,13 +25,13 @@ impl Tile {
     }
 
     fn opacity(&self) -> f64 {
-        if self.record.is_quiet { QUIET } else { 1.0 }
+        if self.is_quiet { QUIET } else { 1.0 }
     }
 
     /// The text on the tile, and its font size; `None` if the tile is too small for it.
     fn letters(&self) -> Option<(String, f64)> {
-        let rank = self.record.title.as_ref().and_then(|title| title.rank);
-        let text = rank.map_or_else(|| self.record.mark.letters.clone(), ordinal);
+        let rank = self.title.as_ref().and_then(|title| title.rank);
+        let text = rank.map_or_else(|| self.mark.letters.clone(), ordinal);
         let size = (0.46 * self.rect.h).clamp(10.0, 14.0);
         let size = size.min((self.rect.w - 1.0) / (0.66 * text.chars().count() as f64));
         (size >= 10.0 && self.rect.h >= 13.0).then_some((text, size))
@@ -89,19 +39,19 @@ impl Tile {
 
     /// The record without its name.
     pub fn shapes(&self) -> Vec<Shape> {
-        let (rect, centre, record) = (self.rect, self.rect.centre(), &self.record);
-        let (key, corner) = (Ink::Key(record.mark.colour), rect.w.min(rect.h) / 5.0);
+        let (rect, centre) = (self.rect, self.rect.centre());
+        let (key, corner) = (Ink::Key(self.mark.colour), rect.w.min(rect.h) / 5.0);
         let mut shapes = Vec::new();
         let radius = rect.w.hypot(rect.h) / 2.0 + 3.0;
-        if let Some((left, _)) = record.timer {
+        if let Some(left) = self.timer {
             shapes.push(Ink::Paper.fill().edged(Ink::Line, 3.0).circle(centre, radius));
-            let ink = match record.look {
+            let ink = match self.look {
                 RecordLook::Acquired(_) => Ink::Focus,
-                _ if record.is_quiet => Ink::Soft,
+                _ if self.is_quiet => Ink::Soft,
                 _ => Ink::Warn,
             };
             shapes.push(ink.stroke(3.0).path(PathData::arc(centre, radius, left)));
-        } else if record.title.is_some() {
+        } else if self.title.is_some() {
             shapes.push(
                 Ink::Paper
                     .fill()
@@ -111,9 +61,9 @@ impl Tile {
         } else if rect.h >= 13.0 {
             shapes.push(Ink::Paper.fill().rect(rect.inset(-1.0), corner + 1.0));
         }
-        let (paint, letters) = match record.look {
+        let (paint, letters) = match self.look {
             RecordLook::Typed => (Ink::Focus.fill(), Ink::Paper),
-            RecordLook::Again if record.title.is_none() => (Ink::Paper.fill().edged(Ink::Warn, 1.5), Ink::Warn),
+            RecordLook::Again if self.title.is_none() => (Ink::Paper.fill().edged(Ink::Warn, 1.5), Ink::Warn),
             RecordLook::Skipped => (Ink::Paper.fill().edged(Ink::Bad, 1.5), Ink::Soft),
             RecordLook::Failed if rect.h < 13.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
             RecordLook::Dead if rect.h < 13.0 => (Ink::Bad.fill(), Ink::Paper),
@@ -139,7 +89,7 @@ impl Tile {
         let at = Point::new(self.rect.right() - 2.0, self.rect.y);
         let disc = |ink: Ink| ink.fill().edged(Ink::Paper, 1.0).circle(at, radius);
         let sign = |path| Ink::Paper.stroke(1.6).path(path);
-        match self.record.look {
+        match self.look {
             RecordLook::Failed | RecordLook::Dead | RecordLook::Skipped => {
                 shapes.extend([disc(Ink::Bad), sign(PathData::cross(at, 0.38 * radius))]);
             }
@@ -184,7 +134,7 @@ impl Tile {
     }
 
     /// The same tile with its centre at that point. Its name comes along, but stays within that width.
-    pub(super) fn moved_to(&self, centre: Point, width: f64) -> Self {
+    pub(crate) fn moved_to(&self, centre: Point, width: f64) -> Self {
         let (dx, dy) = (centre.x - self.rect.centre().x, centre.y - self.rect.centre().y);
         let moved = |rect: &Rect| Rect::new(rect.x + dx, rect.y + dy, rect.w, rect.h);
         let callout = self.callout.as_ref().map(|(frame, text)| {
@@ -193,18 +143,15 @@ impl Tile {
             (Rect { x, y, ..frame }, text.clone())
         });
         Self {
-            record: self.record.clone(),
             rect: moved(&self.rect),
             callout,
-            merges: self.merges,
-            pegs: self.pegs.clone(),
-            route: Vec::new(),
+            ..self.clone()
         }
     }
 }
 
 /// `1st`, `12th`.
-pub(super) fn ordinal(rank: usize) -> String {
+fn ordinal(rank: usize) -> String {
     let ending = match (rank % 100, rank % 10) {
         (11..=13, _) => "th",
         (_, 1) => "st",
@@ -217,7 +164,7 @@ pub(super) fn ordinal(rank: usize) -> String {
 
 /// Draws tiles without their names. However many plain ones there are, they are one path for each colour, and one text
 /// for each row.
-pub(crate) fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
+pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shape> {
     let mut paths: BTreeMap<_, PathData> = BTreeMap::new();
     let mut rows: Vec<Shape> = Vec::new();
     for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {

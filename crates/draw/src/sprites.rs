@@ -1,10 +1,7 @@
 //! The records that the eye follows. Each one goes to the place that the run has given it, along its way, and no faster
 //! than can be seen. So it may be a little behind the run, and is never ahead of it.
 
-use super::record::{Station, TileId};
-use super::shape::between;
-use super::tile::Tile;
-use crate::views::brokers::geometry::Point;
+use crate::{Point, RecordLook, Tile, TileId, between};
 use std::collections::{BTreeMap, VecDeque};
 
 /// The wall time in which a record crosses the whole picture. No way takes longer.
@@ -37,17 +34,17 @@ pub struct Sprites {
 
 impl Sprites {
     /// Whether they know the last scene, which had that size.
-    pub(crate) fn has_followed(&self, size: (f64, f64)) -> bool {
+    pub fn has_followed(&self, size: (f64, f64)) -> bool {
         self.size == size
     }
 
-    /// Takes the places of a new scene. `way_of` has the points that a tile passes from a station to its place.
-    pub(crate) fn follow_tiles(
+    /// Takes the places of a new scene. `way_of` has the points that a tile passes from a stop to its place.
+    pub fn follow_tiles(
         &mut self,
         size: (f64, f64),
         tiles: &[Tile],
         is_playing: bool,
-        way_of: impl Fn(Station, &Tile) -> Vec<Point>,
+        way_of: impl Fn(usize, &Tile) -> Vec<Point>,
     ) {
         if std::mem::replace(&mut self.size, size) != self.size {
             self.all.clear();
@@ -55,23 +52,24 @@ impl Sprites {
         let usual_speed = self.size.0 / CROSSING_MS;
         let mut before = std::mem::take(&mut self.all);
         // The records of one batch set off one after the other, the oldest first.
-        let mut tiles: Vec<&Tile> = tiles.iter().filter(|tile| tile.record.travels).collect();
-        tiles.sort_by(|a, b| b.record.came.1.total_cmp(&a.record.came.1));
+        let travellers = tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?)));
+        let mut tiles: Vec<_> = travellers.collect();
+        tiles.sort_by(|(_, a), (_, b)| b.came.1.total_cmp(&a.came.1));
         let mut set_off: BTreeMap<u16, f64> = BTreeMap::new();
-        for tile in tiles {
-            let record = &tile.record;
-            let sprite = match before.remove(&record.id) {
+        for (tile, travel) in tiles {
+            let sprite = match before.remove(&tile.id) {
                 Some(mut sprite) => {
-                    let from = std::mem::replace(&mut sprite.tile, tile.clone()).record.station;
-                    if from != record.station {
-                        if from == Station::Producer && sprite.way.is_empty() {
-                            let wait_ms = set_off.entry(record.partition).or_default();
+                    let last = std::mem::replace(&mut sprite.tile, tile.clone());
+                    let from = last.travel.map_or(0, |travel| travel.stop);
+                    if from != travel.stop {
+                        if let Some(batch) = last.batch.filter(|_| sprite.way.is_empty()) {
+                            let wait_ms = set_off.entry(batch).or_default();
                             sprite.wait_ms = std::mem::replace(wait_ms, *wait_ms + BATCH_GAP_MS);
                         }
                         // It may not have reached its last place, which is no part of its way any more.
                         let next = way_of(from, tile);
                         let passed = sprite.way.back().copied().unwrap_or(sprite.at).x;
-                        let is_ahead = |point: &Point| from != Station::Producer || point.x > passed;
+                        let is_ahead = |point: &Point| last.batch.is_none() || point.x > passed;
                         sprite.way.extend(next.into_iter().filter(is_ahead));
                         sprite.pace(usual_speed);
                     }
@@ -81,9 +79,9 @@ impl Sprites {
                     }
                 }
                 None => {
-                    let travels = is_playing || matches!(record.id, TileId::Typed(..));
+                    let travels = is_playing || tile.look == RecordLook::Typed;
                     let mut way: VecDeque<Point> = if travels {
-                        way_of(record.came.0, tile).into()
+                        way_of(travel.came.0, tile).into()
                     } else {
                         VecDeque::new()
                     };
@@ -97,15 +95,15 @@ impl Sprites {
                         is_leaving: false,
                     };
                     sprite.pace(usual_speed);
-                    sprite.advance(record.came.1);
+                    sprite.advance(travel.came.1);
                     sprite
                 }
             };
-            self.all.insert(record.id, sprite);
+            self.all.insert(tile.id, sprite);
         }
         let leaving = before
             .into_iter()
-            .filter(|(id, sprite)| !matches!(id, TileId::Typed(..)) && !sprite.way.is_empty());
+            .filter(|(_, sprite)| sprite.tile.look != RecordLook::Typed && !sprite.way.is_empty());
         self.all.extend(leaving.map(|(id, sprite)| {
             (
                 id,
@@ -122,7 +120,7 @@ impl Sprites {
 
     /// Whether that traveller of the last scene was not at its place then. It is then one of [`Sprites::in_flight`].
     pub fn is_in_flight(&self, tile: &Tile) -> bool {
-        self.all.get(&tile.record.id).is_some_and(|sprite| sprite.is_in_flight)
+        self.all.get(&tile.id).is_some_and(|sprite| sprite.is_in_flight)
     }
 
     /// Lets that wall time pass.
@@ -151,7 +149,7 @@ impl Sprites {
         let mut tiles: Vec<Tile> = seen
             .map(|sprite| sprite.tile.moved_to(sprite.at, self.size.0))
             .collect();
-        tiles.sort_by_key(|tile| tile.record.title.is_some());
+        tiles.sort_by_key(|tile| tile.title.is_some());
         tiles
     }
 }
@@ -163,7 +161,7 @@ impl Sprite {
 
     /// A failed record has a long way to its retry topic, and must be there before its delay is over.
     fn pace(&mut self, usual_speed: f64) {
-        let is_detour = matches!(self.tile.record.station, Station::Retry(_));
+        let is_detour = self.tile.travel.as_ref().is_some_and(|travel| travel.hurries);
         self.speed = usual_speed.max(self.length() / if is_detour { DETOUR_MS } else { CROSSING_MS });
     }
 

@@ -1,6 +1,6 @@
 //! Points and rectangles.
 
-/// A place in the picture, in units of the drawing.
+/// A place in the picture.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Point {
     /// From the left edge of the drawing.
@@ -10,7 +10,7 @@ pub struct Point {
 }
 
 impl Point {
-    /// Both are in units of the drawing.
+    /// From its distances to the left and the upper edge.
     pub const fn new(x: f64, y: f64) -> Self {
         Self { x, y }
     }
@@ -21,7 +21,7 @@ impl Point {
     }
 }
 
-/// A rectangle along the axes, in units of the drawing. One unit is a CSS pixel, unless the picture is enlarged.
+/// A rectangle along the axes.
 #[derive(Debug, Clone, Copy, PartialEq, Default)]
 pub struct Rect {
     /// The left edge.
@@ -91,6 +91,23 @@ impl Rect {
             && other.right() <= self.right() + SLACK
             && other.bottom() <= self.bottom() + SLACK
     }
+}
+
+/// The point at that share of the straight way, from 0 to 1.
+pub fn between(from: Point, to: Point, share: f64) -> Point {
+    Point::new(from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share)
+}
+
+/// The point of [`PathData::add_curve`](crate::PathData::add_curve) at that share of its way.
+pub fn on_curve(from: Point, to: Point, share: f64) -> Point {
+    let t = share;
+    let (along, across) = (t * (1.5 - 1.5 * t + t * t), t * t * (3.0 - 2.0 * t));
+    Point::new(from.x + (to.x - from.x) * along, from.y + (to.y - from.y) * across)
+}
+
+/// The rectangle with that centre.
+pub fn around(centre: Point, width: f64, height: f64) -> Rect {
+    Rect::new(centre.x - width / 2.0, centre.y - height / 2.0, width, height)
 }
 
 #[cfg(test)]

@@ -1,0 +1,32 @@
+//! What all pictures are drawn with: geometry, shapes, motion, and one sign for each thing.
+//!
+//! All places and sizes are in CSS pixels, and y grows downwards.
+//!
+//! **Invariant:** nothing here knows a run, the engine or a browser.
+
+mod colour;
+mod course;
+mod dot;
+mod geometry;
+mod ink;
+mod label;
+mod motion;
+mod path;
+mod shape;
+pub mod signs;
+mod sprites;
+mod tag_places;
+mod tile;
+
+pub use colour::{Colour, KeyMark};
+pub use course::{Course, point_along};
+pub use dot::Dot;
+pub use geometry::{Point, Rect, around, between, on_curve};
+pub use ink::{Ink, Paint};
+pub use label::{Align, Label, words, words_at};
+pub use motion::Motion;
+pub use path::PathData;
+pub use shape::{Layer, Outline, Shape};
+pub use sprites::Sprites;
+pub use tag_places::{TAG_HEIGHT, TagPlaces};
+pub use tile::{Peg, PegForm, RecordLook, RecordTitle, Tile, TileId, Travel, draw_tiles, pegged};

@@ -1,0 +1,132 @@
+//! Paths in SVG's syntax.
+
+use crate::{Point, Rect, between};
+use std::f64::consts::TAU;
+use std::fmt::Write;
+
+/// A path in SVG's syntax, to a tenth of a unit.
+#[derive(Debug, Clone, Default, PartialEq)]
+pub struct PathData(pub(crate) String);
+
+impl PathData {
+    /// Whether nothing was added.
+    pub fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// Adds a command of SVG with its numbers.
+    pub fn add(&mut self, command: char, numbers: &[f64]) -> &mut Self {
+        self.0.push(command);
+        for number in numbers {
+            // Whole numbers are written much faster than floats.
+            let tenths = (number * 10.0).round() as i64;
+            let sign = if tenths < 0 { "-" } else { "" };
+            let _ = match tenths.abs() % 10 {
+                0 => write!(self.0, "{} ", tenths / 10),
+                rest => write!(self.0, "{sign}{}.{rest} ", tenths.abs() / 10),
+            };
+        }
+        self
+    }
+
+    /// Straight lines through the points.
+    pub fn lines(points: &[(f64, f64)]) -> Self {
+        let mut path = Self::default();
+        path.add_lines(points);
+        path
+    }
+
+    /// Adds straight lines through the points.
+    pub fn add_lines(&mut self, points: &[(f64, f64)]) {
+        for (place, (x, y)) in points.iter().enumerate() {
+            self.add(if place == 0 { 'M' } else { 'L' }, &[*x, *y]);
+        }
+    }
+
+    /// Lines with round corners.
+    pub fn rounded(points: &[Point], radius: f64) -> Self {
+        let mut path = Self::default();
+        for (place, point) in points.iter().enumerate() {
+            let (Some(before), Some(after)) = (place.checked_sub(1).map(|place| points[place]), points.get(place + 1))
+            else {
+                path.add(if place == 0 { 'M' } else { 'L' }, &[point.x, point.y]);
+                continue;
+            };
+            let near = |other: Point| between(*point, other, (radius / point.distance(other).max(1e-6)).min(0.5));
+            let (from, to) = (near(before), near(*after));
+            path.add('L', &[from.x, from.y])
+                .add('Q', &[point.x, point.y, to.x, to.y]);
+        }
+        path
+    }
+
+    /// A curve that leaves and arrives level.
+    pub fn add_curve(&mut self, from: Point, to: Point) {
+        let middle = (from.x + to.x) / 2.0;
+        self.add('M', &[from.x, from.y])
+            .add('C', &[middle, from.y, middle, to.y, to.x, to.y]);
+    }
+
+    /// An area along level curves through these points. Each has the width of the area there.
+    pub fn add_ribbon(&mut self, points: &[(Point, f64)]) {
+        for side in [-0.5, 0.5] {
+            let along = |place: usize| points[if side < 0.0 { place } else { points.len() - 1 - place }];
+            let (first, width) = along(0);
+            self.add(if side < 0.0 { 'M' } else { 'L' }, &[first.x, first.y + side * width]);
+            for place in 1..points.len() {
+                let ((from, from_width), (to, to_width)) = (along(place - 1), along(place));
+                // On a slope the two edges move apart sideways, so that the ribbon keeps its width.
+                let slope = ((to.y - from.y) / (to.x - from.x)).clamp(-1.1, 1.1);
+                let most = (to.x - from.x).abs() / 4.0;
+                let shift = (-side * from_width.min(to_width) * slope).clamp(-most, most);
+                let middle = (from.x + to.x) / 2.0 + if shift.is_finite() { shift } else { 0.0 };
+                let (from_y, to_y) = (from.y + side * from_width, to.y + side * to_width);
+                self.add('C', &[middle, from_y, middle, to_y, to.x, to_y]);
+            }
+        }
+        self.add('z', &[]);
+    }
+
+    /// Adds a rectangle whose corners have that radius.
+    pub fn add_box(&mut self, rect: Rect, corner: f64) {
+        let r = corner.min(rect.w / 2.0).min(rect.h / 2.0);
+        let (w, h) = (rect.w - 2.0 * r, rect.h - 2.0 * r);
+        self.add('M', &[rect.x + r, rect.y]).add('h', &[w]);
+        if r > 0.0 {
+            self.add('q', &[r, 0.0, r, r]).add('v', &[h]).add('q', &[0.0, r, -r, r]);
+            self.add('h', &[-w]).add('q', &[-r, 0.0, -r, -r]).add('v', &[-h]);
+            self.add('q', &[0.0, -r, r, -r]);
+        } else {
+            self.add('v', &[h]).add('h', &[-w]);
+        }
+        self.add('z', &[]);
+    }
+
+    /// That share of a circle, clockwise from its top.
+    pub fn arc(centre: Point, radius: f64, share: f64) -> Self {
+        let mut path = Self::default();
+        path.add('M', &[centre.x, centre.y - radius]);
+        // Two halves, because an arc cannot end where it begins.
+        for angle in [0.5, 1.0].map(|part| part * share.clamp(0.0, 1.0) * TAU) {
+            let (x, y) = (centre.x + radius * angle.sin(), centre.y - radius * angle.cos());
+            path.add('A', &[radius, radius, 0.0, 0.0, 1.0, x, y]);
+        }
+        path
+    }
+
+    /// A cross that reaches that far to each side.
+    pub fn cross(centre: Point, radius: f64) -> Self {
+        let (x, y, r) = (centre.x, centre.y, radius);
+        let mut path = Self::lines(&[(x - r, y - r), (x + r, y + r)]);
+        path.add_lines(&[(x + r, y - r), (x - r, y + r)]);
+        path
+    }
+
+    /// The head of an arrow at `tip`, which comes from the direction of `from`.
+    pub fn add_arrow(&mut self, from: Point, tip: Point, size: f64) {
+        let length = from.distance(tip).max(1e-6);
+        let (x, y) = ((tip.x - from.x) / length * size, (tip.y - from.y) / length * size);
+        let wing = |side: f64| (tip.x - x + side * y, tip.y - y - side * x);
+        self.add_lines(&[wing(0.8), (tip.x, tip.y), wing(-0.8)]);
+    }
+}

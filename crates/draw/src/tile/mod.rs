@@ -1,0 +1,189 @@
+//! A record at its place. All pictures draw their records as tiles.
+
+mod peg;
+mod shapes;
+
+pub use peg::{Peg, PegForm, pegged};
+pub(crate) use shapes::NAME_SIZE;
+pub use shapes::draw_tiles;
+
+use crate::{KeyMark, Point, Rect};
+
+/// Tells the tiles of a picture apart. It is the same from one moment to the next.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+pub struct TileId {
+    /// The number of the record's subject.
+    pub subject: u32,
+    /// The record's number within its subject.
+    pub sequence: u32,
+    /// Tells apart several tiles of one record, such as its row and its event.
+    pub copy: u16,
+}
+
+/// The state of a record, as its tile shows it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RecordLook {
+    /// Nothing is special about it.
+    Plain,
+    /// It is read, or was read, for the second time.
+    Again,
+    /// It was read after a later one.
+    Late,
+    /// It was committed, and never processed.
+    Skipped,
+    /// Its last attempt has failed.
+    Failed,
+    /// It is in the dead letters.
+    Dead,
+    /// A member of a share group holds it.
+    Acquired(u8),
+    /// It is no record, only a key.
+    Typed,
+}
+
+/// The name of a record of the story.
+#[derive(Debug, Clone, PartialEq)]
+pub struct RecordTitle {
+    /// They stand beside it, unless they are empty.
+    pub words: String,
+    /// Whether a step of the lesson has written the words.
+    pub is_label: bool,
+    /// Its place among the named records in the order of sending, from 1; `None` if it is the only one.
+    pub rank: Option<usize>,
+}
+
+/// How far a tile has come. The picture numbers the stops, and knows the ways between them.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Travel {
+    /// Where it is.
+    pub stop: usize,
+    /// An earlier stop, and how long ago it has left that, in milliseconds of wall time.
+    pub came: (usize, f64),
+    /// The points that it has passed, if its stops are the points of one route.
+    pub route: Vec<Point>,
+    /// It has a long way, and little time for it.
+    pub hurries: bool,
+}
+
+/// A record at its place.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Tile {
+    /// No other tile of the picture has it.
+    pub id: TileId,
+    /// Its place.
+    pub rect: Rect,
+    /// Its letters and its colour.
+    pub mark: KeyMark,
+    /// Its state.
+    pub look: RecordLook,
+    /// It is not of the story, and steps back.
+    pub is_quiet: bool,
+    /// Its name, if it is of the story.
+    pub title: Option<RecordTitle>,
+    /// The share of its wait that is left, from 0 to 1. It is a ring around it.
+    pub timer: Option<f64>,
+    /// Its fields. They stand out on the right of its place.
+    pub pegs: Vec<Peg>,
+    /// The frame of its name, and the words that fit into it.
+    pub callout: Option<(Rect, String)>,
+    /// `None` if the eye cannot follow it. It is then at its place at once.
+    pub travel: Option<Travel>,
+    /// The batch in which it waits. The tiles of a batch lie on top of each other, and set off one after the other.
+    pub batch: Option<u16>,
+    /// It has no place of its own, and vanishes into the bar of a pile.
+    pub merges: bool,
+}
+
+impl Tile {
+    /// A plain tile that fills the rectangle. It glides when its place changes.
+    pub fn new(id: TileId, mark: KeyMark, rect: Rect) -> Self {
+        Self {
+            id,
+            rect,
+            mark,
+            look: RecordLook::Plain,
+            is_quiet: false,
+            title: None,
+            timer: None,
+            pegs: Vec::new(),
+            callout: None,
+            travel: Some(Travel::default()),
+            batch: None,
+            merges: false,
+        }
+    }
+
+    /// With a frame, as a record of the story. Words that are not empty stand beside it, and travel with it.
+    pub fn named(mut self, words: String) -> Self {
+        self.is_quiet = false;
+        self.title = Some(RecordTitle {
+            words,
+            is_label: true,
+            rank: None,
+        });
+        self
+    }
+
+    /// Without the words beside it, for a further copy of a named record.
+    pub fn without_name(mut self) -> Self {
+        self.title.iter_mut().for_each(|title| title.words.clear());
+        self
+    }
+
+    /// It steps back, or does not.
+    pub fn quiet_if(self, is_quiet: bool) -> Self {
+        Self { is_quiet, ..self }
+    }
+
+    /// In that state.
+    pub fn looking(self, look: RecordLook) -> Self {
+        Self { look, ..self }
+    }
+
+    /// With this text in place of the letter of its key, if it fits: `Anna: Bern`.
+    pub fn reading(mut self, text: &str) -> Self {
+        if self.rect.w - 1.0 >= 6.6 * text.chars().count() as f64 {
+            text.clone_into(&mut self.mark.letters);
+        }
+        self
+    }
+
+    /// With its fields as pegs on its right side.
+    pub fn with_pegs(self, pegs: Vec<Peg>) -> Self {
+        Self { pegs, ..self }
+    }
+
+    /// With a ring around it, of which that share is left.
+    pub fn timed(mut self, left: f64) -> Self {
+        self.timer = Some(left);
+        self
+    }
+
+    /// With all points that it has passed on the way to its place, its origin first. A new tile travels along all of
+    /// them. When its route gets longer, it travels along the points that were added.
+    pub fn along(mut self, route: impl IntoIterator<Item = Point>) -> Self {
+        let route: Vec<Point> = route.into_iter().collect();
+        self.travel = Some(Travel {
+            stop: route.len(),
+            route,
+            ..Travel::default()
+        });
+        self
+    }
+
+    /// The points of its route that it had not passed at that stop.
+    pub fn route_from(&self, stop: usize) -> Vec<Point> {
+        let route = self.travel.iter().flat_map(|travel| &travel.route);
+        route.skip(stop).copied().collect()
+    }
+
+    /// Whether it is of the story.
+    pub fn is_named(&self) -> bool {
+        self.title.is_some()
+    }
+
+    /// Whether a step of the lesson has written its name.
+    pub fn has_label(&self) -> bool {
+        self.title.as_ref().is_some_and(|title| title.is_label)
+    }
+}
