@@ -11,6 +11,8 @@ pub enum Ink {
     Panel,
     /// The ground of a lane.
     Cell,
+    /// The ground of what leads.
+    Lead,
     /// A hairline.
     Line,
     /// A line that must be seen.
@@ -29,6 +31,8 @@ pub enum Ink {
     Bad,
     /// What a lesson or a person points at.
     Focus,
+    /// The crown of a leader.
+    Crown,
     /// Letters on the colour of a key.
     OnKey,
     /// The colour of a key.
@@ -36,12 +40,23 @@ pub enum Ink {
 }
 
 impl Ink {
+    #[cfg(test)]
+    pub(crate) fn all() -> impl Iterator<Item = Self> {
+        use Ink::{Bad, Cell, Crown, Edge, Faint, Focus, Lead, Line, Ok, OnKey, Panel, Paper, Soft, Text, Warn};
+        let named = [
+            Paper, Panel, Cell, Lead, Line, Edge, Text, Soft, Faint, Ok, Warn, Bad, Focus, Crown, OnKey,
+        ];
+        named.into_iter().chain(Colour::all().map(Self::Key))
+    }
+
     /// Its custom property: `--paper`.
     pub fn token(self) -> &'static str {
         match self {
             Self::Paper => "--paper",
             Self::Panel => "--panel",
             Self::Cell => "--cell",
+            Self::Lead => "--lead",
+            Self::Crown => "--crown",
             Self::Line => "--line",
             Self::Edge => "--edge",
             Self::Text => "--ink",
@@ -76,6 +91,7 @@ impl Ink {
             fill: Some(self),
             stroke: None,
             is_dashed: false,
+            is_flat: false,
             opacity: 1.0,
         }
     }
@@ -98,6 +114,8 @@ pub struct Paint {
     pub stroke: Option<(Ink, f64)>,
     /// Whether the edge has the dashes [`Paint::DASHES`].
     pub is_dashed: bool,
+    /// Whether a line ends flat at its last point. Otherwise its ends are round.
+    pub is_flat: bool,
     /// From 0 to 1.
     pub opacity: f64,
 }
@@ -122,6 +140,22 @@ impl Paint {
         self.dashed_if(true)
     }
 
+    /// With flat ends, for a band.
+    pub fn flat(self) -> Self {
+        Self { is_flat: true, ..self }
+    }
+
+    /// SVG's `stroke-dasharray`; `None` for a solid line.
+    pub fn dash_array(&self) -> Option<String> {
+        self.is_dashed
+            .then(|| format!("{} {}", Self::DASHES[0], Self::DASHES[1]))
+    }
+
+    /// SVG's `opacity`; `None` if nothing shines through.
+    pub fn opacity_text(&self) -> Option<String> {
+        (self.opacity < 1.0).then(|| format!("0.{:02}", (100.0 * self.opacity) as u8))
+    }
+
     /// With that opacity, from 0 to 1.
     pub fn faded(self, opacity: f64) -> Self {
         Self { opacity, ..self }
@@ -129,7 +163,11 @@ impl Paint {
 
     /// A rectangle whose corners have that radius.
     pub fn rect(self, rect: Rect, corner: f64) -> Shape {
-        Shape::Figure(Outline::Rect(rect, corner.min(rect.w / 2.0).min(rect.h / 2.0)), self)
+        let (w, h) = (rect.w.max(0.0), rect.h.max(0.0));
+        Shape::Figure(
+            Outline::Rect(Rect { w, h, ..rect }, corner.min(w / 2.0).min(h / 2.0).max(0.0)),
+            self,
+        )
     }
 
     /// A circle.

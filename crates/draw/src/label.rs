@@ -13,6 +13,17 @@ pub enum Align {
     End,
 }
 
+impl Align {
+    /// SVG's `text-anchor`; `None` for its default.
+    pub fn anchor(self) -> Option<&'static str> {
+        match self {
+            Self::Start => None,
+            Self::Middle => Some("middle"),
+            Self::End => Some("end"),
+        }
+    }
+}
+
 /// A line of text.
 #[derive(Debug, Clone, PartialEq)]
 #[must_use]

@@ -4,6 +4,7 @@
 //!
 //! **Invariant:** nothing here knows a run, the engine or a browser.
 
+mod arrow_keys;
 mod colour;
 mod course;
 mod dot;
@@ -15,9 +16,12 @@ mod path;
 mod shape;
 pub mod signs;
 mod sprites;
+mod svg;
 mod tag_places;
+mod theme;
 mod tile;
 
+pub use arrow_keys::ArrowKey;
 pub use colour::{Colour, KeyMark};
 pub use course::{Course, point_along};
 pub use dot::Dot;
@@ -28,5 +32,7 @@ pub use motion::Motion;
 pub use path::PathData;
 pub use shape::{Layer, Outline, Shape};
 pub use sprites::Sprites;
+pub use svg::{Still, escaped, px, svg_elements, svg_file};
 pub use tag_places::{TAG_HEIGHT, TagPlaces};
+pub use theme::Theme;
 pub use tile::{Peg, PegForm, RecordLook, RecordTitle, Tile, TileId, Travel, draw_tiles, pegged};

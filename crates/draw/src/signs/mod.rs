@@ -1,5 +1,9 @@
 //! The shapes that say what a part is, and how it is doing. They are the same in all pictures.
 
+mod badge;
+
+pub use badge::Badge;
+
 use crate::{Ink, PathData, Point, Rect, Shape, around};
 
 /// The box of a part. One that is down is dashed, and has a cross on its corner.

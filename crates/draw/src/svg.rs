@@ -1,0 +1,192 @@
+//! Shapes as the text of an SVG. A file has no styles, because programs for slides and drawings do not read them all.
+
+use crate::{Ink, Outline, Paint, Shape, Theme};
+use std::fmt::Write;
+
+/// A picture as a list of shapes, from the back to the front.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Still {
+    /// Its width and its height.
+    pub size: (f64, f64),
+    /// All that it shows.
+    pub shapes: Vec<Shape>,
+    /// The picture in words.
+    pub description: String,
+}
+
+/// A complete SVG file with these pictures side by side.
+pub fn svg_file(pictures: &[Still], theme: Theme) -> String {
+    let width = px(pictures.iter().map(|picture| picture.size.0).sum());
+    let height = px(pictures.iter().map(|picture| picture.size.1).fold(0.0, f64::max));
+    let words: Vec<&str> = pictures.iter().map(|picture| &*picture.description).collect();
+    let (font, paper) = (escaped(theme.value("--sans")), theme.value(Ink::Paper.token()));
+    let mut svg = format!(
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
+         viewBox=\"0 0 {width} {height}\" role=\"img\" font-family=\"{font}\" stroke-linecap=\"round\" \
+         stroke-linejoin=\"round\">\n<desc>{}</desc>\n<rect width=\"{width}\" height=\"{height}\" fill=\"{paper}\"/>\n",
+        escaped(&words.join(" "))
+    );
+    let mut left = 0.0;
+    for picture in pictures {
+        let elements = svg_elements(&picture.shapes, Some(theme));
+        let _ = writeln!(svg, "<g transform=\"translate({})\">{elements}</g>", px(left));
+        left += picture.size.0;
+    }
+    svg + "</svg>\n"
+}
+
+/// The elements for these shapes. Without a theme they are for a page, and take their colours from its styles.
+pub fn svg_elements(shapes: &[Shape], theme: Option<Theme>) -> String {
+    let mut writer = Writer {
+        svg: String::new(),
+        theme,
+    };
+    shapes.iter().for_each(|shape| writer.shape(shape));
+    writer.svg
+}
+
+/// A length to a tenth of a pixel, without trailing zeros.
+pub fn px(value: f64) -> String {
+    ((value * 10.0).round() / 10.0).to_string()
+}
+
+struct Writer {
+    svg: String,
+    theme: Option<Theme>,
+}
+
+impl Writer {
+    fn shape(&mut self, shape: &Shape) {
+        match shape {
+            Shape::Figure(Outline::Path(d), _) if d.is_empty() => {}
+            Shape::Figure(outline, paint) => self.figure(outline, paint),
+            Shape::Text(label) => {
+                self.svg += "<text";
+                self.lengths(&[("x", label.at.x), ("y", label.at.y), ("font-size", label.size)]);
+                self.attribute("text-anchor", label.align.anchor());
+                self.attribute("font-weight", label.strong.then_some("600"));
+                if label.mono {
+                    self.styled("font-family", "--mono");
+                }
+                self.text(label.ink, &label.text);
+            }
+            // Only browsers place the letters of one text one by one.
+            Shape::Letters { letters, y, size } => {
+                for (letter, x) in letters {
+                    self.svg += "<text";
+                    self.lengths(&[("x", *x), ("y", *y), ("font-size", *size)]);
+                    self.svg += " text-anchor=\"middle\" font-weight=\"600\"";
+                    self.text(Ink::OnKey, letter.encode_utf8(&mut [0; 4]));
+                }
+            }
+        }
+    }
+
+    fn text(&mut self, ink: Ink, text: &str) {
+        self.styled("fill", ink.token());
+        let _ = write!(self.svg, ">{}</text>", escaped(text));
+    }
+
+    fn figure(&mut self, outline: &Outline, paint: &Paint) {
+        match outline {
+            Outline::Rect(rect, corner) => {
+                self.svg += "<rect";
+                self.lengths(&[
+                    ("x", rect.x),
+                    ("y", rect.y),
+                    ("width", rect.w),
+                    ("height", rect.h),
+                    ("rx", *corner),
+                ]);
+            }
+            Outline::Circle(centre, radius) => {
+                self.svg += "<circle";
+                self.lengths(&[("cx", centre.x), ("cy", centre.y), ("r", *radius)]);
+            }
+            Outline::Path(d) => {
+                self.svg += "<path";
+                self.attribute("d", Some(d.trim_end()));
+            }
+        }
+        match paint.fill {
+            Some(ink) => self.styled("fill", ink.token()),
+            None => self.attribute("fill", Some("none")),
+        }
+        if let Some((ink, width)) = paint.stroke {
+            self.styled("stroke", ink.token());
+            self.lengths(&[("stroke-width", width)]);
+        }
+        self.attribute("stroke-dasharray", paint.dash_array().as_deref());
+        self.attribute("stroke-linecap", paint.is_flat.then_some("butt"));
+        self.attribute("opacity", paint.opacity_text().as_deref());
+        self.svg += "/>";
+    }
+
+    fn lengths(&mut self, lengths: &[(&str, f64)]) {
+        for (name, value) in lengths {
+            self.attribute(name, Some(&px(*value)));
+        }
+    }
+
+    fn styled(&mut self, name: &str, token: &str) {
+        let value = self.theme.map(|theme| escaped(theme.value(token)));
+        self.attribute(name, Some(&value.unwrap_or_else(|| format!("var({token})"))));
+    }
+
+    fn attribute(&mut self, name: &str, value: Option<&str>) {
+        if let Some(value) = value {
+            let _ = write!(self.svg, " {name}=\"{value}\"");
+        }
+    }
+}
+
+/// The text for a place between tags or quotes, in XML or HTML. XML has no way to write most control characters.
+pub fn escaped(text: &str) -> String {
+    let text = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    let is_forbidden = |letter: char| letter.is_control() || matches!(letter, '\u{fffe}' | '\u{ffff}');
+    text.replace('"', "&quot;").replace(is_forbidden, " ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Rect, words};
+
+    fn picture() -> Still {
+        Still {
+            size: (100.0, 40.0),
+            shapes: vec![
+                Ink::Bad
+                    .stroke(1.5)
+                    .dashed()
+                    .rect(Rect::new(1.0, 2.04, 30.0, 20.0), 4.0),
+                Ink::Soft.text(words(5.0, 15.0, 12.0, "a < b & \"c\"\u{7}").strong()),
+            ],
+            description: "R&D".to_owned(),
+        }
+    }
+
+    #[test]
+    fn a_page_gets_its_own_colours() {
+        assert_eq!(
+            svg_elements(&picture().shapes, None),
+            "<rect x=\"1\" y=\"2\" width=\"30\" height=\"20\" rx=\"4\" fill=\"none\" stroke=\"var(--bad)\" \
+             stroke-width=\"1.5\" stroke-dasharray=\"3 5\"/><text x=\"5\" y=\"15\" font-size=\"12\" \
+             font-weight=\"600\" fill=\"var(--soft)\">a &lt; b &amp; &quot;c&quot; </text>"
+        );
+    }
+
+    #[test]
+    fn a_file_has_its_pictures_side_by_side_in_the_colours_of_its_theme() {
+        let file = svg_file(&[picture(), picture()], Theme::Light);
+        assert!(
+            file.contains("viewBox=\"0 0 200 40\"") && file.contains("translate(100)"),
+            "{file}"
+        );
+        assert!(file.contains("<desc>R&amp;D R&amp;D</desc>"), "{file}");
+        assert!(
+            file.contains(Theme::Light.value("--bad")) && !file.contains("var("),
+            "{file}"
+        );
+    }
+}

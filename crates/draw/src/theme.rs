@@ -1,0 +1,43 @@
+//! The two themes. Their colours and fonts are those of the page's `theme.css`.
+
+const CSS: &str = include_str!("../../../static/css/theme.css");
+
+/// The colours of a picture that is a file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Theme {
+    /// Dark ink on light paper.
+    Light,
+    /// Light ink on dark paper.
+    Dark,
+}
+
+impl Theme {
+    /// The value of a custom property such as `--paper`; empty if the styles do not have it.
+    pub(crate) fn value(self, token: &str) -> &'static str {
+        // The dark theme comes first. What both themes share comes last.
+        let start = match self {
+            Self::Dark => 0,
+            Self::Light => CSS.find("[data-theme=\"light\"]").unwrap_or(0),
+        };
+        let mut lines = CSS[start..].lines();
+        let value = lines.find_map(|line| line.trim().strip_prefix(token)?.strip_prefix(": "));
+        value.map_or("", |value| value.trim_end_matches(';'))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Ink;
+
+    #[test]
+    fn each_ink_has_a_colour_in_both_themes() {
+        for ink in Ink::all() {
+            for theme in [Theme::Light, Theme::Dark] {
+                assert!(theme.value(ink.token()).starts_with('#'), "{ink:?} {theme:?}");
+            }
+        }
+        assert_ne!(Theme::Light.value("--paper"), Theme::Dark.value("--paper"));
+        assert_eq!(Theme::Light.value("--key-0"), Theme::Dark.value("--key-0"));
+    }
+}
