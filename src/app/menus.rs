@@ -16,10 +16,7 @@ use yew::prelude::*;
 #[component]
 pub(super) fn Menus() -> Html {
     let open = use_run(Pace::Still).read().layout.menu;
-    let moves = matches!(
-        open,
-        Some((MenuOf::Thing(_) | MenuOf::Part(..) | MenuOf::Submenu(_), _))
-    );
+    let moves = matches!(open, Some((MenuOf::Thing(_) | MenuOf::Submenu(_), _)));
     let context = use_run(if moves { Pace::Picture(Side::Left) } else { Pace::Still });
     let menu = open.and_then(|(of, at)| Some((entries(&context, of)?, at)));
     let on_close = context.on_change(|page, ()| page.layout.menu = None);
@@ -54,10 +51,8 @@ fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
                 .retain(|entry| !page.layout.is_presenting || !needs_panel(entry));
             Some(menu).filter(|menu| !menu.entries.is_empty())
         }
-        MenuOf::Part(part, inside) => Some(menu::parts::menu(part, inside, page.panel_run().focus().world()))
-            .filter(|menu| !menu.entries.is_empty()),
         MenuOf::Submenu(submenu) => menu::more(submenu, &shown.view),
-        MenuOf::More => Some(menu::more::menu(page.layout.view.is_of_the_run())),
+        MenuOf::More => Some(menu::more::menu(page.layout.view)),
         MenuOf::Lessons => {
             let id = page.playback.run().scenario().id.as_str();
             let mut menu = menu::lessons(Some(id).filter(|_| page.origin.is_none()));

@@ -3,7 +3,9 @@
 use crate::browser::{call_tool, save};
 use crate::console;
 use crate::context::RunContext;
-use crate::dialogs::{embed, export, real_kafka, run_script, sizing, your_cluster};
+use crate::dialogs::{embed, export, real_kafka, sizing, your_cluster};
+use crate::views::drawing::file;
+use gloo::file::Blob;
 use partitura_run::export::ExportFormat;
 use partitura_scene::menu::more::MoreEntry;
 use yew::platform::spawn_local;
@@ -18,36 +20,39 @@ pub(super) fn choose(context: &RunContext, entry: MoreEntry) {
         MoreEntry::Console => console::open(context),
         MoreEntry::Print => super::paper::print(),
         MoreEntry::Embed => embed::copy(context),
-        MoreEntry::CopyPicture => run_script(context, "export/picture", "copy", Vec::new()),
-        MoreEntry::Svg => save_made(context, ["export/picture", "svg"], format!("{id}.svg"), "image/svg+xml"),
-        MoreEntry::Png => save_made(context, ["export/picture", "png"], format!("{id}.png"), "image/png"),
+        MoreEntry::CopyPicture => spawn_local(copy_picture(context.clone())),
+        MoreEntry::Svg => save(&format!("{id}.svg"), "image/svg+xml", &*file::svg(context)),
+        MoreEntry::Png => spawn_local(save_png(context.clone(), format!("{id}.png"))),
         MoreEntry::Figures => export::start(context, ExportFormat::Figures),
         MoreEntry::Trace => export::start(context, ExportFormat::Trace),
-        MoreEntry::Page => save_made(
-            context,
-            ["export/single-file", "pack"],
-            SINGLE_FILE.to_owned(),
-            "text/html",
-        ),
+        MoreEntry::Page => spawn_local(save_page(context.clone())),
     }
 }
 
-const SINGLE_FILE: &str = "partitura.html";
-
-/// Saves what a function of a script returns: a text, or a Blob.
-fn save_made(context: &RunContext, [script, function]: [&'static str; 2], name: String, media_type: &'static str) {
-    let context = context.clone();
-    spawn_local(async move {
-        let made = match call_tool(script, function, &[]).await {
-            Ok(made) => made,
-            Err(problem) => return context.say(problem),
-        };
-        match made.as_string() {
-            Some(text) => save(&name, media_type, &*text),
-            None => save(&name, media_type, gloo::file::Blob::from(web_sys::Blob::from(made))),
-        }
-        if name == SINGLE_FILE {
-            context.say(format!("Saved as {name}. It has all lessons, and needs no network."));
-        }
+async fn copy_picture(context: RunContext) {
+    context.say(match file::copy(file::svg(&context)).await {
+        true => "Picture copied.",
+        false => "The browser does not allow copying. Download the picture instead.",
     });
+}
+
+async fn save_png(context: RunContext, name: String) {
+    match file::png(file::svg(&context)).await {
+        Ok(png) => save(&name, "image/png", Blob::from(png)),
+        Err(problem) => context.say(problem),
+    }
+}
+
+async fn save_page(context: RunContext) {
+    const NAME: &str = "partitura.html";
+    match call_tool("export/single-file", "pack", &[]).await {
+        Ok(page) => {
+            match page.as_string() {
+                Some(text) => save(NAME, "text/html", &*text),
+                None => save(NAME, "text/html", Blob::from(web_sys::Blob::from(page))),
+            }
+            context.say(format!("Saved as {NAME}. It has all lessons, and needs no network."));
+        }
+        Err(problem) => context.say(problem),
+    }
 }

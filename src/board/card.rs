@@ -208,7 +208,7 @@ fn use_dismissal(context: &RunContext) {
         let context = context.clone();
         let listener = EventListener::new(&window(), "click", move |event| {
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-            let keeps = ".board-card, .board-tools button, .flow-things rect";
+            let keeps = ".board-card, .board-tools button, .drawing-things rect";
             if target.is_some_and(|target| target.is_connected() && !is_within(&target, keeps)) {
                 close_card(&context);
             }

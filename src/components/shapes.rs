@@ -1,7 +1,7 @@
-//! The shapes of the view *Flow* as SVG.
+//! Shapes as the SVG of the page.
 
 use crate::components::svg::px;
-use partitura_draw::{Align, Ink, Outline, Paint, Shape};
+use partitura_draw::{Ink, Outline, Paint, Shape};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,18 +25,13 @@ fn shape(shape: &Shape) -> Html {
     match shape {
         Shape::Figure(outline, paint) => figure(outline, paint),
         Shape::Text(label) => {
-            let anchor = match label.align {
-                Align::Start => None,
-                Align::Middle => Some("middle"),
-                Align::End => Some("end"),
-            };
             html! {
                 <text
-                    class={classes!(label.strong.then_some("heavy"))}
+                    class={classes!(label.strong.then_some("heavy"), label.mono.then_some("mono"))}
                     x={px(label.at.x)}
                     y={px(label.at.y)}
                     font-size={px(label.size)}
-                    text-anchor={anchor}
+                    text-anchor={label.align.anchor()}
                     fill={colour(label.ink)}
                 >
                     { &label.text }
@@ -59,13 +54,14 @@ fn shape(shape: &Shape) -> Html {
 fn figure(outline: &Outline, paint: &Paint) -> Html {
     let fill = paint.fill.map_or(AttrValue::Static("none"), colour);
     let (stroke, edge) = paint.stroke.map(|(ink, width)| (colour(ink), px(width))).unzip();
-    let dashes = paint
-        .is_dashed
-        .then(|| format!("{} {}", Paint::DASHES[0], Paint::DASHES[1]));
-    let opacity = (paint.opacity < 1.0).then(|| format!("0.{:02}", (100.0 * paint.opacity) as u8));
+    let (dashes, opacity, ends) = (
+        paint.dash_array(),
+        paint.opacity_text(),
+        paint.is_flat.then_some("butt"),
+    );
     match outline {
         Outline::Rect(rect, corner) => {
-            let [x, y, width, height, rx] = [rect.x, rect.y, rect.w.max(0.0), rect.h.max(0.0), corner.max(0.0)].map(px);
+            let [x, y, width, height, rx] = [rect.x, rect.y, rect.w, rect.h, *corner].map(px);
             html! {
                 <rect
                     {x} {y} {width} {height} {rx}
@@ -78,7 +74,12 @@ fn figure(outline: &Outline, paint: &Paint) -> Html {
             html! { <circle {cx} {cy} {r} {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity} /> }
         }
         Outline::Path(d) => {
-            html! { <path d={d.clone()} {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} {opacity} /> }
+            html! {
+                <path
+                    d={d.clone()}
+                    {fill} {stroke} stroke-width={edge} stroke-dasharray={dashes} stroke-linecap={ends} {opacity}
+                />
+            }
         }
     }
 }

@@ -6,8 +6,7 @@ use yew::{AttrValue, Classes, Html, classes, html};
 
 /// A length to a tenth of a pixel, without trailing zeros.
 pub fn px(value: f64) -> AttrValue {
-    let rounded = (value * 10.0).round() / 10.0;
-    rounded.to_string().into()
+    partitura_draw::px(value).into()
 }
 
 pub fn rect(class: impl Into<Classes>, rect: &Rect, corner: f64) -> Html {

@@ -8,8 +8,7 @@ use partitura_library::handbook::HandbookAddress;
 use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::menu::Submenu;
-use partitura_scene::menu::parts::SystemPart;
-use partitura_scene::views::brokers::Target;
+use partitura_scene::target::Target;
 use partitura_scene::views::log::scene::OpenedCopy;
 
 #[derive(Default)]
@@ -114,8 +113,6 @@ partitura_run::table! {
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum MenuOf {
     Thing(Target),
-    /// A part of a drawing, and the view that shows more of it.
-    Part(SystemPart, Option<ViewId>),
     /// A menu that an entry of another one opens.
     Submenu(Submenu),
     Lessons,

@@ -14,7 +14,7 @@ use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, PageLayout, PageState, PanelTab, RunContext, use_run};
 use partitura_run::intent::Intent;
 use partitura_run::{On, Run, Side};
-use partitura_scene::lesson::points::Pointed;
+use partitura_scene::marks::Pointed;
 use partitura_scene::real_clients::has_only_real_producers;
 use tabs::Tabs;
 use yew::prelude::*;

@@ -4,12 +4,12 @@ use crate::browser::prefers_stillness;
 use crate::components::size::use_size;
 use crate::context::{Pace, PageState, use_run};
 use crate::dialogs::your_cluster;
-use crate::views::flow::{FlowPicture, use_dots};
+use crate::views::drawing::DrawnPicture;
 use gloo::timers::callback::Timeout;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
+use partitura_run::view_id::ViewId;
 use partitura_scene::lesson::live;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The pause before the clip is played again.
@@ -18,7 +18,7 @@ const PAUSE_MS: u32 = 2_000;
 #[component]
 pub(super) fn Live() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
-    let (room, dots) = (use_node_ref(), use_dots(Side::Left));
+    let room = use_node_ref();
     let size = use_size(room.clone());
     let (page, shown) = (context.read(), context.shown(Side::Left));
     let playback = &page.playback;
@@ -51,13 +51,7 @@ pub(super) fn Live() -> Html {
         <>
             <div class="live-picture moving" ref={room} style={size.map(|(width, _)| format!("--scale:{:.4}", live::scale(width)))}>
                 if let Some(size) = size {
-                    <FlowPicture
-                        model={Rc::new(live::model(playback, &shown, size))}
-                        is_playing={playback.is_playing() && !playback.is_seeking()}
-                        jumps={(playback.run_number(), playback.jumps())}
-                        {dots}
-                        summary="live-summary"
-                    />
+                    <DrawnPicture view={ViewId::Flow} side={Side::Left} size={live::size(size)} is_preview=true />
                 }
             </div>
             if size.is_some() {

@@ -2,7 +2,7 @@
 //! looks for a thing to mark, each thing has one, and the editor takes the click on it.
 
 use crate::context::{Pace, use_run};
-use partitura_scene::lesson::marks::MarkPlace;
+use partitura_scene::marks::MarkPlace;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -3,21 +3,22 @@
 pub mod brokers;
 mod clients;
 mod disks;
-mod drawing;
-pub mod flow;
+pub mod drawing;
+mod flow;
 mod groups;
 mod keys;
 pub mod log;
 mod mark_area;
 mod queue;
 mod retries;
+mod system;
 
 pub use keys::KeysView;
 
 use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_run::view_id::ViewId;
-use partitura_scene::lesson::marks::StepMark;
+use partitura_scene::marks::StepMark;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -40,8 +41,7 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
         ViewId::Queue => html! { <queue::QueueView {side} /> },
         ViewId::Disks => html! { <disks::DisksView {side} /> },
         ViewId::Clients => html! { <clients::ClientsView {side} /> },
-        // No record travels from one of these pictures to the next.
-        _ => html! { <drawing::DrawingView key={view.name()} {side} /> },
+        _ => html! { <system::SystemView {side} /> },
     };
     html! { <div class="stage-frame"><TroubleDescription {side} /><StepMarks {side} /><>{ picture }</></div> }
 }

@@ -30,4 +30,4 @@ export async function openFlow(page, parts) {
 export const layer = (page, name) => page.locator(`[data-layer="${name}"]`);
 
 /** The things that can be clicked, by the start of their names. */
-export const things = (page, start) => page.locator(`.flow-things rect${start && `[data-testid^="${start}"]`}`);
+export const things = (page, start) => page.locator(`.drawing-things rect${start && `[data-testid^="${start}"]`}`);

@@ -250,7 +250,7 @@ test.describe("the limits", () => {
   test("a run without records or consumers, and one without a topic yet, have a picture", async ({ page }) => {
     for (const link of ["at=0", "rate=0;partitions=1;consumers=0;at=4"]) {
       await openFlow(page, link);
-      await expect(page.locator(".flow-picture text").first()).toBeVisible();
+      await expect(page.locator(".drawing-picture text").first()).toBeVisible();
       expect(await id(page, "flow").innerHTML()).not.toMatch(/NaN|inf\b/);
     }
   });
@@ -293,7 +293,7 @@ test("in Present all type is large, a click only points, and the right button op
 
 test("the picture is one stop of Tab, the arrows move in it, and Enter opens a thing", async ({ page }) => {
   await openFlow(page, `${CALM};at=5`);
-  const focused = page.locator(".flow-things :focus");
+  const focused = page.locator(".drawing-things :focus");
   const press = async (key, name) => {
     await page.keyboard.press(key);
     await expect(focused, key).toHaveAttribute("data-testid", name);

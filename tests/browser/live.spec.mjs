@@ -80,7 +80,7 @@ test("real clients appear with their keys, and a click on a record shows what th
   await id(page, "view-flow").click();
   await clients.send();
   for (const name of ["anna", "ben", "clerk"]) await expect(stage(page)).toContainText(name);
-  await page.locator('.flow-things [data-testid^="record-"]').first().dispatchEvent("click");
+  await page.locator('.drawing-things [data-testid^="record-"]').first().dispatchEvent("click");
   await expect(id(page, "real-record")).toContainText(/order of (anna|ben).*Header source.*till/);
   await page.keyboard.press("Escape");
   await id(page, "view-log").click();

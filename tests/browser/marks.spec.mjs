@@ -60,6 +60,6 @@ test("a mark is found missing if its thing or its label cannot be seen", async (
   expect(await page.evaluate(unseenMarks)).toEqual(["broker 1 is not drawn"]);
   await id(page, "tags").evaluate((labels) => labels.style.setProperty("display", "none"));
   expect(await page.evaluate(unseenMarks)).toContain('partition 1 has its label "here" out of view');
-  await page.locator(".flow-sheet").evaluate((sheet) => sheet.style.setProperty("top", "2000px"));
+  await page.locator(".drawing-sheet").evaluate((sheet) => sheet.style.setProperty("top", "2000px"));
   expect(await page.evaluate(unseenMarks)).toContain("partition 1 is out of view");
 });

@@ -183,7 +183,7 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   // 1280x720 with a zoom of 150 %: more space does not take the lag away.
   await page.setViewportSize({ width: 853, height: 480 });
   await visit(page, "./#v1;scenario=celebrity-ad;step=2");
-  const inFlow = page.locator('.flow-things [data-testid^="consumer-"]');
+  const inFlow = page.locator('.drawing-things [data-testid^="consumer-"]');
   await expect(inFlow).toHaveCount(6);
   await id(page, "lab").click();
   await id(page, "view-brokers").click();

@@ -13,6 +13,17 @@ pub enum Speed {
     Max,
 }
 
+impl Speed {
+    /// Virtual time for each unit of wall time. The full speed counts as a hundred times the real one.
+    #[must_use]
+    pub fn virtual_per_wall(self) -> f64 {
+        match self {
+            Self::Permille(permille) => f64::from(permille.max(1)) / 1_000.0,
+            Self::Max => 100.0,
+        }
+    }
+}
+
 impl FromStr for Speed {
     type Err = String;
 

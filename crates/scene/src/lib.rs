@@ -4,18 +4,23 @@
 //! **Invariant:** nothing here knows a browser, or decides anything about Kafka.
 
 pub mod alerts;
+pub mod choices;
 pub mod compare;
 pub mod destination;
 pub mod details;
 pub mod drawing;
 pub mod lesson;
+pub mod marks;
 pub mod menu;
 pub mod palette;
 pub mod panel;
+#[cfg(test)]
+mod playing;
 pub mod process;
 pub mod real_clients;
 pub mod shown;
 pub mod slides;
+pub mod target;
 pub mod timeline;
 pub mod topic_bar;
 pub mod trouble_marks;

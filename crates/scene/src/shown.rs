@@ -1,12 +1,13 @@
 //! One run at one moment, as all views and panels start from it.
 
 use crate::details::ShownDetails;
-use crate::lesson::points::{Pointed, after_a_change, before_the_answer, pointed};
+use crate::marks::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
+use crate::target::Target;
 use crate::trouble_marks::symptom_ink;
 use crate::views::brokers::captions::captions;
 use crate::views::brokers::consumers::show_group;
-use crate::views::brokers::{Captions, Tagged, Target};
+use crate::views::brokers::{Captions, Tagged};
 use partitura_draw::Ink;
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::observe::ClusterView;
@@ -74,20 +75,6 @@ impl ShownRun {
         } else {
             Cow::from(targets)
         };
-        let partition_of = |subject, sequence| world.partition_of_record(subject, sequence);
-        let pointed = Pointed {
-            is_marking: drafted.is_some_and(|step| step.is_marking),
-            ..pointed(targets, &view, world.dictionary(), partition_of)
-        };
-        let about = pointed.labels.iter().find_map(|(tagged, _)| match tagged {
-            Tagged::Record { subject, .. } | Tagged::Thing(Target::Key(subject)) => Some(*subject),
-            Tagged::Thing(_) => None,
-        });
-        let details = ShownDetails::from_playback(playback);
-        let captions = Captions {
-            no_computation: !details.has(Detail::Hash),
-            ..captions(world, &view, about)
-        };
         let made_for = (
             playback.run_number(),
             world.dictionary().key_count(),
@@ -97,6 +84,20 @@ impl ShownRun {
             before.palette.clone()
         } else {
             Rc::new(Palette::from_run(run))
+        };
+        let partition_of = |subject, sequence| world.partition_of_record(subject, sequence);
+        let pointed = Pointed {
+            is_marking: drafted.is_some_and(|step| step.is_marking),
+            ..pointed(targets, &view, (world.dictionary(), &palette), partition_of)
+        };
+        let about = pointed.labels.iter().find_map(|(tagged, _)| match tagged {
+            Tagged::Record { subject, .. } | Tagged::Thing(Target::Key(subject)) => Some(*subject),
+            Tagged::Thing(_) => None,
+        });
+        let details = ShownDetails::from_playback(playback);
+        let captions = Captions {
+            no_computation: !details.has(Detail::Hash),
+            ..captions(world, &view, about)
         };
         let mut other_troubles = before.other_troubles.borrow().clone();
         let is_same_run = playback.is_playing() && made_for.0 == before.made_for.0;

@@ -1,6 +1,7 @@
 //! [Troubles](partitura_run::trouble) as the views mark them: a few words on the thing that they are about.
 
 use partitura_draw::Ink;
+use partitura_draw::signs::Badge;
 use partitura_lesson::{Symptom, Symptoms};
 use partitura_run::format::grouped;
 use partitura_run::trouble::{Severity, Trouble, TroubleKind, Troubles};
@@ -81,6 +82,22 @@ impl TroubleMark {
             _ => self.label = format!("{} wait in producers", grouped(records)),
         }
         self
+    }
+
+    /// Its sign in a drawing. That of a fault is filled.
+    pub(crate) fn badge(&self) -> Badge {
+        Badge {
+            is_filled: self.severity == Severity::Fault,
+            ..Badge::new(
+                format!("{} {}", self.severity.sign(), self.label),
+                trouble_ink(self.severity),
+            )
+        }
+    }
+
+    /// Its id among the things of a drawing: `trouble-bad` or `trouble-warn`.
+    pub(crate) fn id(&self) -> String {
+        format!("trouble-{}", self.severity.class())
     }
 
     /// The same mark with its whole sentence, for a place that has the space.

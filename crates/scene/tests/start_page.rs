@@ -1,16 +1,18 @@
 //! Checks that the start page in `index.html`, visible before the app loads, matches the
 //! scenarios. `UPDATE=1` rewrites it.
 
-use partitura_draw::{Align, Ink, Motion, Outline, Paint, Rect, Shape};
+use partitura_draw::{Motion, escaped, svg_elements};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, SUBJECTS, Scenario};
 use partitura_run::Side;
 use partitura_run::link::{Link, MovedLink};
+use partitura_run::view_id::ViewId;
+use partitura_scene::choices::Choices;
+use partitura_scene::drawing::DrawingRequest;
 use partitura_scene::lesson::live;
 use partitura_scene::shown::ShownRun;
-use partitura_scene::views::flow::FlowScene;
+use partitura_scene::views::DrawnView;
 use std::fmt::Write as _;
 use std::fs;
-use std::rc::Rc;
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../index.html");
 
@@ -65,20 +67,31 @@ fn path() -> String {
     format!("            <a href=\"#interview\">Before an interview <small>{length}</small></a>\n")
 }
 
-/// The picture of `src/start/live.rs` at one moment, as `src/components/shapes.rs` would draw it.
+/// The picture of `src/start/live.rs` at one moment.
 fn live() -> String {
     let mut playback = live::playback(&Scenario::built_in(live::LESSON).unwrap(), true).unwrap();
     playback.frame(0, || true);
     let shown = ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default());
-    let model = Rc::new(live::model(&playback, &shown, (660.0, 396.0)));
-    let scene = FlowScene::new(&model, Motion::default().at(0.0, true, false));
-    let heads = scene.heads.iter().map(|head| {
-        let (x, text) = (head.span.0, escaped(&head.text));
-        format!(r#"<text x="{x:.0}" y="16" font-size="12" fill="var(--faint)">{text}</text>"#)
-    });
-    let shapes = scene.layers.iter().flat_map(|layer| layer.shapes.iter());
-    let elements: String = shapes.map(element).chain(heads).collect();
-    let (caption, (width, height)) = (live::caption(&playback, &shown), scene.columns.size);
+    let request = DrawingRequest {
+        playback: &playback,
+        side: Side::Left,
+        shown: &shown,
+        size: live::size((660.0, 396.0)),
+        choices: &Choices {
+            is_preview: true,
+            ..Choices::default()
+        },
+        wants_words: false,
+    };
+    let drawing = DrawnView::of(ViewId::Flow)
+        .unwrap()
+        .draw(request, Motion::default().at(0.0, true, false));
+    let elements: String = drawing
+        .layers
+        .iter()
+        .map(|layer| svg_elements(&layer.shapes, None))
+        .collect();
+    let (caption, (width, height)) = (live::caption(&playback, &shown), drawing.size);
     let (tone, text) = (caption.tone.name(), escaped(&caption.text));
     let about =
         "A hot key is salted. Its records now go to several partitions, and the pile in front of one consumer drains.";
@@ -87,66 +100,6 @@ fn live() -> String {
           <figcaption class="live-caption {tone}"><span>{text}</span></figcaption>
 "#
     )
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;")
-}
-
-fn element(shape: &Shape) -> String {
-    let text = |x: String, y: f64, size: f64, ink: Ink, class: &str, text: &str| {
-        let (ink, text) = (ink.token(), escaped(text));
-        format!(r#"<text class="{class}" x="{x}" y="{y:.0}" font-size="{size:.0}" fill="var({ink})">{text}</text>"#)
-    };
-    match shape {
-        Shape::Figure(outline, paint) => figure(outline, paint),
-        Shape::Text(label) => {
-            let ink = &label.ink;
-            let align = match label.align {
-                Align::Start => "",
-                Align::Middle => "middle",
-                Align::End => "end",
-            };
-            let class = format!("{align}{}", if label.strong { " heavy" } else { "" });
-            text(
-                format!("{:.0}", label.at.x),
-                label.at.y,
-                label.size,
-                *ink,
-                class.trim(),
-                &label.text,
-            )
-        }
-        Shape::Letters { letters, y, size } => {
-            let places: Vec<String> = letters.iter().map(|(_, x)| format!("{x:.0}")).collect();
-            let letters: String = letters.iter().map(|(letter, _)| letter).collect();
-            text(places.join(" "), *y, *size, Ink::OnKey, "middle heavy", &letters)
-        }
-    }
-}
-
-fn figure(outline: &Outline, paint: &Paint) -> String {
-    let mut svg = match outline {
-        Outline::Rect(Rect { x, y, w, h }, corner) => {
-            format!(r#"<rect x="{x:.1}" y="{y:.1}" width="{w:.1}" height="{h:.1}" rx="{corner:.0}""#)
-        }
-        Outline::Circle(at, radius) => format!(r#"<circle cx="{:.1}" cy="{:.1}" r="{radius:.1}""#, at.x, at.y),
-        Outline::Path(path) => format!(r#"<path d="{}""#, path.trim_end()),
-    };
-    if let Some(ink) = paint.fill {
-        let _ = write!(svg, r#" fill="var({})""#, ink.token());
-    }
-    if let Some((ink, width)) = paint.stroke {
-        let _ = write!(svg, r#" stroke="var({})" stroke-width="{width:.1}""#, ink.token());
-    }
-    if paint.is_dashed {
-        let _ = write!(svg, r#" stroke-dasharray="{} {}""#, Paint::DASHES[0], Paint::DASHES[1]);
-    }
-    if paint.opacity < 1.0 {
-        let _ = write!(svg, r#" opacity="{:.2}""#, paint.opacity);
-    }
-    // The start page must stay small.
-    svg.replace(".0\"", "\"").replace(".0 ", " ") + "/>"
 }
 
 /// Replaces the text between the marker `name` and the next end marker with `part`.

@@ -8,9 +8,9 @@ use partitura_run::Side;
 use partitura_run::account::reading::ProcessedRecords;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
-use partitura_scene::lesson::points::Pointed;
+use partitura_scene::marks::Pointed;
 use partitura_scene::shown::ShownRun;
-use partitura_scene::views::brokers::Target;
+use partitura_scene::target::Target;
 use std::rc::Rc;
 
 impl PageState {

@@ -7,7 +7,7 @@ use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
 use partitura_scene::destination::Destination;
-use partitura_scene::views::brokers::Target;
+use partitura_scene::target::Target;
 
 impl RunContext {
     /// Opens a view, or a thing in it: `open_view(ViewId::Groups)`, `open_view(Destination::PartitionLog(3))`.
@@ -42,6 +42,11 @@ impl PageState {
     /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room.
     pub fn has_topic_bar(&self) -> bool {
         !self.playback.is_lesson() && !self.is_challenge() || self.layout.view.main_view() != ViewId::System
+    }
+
+    /// Whether a picture has the buttons of its view. A lesson, a slide and two runs need the room.
+    pub fn has_picture_tools(&self) -> bool {
+        self.layout.is_lab && !self.layout.is_presenting && !self.playback.is_comparing()
     }
 
     /// Where the bar above the open view leads: back to the lesson's view, or else from a detail to its view.

@@ -241,11 +241,11 @@ pub fn Legend() -> Html {
         let sample = html! { <span class={classes!("sample", mark.class)} aria-hidden={hidden}>{ mark.text }</span> };
         row(sample, mark.meaning)
     });
-    let is_flow = matches!(gloo::utils::document().query_selector(".flow-view"), Ok(Some(_)));
+    let is_flow = matches!(gloo::utils::document().query_selector(".drawing"), Ok(Some(_)));
     let flow_marks = legend().into_iter().map(|(shapes, meaning)| {
         let [width, height] = [LEGEND_SAMPLE.0, LEGEND_SAMPLE.1].map(px);
         let sample = html! {
-            <svg class="flow-picture" {width} {height} aria-hidden="true">
+            <svg class="drawing-picture" {width} {height} aria-hidden="true">
                 <Shapes name="sample" shapes={Rc::from(shapes)} />
             </svg>
         };

@@ -13,7 +13,7 @@ use partitura_engine::trace::Event;
 use partitura_run::intent::Intent;
 use partitura_scene::panel::about::words;
 use partitura_scene::panel::events::{EventFilter, Explanation, event_rows, explain, find};
-use partitura_scene::views::brokers::Target;
+use partitura_scene::target::Target;
 use std::rc::Rc;
 use why::WhyPanel;
 use yew::{Html, component, html};

@@ -11,14 +11,14 @@ use crate::components::trouble_badge::trouble_badge;
 use crate::views::mark_area::mark_areas;
 use gloo::timers::callback::Interval;
 use gloo::utils::{document, window};
-use partitura_draw::Rect;
+use partitura_draw::{ArrowKey, Rect};
 use partitura_engine::base::EventId;
 use partitura_engine::observe::ClusterView;
 use partitura_scene::destination::Destination;
-use partitura_scene::lesson::points::Pointed;
+use partitura_scene::marks::Pointed;
 use partitura_scene::palette::Palette;
+use partitura_scene::target::Target;
 use partitura_scene::views::brokers::describe::describe;
-use partitura_scene::views::brokers::focus::{FocusStep, Target};
 use partitura_scene::views::brokers::grid::Counts;
 use partitura_scene::views::brokers::layout::{Captions, Layout};
 use partitura_scene::views::brokers::tags::{Tag, Tagged};
@@ -144,7 +144,7 @@ pub fn BrokersPicture(props: &PictureProps) -> Html {
             }
             if matches!(event.key().as_str(), "Enter" | " ") {
                 chosen.emit(target, event.shift_key(), None, event.target());
-            } else if let (Some(step), Some(layout)) = (FocusStep::from_key(&event.key()), &*layout) {
+            } else if let (Some(step), Some(layout)) = (ArrowKey::named(&event.key()), &*layout) {
                 let next = layout.focus.next(target, step);
                 focused.set(Some(next));
                 move_focus(&host, next);

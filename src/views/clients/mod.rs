@@ -10,8 +10,9 @@ use crate::context::{Pace, use_run};
 use crate::views::mark_area::mark_areas;
 use partitura_draw::Shape;
 use partitura_run::Side;
-use partitura_scene::lesson::points::Pointed;
-use partitura_scene::views::clients::{ClientsPicture, ClientsScene};
+use partitura_scene::choices::ClientsPicture;
+use partitura_scene::marks::Pointed;
+use partitura_scene::views::clients::ClientsScene;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
@@ -63,7 +64,7 @@ fn picture(scene: ClientsScene, pointed: &Pointed, side: Side) -> Html {
         <>
             <p id={summary} class="visually-hidden" data-testid="stage-summary">{ scene.sentences.join(" ") }</p>
             <svg
-                class="flow-picture"
+                class="drawing-picture"
                 width={px(width)}
                 height={px(height)}
                 viewBox={format!("0 0 {width} {height}")}
@@ -74,7 +75,7 @@ fn picture(scene: ClientsScene, pointed: &Pointed, side: Side) -> Html {
                 { layer("shapes", scene.shapes) }
                 <g data-lesson-label="" data-testid="tags">{ layer("labels", scene.labels) }</g>
             </svg>
-            { mark_areas(&pointed.places(|| scene.targets)) }
+            { mark_areas(&pointed.places(&scene.targets)) }
         </>
     }
 }

@@ -16,8 +16,8 @@ use block::blocks;
 use machine::{colour, machine};
 use partitura_draw::Point;
 use partitura_run::format::grouped;
-use partitura_scene::lesson::marks::MarkPlace;
-use partitura_scene::views::brokers::Target;
+use partitura_scene::marks::MarkPlace;
+use partitura_scene::target::Target;
 use partitura_scene::views::disks::{DisksScene, Machine, RackFrame, Receipts};
 use yew::prelude::*;
 
@@ -62,7 +62,7 @@ pub fn DisksView(&ViewProps { side }: &ViewProps) -> Html {
                     </text>
                 </svg>
                 { for scene.lamps.iter().map(|panel| lamp_buttons(panel, 1.0, &on_why)) }
-                { mark_areas(&shown.pointed.places(|| machine_places(scene))) }
+                { mark_areas(&shown.pointed.places(&machine_places(scene))) }
                 <p class="stage-mark">{ trouble_badge(scene.mark.as_ref()) }</p>
             }
         </div>

@@ -1,8 +1,8 @@
 //! Below the picture, outside of a lesson: a field for a key, and the ways to the details of the view.
 
-use super::FlowChoices;
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
+use crate::views::drawing::PictureChoices;
 use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 use partitura_run::intent::Intent;
@@ -20,7 +20,7 @@ pub(super) struct FlowToolsProps {
 #[component]
 pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
     let context = use_run(Pace::Still);
-    let (choices, dispatch) = use_store::<FlowChoices>();
+    let (own, dispatch) = use_store::<PictureChoices>();
     let key = context
         .read()
         .layout
@@ -51,9 +51,9 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
             .text(format!("{} ›", view.title()))
     };
     let share_group = |name: &String| {
-        let (is_shown, chosen) = (choices.share_group.as_ref() == Some(name), name.clone());
+        let (is_shown, chosen) = (own.choices.share_group.as_ref() == Some(name), name.clone());
         let show =
-            dispatch.reduce_mut_callback(move |choices| choices.share_group = (!is_shown).then(|| chosen.clone()));
+            dispatch.reduce_mut_callback(move |own| own.choices.share_group = (!is_shown).then(|| chosen.clone()));
         let toggle = button("quiet", "show-share-group").title("Show this share group on the same lanes");
         toggle.pressed(is_shown).on(show).text(format!("Share group {name}"))
     };

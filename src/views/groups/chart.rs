@@ -10,7 +10,7 @@ use crate::views::mark_area::mark_area;
 use partitura_draw::Colour;
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_scene::process::history::member_state;
-use partitura_scene::views::brokers::Target;
+use partitura_scene::target::Target;
 use partitura_scene::views::groups::chart::{Chart, ROW, RebalanceBand};
 use partitura_scene::views::groups::lanes::{Bar, ChartLane, Gap, Piece, STRIP, ending};
 use partitura_scene::views::groups::scene::GroupsScene;
@@ -109,7 +109,7 @@ fn name(lane: &ChartLane, chart: &Chart, props: &ChartProps) -> Html {
         .on
         .reform(move |event: MouseEvent| Msg::Menu(Target::Consumer(consumer), under(&event)));
     let (pointed, own) = (&props.scene.pointed, Target::Consumer(consumer));
-    let mark = own.mark_name().filter(|name| pointed.needs(name));
+    let mark = own.mark_name(&Default::default()).filter(|name| pointed.needs(name));
     html! {
         <button
             type="button"

@@ -17,7 +17,7 @@ use partitura_run::intent::Intent;
 use partitura_run::view_id::{ChartLanes, ChartWindow};
 use partitura_scene::panel::result::Trial;
 use partitura_scene::process::history::member_state;
-use partitura_scene::views::brokers::Target;
+use partitura_scene::target::Target;
 use partitura_scene::views::groups::described::{Printed, command};
 use partitura_scene::views::groups::head::{GroupFigure, Rival};
 use partitura_scene::views::groups::lanes::{ENDS, SPELLS, ending};

@@ -1,11 +1,11 @@
 //! The lamps say what the monitoring does, and fit beside both views.
 
 use super::*;
+use crate::playing::{SIZES, go_to, open, open_step};
 use crate::shown::ShownRun;
 use crate::views::brokers::Captions;
 use crate::views::brokers::layout::Layout;
 use crate::views::disks::{DisksScene, Stratum};
-use crate::views::flow::tests::{SIZES, go_to, open, open_step};
 use partitura_draw::{Label, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::Metric;

@@ -1,7 +1,7 @@
 //! An edge between two parts. It is live only while records pass, and its width is their rate.
 
 use super::sheet::Sheet;
-use partitura_draw::{Colour, Course, Dot, Ink, PathData, Point, Shape};
+use partitura_draw::{Course, Dot, Ink, PathData, Point, Shape};
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::RecordId;
 
@@ -87,15 +87,8 @@ impl Sheet<'_> {
             }
             // The first record of each slot of time stands for it, so the same dots are chosen in each frame.
             dots.pop_if(|(later_us, _)| *later_us / slot_us == at_us / slot_us);
-            let across = f64::from(sequence.wrapping_mul(2_654_435_761) >> 16) / 65_536.0 - 0.5;
-            let dot = Dot {
-                centre: Point::new(0.0, across * (width - 6.0).max(0.0)),
-                ink: match self.shown.palette.colour(subject) {
-                    Colour::NONE => Ink::Soft,
-                    colour => Ink::Key(colour),
-                },
-                is_quiet: self.is_quiet(subject),
-            };
+            let (colour, is_quiet) = (self.shown.palette.colour(subject), self.is_quiet(subject));
+            let dot = Dot::on_band(Point::default(), width, sequence, colour, is_quiet);
             dots.push((at_us, dot));
         }
         if !dots.is_empty() {

@@ -1,87 +1,86 @@
 //! The names of records, and the rings and labels of a step. Each text finds a place where it covers no other.
 
-use super::Drawing;
 use super::sheet::Sheet;
-use crate::lesson::marks::MarkPlace;
 use crate::palette::record_of;
-use crate::shown::ShownRun;
-use crate::views::brokers::{Tagged, Target};
+use crate::target::Target;
 use partitura_draw::{Ink, Rect, Shape, TagPlaces};
-
-impl Drawing {
-    /// The places of the things that a step marks, as far as the page needs them now.
-    pub fn mark_places(&self, shown: &ShownRun) -> Vec<MarkPlace> {
-        let pointed = &shown.pointed;
-        pointed.places(|| {
-            // A drawing has no copies, so a partition stands for its leader.
-            let leaders = self.targets.iter().filter_map(|(name, rect)| {
-                let index = name.strip_prefix("partition ").filter(|_| !pointed.is_marking)?;
-                Some((format!("leader of {index}"), *rect))
-            });
-            let records = pointed.tile_places(&self.tiles, &shown.palette);
-            leaders.chain(self.targets.iter().cloned()).chain(records).collect()
-        })
-    }
-}
 
 impl Sheet<'_> {
     pub(super) fn draw_marks(&mut self) {
-        let marks = self.marks();
-        let drawing = &mut self.drawing;
+        if !self.has_own_marks {
+            self.draw_labels();
+        }
+        self.note_records();
+    }
+
+    fn draw_labels(&mut self) {
+        let (pointed, drawing) = (&self.shown.pointed, &mut self.drawing);
+        // A picture without copies lets a partition stand for its leader.
+        for name in pointed.marks.iter().filter_map(|mark| mark.name.as_ref()) {
+            let partition = name
+                .strip_prefix("leader of ")
+                .map(|index| format!("partition {index}"));
+            let place = |name: &str| {
+                drawing
+                    .targets
+                    .iter()
+                    .find(|(other, _)| other == name)
+                    .map(|(_, rect)| *rect)
+            };
+            let stand_in = partition
+                .filter(|_| place(name).is_none())
+                .and_then(|name| place(&name));
+            drawing.targets.extend(stand_in.map(|rect| (name.clone(), rect)));
+        }
+        let marks = pointed.ringed_now();
+        if marks.is_empty() && !drawing.tiles.iter().any(|tile| tile.is_named()) {
+            return;
+        }
         let texts = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
-        let texts = texts.filter_map(Shape::text_bounds);
         let named = drawing.tiles.iter().filter(|tile| tile.is_named());
-        let taken = texts.chain(named.map(|tile| tile.rect.inset(-3.0))).collect();
+        let taken = texts
+            .filter_map(Shape::text_bounds)
+            .chain(named.map(|tile| tile.rect.inset(-3.0)));
+        let taken = taken.chain(self.kept_clear.drain(..)).collect();
         let mut places = TagPlaces::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), taken);
         drawing.tiles.iter_mut().for_each(|tile| places.name(tile));
         for (name, label) in marks {
-            let own = drawing.targets.iter().filter(|(other, _)| *other == name);
+            let own = drawing.targets.iter().filter(|(other, _)| other == name);
             let Some(rect) = own.map(|(_, rect)| *rect).reduce(|all, rect| all.union(&rect)) else {
-                drawing.missing.push(name);
+                drawing.missing.push(name.to_owned());
                 continue;
             };
             drawing.labels.push(Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0));
             drawing
                 .labels
-                .extend(label.into_iter().flat_map(|text| places.label(rect.inset(-2.0), &text)));
-        }
-        let is_drawn = |id| drawing.tiles.iter().any(|tile| record_of(tile) == Some(id));
-        for ((subject, sequence), _) in self.named.iter().filter(|(id, _)| !is_drawn(*id)) {
-            let subject = self.shown.palette.text(*subject);
-            drawing.missing.push(format!("record {subject}:{sequence}"));
+                .extend(label.into_iter().flat_map(|text| places.label(rect.inset(-2.0), text)));
         }
     }
 
-    /// What the step marks now, each once, by the name that a lesson writes and with its label.
-    fn marks(&self) -> Vec<(String, Option<String>)> {
-        let pointed = &self.shown.pointed;
-        let parts = pointed
-            .parts
-            .iter()
-            .map(|(name, label)| (format!("part {name}"), label.clone()));
-        let others = pointed.ringed.iter().filter_map(|target| {
-            let name = match *target {
-                Target::Partition(index) | Target::Leader(index) => format!("partition {index}"),
-                Target::Consumer(number) => format!("consumer {number}"),
-                Target::Broker(id) => format!("broker {}", id.0),
-                Target::Group => "group".to_owned(),
-                Target::Producers => "producers".to_owned(),
-                // A key has its colour.
-                _ => return None,
-            };
-            let label = pointed
-                .labels
+    /// Lets a step mark the records. A marked key is at the first of its records.
+    fn note_records(&mut self) {
+        let pointed = self.shown.pointed.clone();
+        if !pointed.is_marking && pointed.marks.is_empty() {
+            return;
+        }
+        let tiles = self.drawing.tiles.iter();
+        let records: Vec<_> = tiles.filter_map(|tile| Some((record_of(tile)?, tile.rect))).collect();
+        for target in &pointed.targets {
+            if let Some((_, rect)) = records
                 .iter()
-                .find(|(tagged, _)| *tagged == Tagged::Thing(*target));
-            Some((name, label.map(|(_, text)| text.clone())))
-        });
-        let mut marks: Vec<(String, Option<String>)> = Vec::new();
-        for (name, label) in parts.chain(others) {
-            match marks.iter_mut().find(|(other, _)| *other == name) {
-                Some((_, known)) => *known = known.take().or(label),
-                None => marks.push((name, label)),
+                .find(|((subject, _), _)| *target == Target::Key(*subject))
+            {
+                self.target(*target, *rect);
             }
         }
-        marks
+        records
+            .iter()
+            .for_each(|(id, rect)| self.target(Target::Record(*id), *rect));
+        let hidden = self
+            .named
+            .iter()
+            .filter(|(id, _)| records.iter().all(|(other, _)| other != id));
+        let hidden = hidden.filter_map(|(id, _)| Target::Record(*id).mark_name(&self.shown.palette));
+        self.drawing.missing.extend(hidden);
     }
 }

@@ -1,36 +1,33 @@
-//! The pictures of the view *System*: the map of all parts, and the scenes for what a map cannot show.
+//! A drawing: one view of a run at one moment, as shapes. Each drawn view draws on a [`Sheet`].
 //!
-//! A [`Drawing`] is one of them at one moment. Each picture draws on a `Sheet`, with the shapes, the tiles and the dots
-//! of *Flow*. It says where each record is now. [`Sprites`] move the records there, once a frame.
+//! A drawing says where each record is now. [`Sprites`] move the records there, once a frame. The page, its export and
+//! the command line all show the same shapes.
 //!
-//! **Invariant:** each tile and each dot is a record of the run.
+//! **Invariant:** each tile and each dot is a record of the run. The only exception is a key that a person types.
 
 mod edge;
 mod marks;
-mod pictures;
-pub(crate) mod sheet;
+mod sheet;
 #[cfg(test)]
 pub(crate) mod tests;
+mod thing;
 
-pub use pictures::{PICTURES, Picture};
+pub(crate) use sheet::Sheet;
+pub use thing::{Click, Thing};
 
+use crate::choices::Choices;
+use crate::marks::MarkPlace;
 use crate::shown::ShownRun;
-use crate::trouble_marks::TroubleMark;
-use crate::views::flow::{Animated, FlowThing};
 use edge::Stream;
-use partitura_draw::{Dot, Layer, Motion, Rect, Shape, Sprites, Tile};
-use partitura_engine::base::Micros;
+use partitura_draw::{Dot, Layer, Point, Rect, Shape, Sprites, Still, Tile, draw_tiles};
 use partitura_run::board::PartId;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
-use partitura_run::{RecordName, Side};
-use sheet::Sheet;
+use partitura_run::{Run, Side};
+use std::rc::Rc;
 
 /// What the page asks for.
 #[derive(Clone, Copy)]
 pub struct DrawingRequest<'a> {
-    /// The picture. A view that is none of [`PICTURES`] gets the map.
-    pub view: ViewId,
     /// The runs, their speed and the open step.
     pub playback: &'a Playback,
     /// The run to draw.
@@ -39,67 +36,100 @@ pub struct DrawingRequest<'a> {
     pub shown: &'a ShownRun,
     /// The room for the picture, in CSS pixels.
     pub size: (f64, f64),
-    /// A record that a person follows.
-    pub record: Option<&'a RecordName>,
+    /// What a person has chosen to see.
+    pub choices: &'a Choices,
+    /// Whether [`Drawing::sentences`] will be read. Otherwise a view may save the time for them.
+    pub wants_words: bool,
+}
+
+/// How the records of a view move, if the edges of its sheet and the routes of its tiles do not say it.
+pub(crate) trait Movement {
+    /// Adds the dots of the run's present moment, which may be later than the drawing's.
+    fn dots(&self, run: &Run, dots: &mut Vec<Dot>);
+
+    /// The points that a tile passes from that stop to its place.
+    fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
+        tile.route_from(from)
+    }
 }
 
 /// One picture at one moment.
-#[derive(Debug, Clone, PartialEq, Default)]
+#[derive(Clone, Default)]
 pub struct Drawing {
-    /// Width and height in CSS pixels. It is higher than its room if that has no place for all parts.
+    /// Width and height in CSS pixels. It is larger than its room if that has no place for all parts.
     pub size: (f64, f64),
     /// All that stands still, from the back to the front.
     pub layers: Vec<Layer>,
+    /// What only says that a thing can be clicked. Files and paper leave it out.
+    pub hints: Vec<Shape>,
     /// The rings and the labels of the open step. They are in front of everything.
     pub labels: Vec<Shape>,
     /// What can be clicked, or has a tooltip. A later thing covers an earlier one.
-    pub things: Vec<FlowThing>,
+    pub things: Vec<Thing>,
     /// The picture in words, in whole sentences.
     pub sentences: Vec<String>,
-    /// The worst trouble of the run.
-    pub mark: Option<TroubleMark>,
-    /// What a step can mark: each name as a lesson writes it, such as `part db` or `consumer 2`, with its place.
-    pub targets: Vec<(String, Rect)>,
-    /// The targets of the open step that the picture does not have, by those names.
+    /// What a step can mark.
+    pub targets: Vec<MarkPlace>,
+    /// The names of what the open step marks, and the picture does not have.
     pub missing: Vec<String>,
     /// The parts of the board, each with the place of a node that stands for it. The first one of a part is its own.
     pub board_places: Vec<(PartId, Rect)>,
-    tiles: Vec<Tile>,
+    /// The records that keep their identity.
+    pub(crate) tiles: Vec<Tile>,
+    pub(crate) movement: Option<Rc<dyn Movement>>,
     /// Whether the drawing before it was of a distant moment, as on the way to the step of a link.
     has_jumped: bool,
     streams: Vec<Stream>,
 }
 
 impl Drawing {
-    /// Draws that moment. `motion` remembers the last layout, and moves each part from there.
-    pub fn new(request: DrawingRequest, motion: &mut Motion) -> Self {
-        let mut sheet = Sheet::new(request, motion);
-        (Picture::of(request.view).draw)(&mut sheet);
-        sheet.finish()
-    }
-
-    /// Fills `dots` for that moment, which may be later than the drawing's.
-    pub fn dots(&self, now: Micros, dots: &mut Vec<Dot>) {
+    /// Fills `dots` for the present moment of its run, which may be later than the drawing's.
+    pub fn dots(&self, run: &Run, dots: &mut Vec<Dot>) {
         dots.clear();
-        dots.extend(self.streams.iter().flat_map(|stream| stream.dots(now)));
-    }
-}
-
-impl Animated for Drawing {
-    fn size(&self) -> (f64, f64) {
-        self.size
+        dots.extend(self.streams.iter().flat_map(|stream| stream.dots(run.now())));
+        self.movement.iter().for_each(|movement| movement.dots(run, dots));
     }
 
-    fn tiles(&self) -> &[Tile] {
-        &self.tiles
-    }
-
-    fn lead(&self, sprites: &mut Sprites, is_playing: bool) {
+    /// Gives the sprites their new places and ways. While the run is paused, a new record is at its place at once.
+    pub fn lead(&self, sprites: &mut Sprites, is_playing: bool) {
         if self.has_jumped {
             sprites.clear();
         }
-        // A drawing does not know how old its records are. Those of its first moment have come before it.
+        // The records of the first moment have come before it.
         let is_playing = is_playing && sprites.has_followed(self.size);
-        sprites.follow_tiles(self.size, &self.tiles, is_playing, |from, tile| tile.route_from(from));
+        sprites.follow_tiles(self.size, &self.tiles, is_playing, |from, tile| match &self.movement {
+            Some(movement) => movement.way(from, tile),
+            None => tile.route_from(from),
+        });
+    }
+
+    /// The chosen travellers at their places: first the records and their own names, then the labels of a lesson.
+    pub fn draw_travellers(&self, is_chosen: impl Fn(&Tile) -> bool) -> [Rc<[Shape]>; 2] {
+        let travellers = self.tiles.iter().filter(|tile| tile.travel.is_some());
+        let tiles: Vec<&Tile> = travellers.filter(|tile| !tile.merges && is_chosen(tile)).collect();
+        let names = |is_label: bool| {
+            let named = tiles.iter().filter(move |tile| tile.has_label() == is_label);
+            named.flat_map(|tile| tile.name_shapes())
+        };
+        let records = draw_tiles(tiles.iter().copied());
+        [records.into_iter().chain(names(false)).collect(), names(true).collect()]
+    }
+
+    /// All that it shows, with each record at its place. `run` is the run that it was drawn from.
+    pub fn still(&self, run: &Run) -> Still {
+        let mut shapes: Vec<Shape> = self
+            .layers
+            .iter()
+            .flat_map(|layer| layer.shapes.iter().cloned())
+            .collect();
+        let (mut dots, [records, names]) = (Vec::new(), self.draw_travellers(|_| true));
+        self.dots(run, &mut dots);
+        shapes.extend(dots.iter().map(Dot::shape));
+        shapes.extend(records.iter().chain(&self.labels).chain(&*names).cloned());
+        Still {
+            size: self.size,
+            shapes,
+            description: self.sentences.join(" "),
+        }
     }
 }

@@ -1,10 +1,10 @@
 //! A drawing while it is made: what it is drawn from, and how a picture adds to it.
 
 use super::{Drawing, DrawingRequest};
+use crate::drawing::{Click, Thing};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
-use crate::trouble_marks::TroubleMark;
-use crate::views::flow::{FlowTarget, FlowThing, virtual_per_wall};
+use crate::target::Target;
 use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
@@ -12,9 +12,11 @@ use partitura_run::account::traffic::RecordId;
 use partitura_run::board::PartId;
 use partitura_run::playback::Playback;
 use partitura_run::{RecordName, Run};
+use std::hash::Hash;
 
 /// A drawing while it is made. All places are in CSS pixels.
 pub(crate) struct Sheet<'r> {
+    pub(crate) request: DrawingRequest<'r>,
     pub(crate) playback: &'r Playback,
     pub(crate) run: &'r Run,
     /// The topic and the group that are shown.
@@ -33,20 +35,28 @@ pub(crate) struct Sheet<'r> {
     pub(crate) named: Vec<(RecordId, Option<String>)>,
     /// The keys that stand out. If there are none, all keys are equal.
     story_keys: Vec<KeyId>,
-    pub(super) drawing: Drawing,
-    motion: &'r mut Motion,
+    /// Places without a text that the labels of a step must not cover.
+    pub(super) kept_clear: Vec<Rect>,
+    /// Whether the view has placed the names of its records and the labels of the step itself.
+    pub(crate) has_own_marks: bool,
+    pub(crate) drawing: Drawing,
+    pub(crate) motion: &'r mut Motion,
 }
 
 impl<'r> Sheet<'r> {
-    pub(super) fn new(request: DrawingRequest<'r>, motion: &'r mut Motion) -> Self {
+    pub(crate) fn new(request: DrawingRequest<'r>, motion: &'r mut Motion) -> Self {
         let DrawingRequest {
             playback, shown, size, ..
         } = request;
         let run = playback.runs().or_left(request.side);
-        let (speed, texts) = (virtual_per_wall(playback.speed_now()), run.focus().world().dictionary());
+        let (speed, texts) = (
+            playback.speed_now().virtual_per_wall(),
+            run.focus().world().dictionary(),
+        );
         motion.begin(size, run.now(), speed);
         let id = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
-        let followed = request.record.map(|name| (name, Some(name.words())));
+        let followed = request.choices.record.as_ref().filter(|_| !playback.is_asking());
+        let followed = followed.map(|name| (name, Some(name.words())));
         let pointed = shown.pointed.records.iter().map(|(name, label)| (name, label.clone()));
         let mut named: Vec<(RecordId, Option<String>)> = Vec::new();
         for (id, label) in pointed
@@ -73,6 +83,7 @@ impl<'r> Sheet<'r> {
         let of_step = step.into_iter().flat_map(|step| &step.highlight);
         let of_step = of_step.filter_map(|pointer| texts.find_key(pointer.target.key()?));
         Self {
+            request,
             playback,
             run,
             world: run.focus(),
@@ -84,17 +95,18 @@ impl<'r> Sheet<'r> {
             most_dots: 96.0,
             story_keys: of_step.chain(named.iter().map(|(id, _)| id.0)).collect(),
             named,
+            kept_clear: Vec::new(),
+            has_own_marks: false,
             drawing: Drawing {
                 size,
                 has_jumped: motion.has_jumped(),
-                mark: TroubleMark::from_worst(&shown.marked_troubles()),
                 ..Drawing::default()
             },
             motion,
         }
     }
 
-    pub(super) fn finish(mut self) -> Drawing {
+    pub(crate) fn finish(mut self) -> Drawing {
         self.thin_out_dots();
         self.draw_marks();
         self.motion.end();
@@ -133,25 +145,36 @@ impl<'r> Sheet<'r> {
         self.drawing.layers.push(Layer { id, shapes });
     }
 
-    /// Lets a step mark that place, by the name that a lesson writes: `part db`, `partition 2`, `consumer 1`.
-    pub(crate) fn target(&mut self, name: impl Into<String>, rect: Rect) {
-        self.drawing.targets.push((name.into(), rect));
+    /// Lets a step mark that thing.
+    pub(crate) fn target(&mut self, target: Target, rect: Rect) {
+        let name = target.mark_name(&self.shown.palette);
+        self.drawing.targets.extend(name.map(|name| (name, rect)));
+    }
+
+    /// Lets a step mark that place as `part NAME`.
+    pub(crate) fn part_place(&mut self, name: &str, rect: Rect) {
+        self.drawing.targets.push((format!("part {name}"), rect));
+    }
+
+    /// Keeps the labels of a step off that place.
+    pub(crate) fn keep_clear(&mut self, rect: Rect) {
+        self.kept_clear.push(rect);
     }
 
     /// A part that a step can mark as `part NAME`, and that has `part-NAME` as its id. `words` are a sentence for its
     /// tooltip and for the description. `click` says what a click does.
-    pub(crate) fn part(&mut self, name: &str, rect: Rect, words: String, click: FlowTarget) {
-        self.target(format!("part {name}"), rect);
+    pub(crate) fn part(&mut self, name: &str, rect: Rect, words: String, click: Click) {
+        self.part_place(name, rect);
         self.say(words.clone());
         self.thing(format!("part-{name}"), rect, words, click);
     }
 
     /// Something that can be clicked, or only has a tooltip. No other thing has its id.
-    pub(crate) fn thing(&mut self, id: String, rect: Rect, words: String, target: FlowTarget) -> &mut FlowThing {
+    pub(crate) fn thing(&mut self, id: String, rect: Rect, words: String, click: Click) -> &mut Thing {
         let place = self.drawing.things.len();
-        self.drawing.things.push(FlowThing {
+        self.drawing.things.push(Thing {
             id,
-            target,
+            click,
             rect,
             words,
             value: None,
@@ -186,12 +209,12 @@ impl<'r> Sheet<'r> {
     }
 
     /// Where a number of a part is on its way to `to`. So a change of the layout is a short movement.
-    pub(crate) fn ease(&mut self, part: u32, name: &'static str, to: f64) -> f64 {
+    pub(crate) fn ease(&mut self, part: impl Hash, name: &'static str, to: f64) -> f64 {
         self.motion.ease(part, name, to)
     }
 
     /// The last value of a measured number, unless the new one differs by more than 7 % and by more than `least`.
-    pub(crate) fn settle(&mut self, part: u32, value: f64, least: f64) -> f64 {
+    pub(crate) fn settle(&mut self, part: impl Hash, value: f64, least: f64) -> f64 {
         self.motion.settle(part, value, least)
     }
 

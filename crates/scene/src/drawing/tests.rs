@@ -1,23 +1,30 @@
 //! Each step that shows a drawing, at each size: no two texts overlap, and all that the step marks is in view.
 
 use super::*;
-use crate::views::flow::tests::{SIZES, go_to, open_step};
-use partitura_draw::Ink;
+use crate::playing::{SIZES, go_to, open_step};
+use crate::views::DrawnView;
+use partitura_draw::{Ink, Motion};
 use partitura_lesson::{BUILT_IN, Scenario};
+use partitura_run::view_id::ViewId;
 use std::collections::BTreeSet;
 
 /// The picture of that view, for a room of that size.
 pub(crate) fn drawing(playback: &Playback, view: ViewId, size: (f64, f64)) -> Drawing {
+    drawing_with(playback, view, size, &Choices::default())
+}
+
+/// The same with what a person has chosen.
+pub(crate) fn drawing_with(playback: &Playback, view: ViewId, size: (f64, f64), choices: &Choices) -> Drawing {
     let shown = ShownRun::from_playback(playback, Side::Left, playback.is_lesson(), &ShownRun::default());
     let request = DrawingRequest {
-        view,
         playback,
         side: Side::Left,
         shown: &shown,
         size,
-        record: None,
+        choices,
+        wants_words: true,
     };
-    Drawing::new(request, &mut Motion::default())
+    DrawnView::of(view).unwrap().draw(request, &mut Motion::default())
 }
 
 impl Drawing {
@@ -36,7 +43,7 @@ impl Drawing {
     }
 
     /// The thing with that id.
-    pub(crate) fn thing(&self, id: &str) -> &FlowThing {
+    pub(crate) fn thing(&self, id: &str) -> &Thing {
         let found = self.things.iter().find(|thing| thing.id == id);
         found.unwrap_or_else(|| {
             panic!(

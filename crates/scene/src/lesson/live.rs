@@ -1,7 +1,6 @@
 //! The small picture on the start page: the pile of a hot key grows, the key is salted, and the pile drains.
 
 use crate::shown::ShownRun;
-use crate::views::flow::{FlowModel, FlowRequest};
 use partitura_engine::base::Micros;
 use partitura_lesson::{Scenario, Speed, Step};
 use partitura_run::playback::Playback;
@@ -62,18 +61,10 @@ pub fn scale(width: f64) -> f64 {
     }
 }
 
-/// The picture for a place of that size, in CSS pixels. It fills the place once it is shrunk by [`scale`].
-pub fn model(playback: &Playback, shown: &ShownRun, (width, height): (f64, f64)) -> FlowModel {
+/// The size of the picture for a place of that size, in CSS pixels. It fills the place once it is shrunk by [`scale`].
+pub fn size((width, height): (f64, f64)) -> (f64, f64) {
     let scale = scale(width);
-    FlowModel::new(FlowRequest {
-        playback,
-        side: Side::Left,
-        shown,
-        size: ((width / scale).round(), (height / scale).floor()),
-        key: None,
-        record: None,
-        share_group: None,
-    })
+    ((width / scale).round(), (height / scale).floor())
 }
 
 /// The line below the picture.

@@ -2,7 +2,7 @@
 
 use super::{Entry, Menu, MenuAction, Submenu, act, entry};
 use crate::process::ProcessStatus;
-use crate::views::brokers::Target;
+use crate::target::Target;
 use crate::views::brokers::consumer_box::number;
 use crate::views::brokers::label::{brief, grouped};
 use partitura_engine::base::NodeId;

@@ -8,7 +8,7 @@ pub mod parts;
 
 use crate::destination::Destination;
 use crate::process::ProcessStatus;
-use crate::views::brokers::Target;
+use crate::target::Target;
 use partitura_engine::base::{BrokerId, NodeId, NodeSet};
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
@@ -150,6 +150,7 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Consumer(number) => groups::consumer_menu(number, view, world),
         Target::Group => Some(groups::group_menu(view, world)),
         Target::Producers => Some(producers_menu()),
+        Target::System(part, inside) => Some(parts::menu(part, inside, world.world())),
         _ => None,
     }
 }

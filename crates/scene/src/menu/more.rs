@@ -1,6 +1,8 @@
 //! The menu *More*: the ways to a projector, to slides, to paper and into files.
 
 use super::{Entry, Menu, MenuAction, entry};
+use crate::views::DrawnView;
+use partitura_run::view_id::ViewId;
 
 partitura_run::table! {
     /// An entry, with its label and its note.
@@ -34,19 +36,23 @@ partitura_run::table! {
     }
 }
 
-/// `has_picture` says whether the open view shows the run.
-pub fn menu(has_picture: bool) -> Menu {
+/// The menu while that view is open.
+pub fn menu(view: ViewId) -> Menu {
     let one = |more_entry: MoreEntry| {
         let [label, note] = more_entry.row();
-        let needs_picture = matches!(
-            more_entry,
-            MoreEntry::Print | MoreEntry::CopyPicture | MoreEntry::Svg | MoreEntry::Png
-        );
+        let needs_picture = matches!(more_entry, MoreEntry::CopyPicture | MoreEntry::Svg | MoreEntry::Png);
         let entry = Entry {
             heading: (more_entry == MoreEntry::Svg).then_some("Download"),
             ..entry(label, note, MenuAction::MoreEntry(more_entry))
         };
-        entry.unless(needs_picture && !has_picture, "This view has no picture of the run.")
+        let entry = entry.unless(
+            needs_picture && DrawnView::of(view).is_none(),
+            "This view is a table, and no picture.",
+        );
+        entry.unless(
+            more_entry == MoreEntry::Print && !view.is_of_the_run(),
+            "This view has no picture of the run.",
+        )
     };
     Menu {
         title: "More".to_owned(),

@@ -1,27 +1,15 @@
 //! The menus of the parts around Kafka: a system, a region, the brokers as a whole, and a migration.
 
 use super::{Entry, Menu, MenuAction, act, brokers, entry, process_entries};
-use crate::drawing::Picture;
 use crate::process::ProcessStatus;
+use crate::target::SystemPart;
+use crate::views::DrawnView;
 use partitura_engine::apps::application::MigrationStep;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{ProcessFault, Region};
 use partitura_run::format::capitalised;
 use partitura_run::view_id::ViewId;
-
-/// A part of a drawing that has a menu, and is no broker or client.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SystemPart {
-    /// A system around Kafka.
-    System(System),
-    /// A region with all that it has.
-    Region(Region),
-    /// All brokers.
-    Brokers,
-    /// The move from a queue to Kafka.
-    Migration,
-}
 
 /// The menu of a part. `inside` is a picture that shows more of it.
 #[must_use]
@@ -37,8 +25,8 @@ pub fn menu(part: SystemPart, inside: Option<ViewId>, world: &World) -> Menu {
         }
         SystemPart::Migration => ("The move to Kafka".to_owned(), migration_entries(world)),
     };
-    let about = |view: ViewId| match Picture::of(view) {
-        picture if picture.view == view => format!("{}.", picture.about),
+    let about = |view: ViewId| match DrawnView::of(view) {
+        Some(drawn) if view.main_view() == ViewId::System => format!("{}.", drawn.about),
         _ => format!("Opens the view {}.", view.title()),
     };
     let look = inside.map(|view| entry("Look inside", about(view), MenuAction::OpenView(view.into())));

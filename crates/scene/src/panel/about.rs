@@ -1,6 +1,6 @@
 //! Finds the events that concern an element of the picture.
 
-use crate::views::brokers::Target;
+use crate::target::Target;
 use partitura_engine::base::{BrokerIds, NodeId, TopicId};
 use partitura_engine::trace::{CommandFact, Event, Fact};
 use partitura_engine::wire::Api;
@@ -21,6 +21,9 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
         Target::Replica(index, broker) => of_partition(index) && touches(event, broker.into()),
         Target::Consumer(number) => touches(event, NodeId::Consumer(number)),
         Target::Producers | Target::Computation => matches!(event.node, NodeId::Producer(_)),
+        Target::Offset(..) | Target::Record(_) | Target::System(..) | Target::Alert(_) | Target::MorePartitions => {
+            false
+        }
         Target::Group => of_group(&event.fact),
         Target::Key(key) => matches!(
             event.fact.record(),
@@ -41,6 +44,9 @@ pub fn words(target: Target, ids: &BrokerIds) -> String {
         Target::Producers | Target::Computation => "the producers".to_owned(),
         Target::Group => "the group".to_owned(),
         Target::Key(_) => "one key".to_owned(),
+        Target::Offset(..) | Target::Record(_) | Target::System(..) | Target::Alert(_) | Target::MorePartitions => {
+            "one thing".to_owned()
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! The rows of the panel *Events*, and the causes of one event.
 
 use super::about::concerns;
-use crate::views::brokers::Target;
+use crate::target::Target;
 use partitura_engine::base::{EventId, NodeId};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;

@@ -17,4 +17,7 @@ pub mod retries;
 pub(crate) mod schemas;
 pub(crate) mod security;
 pub mod system;
+mod table;
 pub(crate) mod windows;
+
+pub use table::{DRAWN_VIEWS, DrawnView};

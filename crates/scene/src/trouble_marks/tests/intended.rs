@@ -1,11 +1,10 @@
 //! Red is only for what a lesson calls a fault.
 
 use super::looks::{Moment, VIEWS};
-use crate::drawing::PICTURES;
 use crate::drawing::tests::drawing;
+use crate::playing::{WIDE, go_to, open_step};
 use crate::shown::ShownRun;
 use crate::timeline::scene::TimelineScene;
-use crate::views::flow::tests::{WIDE, go_to, open_step};
 use partitura_draw::{Ink, Shape};
 use partitura_engine::trace::MarkKind;
 use partitura_lesson::{BUILT_IN, Scenario};
@@ -13,6 +12,7 @@ use partitura_run::headline::HeadlineTone;
 use partitura_run::playback::Playback;
 use partitura_run::status_line::StatusLine;
 use partitura_run::trouble::Severity;
+use partitura_run::view_id::ViewId;
 use partitura_run::{Plan, Run, Side};
 use std::rc::Rc;
 
@@ -34,7 +34,7 @@ fn red(playback: &Playback) -> Vec<String> {
     let marks = timeline.marks.iter();
     let marks = marks.filter(|mark| matches!(mark.kind, MarkKind::Trouble | MarkKind::Fault | MarkKind::Truncated));
     red.extend(marks.map(|mark| format!("timeline: {}", mark.label)));
-    if PICTURES.iter().any(|picture| picture.view == playback.step_view()) {
+    if playback.step_view().main_view() == ViewId::System {
         let layers = drawing(playback, playback.step_view(), WIDE).layers.into_iter();
         let layers = layers.filter(|layer| layer.shapes.iter().any(is_red));
         red.extend(layers.map(|layer| format!("layer {}", layer.id)));

@@ -8,13 +8,12 @@ use crate::views::brokers::Captions;
 use crate::views::brokers::layout::Layout;
 use crate::views::clients::ClientsScene;
 use crate::views::disks::DisksScene;
-use crate::views::flow::{FlowModel, FlowRequest, FlowScene};
 use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
 use crate::views::log::scene::LogScene;
 use crate::views::queue::QueueScene;
 use crate::views::retries::scene::RetriesScene;
-use partitura_draw::{Ink, Motion, Shape};
+use partitura_draw::{Ink, Shape};
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Severity;
 use partitura_run::view_id::{ChartLanes, ChartWindow, ViewId};
@@ -96,7 +95,9 @@ fn of_topic(marks: &TopicMarks) -> Option<Severity> {
 fn system(moment: &Moment) -> Option<Severity> {
     let map = moment.system();
     let shapes = map.layers.iter().flat_map(|layer| layer.shapes.iter());
-    shapes.filter_map(edge_severity).chain(worst(&map.mark)).min()
+    // The page shows the worst trouble above the map.
+    let mark = TroubleMark::from_worst(&moment.shown.marked_troubles());
+    shapes.filter_map(edge_severity).chain(worst(&mark)).min()
 }
 
 fn edge_severity(shape: &Shape) -> Option<Severity> {
@@ -111,24 +112,13 @@ fn edge_severity(shape: &Shape) -> Option<Severity> {
 }
 
 fn flow(moment: &Moment) -> Option<Severity> {
-    let model = FlowModel::new(FlowRequest {
-        playback: moment.playback,
-        side: Side::Left,
-        shown: &moment.shown,
-        size: (1000.0, 600.0),
-        key: None,
-        record: None,
-        share_group: None,
-    });
-    let scene = FlowScene::new(&model.into(), &mut Motion::default());
-    let frames = scene
+    let frames = drawing(moment.playback, ViewId::Flow, (1000.0, 600.0));
+    let frames = frames
         .layers
         .iter()
         .filter(|layer| !layer.id.ends_with("-pile") && !layer.id.ends_with("-records"));
     let edges = frames.flat_map(|layer| layer.shapes.iter()).filter_map(edge_severity);
-    edges
-        .chain(worst(scene.heads.iter().filter_map(|head| head.mark.as_ref())))
-        .min()
+    edges.min()
 }
 
 fn groups(moment: &Moment) -> Option<Severity> {

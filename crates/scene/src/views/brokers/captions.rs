@@ -6,10 +6,11 @@ use super::failover::facts::FailoverFacts;
 use super::parts::GridParts;
 use super::rolling::RollingFacts;
 use crate::alerts::Lamp;
-use crate::lesson::points::pointed;
+use crate::marks::pointed;
 use crate::real_clients::{client_name, has_only_real_producers, producer_names};
 use crate::shown::ShownRun;
-use crate::views::brokers::{Captions, Target};
+use crate::target::Target;
+use crate::views::brokers::Captions;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
@@ -84,10 +85,16 @@ impl Captions {
             .filter(|_| playback.is_lesson())
             .map_or(&[][..], |step| &step.highlight);
         let run = playback.runs().or_left(side);
-        let mut pinned = pointed(pointers, &shown.view, run.world().dictionary(), |_, _| None).targets;
+        let mut pinned = pointed(
+            pointers,
+            &shown.view,
+            (run.world().dictionary(), &shown.palette),
+            |_, _| None,
+        )
+        .targets;
         parts.buffer &= !has_only_real_producers(run.focus());
         pinned.extend(selected.filter(|_| !parts.close_up));
-        pinned.sort_unstable();
+        pinned.sort_by_key(|target| format!("{target:?}"));
         pinned.dedup();
         let mut failover = FailoverFacts::new(run, &shown.troubles, parts.close_up);
         // These numbers could be the answer to an open question.

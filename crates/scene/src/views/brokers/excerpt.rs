@@ -1,10 +1,10 @@
 //! More partitions or consumers than fit: the worst ones are drawn, and the rest is summed up.
 
 use super::consumer_box::number;
-use super::focus::Target;
 use super::grid::{Counts, Grid};
 use super::label::brief;
 use super::layout::Captions;
+use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
 use crate::worst_first::{PartitionHealth, rank};
 use partitura_draw::{Ink, Label, Rect};

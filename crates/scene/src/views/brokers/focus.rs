@@ -2,41 +2,11 @@
 
 use super::consumer_box::number;
 use crate::destination::Destination;
-use partitura_engine::base::{BrokerId, KeyId};
+use crate::target::Target;
+use partitura_draw::ArrowKey;
+use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, ConsumerView};
 use partitura_run::view_id::ViewId;
-
-/// A move of the focus, by one key.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum FocusStep {
-    /// To the nearest thing above, in the same column.
-    Up,
-    /// To the nearest thing below, in the same column.
-    Down,
-    /// To the nearest thing on the left, in the same row.
-    Left,
-    /// To the nearest thing on the right, in the same row.
-    Right,
-    /// To the beginning of the row.
-    First,
-    /// To the end of the row.
-    Last,
-}
-
-impl FocusStep {
-    /// The step for a `KeyboardEvent.key`.
-    pub fn from_key(key: &str) -> Option<FocusStep> {
-        Some(match key {
-            "ArrowUp" => FocusStep::Up,
-            "ArrowDown" => FocusStep::Down,
-            "ArrowLeft" => FocusStep::Left,
-            "ArrowRight" => FocusStep::Right,
-            "Home" => FocusStep::First,
-            "End" => FocusStep::Last,
-            _ => return None,
-        })
-    }
-}
 
 /// The things that the keyboard can reach, each with its row and its column.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -95,52 +65,25 @@ impl FocusGrid {
     }
 
     /// The thing that gets the focus after a step. At an edge, the focus stays.
-    pub fn next(&self, from: Target, step: FocusStep) -> Target {
+    pub fn next(&self, from: Target, step: ArrowKey) -> Target {
         let things = &self.0;
         let place = things.iter().find(|(_, thing)| *thing == from).map(|(place, _)| *place);
         let (row, column) = place.unwrap_or_default();
         let is_ahead = |((r, c), thing): &&((i64, i64), Target)| match step {
-            FocusStep::Up => *c == column && *r < row && *thing != from,
-            FocusStep::Down => *c == column && *r > row && *thing != from,
-            FocusStep::Left => *r == row && *c < column && *thing != from,
-            FocusStep::Right => *r == row && *c > column && *thing != from,
-            FocusStep::First | FocusStep::Last => *r == row,
+            ArrowKey::Up => *c == column && *r < row && *thing != from,
+            ArrowKey::Down => *c == column && *r > row && *thing != from,
+            ArrowKey::Left => *r == row && *c < column && *thing != from,
+            ArrowKey::Right => *r == row && *c > column && *thing != from,
+            ArrowKey::Home | ArrowKey::End => *r == row,
         };
         let distance = |((r, c), _): &&((i64, i64), Target)| match step {
-            FocusStep::First => *c,
-            FocusStep::Last => -c,
+            ArrowKey::Home => *c,
+            ArrowKey::End => -c,
             _ => (r - row).abs() + (c - column).abs(),
         };
         let nearest = things.iter().filter(is_ahead).min_by_key(distance);
         nearest.map_or(from, |(_, thing)| *thing)
     }
-}
-
-/// A thing in the picture that can be clicked, focused or pointed at. Partitions are given by their index.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Target {
-    /// The whole row of a partition.
-    Partition(u16),
-    /// The whole column of a broker.
-    Broker(BrokerId),
-    /// The cell of that partition on that broker.
-    Replica(u16, BrokerId),
-    /// The replica that leads this partition.
-    Leader(u16),
-    /// The high watermark of the leader.
-    HighWatermark(u16),
-    /// The strip below the brokers.
-    Producers,
-    /// How the last key found its partition.
-    Computation,
-    /// A controller with a process of its own.
-    Controller(u8),
-    /// The box of the consumer with that number.
-    Consumer(u8),
-    /// The head and the column of the shown group.
-    Group,
-    /// A key in a row head.
-    Key(KeyId),
 }
 
 impl Target {
@@ -149,14 +92,6 @@ impl Target {
         match self {
             Target::Replica(index, broker) => Some(Destination::ReplicaLog(index, broker)),
             Target::Producers => Some(ViewId::Keys.into()),
-            _ => None,
-        }
-    }
-
-    /// The partition in whose row it is.
-    pub fn partition(self) -> Option<u16> {
-        match self {
-            Target::Partition(p) | Target::Replica(p, _) | Target::Leader(p) | Target::HighWatermark(p) => Some(p),
             _ => None,
         }
     }
@@ -174,7 +109,7 @@ impl Target {
             Target::Producers => "producers".to_owned(),
             Target::Computation => "computation".to_owned(),
             Target::Group => "group".to_owned(),
-            Target::Key(key) => format!("k{}", key.index()),
+            other => format!("{other:?}"),
         }
     }
 
@@ -207,7 +142,7 @@ mod tests {
     use super::*;
     use partitura_engine::base::BrokerId;
 
-    fn after_steps(grid: &FocusGrid, from: Target, steps: &[FocusStep]) -> Target {
+    fn after_steps(grid: &FocusGrid, from: Target, steps: &[ArrowKey]) -> Target {
         steps.iter().fold(from, |at, step| grid.next(at, *step))
     }
 
@@ -216,32 +151,29 @@ mod tests {
         let grid = FocusGrid::new(&sample::view(4, 3, 3, 3), |_| true);
         let start = grid.first();
         assert_eq!(start, Target::Partition(0));
-        assert_eq!(grid.next(start, FocusStep::Right), Target::Replica(0, BrokerId(1)));
+        assert_eq!(grid.next(start, ArrowKey::Right), Target::Replica(0, BrokerId(1)));
         assert_eq!(
-            after_steps(&grid, start, &[FocusStep::Right, FocusStep::Up]),
+            after_steps(&grid, start, &[ArrowKey::Right, ArrowKey::Up]),
             Target::Broker(BrokerId(1))
         );
-        assert_eq!(grid.next(start, FocusStep::Last), Target::Consumer(1));
-        assert_eq!(
-            after_steps(&grid, start, &[FocusStep::Last, FocusStep::Up]),
-            Target::Group
-        );
+        assert_eq!(grid.next(start, ArrowKey::End), Target::Consumer(1));
+        assert_eq!(after_steps(&grid, start, &[ArrowKey::End, ArrowKey::Up]), Target::Group);
         assert_eq!(
             after_steps(
                 &grid,
                 start,
                 &[
-                    FocusStep::Right,
-                    FocusStep::Down,
-                    FocusStep::Down,
-                    FocusStep::Down,
-                    FocusStep::Down
+                    ArrowKey::Right,
+                    ArrowKey::Down,
+                    ArrowKey::Down,
+                    ArrowKey::Down,
+                    ArrowKey::Down
                 ]
             ),
             Target::Producers
         );
         assert_eq!(
-            grid.next(start, FocusStep::Up),
+            grid.next(start, ArrowKey::Up),
             start,
             "above the first row's name is nothing"
         );
@@ -251,11 +183,11 @@ mod tests {
     fn a_place_without_a_replica_is_skipped() {
         let grid = FocusGrid::new(&sample::view(4, 4, 2, 1), |_| true);
         assert_eq!(
-            grid.next(Target::Partition(2), FocusStep::Right),
+            grid.next(Target::Partition(2), ArrowKey::Right),
             Target::Replica(2, BrokerId(3))
         );
         assert_eq!(
-            grid.next(Target::Replica(2, BrokerId(3)), FocusStep::Right),
+            grid.next(Target::Replica(2, BrokerId(3)), ArrowKey::Right),
             Target::Consumer(2)
         );
     }
@@ -266,7 +198,7 @@ mod tests {
         let mut reached = vec![grid.first()];
         let mut i = 0;
         while let Some(at) = reached.get(i).copied() {
-            for step in [FocusStep::Up, FocusStep::Down, FocusStep::Left, FocusStep::Right] {
+            for step in [ArrowKey::Up, ArrowKey::Down, ArrowKey::Left, ArrowKey::Right] {
                 let next = grid.next(at, step);
                 if !reached.contains(&next) {
                     assert!(grid.contains(next), "{next:?}");

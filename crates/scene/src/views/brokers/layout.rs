@@ -7,7 +7,7 @@ use super::consumers::{self, GroupHead};
 use super::excerpt::{Excerpt, SummaryRow};
 use super::failover::FailoverLayout;
 use super::failover::facts::FailoverFacts;
-use super::focus::{FocusGrid, Target};
+use super::focus::FocusGrid;
 use super::grid::{Counts, Detail, Grid};
 use super::parts::GridParts;
 use super::rolling::{RollingFacts, RollingLayout};
@@ -16,6 +16,7 @@ use super::strip::ProducerStrip;
 use crate::alerts::{Lamp, LampPanel};
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
+use crate::target::Target;
 use crate::trouble_marks::TroubleMark;
 use partitura_draw::{Ink, Label, Point, Rect};
 use partitura_engine::base::BrokerId;
@@ -239,7 +240,7 @@ impl Layout {
             }
             Target::Group if self.grid.parts.close_up => return None,
             Target::Group => (self.group.rect.union(&self.grid.group), &self.group.title),
-            Target::Key(_) => return None,
+            _ => return None,
         })
     }
 

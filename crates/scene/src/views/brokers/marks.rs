@@ -1,10 +1,9 @@
 //! Where the things are that a step can mark.
 
-use super::Target;
 use super::layout::Layout;
-use crate::lesson::marks::{MarkPlace, record_place};
-use crate::lesson::points::Pointed;
+use crate::marks::{MarkPlace, Pointed};
 use crate::palette::Palette;
+use crate::target::Target;
 use partitura_draw::Rect;
 
 impl Layout {
@@ -12,7 +11,7 @@ impl Layout {
     pub fn mark_places(&self, pointed: &Pointed, palette: &Palette) -> Vec<MarkPlace> {
         let scale = self.scale;
         let scaled = |rect: Rect| Rect::new(rect.x * scale, rect.y * scale, rect.w * scale, rect.h * scale);
-        pointed.places(|| {
+        pointed.places(&{
             let columns = self.columns.iter().map(|column| Target::Broker(column.broker));
             let rows = self.rows.iter().map(|row| Target::Partition(row.partition));
             let cells = self
@@ -26,10 +25,15 @@ impl Layout {
                 .copied()
                 .chain([Target::Group, Target::Producers]);
             let things = things.chain(columns).chain(rows).chain(cells).chain(consumers);
-            let things = things.filter_map(|target| target.mark_place(palette, scaled(self.highlight(target)?)));
+            let things =
+                things.filter_map(|target| target.mark_name(palette).zip(Some(scaled(self.highlight(target)?))));
             let tiles = self.cells.iter().flat_map(|cell| &cell.tiles);
-            let records = tiles.map(|tile| record_place((tile.key, tile.sequence), palette, scaled(tile.rect)));
-            things.chain(records).collect()
+            let records = tiles.filter_map(|tile| {
+                Target::Record((tile.key, tile.sequence))
+                    .mark_name(palette)
+                    .zip(Some(scaled(tile.rect)))
+            });
+            things.chain(records).collect::<Vec<_>>()
         })
     }
 }

@@ -37,7 +37,6 @@ pub mod strip;
 pub mod tags;
 pub mod warmth;
 
-pub use focus::Target;
 pub use grid::Counts;
 pub use layout::Captions;
 pub use tags::Tagged;

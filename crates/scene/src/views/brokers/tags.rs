@@ -1,9 +1,9 @@
 //! Labels and rings in the picture: what a lesson names (`leads P0`, `the goal`), and what it points at.
 
 use super::failover::crown::{Crown, CrownTrail};
-use super::focus::Target;
 use super::layout::Layout;
 use super::rows::Chip;
+use crate::target::Target;
 use partitura_draw::{Ink, Label, Point, Rect};
 use partitura_engine::base::KeyId;
 

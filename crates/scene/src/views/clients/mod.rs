@@ -8,48 +8,14 @@ mod tests;
 mod transactional_ids;
 mod zones;
 
-use crate::lesson::marks::MarkPlace;
+use crate::choices::ClientsPicture;
+use crate::marks::MarkPlace;
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
 use partitura_draw::Shape;
-use partitura_engine::setup::Setup;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
 use sheet::Sheet;
-
-/// A picture of the view.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ClientsPicture {
-    /// A gate for each `client.id`, between the clients and the brokers.
-    Quotas,
-    /// The transactions of each producer over time, and who holds each id.
-    TransactionalIds,
-    /// The zones, and the records that travel within and between them.
-    Zones,
-}
-
-impl ClientsPicture {
-    /// Each picture with the text of its button.
-    pub const ALL: [(Self, &str); 3] = [
-        (Self::Quotas, "Quotas"),
-        (Self::TransactionalIds, "Transactional ids"),
-        (Self::Zones, "Zones"),
-    ];
-
-    /// The picture that says the most about a run.
-    pub fn from_setup(setup: &Setup) -> Self {
-        let mut producers = setup.topics.iter().map(|topic| &topic.producer);
-        if setup.broker.is_rack_aware {
-            Self::Zones
-        } else if producers.any(|producer| !producer.transactional_id.is_empty()) {
-            Self::TransactionalIds
-        } else if setup.racks.is_empty() {
-            Self::Quotas
-        } else {
-            Self::Zones
-        }
-    }
-}
 
 /// One picture at one moment.
 #[derive(Debug, Clone, PartialEq)]

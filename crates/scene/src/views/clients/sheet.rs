@@ -2,7 +2,8 @@
 
 use super::ClientsScene;
 use crate::shown::ShownRun;
-use crate::views::brokers::{Tagged, Target};
+use crate::target::Target;
+use crate::views::brokers::Tagged;
 use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
@@ -104,7 +105,9 @@ impl<'r> Sheet<'r> {
             NodeId::Consumer(number) => Target::Consumer(number),
             _ => Target::Producers,
         };
-        self.scene.targets.extend(target.mark_place(&self.shown.palette, rect));
+        self.scene
+            .targets
+            .extend(target.mark_name(&self.shown.palette).zip(Some(rect)));
         let pointed = &self.shown.pointed;
         if pointed.ringed.contains(&target) {
             self.scene

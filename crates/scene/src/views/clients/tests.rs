@@ -1,8 +1,8 @@
 //! Plays the lessons of the view, and asks the picture what it shows.
 
 use super::{ClientsPicture, ClientsScene};
+use crate::playing::{open, open_step};
 use crate::shown::ShownRun;
-use crate::views::flow::tests::{open, open_step};
 use partitura_draw::{Ink, Rect, Shape};
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::Side;

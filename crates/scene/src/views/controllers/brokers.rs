@@ -4,11 +4,11 @@ use super::crown::crown;
 use super::log::{LogCopy, MetadataLog};
 use super::places::{Places, strip};
 use super::quorum::log_strip;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::target::Target;
 use crate::views::brokers::failover::facts::FailoverFacts;
 use crate::views::brokers::failover::heartbeats::is_cut;
-use crate::views::flow::FlowTarget;
 use partitura_draw::signs::{card, cross_sign, ring};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::NodeId;
@@ -56,9 +56,9 @@ pub(super) fn draw<'r>(
         };
         let words = format!("Broker {name}: {state}. It {role} P{}.", partition.index);
         sheet.say(words.clone());
-        sheet.target(format!("broker {}", id.0), rect);
+        sheet.target(Target::Broker(id), rect);
         sheet
-            .thing(format!("broker-{}", id.0), rect, words, FlowTarget::Broker(id))
+            .thing(format!("broker-{}", id.0), rect, words, Click::on(Target::Broker(id)))
             .value = Some(fetched);
     }
     leader(sheet, view, partition, places);
@@ -180,5 +180,5 @@ fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, plac
         "leader",
         vec![crown(centre, width, ProcessStatus::from(leader.process).runs())],
     );
-    sheet.target(format!("partition {}", partition.index), replica_place(rect));
+    sheet.target(Target::Partition(partition.index), replica_place(rect));
 }

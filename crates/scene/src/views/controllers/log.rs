@@ -1,7 +1,7 @@
 //! The last entries of the metadata log. Each copy shows the same offsets, so one that is behind has empty places.
 
 use super::crown;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{BrokerIds, Micros, Offset};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};

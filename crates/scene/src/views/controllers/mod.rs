@@ -11,7 +11,7 @@ mod records;
 mod tests;
 mod zookeeper;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use log::MetadataLog;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_lesson::Detail;

@@ -1,6 +1,6 @@
 //! Where the parts of the scene are: the controllers above the brokers, and the clients left and right of those.
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::Rect;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};

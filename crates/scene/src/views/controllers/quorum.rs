@@ -3,10 +3,10 @@
 use super::crown::crown;
 use super::log::{LogCopy, MetadataLog};
 use super::places::{Places, strip};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::target::Target;
 use crate::views::brokers::failover::heartbeats::is_cut;
-use crate::views::flow::FlowTarget;
 use partitura_draw::signs::{card, cross_sign};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
@@ -71,7 +71,7 @@ fn frame(sheet: &mut Sheet, view: &ClusterView, rect: Rect) {
         vec![ink.fill().faded(0.1).rect(rect, 14.0), edge.rect(rect, 14.0)],
     );
     let words = format!("{running} of {all} controllers run. {state}.");
-    sheet.part("quorum", rect, words, FlowTarget::Nothing);
+    sheet.part("quorum", rect, words, Click::NOTHING);
 }
 
 /// An arrow from the active controller to one that follows it, or a request for a vote.
@@ -154,7 +154,7 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
         format!("controller-{number}"),
         rect,
         words,
-        FlowTarget::Controller(number),
+        Click::on(Target::Controller(number)),
     );
     thing.value = Some(controller.log_end);
     shapes

@@ -1,9 +1,9 @@
 //! The way of the records: from the producers to the leader, and from there to the consumers.
 
 use super::places::Places;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
-use crate::views::flow::FlowTarget;
 use partitura_draw::signs::{card, cross_sign};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::Micros;
@@ -120,10 +120,8 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
         None => format!("No records wait for P{partition}."),
     };
     sheet.say(words.clone());
-    sheet.target("producers", rect);
-    sheet
-        .thing("producers".to_owned(), rect, words, FlowTarget::Nothing)
-        .value = Some(waiting.unwrap_or(0));
+    sheet.target(Target::Producers, rect);
+    sheet.thing("producers".to_owned(), rect, words, Click::NOTHING).value = Some(waiting.unwrap_or(0));
 }
 
 /// The consumers show the records of the last second.
@@ -141,8 +139,6 @@ fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) 
     let gets = if recent.is_empty() { "gets no" } else { "reads" };
     let words = format!("The group {} {gets} records of P{partition}.", view.group.id);
     sheet.say(words.clone());
-    sheet.target("group", rect);
-    sheet
-        .thing("consumers".to_owned(), rect, words, FlowTarget::Nothing)
-        .value = Some(recent.len() as u64);
+    sheet.target(Target::Group, rect);
+    sheet.thing("consumers".to_owned(), rect, words, Click::NOTHING).value = Some(recent.len() as u64);
 }

@@ -1,7 +1,7 @@
 //! The scene says what the quorum does.
 
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open, open_step};
+use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_run::view_id::ViewId;
 
 const SECOND: u64 = 1_000_000;

@@ -1,8 +1,7 @@
 //! A sketch of a cluster before KRaft: two systems. It is grey and does not move, because ZooKeeper is not simulated.
 
 use super::crown::crown;
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
 use std::f64::consts::PI;
 
@@ -35,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect) {
     let (frame, below) = system(kafka, "Kafka", size);
     shapes.extend(frame.into_iter().chain(brokers(below)));
     sheet.layer("zookeeper", shapes);
-    sheet.part("zookeeper", room, WORDS.to_owned(), FlowTarget::Nothing);
+    sheet.part("zookeeper", room, WORDS.to_owned(), Click::NOTHING);
 }
 
 /// A frame with a name, and the room below the name.

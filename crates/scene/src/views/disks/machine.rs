@@ -2,10 +2,10 @@
 
 use super::blocks::{BlockGrid, BlockState, RecordBlock};
 use super::level::DiskLevel;
-use crate::lesson::marks::MarkPlace;
+use crate::marks::MarkPlace;
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
-use crate::views::brokers::Target;
+use crate::target::Target;
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::{BrokerView, PartitionView};
@@ -169,7 +169,10 @@ impl MachinePlaces {
 impl Machine {
     /// Its name and its place, for a step that marks it.
     pub fn mark_place(&self) -> Option<MarkPlace> {
-        Some((Target::Broker(self.broker).mark_name()?, self.places.frame))
+        Some((
+            Target::Broker(self.broker).mark_name(&Default::default())?,
+            self.places.frame,
+        ))
     }
 
     /// The machine with its copies of `partitions`. A further lane of `scale` is for the other topics.

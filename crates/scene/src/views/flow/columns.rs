@@ -1,8 +1,5 @@
 //! Where the columns of the picture are, and how many rows they have room for.
 
-use crate::destination::Destination;
-use crate::trouble_marks::TroubleMark;
-
 /// What the picture has, besides lanes and consumers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Extras {
@@ -22,9 +19,9 @@ pub(super) struct Extras {
 
 /// The edges of the columns, in units of the drawing.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Columns {
+pub(super) struct Columns {
     /// The width and the height of the picture.
-    pub size: (f64, f64),
+    pub(super) size: (f64, f64),
     /// A phone, or one of two runs: names are left out.
     pub(super) is_narrow: bool,
     pub(super) keys: f64,
@@ -44,21 +41,6 @@ pub struct Columns {
     pub(super) side_pitch: f64,
     pub(super) most_lanes: usize,
     pub(super) most_keys: usize,
-}
-
-/// The heading of a column. A click leads to the view that has more about it.
-#[derive(Debug, Clone, PartialEq)]
-pub struct ColumnHead {
-    /// For tests: `keys`.
-    pub name: &'static str,
-    /// Its left edge and its width.
-    pub span: (f64, f64),
-    /// What it says.
-    pub text: String,
-    /// Where it leads, and what is there.
-    pub leads: Option<(Destination, &'static str)>,
-    /// The worst trouble that has no shape in the picture, such as a broker that is down.
-    pub mark: Option<TroubleMark>,
 }
 
 impl Columns {

@@ -7,7 +7,7 @@ use partitura_draw::RecordLook;
 use partitura_run::format::{counted, delay, grouped};
 
 /// The whole picture in a few sentences.  The page puts what is wrong in front of them.
-pub fn describe(model: &FlowModel) -> String {
+pub(super) fn describe(model: &FlowModel) -> String {
     let mut sentences = Vec::new();
     let partitions = counted(model.partitions.into(), "partition");
     let kind = if model.is_shared { "share group" } else { "group" };

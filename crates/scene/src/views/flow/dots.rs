@@ -1,7 +1,7 @@
 //! Records that are too many to follow. Some of them are dots that run along the bands and the links.
 
 use super::layout::FlowScene;
-use partitura_draw::{Colour, Dot, Ink, Point, around, on_curve};
+use partitura_draw::{Dot, Point, around, on_curve};
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::{Sample, Samples, Traffic};
 
@@ -10,10 +10,9 @@ const CROSSING_MS: f64 = 2_600.0;
 /// About this many dots are on the bands and in the lanes of a wide picture.
 const WANTED: f64 = 0.7 * Samples::KEPT as f64;
 
-/// Fills `dots` for that moment, which may be later than the scene's. A dot's place follows from the time at which its
+/// Adds the dots of that moment, which may be later than the scene's. A dot's place follows from the time at which its
 /// record was sent or processed.
-pub fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Dot>) {
-    dots.clear();
+pub(super) fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Dot>) {
     let (story, columns) = (&scene.model.story, &scene.columns);
     if story.is_slow {
         return;
@@ -27,16 +26,14 @@ pub fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut Vec<Do
         .max(0.0) as u32;
     let gone = |sample: &Sample| now.saturating_sub(sample.at_us) as f64 * per_us;
     let mut add = |sample: &Sample, on_line: Point, width: f64| {
-        // The same record always has the same place across its band.
-        let across = f64::from(sample.id.1.wrapping_mul(2_654_435_761) >> 16) / 65_536.0 - 0.5;
-        dots.push(Dot {
-            centre: Point::new(on_line.x, on_line.y + across * (width - 6.0).max(0.0)),
-            ink: match story.colour(sample.id.0) {
-                Colour::NONE => Ink::Soft,
-                colour => Ink::Key(colour),
-            },
-            is_quiet: story.is_quiet(sample.id.0),
-        });
+        let (subject, sequence) = sample.id;
+        dots.push(Dot::on_band(
+            on_line,
+            width,
+            sequence,
+            story.colour(subject),
+            story.is_quiet(subject),
+        ));
     };
     for sample in traffic.sent.newest(level).take_while(|sample| gone(sample) < longest) {
         let Some(band) = scene.band_of(Some(sample.id.0), Some(sample.key), sample.partition) else {

@@ -14,24 +14,33 @@ use partitura_run::format::{grouped, shortened};
 
 /// The steps from one key to its partition.
 #[derive(Debug, Clone, PartialEq)]
-pub struct HashChain {
+pub(super) struct HashChain {
     /// The colour of the key.
-    pub colour: Colour,
+    pub(super) colour: Colour,
     /// The key is first, and the partition last.
-    pub boxes: Vec<HashBox>,
+    pub(super) boxes: Vec<HashBox>,
 }
 
 /// One step.
 #[derive(Debug, Clone, PartialEq)]
-pub struct HashBox {
+pub(super) struct HashBox {
     /// What is done: `mod 6`.
-    pub step: String,
+    pub(super) step: String,
     /// What comes of it.
-    pub result: String,
+    pub(super) result: String,
     /// The same as 32 bits, so that one sees how much a single letter changes.
-    pub bits: Option<u32>,
+    pub(super) bits: Option<u32>,
     /// A step inside the hash function. A small screen leaves it out.
-    pub is_inner: bool,
+    pub(super) is_inner: bool,
+}
+
+impl HashChain {
+    /// `key "anna", murmur2 1 234, mod 6 P4.`
+    pub(super) fn words(&self) -> String {
+        let outer = self.boxes.iter().filter(|one| !one.is_inner);
+        let steps: Vec<String> = outer.map(|one| format!("{}: {}", one.step, one.result)).collect();
+        steps.join(", ") + "."
+    }
 }
 
 impl HashBox {

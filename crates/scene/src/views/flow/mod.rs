@@ -1,12 +1,9 @@
 //! The view *Flow*, from left to right: keys, the hash, a lane for each partition, consumers. Retry topics and the
 //! dead-letter topic are further lanes. A rate is a width, and a lag is a length.
 //!
-//! A [`FlowModel`] is what the run has at one moment. A [`FlowScene`] gives all of it a place, and [`Motion`] turns
-//! each change of a place into a short movement. [`Sprites`] and [`dots`] are the records in flight, once a frame.
-//!
-//! **Invariant:** each tile and each dot is a record of the run. The only exception is the key that a person types.
+//! A `FlowModel` is what the run has at one moment. A `FlowScene` gives all of it a place, and knows the ways of the
+//! records in flight.
 
-mod animated;
 mod columns;
 mod consumer_look;
 mod describe;
@@ -18,20 +15,45 @@ mod model;
 mod mover;
 mod record;
 #[cfg(test)]
-pub(crate) mod tests;
-mod thing;
+mod tests;
 mod way;
 
-pub use animated::Animated;
-pub use columns::{ColumnHead, Columns};
-pub use describe::describe;
-pub use dots::dots;
-pub use hash::{HashBox, HashChain};
-pub use layout::FlowScene;
 pub use legend::{LEGEND_SAMPLE, legend};
-pub use model::{FlowModel, FlowRequest};
-pub use thing::{FlowTarget, FlowThing, next_thing};
 
 pub(crate) use consumer_look::ConsumerLook;
 pub(crate) use layout::{PileScale, rate_words, striped};
-pub(crate) use model::{usual_rate, virtual_per_wall};
+pub(crate) use model::usual_rate;
+
+use crate::drawing::{Movement, Sheet};
+use layout::FlowScene;
+use model::FlowModel;
+use partitura_draw::{Dot, Point, Tile};
+use partitura_run::Run;
+use std::mem::take;
+use std::rc::Rc;
+
+pub(super) fn draw(sheet: &mut Sheet) {
+    let model = Rc::new(FlowModel::new(sheet.request));
+    let mut scene = FlowScene::new(&model, sheet.motion);
+    if sheet.request.wants_words {
+        sheet.say(describe::describe(&model));
+    }
+    sheet.has_own_marks = true;
+    let drawing = &mut sheet.drawing;
+    drawing.size = (model.columns.size.0, model.columns.size.1 + model.hash_height);
+    drawing.targets = scene.mark_places();
+    (drawing.layers, drawing.hints) = (take(&mut scene.layers), take(&mut scene.hints));
+    (drawing.labels, drawing.things) = (take(&mut scene.labels), take(&mut scene.things));
+    drawing.tiles = take(&mut scene.tiles);
+    drawing.movement = Some(Rc::new(scene));
+}
+
+impl Movement for FlowScene {
+    fn dots(&self, run: &Run, found: &mut Vec<Dot>) {
+        dots::dots(self, &run.account().traffic, run.now(), found);
+    }
+
+    fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
+        self.way_from(from, tile)
+    }
+}

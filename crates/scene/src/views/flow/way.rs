@@ -26,7 +26,7 @@ impl FlowScene {
     }
 
     /// The points that a tile passes from that stop to its own. Its own place is not among them.
-    pub(super) fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
+    pub(super) fn way_from(&self, from: usize, tile: &Tile) -> Vec<Point> {
         let Some(record) = self.record(tile) else {
             return Vec::new();
         };

@@ -2,7 +2,7 @@
 
 use super::described::{self, Printed};
 use super::head::{self, GroupFigure, Rival, rivals};
-use crate::lesson::points::Pointed;
+use crate::marks::Pointed;
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
 use crate::trouble_marks::TroubleMark;

@@ -2,9 +2,8 @@
 
 use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::views::brokers::label::brief;
-use crate::views::flow::FlowTarget;
 use partitura_draw::signs::{cross_sign, tick_sign};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::KeyId;
@@ -66,7 +65,7 @@ pub(super) fn draw(sheet: &mut Sheet, app: Focus, tasks: &[Task]) {
             );
             let id = format!("count-{}-{key}", task.index);
             sheet.say(words.clone());
-            sheet.thing(id, placed.rect, words, FlowTarget::Nothing).value = Some(count);
+            sheet.thing(id, placed.rect, words, Click::NOTHING).value = Some(count);
         }
         sheet.layer(format!("counts-{}", task.index), shapes);
     }

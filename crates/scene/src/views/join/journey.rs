@@ -1,7 +1,7 @@
 //! Where the last records have been, and when the picture shows each of them there.
 
 use super::topology::{TopicRole, Topology};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_engine::base::{Micros, ValueId};
 use partitura_engine::sim::Focus;
 use partitura_run::account::streams::StreamOutcome;

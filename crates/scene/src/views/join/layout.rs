@@ -2,7 +2,7 @@
 
 use super::journey::{MOST_PARTITIONS, Stop};
 use super::topology::{TopicRole, Topology, partitions};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Course, Point, Rect, around};
 
 /// The least and the most height for a task.

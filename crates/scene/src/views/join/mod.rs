@@ -18,7 +18,7 @@ mod topics;
 mod topology;
 mod travellers;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use journey::Journeys;
 use layout::Layout;
 use partitura_engine::sim::World;

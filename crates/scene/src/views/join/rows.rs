@@ -3,8 +3,7 @@
 use super::journey::Journey;
 use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::{cross_sign, tick_sign};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::KeyId;
@@ -127,7 +126,7 @@ fn describe(sheet: &mut Sheet, task: &Task, placed: &PlacedLine) {
     };
     let id = format!("{kind}-{index}-{key}");
     sheet.say(words.clone());
-    sheet.thing(id, placed.rect, words, FlowTarget::Nothing);
+    sheet.thing(id, placed.rect, words, Click::NOTHING);
 }
 
 /// A line from the hole to the row that belongs there.

@@ -4,8 +4,8 @@ use super::journey::Stop;
 use super::lines::{Line, LineKind, lines};
 use super::topics::heading;
 use super::{Scene, counts, rows};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
 use partitura_draw::signs::card;
 use partitura_draw::{Ink, Rect, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -104,8 +104,8 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
         }
         None => format!("{name} has counted {}.", counted(app.counts(None).sum(), "record")),
     };
-    sheet.part(name, all, words, FlowTarget::Nothing);
-    sheet.target("group", all);
+    sheet.part(name, all, words, Click::NOTHING);
+    sheet.target(Target::Group, all);
     for task in tasks {
         draw_card(sheet, task, is_join, figures.refusal.is_some());
     }
@@ -135,8 +135,10 @@ fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
     let words = format!("P{} has {name}, with {keys}.", task.index);
     sheet.say(words.clone());
     if let Some(number) = task.consumer {
-        sheet.target(format!("consumer {number}"), rect);
+        sheet.target(Target::Consumer(number), rect);
     }
-    let click = task.consumer.map_or(FlowTarget::Nothing, FlowTarget::Consumer);
+    let click = task
+        .consumer
+        .map_or(Click::NOTHING, |number| Click::on(Target::Consumer(number)));
     sheet.thing(format!("task-{}", task.index), rect, words, click).value = Some(task.keys as u64);
 }

@@ -1,7 +1,6 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::views::flow::Animated;
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open, open_step};
+use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
@@ -22,7 +21,7 @@ fn things<'d>(drawing: &'d Drawing, start: &str) -> Vec<(&'d str, Option<u64>)> 
 }
 
 fn is_named_record_in(drawing: &Drawing, id: &str) -> bool {
-    let named = drawing.tiles().iter().find(|tile| tile.is_named());
+    let named = drawing.tiles.iter().find(|tile| tile.is_named());
     named.is_some_and(|tile| drawing.thing(id).rect.contains(&tile.rect))
 }
 

@@ -4,9 +4,9 @@ use super::Scene;
 use super::journey::{Journey, Stop};
 use super::topology::{TopicRole, partitions};
 use crate::destination::Destination;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
-use crate::views::flow::FlowTarget;
+use crate::target::Target;
 use partitura_draw::signs::{card, lane};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, words, words_at};
 use partitura_engine::sim::Focus;
@@ -66,7 +66,7 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene) {
         sheet.layer("repartition", [card(rect, false, None), vec![crossing(rect)]].concat());
         let (from, to) = (&app.topic().name, &scene.topology.app.topic().name);
         let words = format!("{name} writes each record of {from} to {to}, by its key.");
-        sheet.part(name, rect, words, FlowTarget::Elsewhere(Destination::flow(app)));
+        sheet.part(name, rect, words, Click::to(Destination::flow(app)));
     }
 }
 
@@ -95,7 +95,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
         let label = words_at(rect.x + 6.0, rect.y + 3.0 + size / 2.0, size, format!("P{index}"));
         shapes.push(Ink::Text.text(label.strong()));
         if topic.topic == sheet.world.topic {
-            sheet.target(format!("partition {index}"), rect);
+            sheet.target(Target::Partition(index), rect);
         }
         for (journey, slot) in scene.in_lane(sheet, role, index) {
             let subject = journey.id.0;
@@ -113,7 +113,7 @@ fn draw_topic(sheet: &mut Sheet, scene: &Scene, role: TopicRole, topic: Focus, f
     sheet.layer(format!("records-{role:?}"), draw_tiles(tiles.iter()));
     let kind = if role == TopicRole::Table { "table" } else { "stream" };
     let words = format!("The {kind} {name} has {}.", counted(all.into(), "partition"));
-    sheet.part(name, frame, words, FlowTarget::Elsewhere(Destination::flow(topic)));
+    sheet.part(name, frame, words, Click::to(Destination::flow(topic)));
 }
 
 /// The name above a column, with a second line if there is room. `column` is its middle and its width.

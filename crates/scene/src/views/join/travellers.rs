@@ -7,7 +7,7 @@ use super::lines::{LineKind, kind_of};
 use super::rows::{Pieces, reading};
 use super::tasks::Task;
 use super::topics::is_named;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use crate::palette::tile_id;
 use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, point_along};
 use std::collections::BTreeMap;

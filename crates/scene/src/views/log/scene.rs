@@ -7,11 +7,12 @@ use super::readers::Reader;
 use super::strip::{COLUMNS, LogStrip, describe};
 use super::writers::{self, Writer};
 use crate::details::ShownDetails;
-use crate::lesson::points::Pointed;
+use crate::marks::Pointed;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
+use crate::target::Target;
 use crate::trouble_marks::TopicMarks;
-use crate::views::brokers::{Tagged, Target};
+use crate::views::brokers::Tagged;
 use crate::worst_first::rank;
 use partitura_engine::base::{BrokerId, NodeId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
@@ -165,7 +166,7 @@ impl LogScene {
         let consumers = views.iter().flat_map(|view| &view.consumers);
         let consumers = consumers.map(|one| (Some(one.node), Target::Consumer(one.node.number())));
         let marks = consumers.chain([(None, Target::Producers)]);
-        let marks = marks.filter_map(|(node, target)| Some((node, target.mark_name()?)));
+        let marks = marks.filter_map(|(node, target)| Some((node, target.mark_name(&Default::default())?)));
         Self {
             topics: topics.iter().zip(&views).map(topic).collect(),
             transactions: writers::transactions(shown, &views),
@@ -438,7 +439,7 @@ impl TopicFacts<'_> {
         }
         let things = things
             .into_iter()
-            .filter_map(|(place, target)| Some((place, target.mark_name()?)));
+            .filter_map(|(place, target)| Some((place, target.mark_name(&Default::default())?)));
         let column = |offset| {
             Some((
                 CopyPlace::Column(strip.place_of(offset)?),

@@ -3,8 +3,7 @@
 use super::consumers::{Deliveries, OtherSide};
 use super::icons;
 use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::tick_sign;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, words_at};
 use partitura_run::account::other_brokers::ProcessedMessage;
@@ -74,7 +73,7 @@ impl Bin {
         let words = format!("{} has deleted {}.", side.product.title(), counted(count, "job"));
         sheet.say(words.clone());
         sheet
-            .thing(format!("bin-{name}"), self.rect, words, FlowTarget::Nothing)
+            .thing(format!("bin-{name}"), self.rect, words, Click::NOTHING)
             .value = Some(count);
     }
 
@@ -165,12 +164,7 @@ impl Bin {
         );
         sheet.say(words.clone());
         sheet
-            .thing(
-                format!("twice-{}", side.product.name()),
-                frame,
-                words,
-                FlowTarget::Nothing,
-            )
+            .thing(format!("twice-{}", side.product.name()), frame, words, Click::NOTHING)
             .value = Some(count);
         shapes
     }

@@ -3,9 +3,8 @@
 use super::MOST_LANES;
 use super::row::{Job, LEAST_PILE, Row, TileRole, Way, is_named, pile_ground};
 use super::worker::{Worker, WorkerState, share_passed};
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape};
 use partitura_engine::apps::systems::{MessageInWork, OtherBroker, OtherConsumer};
 use partitura_engine::base::System;
@@ -47,8 +46,8 @@ impl<'r> OtherSide<'r> {
     pub(super) fn add_part(&self, sheet: &mut Sheet, rect: Rect, about: &str) {
         let words = format!("{about} It has {} to do.", counted(self.model.waiting(), "job"));
         let click = match self.product {
-            System::Pulsar => FlowTarget::Part(SystemPart::System(self.product), None),
-            _ => FlowTarget::Nothing,
+            System::Pulsar => Click::on(Target::System(SystemPart::System(self.product), None)),
+            _ => Click::NOTHING,
         };
         sheet.part(self.product.name(), rect, words, click);
     }
@@ -233,7 +232,7 @@ fn describe(sheet: &mut Sheet, side: &OtherSide, place: usize, worker: &Worker) 
     if worker.state != WorkerState::Usual {
         sheet.say(words.clone());
     }
-    sheet.target(format!("part consumers of {name}"), worker.rect);
+    sheet.part_place(&format!("consumers of {name}"), worker.rect);
     let id = format!("{name}-consumer-{}", place + 1);
-    sheet.thing(id, worker.rect, words, FlowTarget::Nothing).value = Some(prefetched);
+    sheet.thing(id, worker.rect, words, Click::NOTHING).value = Some(prefetched);
 }

@@ -2,8 +2,7 @@
 
 use super::consumers::OtherSide;
 use super::row::{Job, Row, TileRole, Way, pile_ground};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::cross_sign;
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, around, words_at};
 use partitura_engine::base::Micros;
@@ -77,12 +76,7 @@ pub(super) fn draw_dropped(sheet: &mut Sheet, row: &mut Row, side: &OtherSide, r
     let words = format!("{} did not reach {}.", counted(count, "job"), side.product.title());
     sheet.say(words.clone());
     sheet
-        .thing(
-            format!("dropped-{}", side.product.name()),
-            rect,
-            words,
-            FlowTarget::Nothing,
-        )
+        .thing(format!("dropped-{}", side.product.name()), rect, words, Click::NOTHING)
         .value = Some(count);
 }
 
@@ -111,11 +105,6 @@ pub(super) fn draw_dead_letters(sheet: &mut Sheet, row: &mut Row, side: &OtherSi
     let words = format!("{} has {}.", side.product.title(), counted(count, "dead letter"));
     sheet.say(words.clone());
     sheet
-        .thing(
-            format!("dead-{}", side.product.name()),
-            rect,
-            words,
-            FlowTarget::Nothing,
-        )
+        .thing(format!("dead-{}", side.product.name()), rect, words, Click::NOTHING)
         .value = Some(count);
 }

@@ -4,10 +4,10 @@ use super::log_strip::{LogStrip, StoredState};
 use super::row::{Job, LEAST_PILE, Row, TileRole, Way, pile_ground};
 use super::worker::{Worker, WorkerState, share_passed};
 use super::{MOST_LANES, producer};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
-use crate::views::flow::FlowTarget;
 use crate::worst_first::rank;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, signs, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -53,7 +53,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
         counted(waiting, "job")
     );
     let name = sheet.world.topic().name.clone();
-    sheet.part(&name, topic, words, FlowTarget::Nothing);
+    sheet.part(&name, topic, words, Click::NOTHING);
 
     let places = partitions.iter().enumerate();
     let lanes: Vec<Lane> = places
@@ -202,9 +202,14 @@ impl<'r> Lane<'r> {
 
         let kept = counted(self.log.end() - self.log.start(), "job");
         let words = format!("P{index} keeps {kept}, of which {} not processed.", are(self.waiting()));
-        sheet.target(format!("partition {index}"), rect);
+        sheet.target(Target::Partition(index), rect);
         sheet
-            .thing(format!("lane-{index}"), rect, words, FlowTarget::Lane(index))
+            .thing(
+                format!("lane-{index}"),
+                rect,
+                words,
+                Click::on(Target::Partition(index)),
+            )
             .value = Some(self.waiting());
     }
 
@@ -303,18 +308,19 @@ fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect
             },
         );
     }
-    for name in [
-        format!("consumer {number}"),
-        "group".to_owned(),
-        format!("part {}", consumer.group),
-    ] {
-        sheet.target(name, rect);
-    }
+    sheet.target(Target::Consumer(number), rect);
+    sheet.target(Target::Group, rect);
+    sheet.part_place(&consumer.group, rect);
     let words = format!("Consumer {number} of Kafka {}.", worker.words());
     if worker.state != WorkerState::Usual {
         sheet.say(words.clone());
     }
-    sheet.thing(format!("consumer-{number}"), rect, words, FlowTarget::Consumer(number));
+    sheet.thing(
+        format!("consumer-{number}"),
+        rect,
+        words,
+        Click::on(Target::Consumer(number)),
+    );
 }
 
 pub(super) fn state_of(sheet: &Sheet, consumer: &ConsumerView) -> WorkerState {

@@ -4,7 +4,7 @@
 //! and no record leaves the picture.
 
 use super::row::{Job, Row, TileRole, Way, is_named};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape};
 use std::collections::BTreeMap;
 use std::ops::Range;

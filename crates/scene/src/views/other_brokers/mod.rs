@@ -21,7 +21,7 @@ mod sqs;
 mod tests;
 mod worker;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use consumers::OtherSide;
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::System;

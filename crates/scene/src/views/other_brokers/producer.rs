@@ -1,8 +1,8 @@
 //! The producer, which gives each job to all brokers, and its edges.
 
 use super::icons;
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
 use partitura_draw::signs::card;
 use partitura_draw::{Course, Rect, Shape};
 use partitura_engine::base::Micros;
@@ -19,9 +19,9 @@ pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
         "The producer sends {} a second.",
         counted(sheet.world.rate().into(), "job")
     );
-    sheet.target("producers", rect);
-    sheet.target(format!("part producers of {}", sheet.world.topic().name), rect);
-    sheet.thing(id.to_owned(), rect, words, FlowTarget::Nothing);
+    sheet.target(Target::Producers, rect);
+    sheet.part_place(&format!("producers of {}", sheet.world.topic().name), rect);
+    sheet.thing(id.to_owned(), rect, words, Click::NOTHING);
 }
 
 /// Whether jobs come slowly enough to travel as tiles.

@@ -5,9 +5,8 @@ use super::log_strip::{LogStrip, StoredState};
 use super::row::{Job, Row, TileRole, pile_ground};
 use super::worker::{Worker, share_passed};
 use super::{heap, icons, producer};
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use partitura_draw::signs::{card, cylinder, ring, tick_sign};
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, words_at};
 use partitura_engine::apps::systems::PulsarOutage;
@@ -84,7 +83,7 @@ impl Cluster {
         // BookKeeper makes room for the sends that have failed.
         let has_dropped = heap::dropped_lately(side, sheet.now).next().is_some();
         let start = sheet.ease(
-            row.number.into(),
+            row.number,
             "bookkeeper",
             if has_dropped { left } else { body.x + 0.3 * row.unit },
         );
@@ -211,7 +210,7 @@ impl Cluster {
             (false, true) => "This broker has died.",
             (false, false) => "This broker can take the topic over.",
         };
-        let click = FlowTarget::Part(SystemPart::System(side.product), None);
+        let click = Click::on(Target::System(SystemPart::System(side.product), None));
         sheet.thing(format!("pulsar-broker-{}", place + 1), rect, words.to_owned(), click);
     }
 
@@ -262,7 +261,7 @@ impl Cluster {
         let words = format!("BookKeeper keeps {}.", counted(stored, "job"));
         sheet.say(words.clone());
         sheet
-            .thing("bookkeeper".to_owned(), self.bookkeeper, words, FlowTarget::Nothing)
+            .thing("bookkeeper".to_owned(), self.bookkeeper, words, Click::NOTHING)
             .value = Some(stored);
     }
 

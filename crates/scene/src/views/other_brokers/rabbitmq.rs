@@ -5,8 +5,7 @@ use super::consumers::{Deliveries, OtherSide, narrowed};
 use super::row::{Job, LEAST_PILE, Row, TileRole, Way, is_named, pile_ground};
 use super::worker::Worker;
 use super::{heap, icons, producer};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::apps::systems::{OtherConsumer, RabbitMqQueueType};
 use partitura_engine::base::KeyId;
@@ -38,7 +37,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         .max()
         .unwrap_or(0);
     let wanted = longest.div_ceil(3).max(1) as f64 * 3.0 * row.pitch() + 0.4 * row.unit;
-    let tray_width = sheet.ease(row.number.into(), "tray", wanted.min(0.45 * (doors - row.body.x)));
+    let tray_width = sheet.ease(row.number, "tray", wanted.min(0.45 * (doors - row.body.x)));
     let broker = Broker::new(
         sheet,
         row,
@@ -173,7 +172,7 @@ impl Broker {
         }
         let words = format!("The queue has {} that no consumer has.", counted(count, "job"));
         sheet
-            .thing("rabbitmq-queue".to_owned(), self.queue, words, FlowTarget::Nothing)
+            .thing("rabbitmq-queue".to_owned(), self.queue, words, Click::NOTHING)
             .value = Some(count);
     }
 

@@ -1,7 +1,7 @@
 //! The row of one broker: its panel, its measures, and the tiles in it.
 
 use super::producer;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, draw_tiles, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::wire::WorkItem;

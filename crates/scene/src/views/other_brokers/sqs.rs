@@ -5,8 +5,7 @@ use super::consumers::{Deliveries, OtherSide};
 use super::row::{Job, LEAST_PILE, Row, TileRole, pile_ground};
 use super::worker::Worker;
 use super::{heap, icons, producer};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::ring;
 use partitura_draw::{Course, Ink, Point, RecordLook, Rect, Shape, around};
 use partitura_engine::apps::systems::OtherConsumer;
@@ -134,7 +133,7 @@ fn draw_hidden(
         };
         let rect = around(centre(place), 2.0 * radius, 2.0 * radius);
         sheet
-            .thing(format!("sqs-hidden-{}", place + 1), rect, words, FlowTarget::Nothing)
+            .thing(format!("sqs-hidden-{}", place + 1), rect, words, Click::NOTHING)
             .value = Some(left_us);
     }
     let is_held = |tag| tasks.iter().flatten().any(|work| work.delivery.tag == tag);

@@ -3,8 +3,7 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::palette::record_of;
-use crate::views::flow::Animated;
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open, open_step};
+use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Shape};
 use partitura_engine::base::{Micros, System};
 use partitura_run::playback::Playback;
@@ -23,7 +22,7 @@ fn value(drawing: &Drawing, id: &str) -> u64 {
 /// The ids of the things that have a tile of the first job with that key on them.
 fn places_of<'d>(drawing: &'d Drawing, playback: &Playback, key: &str) -> Vec<&'d str> {
     let id = playback.run().world().dictionary().find_key(key).map(|key| (key, 1));
-    let tiles = || drawing.tiles().iter().filter(|tile| record_of(tile) == id);
+    let tiles = || drawing.tiles.iter().filter(|tile| record_of(tile) == id);
     let things = drawing.things.iter().filter(|thing| !thing.id.starts_with("part-"));
     let things = things.filter(|thing| tiles().any(|tile| thing.rect.contains(&tile.rect)));
     things.map(|thing| &*thing.id).collect()
@@ -148,7 +147,7 @@ fn runs_of_other_shapes_are_legible_and_bounded() {
                 let drawing = drawing(&playback, ViewId::OtherBrokers, size);
                 assert_eq!(drawing.faults(), [""; 0], "{link} at {at_us}, {size:?}");
                 let shapes: usize = drawing.layers.iter().map(|layer| layer.shapes.len()).sum();
-                assert!(drawing.tiles().len() + shapes < 1_500, "{link}");
+                assert!(drawing.tiles.len() + shapes < 1_500, "{link}");
             }
         }
     }

@@ -2,9 +2,8 @@
 
 use super::layout::Layout;
 use super::model::Model;
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use partitura_draw::signs::{card, plug};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Connect};
@@ -54,7 +53,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         ));
     }
     sheet.layer("connect", shapes);
-    let menu = FlowTarget::Part(SystemPart::System(System::Connect), None);
+    let menu = Click::on(Target::System(SystemPart::System(System::Connect), None));
     sheet.part("connect", rect, sentence(model, connect), menu);
 }
 

@@ -1,7 +1,7 @@
 //! The columns and the rows. A column is as wide as its tiles: one, or two side by side.
 
 use super::model::Model;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Point, Rect};
 
 const MARGIN: f64 = 7.0;

@@ -1,6 +1,6 @@
 //! One request, with all that has become of it.
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Rect, Tile};
 use partitura_run::account::requests::Request;
 use partitura_run::format::capitalised;

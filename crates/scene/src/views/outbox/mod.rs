@@ -13,7 +13,7 @@ mod tables;
 mod tests;
 mod topic;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use layout::Layout;
 use model::Model;
 

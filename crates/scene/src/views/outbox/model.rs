@@ -1,7 +1,7 @@
 //! What the picture shows at one moment.
 
 use super::line::{Gap, Line};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::Point;
 use partitura_engine::apps::systems::{Connect, Database, Service};
 use partitura_engine::base::{Micros, NodeId, ServiceWrites, System};

@@ -2,9 +2,8 @@
 
 use super::layout::Layout;
 use super::model::Model;
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use partitura_draw::signs::{card, cross_sign};
 use partitura_draw::{Ink, PathData, Point, Shape, around, between, words_at};
 use partitura_engine::base::{ServiceWrites, System};
@@ -51,7 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     shapes.push(ink.text(name));
     sheet.layer("service", shapes);
     let words = format!("The service {about}.{}", if is_down { " It is down." } else { "" });
-    let menu = FlowTarget::Part(SystemPart::System(System::Service), None);
+    let menu = Click::on(Target::System(SystemPart::System(System::Service), None));
     sheet.part("service", rect, words, menu);
 }
 

@@ -4,9 +4,8 @@ use super::layout::Layout;
 use super::line::{Gap, Line, Place};
 use super::model::Model;
 use super::topic::hole;
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use partitura_draw::signs::cylinder;
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words, words_at};
 use partitura_engine::base::System;
@@ -28,7 +27,7 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         shapes.push(Ink::Edge.stroke(1.0).path(rule));
         shapes.push(Ink::Soft.text(heading(cell.centre().x, name).fit(table.w + 2.0)));
         if is_outbox {
-            sheet.target("part outbox", table);
+            sheet.part_place("outbox", table);
             let x = layout.log_x();
             let rail = PathData::lines(&[(x, layout.top + 2.0), (x, table.bottom())]);
             shapes.push(Ink::Edge.stroke(1.5).path(rail));
@@ -42,7 +41,7 @@ pub(super) fn draw_database(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     for line in holes {
         words += &format!(" {} has no event.", line.name(sheet));
     }
-    let menu = FlowTarget::Part(SystemPart::System(System::Database), None);
+    let menu = Click::on(Target::System(SystemPart::System(System::Database), None));
     sheet.part("db", rect, words, menu);
 }
 

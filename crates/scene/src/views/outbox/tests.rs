@@ -1,9 +1,10 @@
+use crate::choices::Choices;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::drawing::{Drawing, DrawingRequest};
 use crate::palette::record_of;
+use crate::playing::{SIZES, WIDE, go_to, open};
 use crate::shown::ShownRun;
-use crate::views::flow::Animated;
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open};
+use crate::views::DrawnView;
 use partitura_draw::{Motion, Sprites};
 use partitura_run::Side;
 use partitura_run::playback::Playback;
@@ -21,7 +22,7 @@ fn tiles<const N: usize>(playback: &Playback, (key, sequence): (&str, u32), part
     );
     parts.map(|part| {
         let place = picture.place_of(&format!("part {part}")).unwrap();
-        let own = picture.tiles().iter().filter(|tile| record_of(tile) == Some(id));
+        let own = picture.tiles.iter().filter(|tile| record_of(tile) == Some(id));
         own.filter(|tile| place.contains(&tile.rect)).count()
     })
 }
@@ -67,14 +68,17 @@ fn a_new_row_travels_but_the_rows_of_a_distant_moment_are_in_place() {
     for (at_us, travels) in [(4_500_000, false), (5_700_000, true), (21_600_000, false)] {
         go_to(&mut playback, at_us);
         let request = DrawingRequest {
-            view: ViewId::Outbox,
             playback: &playback,
             side: Side::Left,
             shown: &ShownRun::from_playback(&playback, Side::Left, false, &shown),
             size: WIDE,
-            record: None,
+            choices: &Choices::default(),
+            wants_words: false,
         };
-        Drawing::new(request, &mut motion).lead(&mut sprites, true);
+        DrawnView::of(ViewId::Outbox)
+            .unwrap()
+            .draw(request, &mut motion)
+            .lead(&mut sprites, true);
         assert_eq!(sprites.is_moving(), travels, "at {at_us}");
     }
 }
@@ -98,7 +102,7 @@ fn an_event_that_waits_for_connect_is_no_hole() {
 fn at_a_high_rate_the_lines_reach_back_to_events_that_have_arrived() {
     let picture = outbox(&open("dual-write;service.rate=200;service.writes=outbox", 6_500_000));
     let topic = picture.place_of("part orders").unwrap();
-    let events = picture.tiles().iter().filter(|tile| topic.contains(&tile.rect));
+    let events = picture.tiles.iter().filter(|tile| topic.contains(&tile.rect));
     assert!(events.count() >= 3);
 }
 

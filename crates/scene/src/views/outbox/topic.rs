@@ -3,8 +3,7 @@
 use super::layout::Layout;
 use super::line::{Gap, Line, Place};
 use super::model::Model;
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::{card, cross_sign, lane};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, words_at};
 use partitura_engine::base::NodeId;
@@ -31,7 +30,7 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         0 => format!("The topic {name} has the events."),
         _ => format!("The topic {name} has {} more than once.", counted(twice, "event")),
     };
-    sheet.part(name, layout.topic, words, FlowTarget::Nothing);
+    sheet.part(name, layout.topic, words, Click::NOTHING);
     for (group, rect) in model.groups.iter().zip(&layout.groups) {
         let is_down = !group
             .own_apps()
@@ -42,7 +41,7 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         // A group may have the name of its topic.
         match group.group().name() {
             own if own == name => sheet.say(words),
-            own => sheet.part(own, *rect, words, FlowTarget::Nothing),
+            own => sheet.part(own, *rect, words, Click::NOTHING),
         }
     }
     sheet.layer("readers", shapes);

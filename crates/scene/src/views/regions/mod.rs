@@ -8,7 +8,7 @@ mod stretched;
 #[cfg(test)]
 mod tests;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_engine::sim::World;
 use partitura_engine::trace::Region;
 

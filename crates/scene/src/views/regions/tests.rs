@@ -2,8 +2,7 @@
 
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::views::flow::Animated;
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open, open_step};
+use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Shape};
 use partitura_engine::trace::Region;
 use partitura_run::Side;
@@ -65,7 +64,7 @@ fn the_tail_has_a_tile_for_each_record_and_is_red_once_its_region_is_lost() {
     let after = wide(&playback);
     let tiles_in = |part| {
         let place = after.place_of(part).unwrap();
-        after.tiles().iter().filter(|tile| place.contains(&tile.rect)).count() as u64
+        after.tiles.iter().filter(|tile| place.contains(&tile.rect)).count() as u64
     };
     let missing = playback.run().world().mirrored_from(Region::East).unwrap().not_copied;
     assert!(missing > 0 && has_red(&after));
@@ -77,7 +76,7 @@ fn the_tail_has_a_tile_for_each_record_and_is_red_once_its_region_is_lost() {
 fn a_batch_is_between_the_regions_while_it_is_on_the_link() {
     let drawing = wide(&open_step("region-fails", 1, 12_270_000));
     let [east, west] = ["part east", "part west"].map(|part| drawing.place_of(part).unwrap());
-    let tiles = drawing.tiles().iter().map(|tile| tile.rect);
+    let tiles = drawing.tiles.iter().map(|tile| tile.rect);
     assert!(
         tiles
             .filter(|tile| tile.y > east.bottom() && tile.bottom() < west.y)

@@ -1,6 +1,6 @@
 //! The fields of schemas as pegs and as sockets. A name has one slot, and a name with a type has one form.
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::signs::cross_sign;
 use partitura_draw::{Ink, PathData, Peg, PegForm, Point, Rect, Shape, Tile, pegged, words_at};
 use partitura_engine::wire::{Schema, SchemaField};

@@ -1,7 +1,7 @@
 //! A gate of two bars, which meet when it is closed.
 
 use super::model::Halt;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Rect, Shape};
 
 impl Halt {

@@ -2,7 +2,7 @@
 
 use super::fields::Slots;
 use super::model::Model;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::Rect;
 use partitura_engine::wire::Schema;
 

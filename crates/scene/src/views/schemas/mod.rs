@@ -13,7 +13,7 @@ mod registry;
 mod tests;
 mod writer;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use layout::Layout;
 use model::Model;
 

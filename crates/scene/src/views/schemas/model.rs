@@ -1,6 +1,6 @@
 //! What the picture shows at one moment.
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::log::Record;

@@ -6,9 +6,9 @@ use super::layout::Layout;
 use super::model::{Halt, Model, Reader};
 use super::registry::cache;
 use super::writer::origin;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
-use crate::views::flow::FlowTarget;
 use partitura_draw::signs::{card, lane, tick_sign};
 use partitura_draw::{Ink, Point, Rect, words_at};
 use partitura_run::format::{counted, grouped};
@@ -46,7 +46,7 @@ fn topic(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     }
     sheet.layer("topic", shapes);
     let words = format!("The topic {name} has {} to read.", counted(reader.backlog, "record"));
-    sheet.part(name, rect, words, FlowTarget::Nothing);
+    sheet.part(name, rect, words, Click::NOTHING);
 }
 
 fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
@@ -84,7 +84,9 @@ fn consumer(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         name,
         rect,
         words,
-        reader.consumer.map_or(FlowTarget::Nothing, FlowTarget::Consumer),
+        reader
+            .consumer
+            .map_or(Click::NOTHING, |number| Click::on(Target::Consumer(number))),
     );
 }
 

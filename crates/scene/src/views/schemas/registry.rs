@@ -5,9 +5,8 @@ use super::fields::{Slots, listed, misfit};
 use super::gate::gate;
 use super::layout::Layout;
 use super::model::{Halt, Model};
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use partitura_draw::signs::{card, cross_sign, tick_sign};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{Micros, System};
@@ -41,7 +40,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     }
     shapes.extend(versions(model, zone(0.62, 0.98), font));
     sheet.layer("registry", shapes);
-    let menu = FlowTarget::Part(SystemPart::System(System::Registry), None);
+    let menu = Click::on(Target::System(SystemPart::System(System::Registry), None));
     sheet.part("registry", rect, sentence(model), menu);
 }
 

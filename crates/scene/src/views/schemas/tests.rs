@@ -1,7 +1,6 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::views::flow::Animated;
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open};
+use crate::playing::{SIZES, WIDE, go_to, open};
 use partitura_engine::observe::Measure;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
@@ -17,7 +16,7 @@ fn figure(playback: &Playback, name: &str) -> usize {
 /// The tiles in the topic's lane, and those below it, in the bin.
 fn tiles(picture: &Drawing) -> (usize, usize) {
     let lane = picture.place_of("part orders").unwrap();
-    let places = || picture.tiles().iter().map(|tile| tile.rect);
+    let places = || picture.tiles.iter().map(|tile| tile.rect);
     (
         places().filter(|place| lane.contains(place)).count(),
         places().filter(|place| place.y > lane.bottom()).count(),

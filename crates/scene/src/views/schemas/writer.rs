@@ -5,9 +5,8 @@ use super::gate::gate;
 use super::layout::Layout;
 use super::model::{Halt, Model};
 use super::registry::cache;
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use partitura_draw::signs::card;
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, words_at};
 use partitura_engine::base::System;
@@ -42,7 +41,7 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         (None, None) => "Its cache is empty.".to_owned(),
     };
     let words = format!("The service writes records with {}. {state}", listed(writer.schema));
-    let menu = FlowTarget::Part(SystemPart::System(System::Service), None);
+    let menu = Click::on(Target::System(SystemPart::System(System::Service), None));
     sheet.part("service", rect, words, menu);
 }
 

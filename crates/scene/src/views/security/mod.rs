@@ -8,7 +8,7 @@ mod tests;
 mod walls;
 mod way;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use model::Client;
 use places::Places;
 

@@ -1,7 +1,7 @@
 //! What has happened to the records of each topic's producers.
 
 use super::gate::Gate;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_engine::base::{ErrorCode, KeyId};
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Credentials;

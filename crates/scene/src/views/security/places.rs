@@ -2,7 +2,7 @@
 
 use super::gate::Gate;
 use super::model::Client;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::Rect;
 
 pub(super) struct Places {
@@ -38,7 +38,7 @@ impl Places {
         let pitch_now = sheet.ease(u32::MAX, "pitch", pitch);
         let (side, card) = ((width - 2.0 * margin) * 0.19, (pitch_now * 0.8).min(130.0));
         let row = |(place, client): (usize, &Client)| {
-            let y = sheet.ease(client.number.into(), "y", first + pitch * (place as f64 + 0.5));
+            let y = sheet.ease(client.number, "y", first + pitch * (place as f64 + 0.5));
             let at = |x: f64| Rect::new(x, y - card / 2.0, side, card);
             Row {
                 producer: at(margin),

@@ -2,15 +2,14 @@
 
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::views::flow::Animated;
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open};
+use crate::playing::{SIZES, WIDE, go_to, open};
 use partitura_run::view_id::ViewId;
 
 const SECOND: u64 = 1_000_000;
 
 fn stored(drawing: &Drawing, topic: &str) -> usize {
     let lane = drawing.place_of(&format!("part {topic}")).unwrap();
-    drawing.tiles().iter().filter(|tile| lane.contains(&tile.rect)).count()
+    drawing.tiles.iter().filter(|tile| lane.contains(&tile.rect)).count()
 }
 
 #[test]
@@ -34,7 +33,7 @@ fn runs_of_other_shapes_are_legible() {
                 "{link} at {size:?}: {:?}",
                 drawing.faults()
             );
-            assert!(drawing.tiles().len() < 150, "{link} at {size:?}");
+            assert!(drawing.tiles.len() < 150, "{link} at {size:?}");
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::gate::Gate;
 use super::model::Client;
 use super::places::{Places, Row};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::signs::cross_sign;
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 
@@ -43,7 +43,7 @@ pub(super) fn draw(sheet: &mut Sheet, clients: &[Client], places: &Places) {
 fn door(sheet: &mut Sheet, client: &Client, gate: Gate, row: &Row, places: &Places) -> Vec<Shape> {
     let (rect, passes) = (places.door(gate, row), client.passes(gate));
     let is_refusing = client.closed_gate() == Some(gate);
-    let shut = sheet.ease(client.number.into(), gate.names()[0], if passes { 20.0 } else { 100.0 }) / 100.0;
+    let shut = sheet.ease(client.number, gate.names()[0], if passes { 20.0 } else { 100.0 }) / 100.0;
     let paint = match (passes, is_refusing) {
         (true, _) => Ink::Ok.fill(),
         (_, true) => Ink::Bad.fill(),

@@ -4,10 +4,9 @@ use super::gate::Gate;
 use super::model::Client;
 use super::places::{Places, Row};
 use crate::destination::Destination;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::trouble_marks::trouble_ink;
-use crate::views::flow::FlowTarget;
 use partitura_draw::signs::{card, lane};
 use partitura_draw::{Colour, Course, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, around, words_at};
 use partitura_engine::wire::Credentials;
@@ -30,7 +29,7 @@ pub(super) fn draw_road(sheet: &mut Sheet, client: &Client, row: &Row, places: &
         None if client.passes(Gate::Acl) && client.rate > 0 => row.topic.x,
         None => start,
     };
-    let reached = sheet.ease(client.number.into(), "reached", reached);
+    let reached = sheet.ease(client.number, "reached", reached);
     let rest = Course::Arc(Point::new(reached, row.y), Point::new(row.topic.x - 2.0, row.y), 0.0);
     let mut shapes = if rest.span() > 8.0 {
         sheet.edge(&[rest], 0.0)
@@ -93,7 +92,7 @@ fn producer(sheet: &mut Sheet, client: &Client, rect: Rect) -> Vec<Shape> {
         }
     }
     let name = format!("producers of {}", client.topic);
-    sheet.part(&name, rect, client.sentence(), FlowTarget::Nothing);
+    sheet.part(&name, rect, client.sentence(), Click::NOTHING);
     shapes
 }
 
@@ -136,7 +135,7 @@ fn topic(sheet: &mut Sheet, client: &Client, row: &Row, places: &Places) -> Vec<
         counted(client.stored, "record")
     );
     let flow = Destination::flow(sheet.world.world().on_topic(client.number.into()));
-    sheet.part(&client.topic, row.topic, words, FlowTarget::Elsewhere(flow));
+    sheet.part(&client.topic, row.topic, words, Click::to(flow));
     lane(row.topic, None).into_iter().chain(name).collect()
 }
 

@@ -4,8 +4,7 @@ use super::card::{Card, Heading};
 use super::glyphs;
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::{Ink, Point, Rect, signs};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
@@ -130,7 +129,7 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
     }
     let heading = Heading {
         facts: vec![id.kind_words().to_owned()],
-        ..Heading::new(&id.name, "not connected", FlowTarget::Nothing)
+        ..Heading::new(&id.name, "not connected", Click::NOTHING)
     };
     card.head(rect.y, heading);
 }

@@ -1,11 +1,9 @@
 //! The brokers, in a strip below the map. A lesson has it only if its step marks a broker.
 
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
+use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::target::{SystemPart, Target};
 use crate::trouble_marks::trouble_ink;
-use crate::views::brokers::Target;
-use crate::views::flow::FlowTarget;
 use partitura_draw::{Ink, Rect, signs, words_at};
 use partitura_run::format::counted;
 use partitura_run::view_id::ViewId;
@@ -69,12 +67,12 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
                 .text(text(format!("Broker {id}: {state}")).or(short, rect.w - 6.0)),
         );
         let name = format!("broker {}", broker.id.0);
-        sheet.target(&name, rect);
+        sheet.target(Target::Broker(broker.id), rect);
         sheet.part(
             &name,
             rect,
             format!("Broker {id}: {state}."),
-            FlowTarget::Elsewhere(ViewId::Brokers.into()),
+            Click::to(ViewId::Brokers.into()),
         );
     }
     if button_w > 0.0 {
@@ -83,7 +81,12 @@ pub(super) fn draw(sheet: &mut Sheet, strip: Rect) {
         shapes.extend(signs::card(rect, false, None));
         shapes.push(Ink::Soft.text(words_at(rect.centre().x, rect.centre().y, sheet.font, "+".to_owned()).middle()));
         let words = "Add a broker, or restart all brokers.".to_owned();
-        sheet.part("all brokers", rect, words, FlowTarget::Part(SystemPart::Brokers, None));
+        sheet.part(
+            "all brokers",
+            rect,
+            words,
+            Click::on(Target::System(SystemPart::Brokers, None)),
+        );
     }
     sheet.layer("brokers", shapes);
 }

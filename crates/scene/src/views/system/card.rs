@@ -1,9 +1,9 @@
 //! The box of one node: its frame, its heading and its rows.
 
 use super::graph::Node;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::trouble_marks::{TroubleMark, trouble_ink};
-use crate::views::flow::{FlowTarget, PileScale};
+use crate::views::flow::PileScale;
 use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::sim::Focus;
@@ -68,11 +68,11 @@ pub(super) struct Heading {
     pub(super) is_down: bool,
     /// How it is doing, for the tooltip and the description.
     pub(super) facts: Vec<String>,
-    pub(super) click: FlowTarget,
+    pub(super) click: Click,
 }
 
 impl Heading {
-    pub(super) fn new(title: impl Into<String>, note: impl Into<String>, click: FlowTarget) -> Self {
+    pub(super) fn new(title: impl Into<String>, note: impl Into<String>, click: Click) -> Self {
         Self {
             title: title.into(),
             short_title: None,

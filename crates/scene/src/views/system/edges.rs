@@ -4,7 +4,7 @@ use super::card::{Ports, RowOf};
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use super::topics::{positions, restored_share};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use crate::views::flow::usual_rate;
 use partitura_draw::{Course, Ink, PathData, Point, Shape};
 use partitura_engine::apps::application::{Restore, Role};

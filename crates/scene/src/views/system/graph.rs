@@ -1,6 +1,6 @@
 //! The parts of a run, and which one feeds which. Each part is there once.
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::{NodeId, Scope, System};
 use partitura_engine::observe::ShareGroupView;

@@ -3,10 +3,12 @@
 use super::card::{Card, Heading, Row, RowOf};
 use super::layout::STORE;
 use super::topics::{click, half_pile, longest_log, positions};
+use crate::drawing::Click;
 use crate::process::ProcessStatus;
 use crate::real_clients::member_names;
+use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
-use crate::views::flow::{ConsumerLook, FlowTarget, striped};
+use crate::views::flow::{ConsumerLook, striped};
 use partitura_draw::signs::cross_sign;
 use partitura_draw::{Ink, Point, Rect};
 use partitura_engine::apps::application::Operation;
@@ -111,7 +113,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     let is_down = count > 0 && members.iter().all(|member| member.look.status.is_gone());
     draw_members(card, members, room);
     if card.node.region == Region::East && group.group == card.sheet.world.group {
-        card.sheet.target("group", card.ports.rect);
+        card.sheet.target(Target::Group, card.ports.rect);
     }
     let real = member_names(group);
     let note = match application.stream.operation {
@@ -179,7 +181,7 @@ pub(super) fn draw_share_group(card: &mut Card, group: &ShareGroupView) {
     draw_members(card, group.members.iter().map(member).collect(), card.body);
     card.frame(Heading {
         facts: vec![counted(group.members.len() as u64, "member")],
-        ..Heading::new(&group.id, "share group", FlowTarget::Elsewhere(ViewId::Queue.into()))
+        ..Heading::new(&group.id, "share group", Click::to(ViewId::Queue.into()))
     });
 }
 
@@ -202,7 +204,7 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
     draw_members(card, (1..).zip(other.consumers()).map(member).collect(), card.body);
     let (title, click) = (
         format!("Consumers of {}", capitalised(system.title())),
-        FlowTarget::Elsewhere(ViewId::OtherBrokers.into()),
+        Click::to(ViewId::OtherBrokers.into()),
     );
     card.frame(Heading::new(
         title,
@@ -272,7 +274,7 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
             card.strip(strip, last.into_iter().map(|(_, record)| record));
         }
         if let Some(NodeId::Consumer(number)) = member.look.node.filter(|_| card.node.region == Region::East) {
-            card.sheet.target(format!("consumer {number}"), rect);
+            card.sheet.target(Target::Consumer(number), rect);
         }
         card.ports.rows.push(Row {
             of: member.look.node.map_or(RowOf::Rest, RowOf::Consumer),

@@ -20,7 +20,7 @@ mod tests;
 mod topics;
 mod trail;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use card::{Card, Ports};
 use graph::{Graph, Part};
 use layout::MapLayout;

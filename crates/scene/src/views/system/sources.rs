@@ -4,6 +4,7 @@ use super::card::{Card, Heading};
 use super::glyphs;
 use super::topics::click;
 use crate::real_clients::producer_names;
+use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
 use crate::views::flow::{rate_words, striped};
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, around, signs};
@@ -64,7 +65,7 @@ pub(super) fn draw(card: &mut Card) {
     let mut facts = vec![format!("{} acknowledged", grouped(card.total(writes.acknowledged)))];
     facts.extend((writes.too_large > 0 && card.may_tell()).then(|| format!("{} too large", grouped(writes.too_large))));
     if card.node.region == Region::East && topic.topic == card.sheet.world.topic {
-        card.sheet.target("producers", card.ports.rect);
+        card.sheet.target(Target::Producers, card.ports.rect);
     }
     let (count, name) = (
         counted(producers as u64, "producer"),

@@ -5,11 +5,10 @@ use super::glyphs;
 use super::graph::{Graph, is_up};
 use super::lanes::Lane;
 use super::layout::MapLayout;
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
+use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::target::{SystemPart, Target};
 use crate::trouble_marks::TroubleMark;
-use crate::views::flow::FlowTarget;
 use partitura_draw::{Ink, Rect, signs, words_at};
 use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
@@ -44,7 +43,7 @@ pub(super) fn draw_system(card: &mut Card, system: System) {
         SystemPart::System(system)
     };
     let status = ProcessStatus::of(NodeId::System(system), world);
-    let mut heading = Heading::new(title, note(card, system), FlowTarget::Part(part, Some(inside)));
+    let mut heading = Heading::new(title, note(card, system), Click::on(Target::System(part, Some(inside))));
     heading.is_down = system.is_process() && !status.runs();
     heading.facts.extend(heading.is_down.then(|| status.simple_words()));
     heading.mark = mark(card, system).filter(|_| card.may_tell());
@@ -197,7 +196,7 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
             region.name(),
             frame,
             words + ".",
-            FlowTarget::Part(SystemPart::Region(region), Some(ViewId::Regions)),
+            Click::on(Target::System(SystemPart::Region(region), Some(ViewId::Regions))),
         );
     }
 }

@@ -3,8 +3,7 @@
 use crate::destination::Destination;
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open, open_step};
-use crate::views::flow::{Animated, FlowTarget};
+use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
@@ -56,7 +55,7 @@ fn stops(map: &Drawing) -> Vec<&str> {
             .filter_map(|thing| Some((thing.id.strip_prefix("part-")?, thing.rect)))
     };
     let part_of = |rect: Rect| parts().find(|(_, part)| part.overlaps(&rect)).unwrap().0;
-    map.tiles().iter().map(|tile| part_of(tile.rect)).collect()
+    map.tiles.iter().map(|tile| part_of(tile.rect)).collect()
 }
 
 /// The map after following the first record from that second on, for that many seconds.
@@ -88,8 +87,8 @@ fn each_part_is_there_once_from_left_to_right_and_they_fill_the_room() {
     assert!(places.is_sorted_by(|a, b| a.right() < b.x), "{places:?}");
     assert!(places[0].x < 20.0 && places[6].right() > WIDE.0 - 20.0);
     assert!(matches!(
-        map.thing("part-payments").target,
-        FlowTarget::Elsewhere(Destination::Flow(_))
+        map.thing("part-payments").click.leads,
+        Some(Destination::Flow(_))
     ));
     assert_eq!(map.faults(), [""; 0]);
 }
@@ -146,11 +145,12 @@ fn twelve_topics_fit_on_a_laptop() {
 #[test]
 fn the_width_of_an_edge_is_its_rate() {
     let link = "empty-cluster;partitions=1;consumers=1;rate=400;more.topics=quiet;quiet/rate=100";
-    let map = map(&open(link, 8 * SECOND));
+    let playback = open(link, 8 * SECOND);
+    let map = map(&playback);
     let [busy, quiet] = ["events", "quiet"].map(|topic| bands(&map, &format!("producers of {topic}"), topic)[0]);
     assert!((3.2..4.8).contains(&(busy / quiet)), "{busy} and {quiet}");
     let mut dots = Vec::new();
-    map.dots(8 * SECOND, &mut dots);
+    map.dots(playback.run(), &mut dots);
     assert!(dots.len() > 30, "{}", dots.len());
 }
 
@@ -211,7 +211,7 @@ fn a_followed_record_goes_through_all_parts() {
     assert_eq!(stops(&followed(PIPELINE, 5, 1)), ["sink"]);
     let outbox = "empty-cluster;service.topic=events;service.rate=5;service.writes=outbox";
     assert_eq!(stops(&followed(outbox, 5, 3)), ["app"]);
-    assert_eq!(followed(REGIONS, 8, 2).tiles().len(), 2, "it is read, and copied");
+    assert_eq!(followed(REGIONS, 8, 2).tiles.len(), 2, "it is read, and copied");
 }
 
 #[test]

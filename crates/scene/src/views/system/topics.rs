@@ -4,9 +4,10 @@ use super::card::{Card, Heading, RowOf};
 use super::graph::{Node, Part};
 use super::lanes::{Lane, Records, records_between};
 use crate::destination::Destination;
-use crate::menu::parts::SystemPart;
+use crate::drawing::Click;
+use crate::target::{SystemPart, Target};
 use crate::trouble_marks::TroubleMark;
-use crate::views::flow::{FlowTarget, usual_rate};
+use crate::views::flow::usual_rate;
 use partitura_engine::apps::application::{Restore, Role};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{NodeId, Offset, PartitionId};
@@ -154,7 +155,7 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
     if (topic.topic, card.node.region) == (card.sheet.world.topic, Region::East) {
         for row in card.ports.rows.clone() {
             if let RowOf::Partition(index) = row.of {
-                card.sheet.target(format!("partition {index}"), row.rect);
+                card.sheet.target(Target::Partition(index), row.rect);
             }
         }
     }
@@ -190,10 +191,10 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
 }
 
 /// A click leads into the flow. West has none.
-pub(super) fn click(card: &Card) -> FlowTarget {
+pub(super) fn click(card: &Card) -> Click {
     match card.node.region {
-        Region::East => FlowTarget::Elsewhere(Destination::flow(card.focus)),
-        west => FlowTarget::Part(SystemPart::Region(west), Some(ViewId::Regions)),
+        Region::East => Click::to(Destination::flow(card.focus)),
+        west => Click::on(Target::System(SystemPart::Region(west), Some(ViewId::Regions))),
     }
 }
 

@@ -5,8 +5,7 @@
 use super::card::{Ports, RowOf};
 use super::edges::{Strand, side_topic, writer};
 use super::graph::{Graph, Node, Part};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::{Point, RecordLook, Rect, around};
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Offset, System, TopicId};
@@ -82,7 +81,7 @@ pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &
                     graph.nodes[stop.node].name
                 );
                 sheet.say(words.clone());
-                sheet.thing(format!("record-{subject}:{sequence}"), rect, words, FlowTarget::Nothing);
+                sheet.thing(format!("record-{subject}:{sequence}"), rect, words, Click::NOTHING);
             }
         }
     }

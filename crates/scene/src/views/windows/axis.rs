@@ -1,7 +1,7 @@
 //! The time axis, and the clock that moves along it.
 
 use super::model::{WINDOWS, WindowsModel};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, words_at};
 use partitura_engine::log::Timestamp;
 use partitura_run::format::{moment, short_moment};

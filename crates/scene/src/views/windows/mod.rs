@@ -13,7 +13,7 @@ mod row;
 #[cfg(test)]
 mod tests;
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use axis::Axis;
 use model::WindowsModel;
 use partitura_draw::Rect;

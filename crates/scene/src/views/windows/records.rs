@@ -3,9 +3,9 @@
 use super::axis::Axis;
 use super::bucket::Bucket;
 use super::model::{Arrival, Window};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
-use crate::views::flow::FlowTarget;
+use crate::target::Target;
 use partitura_draw::signs::{cross_sign, tick_sign};
 use partitura_draw::{Course, Ink, KeyMark, PathData, Point, Rect, Tile, around, between, draw_tiles, point_along};
 use partitura_lesson::Symptom;
@@ -174,7 +174,12 @@ impl Delivery<'_> {
             let time = self.axis.words(record.timestamp);
             let words = format!("{} from {time} was dropped: its window was closed.", name.words());
             let own = around(place, side, side);
-            sheet.thing(format!("{id}-dropped-{number}"), own, words, FlowTarget::Record(name));
+            sheet.thing(
+                format!("{id}-dropped-{number}"),
+                own,
+                words,
+                Click::on(Target::Record(record.id)),
+            );
         }
         sheet.layer(format!("{id}-dropped"), shapes);
     }

@@ -4,8 +4,7 @@ use super::axis::Axis;
 use super::bucket::{Bucket, padlock};
 use super::model::{Row, Window};
 use super::records::Delivery;
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_run::format::{counted, delay, grouped};
 
@@ -97,7 +96,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
     if has_begun {
         sheet.say(format!("{}: {words}", name(row)));
     }
-    sheet.thing(id.clone(), rect, words, FlowTarget::Nothing).value = Some(window.count);
+    sheet.thing(id.clone(), rect, words, Click::NOTHING).value = Some(window.count);
     // A step that marks the application means the grace period of the oldest window that still waits.
     let waiting = row
         .windows
@@ -112,7 +111,7 @@ fn draw_window(sheet: &mut Sheet, delivery: &Delivery, row: &Row, levels: &Level
             closes.min(sheet.size.0 - 4.0) - end,
             levels.bar,
         );
-        sheet.target(format!("part {}", row.group), grace.inset(-1.0));
+        sheet.part_place(&row.group, grace.inset(-1.0));
     }
     delivery.draw(sheet, &id);
 }
@@ -193,7 +192,7 @@ fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, lev
         words += &format!(" The application has dropped {}.", counted(row.late, "late record"));
     }
     sheet.say(words.clone());
-    let thing = sheet.thing(format!("store-{place}"), title.bounds(), words, FlowTarget::Nothing);
+    let thing = sheet.thing(format!("store-{place}"), title.bounds(), words, Click::NOTHING);
     thing.value = Some(row.late);
     shapes.push(Ink::Text.text(title));
     sheet.layer(format!("stream-time-{place}"), shapes);

@@ -1,7 +1,6 @@
-use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
-use crate::views::flow::tests::{SIZES, WIDE, open, open_step};
-use crate::views::flow::{Animated, FlowThing};
+use crate::drawing::{Drawing, Thing};
+use crate::playing::{SIZES, WIDE, open, open_step};
 use partitura_draw::Tile;
 use partitura_run::playback::Playback;
 use partitura_run::view_id::ViewId;
@@ -14,10 +13,10 @@ fn wide(playback: &Playback) -> Drawing {
 
 /// The tiles with a name, from the top row down.
 fn named(drawing: &Drawing) -> Vec<&Tile> {
-    drawing.tiles().iter().filter(|tile| tile.is_named()).collect()
+    drawing.tiles.iter().filter(|tile| tile.is_named()).collect()
 }
 
-fn holds(bucket: &FlowThing, tile: &Tile) -> bool {
+fn holds(bucket: &Thing, tile: &Tile) -> bool {
     bucket.rect.contains(&tile.rect.inset(tile.rect.w / 4.0))
 }
 

@@ -2,8 +2,9 @@
 
 use super::heartbeats::SessionState;
 use crate::shown::ShownRun;
+use crate::target::Target;
+use crate::views::brokers::Captions;
 use crate::views::brokers::layout::Layout;
-use crate::views::brokers::{Captions, Target};
 use partitura_draw::{Ink, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_lesson::{BUILT_IN, Scenario};

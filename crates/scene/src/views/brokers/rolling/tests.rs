@@ -1,11 +1,11 @@
 //! The grid shows whose turn it is, the handover, and the wait.
 
 use super::*;
+use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
 use crate::views::brokers::Captions;
 use crate::views::brokers::layout::Layout;
-use crate::views::flow::tests::{SIZES, WIDE, go_to, open, open_step};
 use partitura_run::Side;
 use partitura_run::playback::Playback;
 

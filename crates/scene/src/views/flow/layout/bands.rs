@@ -2,13 +2,13 @@
 
 use super::{FlowScene, rate_words};
 use crate::destination::Destination;
+use crate::drawing::Click;
+use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
-use crate::views::brokers::Target;
 use crate::views::flow::columns::spread;
 use crate::views::flow::model::{FlowSource, TypedKey};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{BandId, PlacedRecord};
-use crate::views::flow::thing::FlowTarget;
 use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, words_at};
 
 use partitura_run::account::traffic::RouteKey;
@@ -282,11 +282,8 @@ impl FlowScene {
             format!(" to {}", lanes.join(", "))
         };
         let (id, target) = match source.subject {
-            Some(_) => (format!("key-{}", source.name), FlowTarget::Key(source.name.clone())),
-            None => (
-                "producers".to_owned(),
-                FlowTarget::Elsewhere(Destination::View(ViewId::Keys)),
-            ),
+            Some(key) => (format!("key-{}", source.name), Click::on(Target::Key(key))),
+            None => ("producers".to_owned(), Click::to(Destination::View(ViewId::Keys))),
         };
         self.add_thing(id, target, rect, format!("{}: {rate}{to}", source.name), None);
         shapes

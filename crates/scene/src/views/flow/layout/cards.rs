@@ -1,13 +1,14 @@
 //! A consumer: a dial that shows how busy it is, and the last records that it has handled.
 
 use super::FlowScene;
+use crate::drawing::Click;
+use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
 use crate::views::flow::describe::consumer_words;
 use crate::views::flow::model::{FlowConsumer, Mood};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{FlowRecord, PlacedRecord};
-use crate::views::flow::thing::FlowTarget;
 use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 
@@ -127,12 +128,9 @@ impl FlowScene {
                 }
             });
             let (id, target) = match consumer.node {
-                Some(NodeId::Consumer(number)) => (format!("consumer-{number}"), FlowTarget::Consumer(number)),
-                Some(node) => (
-                    format!("member-{}", node.number()),
-                    FlowTarget::Elsewhere(ViewId::Queue.into()),
-                ),
-                None => ("consumer-rest".to_owned(), FlowTarget::Elsewhere(ViewId::Groups.into())),
+                Some(NodeId::Consumer(number)) => (format!("consumer-{number}"), Click::on(Target::Consumer(number))),
+                Some(node) => (format!("member-{}", node.number()), Click::to(ViewId::Queue.into())),
+                None => ("consumer-rest".to_owned(), Click::to(ViewId::Groups.into())),
             };
             let (shapes, right) = card_shapes(consumer, &card, busy, !consumer.records.is_empty());
             self.add_layer(&id, shapes);

@@ -1,8 +1,8 @@
 //! The hash, as a gate that every band passes.
 
 use super::FlowScene;
+use crate::drawing::Click;
 use crate::trouble_marks::trouble_ink;
-use crate::views::flow::thing::FlowTarget;
 use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 use partitura_run::view_id::ViewId;
 
@@ -53,13 +53,7 @@ impl FlowScene {
             || format!("The producers choose a partition: {}", self.model.partitioner()),
             |trouble| trouble.sentence.clone(),
         );
-        self.add_thing(
-            "hash".to_owned(),
-            FlowTarget::Elsewhere(ViewId::Keys.into()),
-            gate,
-            words,
-            None,
-        );
+        self.add_thing("hash".to_owned(), Click::to(ViewId::Keys.into()), gate, words, None);
     }
 }
 

@@ -1,13 +1,56 @@
 //! The headings of the columns.
 
+use super::FlowScene;
 use crate::destination::Destination;
+use crate::drawing::Click;
 use crate::trouble_marks::TroubleMark;
-use crate::views::flow::columns::ColumnHead;
+use crate::views::flow::columns::Columns;
 use crate::views::flow::model::{FlowModel, Tail};
+use partitura_draw::{Ink, Point, Rect, words};
 use partitura_run::trouble::{Trouble, TroubleArea};
 use partitura_run::view_id::ViewId;
 
-pub(super) fn heads(model: &FlowModel) -> Vec<ColumnHead> {
+/// The heading of a column. A click leads to the view that has more about it.
+struct ColumnHead {
+    /// For tests: `keys`.
+    name: &'static str,
+    /// Its left edge and its width.
+    span: (f64, f64),
+    /// What it says.
+    text: String,
+    /// Where it leads, and what is there.
+    leads: Option<(Destination, &'static str)>,
+    /// The worst trouble that has no shape in the picture, such as a broker that is down.
+    mark: Option<TroubleMark>,
+}
+
+impl FlowScene {
+    pub(super) fn draw_heads(&mut self) {
+        let mut shapes = Vec::new();
+        for head in heads(&self.model) {
+            let (left, width) = head.span;
+            let leads = head.leads.filter(|_| !self.model.is_preview);
+            // Words are narrower than their estimate, and a heading may reach into the gap behind it.
+            let label = words(left, 16.0, 12.0, head.text).fit(1.15 * width);
+            let right = left + 0.93 * label.width();
+            if let Some((destination, about)) = leads {
+                self.hints.push(Ink::Faint.text(words(right + 3.0, 16.0, 12.0, "›")));
+                let rect = Rect::new(left - 3.0, 0.0, (right + 14.0 - left).max(24.0), Columns::HEAD);
+                let said = format!("{}: {about}", label.text);
+                self.add_thing(format!("head-{}", head.name), Click::to(destination), rect, said, None);
+            }
+            shapes.push(Ink::Faint.text(label));
+            if let Some(mark) = head.mark {
+                let (badge, at) = (mark.badge(), Point::new(right + 16.0, Columns::HEAD / 2.0));
+                shapes.extend(badge.shapes(at));
+                self.add_thing(mark.id(), Click::NOTHING, badge.frame(at), mark.sentence, None);
+            }
+        }
+        self.add_layer("heads", shapes);
+    }
+}
+
+fn heads(model: &FlowModel) -> Vec<ColumnHead> {
     let columns = &model.columns;
     let head = |name, (left, right): (f64, f64), text: String, leads: Option<(ViewId, &'static str)>| ColumnHead {
         name,

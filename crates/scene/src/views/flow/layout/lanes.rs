@@ -3,13 +3,14 @@
 use super::pile::PileScale;
 use super::{FlowScene, PlacedBand, rate_words};
 use crate::destination::Destination;
+use crate::drawing::Click;
+use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
 use crate::views::flow::describe::lane_words;
 use crate::views::flow::model::{FlowLane, FlowSource};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::PlacedRecord;
-use crate::views::flow::thing::FlowTarget;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, words_at};
 use partitura_run::format::{grouped, seconds};
 use partitura_run::trouble::TroubleKind;
@@ -132,10 +133,11 @@ impl FlowScene {
             });
             self.lanes[place].free.1 = texts.map(|text| text.x).fold(placed.free.1, f64::min);
             self.add_layer(format!("{id}-pile"), shapes);
-            let target = lane.partition.map_or(
-                FlowTarget::Elsewhere(Destination::View(ViewId::Brokers)),
-                FlowTarget::Lane,
-            );
+            let target = lane
+                .partition
+                .map_or(Click::to(Destination::View(ViewId::Brokers)), |index| {
+                    Click::inside(Target::Partition(index), Destination::PartitionLog(index))
+                });
             let words = lane_words(lane, placed.inflow / self.width_per_rate);
             self.add_thing(id, target, placed.rect, words, Some(lane.waiting));
         }

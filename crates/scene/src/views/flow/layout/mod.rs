@@ -6,6 +6,7 @@ mod cards;
 mod database;
 mod entrance;
 mod gate;
+mod hash_chain;
 mod heads;
 mod lanes;
 mod links;
@@ -22,31 +23,31 @@ pub(super) use links::PlacedLink;
 pub(crate) use pile::{PileScale, striped};
 pub(super) use side_lanes::PlacedSideLane;
 
-use super::Animated;
-use super::columns::{ColumnHead, Columns};
+use super::columns::Columns;
 use super::model::FlowModel;
 use super::record::{FlowRecordId, PlacedRecord, Station};
-use super::thing::{FlowTarget, FlowThing};
+use crate::drawing::{Click, Thing};
+use crate::target::Target;
 use crate::views::flow::mover::Mover;
-use partitura_draw::{Layer, Motion, RecordLook, Rect, Shape, Sprites, Tile, draw_tiles};
+use partitura_draw::{Layer, Motion, RecordLook, Rect, Shape, Tile, draw_tiles};
 use partitura_run::format::rate;
 use std::rc::Rc;
 
 /// The picture at one moment of the run and of its movements.
 #[derive(Debug, Clone, PartialEq)]
-pub struct FlowScene {
+pub(in crate::views::flow) struct FlowScene {
     /// What it shows.
-    pub model: Rc<FlowModel>,
+    pub(in crate::views::flow) model: Rc<FlowModel>,
     /// Where its columns are.
-    pub columns: Columns,
-    /// Their headings.
-    pub heads: Vec<ColumnHead>,
+    pub(in crate::views::flow) columns: Columns,
+    /// What says that a heading can be clicked.
+    pub(in crate::views::flow) hints: Vec<Shape>,
     /// All that stands still, from the back to the front.
-    pub layers: Vec<Layer>,
+    pub(in crate::views::flow) layers: Vec<Layer>,
     /// The labels of the open step. They are in front of everything.
-    pub labels: Vec<Shape>,
+    pub(in crate::views::flow) labels: Vec<Shape>,
     /// What can be clicked. A later thing covers an earlier one.
-    pub things: Vec<FlowThing>,
+    pub(in crate::views::flow) things: Vec<Thing>,
     pub(super) records: Vec<PlacedRecord>,
     /// One for each of the records.
     pub(super) tiles: Vec<Tile>,
@@ -63,9 +64,8 @@ pub struct FlowScene {
 
 impl FlowScene {
     /// Lays out that moment. `motion` remembers the last layout, and moves each part from there.
-    pub fn new(model: &Rc<FlowModel>, motion: &mut Motion) -> Self {
+    pub(in crate::views::flow) fn new(model: &Rc<FlowModel>, motion: &mut Motion) -> Self {
         let columns = model.columns;
-        motion.begin(columns.size, model.story.now, model.story.speed);
         let (height, count) = (columns.rows.1 - columns.rows.0, model.lanes.len().max(1) as f64);
         // A key with two thirds of all records fills the row of its lane.
         let full_width = match model.has_keys {
@@ -75,7 +75,7 @@ impl FlowScene {
         let mut scene = Self {
             model: model.clone(),
             columns,
-            heads: heads::heads(model),
+            hints: Vec::new(),
             layers: Vec::new(),
             labels: Vec::new(),
             things: Vec::new(),
@@ -104,16 +104,12 @@ impl FlowScene {
         scene.draw_cards(motion);
         scene.draw_tags();
         scene.add_records();
-        motion.end();
+        scene.draw_heads();
+        scene.draw_hash();
         if model.lanes.is_empty() {
             motion.forget();
         }
         scene
-    }
-
-    /// The records that the eye follows. While they move, they are drawn on the canvas.
-    pub fn travellers(&self) -> impl Iterator<Item = &Tile> + Clone {
-        self.tiles.iter().filter(|tile| tile.travel.is_some())
     }
 
     fn add_layer(&mut self, id: impl Into<String>, shapes: Vec<Shape>) {
@@ -129,10 +125,10 @@ impl FlowScene {
         draw_tiles(self.tiles[first..].iter().filter(|tile| tile.travel.is_none()))
     }
 
-    fn add_thing(&mut self, id: String, target: FlowTarget, rect: Rect, words: String, value: Option<u64>) {
-        self.things.push(FlowThing {
+    fn add_thing(&mut self, id: String, click: Click, rect: Rect, words: String, value: Option<u64>) {
+        self.things.push(Thing {
             id,
-            target,
+            click,
             rect,
             words,
             value,
@@ -159,29 +155,18 @@ impl FlowScene {
                 .as_ref()
                 .map_or_else(|| name.words(), |title| title.words.clone());
             let words = format!("{title}: {}", super::describe::station_words(record));
-            records.push((format!("record-{}", name.to_link()), name, rect.inset(-2.0), words));
+            records.push((
+                format!("record-{}", name.to_link()),
+                Target::Record(id),
+                rect.inset(-2.0),
+                words,
+            ));
         }
-        for (id, name, rect, words) in records {
+        for (id, record, rect, words) in records {
             if self.things.iter().all(|thing| thing.id != id) {
-                self.add_thing(id, FlowTarget::Record(name), rect, words, None);
+                self.add_thing(id, Click::on(record), rect, words, None);
             }
         }
-    }
-}
-
-impl Animated for FlowScene {
-    fn size(&self) -> (f64, f64) {
-        self.columns.size
-    }
-
-    fn tiles(&self) -> &[Tile] {
-        &self.tiles
-    }
-
-    fn lead(&self, sprites: &mut Sprites, is_playing: bool) {
-        sprites.follow_tiles(self.columns.size, &self.tiles, is_playing, |from, tile| {
-            self.way(from, tile)
-        });
     }
 }
 

@@ -2,10 +2,10 @@
 //! topic while its delay runs down.
 
 use super::{FlowScene, PlacedCard};
+use crate::drawing::Click;
 use crate::views::flow::describe::side_lane_words;
 use crate::views::flow::model::SideLane;
 use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
-use crate::views::flow::thing::FlowTarget;
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, between, words_at};
 use partitura_run::format::{delay, grouped};
 use partitura_run::view_id::ViewId;
@@ -78,7 +78,7 @@ impl FlowScene {
             self.add_layer(format!("{id}-records"), records);
             self.add_thing(
                 id,
-                FlowTarget::Elsewhere(ViewId::Retries.into()),
+                Click::to(ViewId::Retries.into()),
                 rect,
                 side_lane_words(lane),
                 Some(lane.waiting),

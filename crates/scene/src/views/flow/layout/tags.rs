@@ -1,9 +1,8 @@
 //! The names of records, and the labels of a step. Each finds a place where it covers no other text.
 
 use super::FlowScene;
-use crate::lesson::marks::MarkPlace;
-use crate::views::brokers::Target;
-use crate::views::flow::FlowTarget;
+use crate::marks::MarkPlace;
+use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{PlacedRecord, Station};
 use partitura_draw::{Ink, RecordLook, Rect, Shape, TAG_HEIGHT, TagPlaces, Tile};
@@ -83,23 +82,24 @@ impl FlowScene {
         }
     }
 
-    /// The places of the things that a step marks, as far as the page needs them now.
-    pub fn mark_places(&self) -> Vec<MarkPlace> {
+    /// The places of the things that a step can mark. Empty while nothing is marked.
+    pub(in crate::views::flow) fn mark_places(&self) -> Vec<MarkPlace> {
         let (pointed, palette) = (&self.model.marks, &self.model.story.palette);
-        pointed.places(|| {
-            let targets = pointed.targets.iter().chain(&[Target::Group, Target::Producers]);
-            let targets = targets.filter_map(|target| target.mark_place(palette, self.target_rect(*target)?));
-            let things = self.things.iter().filter_map(|thing| match &thing.target {
-                FlowTarget::Key(key) => Some((format!("key {key}"), thing.rect)),
-                FlowTarget::Lane(index) => Target::Partition(*index).mark_place(palette, thing.rect),
-                FlowTarget::Consumer(number) => Target::Consumer(*number).mark_place(palette, thing.rect),
-                _ => None,
-            });
-            let members = self.target_rect(Target::Group).filter(|_| self.model.is_shared);
-            let members = members.map(|rect| ("share groups".to_owned(), rect));
-            let records = pointed.tile_places(&self.tiles, palette);
-            targets.chain(things).chain(members).chain(records).collect()
-        })
+        if !pointed.is_marking && pointed.marks.is_empty() {
+            return Vec::new();
+        }
+        let targets = pointed.targets.iter().chain(&[Target::Group, Target::Producers]);
+        let targets = targets.filter_map(|target| Some((*target, self.target_rect(*target)?)));
+        let things = self
+            .things
+            .iter()
+            .filter_map(|thing| Some((thing.click.target?, thing.rect)));
+        let all = targets.chain(things.filter(|(target, _)| !matches!(target, Target::Record(_))));
+        let members = self.target_rect(Target::Group).filter(|_| self.model.is_shared);
+        let named = all.filter_map(|(target, rect)| Some((target.mark_name(palette)?, rect)));
+        named
+            .chain(members.map(|rect| ("share groups".to_owned(), rect)))
+            .collect()
     }
 
     fn target_rect(&self, target: Target) -> Option<Rect> {

@@ -3,7 +3,7 @@
 use super::{FlowLane, Moment, Story, Tail};
 use crate::process::ProcessStatus;
 use crate::real_clients::consumer_name;
-use crate::views::brokers::Target;
+use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;

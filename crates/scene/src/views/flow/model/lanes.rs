@@ -1,7 +1,7 @@
 //! The partitions, each with the records that wait in it.
 
 use super::{FlowConsumer, Moment, Story, sources};
-use crate::views::brokers::Target;
+use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use crate::worst_first::rank;
@@ -64,7 +64,9 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
         let count = partitions.len() as u16;
         let typed = moment
             .request
+            .choices
             .key
+            .as_deref()
             .and_then(|key| sources::partition_of(moment, key, count));
         let named = story.named.iter().map(|record| record.partition);
         let homes = story.keys.iter().flat_map(|key| {

@@ -16,41 +16,22 @@ pub(super) use tail::{FlowDatabase, FlowSum, Tail};
 
 use super::columns::{Columns, Extras};
 use super::hash::{self, HashChain};
-use crate::lesson::points::Pointed;
-use crate::shown::ShownRun;
-use crate::views::brokers::{Tagged, Target};
+use crate::drawing::DrawingRequest;
+use crate::marks::Pointed;
+use crate::target::Target;
+use crate::views::brokers::Tagged;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::{Command, Focus};
-use partitura_lesson::{Detail, Speed, Symptoms};
+use partitura_lesson::{Detail, Symptoms};
+use partitura_run::Run;
 use partitura_run::account::traffic::Traffic;
-use partitura_run::playback::Playback;
 use partitura_run::trouble::{Trouble, Troubles};
-use partitura_run::{RecordName, Run, Side};
 use std::rc::Rc;
-
-/// What the page asks for.
-#[derive(Clone, Copy)]
-pub struct FlowRequest<'a> {
-    /// The runs, their speed and the open step.
-    pub playback: &'a Playback,
-    /// The run to draw.
-    pub side: Side,
-    /// That run now.
-    pub shown: &'a ShownRun,
-    /// The room for the picture, in CSS pixels. It may get higher.
-    pub size: (f64, f64),
-    /// A key that a person has typed or clicked.
-    pub key: Option<&'a str>,
-    /// A record that a person follows.
-    pub record: Option<&'a RecordName>,
-    /// The share group that takes the place of the consumer group.
-    pub share_group: Option<&'a str>,
-}
 
 /// One moment of a run, as the view *Flow* shows it.
 #[derive(Debug, Clone, PartialEq)]
-pub struct FlowModel {
+pub(in crate::views::flow) struct FlowModel {
     pub(super) columns: Columns,
     pub(super) story: Story,
     pub(super) topic: String,
@@ -83,14 +64,15 @@ pub struct FlowModel {
     pub(super) troubles: Rc<Troubles>,
     pub(super) intended: Symptoms,
     /// How the keys of the story find their partitions; empty if the keys are not drawn.
-    pub hash: Vec<HashChain>,
-    /// The share groups that could be shown.
-    pub share_groups: Vec<String>,
+    pub(in crate::views::flow) hash: Vec<HashChain>,
+    /// The height of their place below the columns; 0 without one.
+    pub(super) hash_height: f64,
+    pub(super) is_preview: bool,
 }
 
 /// What the parts of the model are read from.
 struct Moment<'a> {
-    request: FlowRequest<'a>,
+    request: DrawingRequest<'a>,
     run: &'a Run,
     world: Focus<'a>,
     view: &'a ClusterView,
@@ -112,13 +94,13 @@ impl Moment<'_> {
 
 impl FlowModel {
     /// Reads the run.
-    pub fn new(request: FlowRequest) -> Self {
+    pub(in crate::views::flow) fn new(request: DrawingRequest) -> Self {
         let (shown, run) = (request.shown, request.playback.runs().or_left(request.side));
         let (world, view) = (run.focus(), shown.own_view(run));
         let (share_groups, troubles) = (world.share_groups(), shown.marked_troubles());
         let shared = share_groups
             .iter()
-            .find(|group| Some(&*group.id) == request.share_group);
+            .find(|group| Some(&group.id) == request.choices.share_group.as_ref() && !request.playback.is_lesson());
         let moment = Moment {
             request,
             run,
@@ -130,7 +112,7 @@ impl FlowModel {
             shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
         };
         let rate: f64 = moment.traffic.routes.all(moment.now).map(|route| route.per_s).sum();
-        let story = Story::new(&moment, rate, virtual_per_wall(request.playback.speed_now()));
+        let story = Story::new(&moment, rate, request.playback.speed_now().virtual_per_wall());
         let tail = Tail::new(&moment, &story);
         let side_lanes = retries::side_lanes(&moment, &story, tail.as_ref());
         let extras = Extras {
@@ -148,7 +130,17 @@ impl FlowModel {
             sum: matches!(tail, Some(Tail::Sum(_))),
             side_lanes: side_lanes.len(),
         };
-        let columns = Columns::new(request.size, view.partitions.len(), extras);
+        // It does not depend on the key, so that the picture does not jump when the key changes.
+        let hash_height = match (
+            extras.keys && !request.playback.is_comparing() && !request.choices.is_preview,
+            request.size.1,
+        ) {
+            (false, _) => 0.0,
+            (true, ..=430.0) => 46.0,
+            (true, _) => 68.0,
+        };
+        let room = (request.size.0, request.size.1 - hash_height);
+        let columns = Columns::new(room, view.partitions.len(), extras);
         let usual_rate = usual_rate(world);
         // The records of less than a second; at a low rate, those of several seconds.
         let half_lag = (0.7 * usual_rate).max((5.0 * usual_rate).clamp(20.0, 200.0));
@@ -158,7 +150,7 @@ impl FlowModel {
         let sources = sources::sources(&moment, &story, &lanes, &columns, extras.keys);
         let hash = extras
             .keys
-            .then(|| hash::chains(world, &view, &story, &sources, request.key));
+            .then(|| hash::chains(world, &view, &story, &sources, request.choices.key.as_deref()));
         let mut hash = hash.unwrap_or_default();
         hash.iter_mut()
             .filter(|_| request.playback.is_asking())
@@ -194,7 +186,8 @@ impl FlowModel {
             troubles: troubles.clone(),
             intended: shown.intended,
             hash,
-            share_groups: share_groups.iter().map(|group| group.id.clone()).collect(),
+            hash_height,
+            is_preview: request.choices.is_preview,
             story,
             sources,
             typed,
@@ -216,15 +209,10 @@ impl FlowModel {
     }
 
     /// The x of the line from the hash down to its steps; `None` if other things are in its way.
-    pub fn hash_stem(&self) -> Option<f64> {
-        let is_free = !self.hash.is_empty() && self.side_lanes.is_empty() && self.backlog == 0;
+    pub(in crate::views::flow) fn hash_stem(&self) -> Option<f64> {
+        let is_free =
+            self.hash_height > 0.0 && !self.hash.is_empty() && self.side_lanes.is_empty() && self.backlog == 0;
         is_free.then_some((self.columns.gate.0 + self.columns.gate.1) / 2.0)
-    }
-
-    /// The number of records in the dead-letter topic.
-    pub fn dead_letters(&self) -> u64 {
-        let dead = self.side_lanes.iter().find(|lane| lane.tier.is_none());
-        dead.map_or(0, |lane| lane.waiting)
     }
 }
 
@@ -241,14 +229,6 @@ fn pointed(pointed: &Pointed) -> Vec<(Target, Option<String>)> {
         }
     }
     all
-}
-
-/// Virtual time for each unit of wall time. The full speed counts as a hundred times the real one.
-pub(crate) fn virtual_per_wall(speed: Speed) -> f64 {
-    match speed {
-        Speed::Permille(permille) => f64::from(permille.max(1)) / 1_000.0,
-        Speed::Max => 100.0,
-    }
 }
 
 /// The highest rate of the scenario, so that the scales stay while it plays. A higher rate of now takes its place.

@@ -50,7 +50,7 @@ pub(in crate::views::flow) struct TypedKey {
 
 /// The typed key, once for each partition that a producer would choose for it.
 pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
-    let Some(key) = moment.request.key.filter(|key| !key.is_empty()) else {
+    let Some(key) = moment.request.choices.key.as_deref().filter(|key| !key.is_empty()) else {
         return Vec::new();
     };
     let classes = partitioners(moment.world, moment.view);
@@ -201,7 +201,7 @@ fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (V
     }
     let all = subjects.len() + unplaced;
     let is_new = |key: &str| subjects.iter().all(|subject| story.palette.text(*subject) != key);
-    let most = most - usize::from(moment.request.key.is_some_and(is_new));
+    let most = most - usize::from(moment.request.choices.key.as_deref().is_some_and(is_new));
     if all > most {
         // The workload has its most frequent subjects first.
         subjects.sort_by_key(|subject| !story.keys.contains(subject));

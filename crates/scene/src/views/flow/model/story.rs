@@ -54,7 +54,11 @@ impl Story {
                 .map(str::to_owned)
         };
         let mut titles: Vec<(RecordId, RecordTitle)> = Vec::new();
-        let chosen = request.record.filter(|_| !request.playback.is_asking());
+        let chosen = request
+            .choices
+            .record
+            .as_ref()
+            .filter(|_| !request.playback.is_asking());
         let step = request.playback.step().filter(|_| moment.is_lesson());
         let pointers = step.iter().flat_map(|step| &step.highlight);
         let of_step: Vec<_> = pointers
@@ -106,7 +110,12 @@ impl Story {
         }
 
         let has_keys = moment.draws(Detail::Hash);
-        let typed = request.key.filter(|_| has_keys).and_then(|key| texts.find_key(key));
+        let typed = request
+            .choices
+            .key
+            .as_deref()
+            .filter(|_| has_keys)
+            .and_then(|key| texts.find_key(key));
         let pointers = step.iter().flat_map(|step| &step.highlight);
         let of_step = pointers.filter_map(|pointer| texts.find_key(pointer.target.key()?));
         let mut keys: Vec<KeyId> = match typed {
@@ -114,7 +123,7 @@ impl Story {
             None if moment.is_lesson() => of_step.chain(titles.iter().map(|(id, _)| id.0)).collect(),
             None => Vec::new(),
         };
-        if keys.is_empty() && moment.is_lesson() && request.key.is_none() {
+        if keys.is_empty() && moment.is_lesson() && request.choices.key.as_deref().is_none() {
             keys = palette.story().to_vec();
         }
         // The rate that is set does not waver. It is too low only if other parts of the run write to the topic.

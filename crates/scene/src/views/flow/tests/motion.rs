@@ -11,11 +11,20 @@ fn watch(playback: &mut Playback, until_us: Micros, frame_us: Micros, mut look: 
     while playback.run().now() < until_us {
         go_to(playback, playback.run().now() + frame_us);
         wall_ms += 100.0;
-        let scene = FlowScene::new(&model_with(playback, WIDE, None), motion.at(wall_ms, false, true));
-        scene.lead(&mut sprites, true);
+        let model = model_with(playback, WIDE, None);
+        motion
+            .at(wall_ms, false, true)
+            .begin(WIDE, model.story.now, model.story.speed);
+        let scene = FlowScene::new(&model, &mut motion);
+        motion.end();
+        sprites.follow_tiles(WIDE, &scene.tiles, true, |from, tile| scene.way_from(from, tile));
         for _ in 0..5 {
             sprites.advance(20.0);
-            let at_rest = scene.travellers().filter(|tile| !sprites.is_in_flight(tile)).cloned();
+            let at_rest = scene
+                .tiles
+                .iter()
+                .filter(|tile| tile.travel.is_some() && !sprites.is_in_flight(tile))
+                .cloned();
             look(&scene, &at_rest.chain(sprites.in_flight()).collect::<Vec<_>>());
         }
     }
@@ -90,7 +99,7 @@ fn a_steady_run_has_a_steady_picture() {
 fn each_dot_is_on_a_way_that_records_take() {
     let playback = open_step("celebrity-ad", 2, 12_000_000);
     let (scene, run, mut found) = (scene(&playback), playback.run(), Vec::new());
-    dots(&scene, &run.account().traffic, run.now(), &mut found);
+    dots::dots(&scene, &run.account().traffic, run.now(), &mut found);
     assert!((30..200).contains(&found.len()), "{}", found.len());
     let hot = found.iter().filter(|dot| !dot.is_quiet).count();
     assert!(hot * 10 > found.len() * 4, "{hot} of {}", found.len());

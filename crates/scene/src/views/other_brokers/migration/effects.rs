@@ -2,9 +2,8 @@
 
 use super::Board;
 use super::model::{Column, Columns};
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, pile_ground};
 use partitura_draw::signs::{cross_sign, cylinder};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
@@ -32,7 +31,7 @@ pub(super) fn draw(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column
         "effects",
         board.effects,
         words,
-        FlowTarget::Part(SystemPart::Migration, None),
+        Click::on(Target::System(SystemPart::Migration, None)),
     );
 
     let (mut shapes, y) = (Vec::new(), inside.centre().y - 0.05 * inside.h);
@@ -77,7 +76,7 @@ fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &C
             format!("{kind}-{subject}-{sequence}"),
             format!("Job {sequence} about {subject} {words}."),
         );
-        sheet.thing(id, rect, words, FlowTarget::Nothing);
+        sheet.thing(id, rect, words, Click::NOTHING);
     }
     if column.is_lost {
         shapes.extend(cross_sign(slot.centre(), 0.36 * slot.w.min(slot.h), Ink::Bad));

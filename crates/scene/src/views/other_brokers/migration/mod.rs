@@ -9,7 +9,7 @@ mod sides;
 use super::consumers::OtherSide;
 use super::producer;
 use super::row::Row;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use model::{Column, Columns};
 use partitura_draw::{Point, Rect, around};
 use partitura_engine::apps::application::MigrationSide;

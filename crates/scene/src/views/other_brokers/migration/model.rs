@@ -1,6 +1,6 @@
 //! The jobs of a migration around its two readers, in the order in which they were sent.
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use crate::views::other_brokers::consumers::OtherSide;
 use crate::views::other_brokers::kafka;
 use partitura_engine::apps::application::{MigratedMessage, Migration, MigrationOutcome, MigrationSide};

@@ -2,8 +2,8 @@
 
 use super::Board;
 use super::model::Columns;
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, title};
 use crate::views::other_brokers::{icons, producer};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, around, signs};
@@ -93,12 +93,12 @@ pub(super) fn draw(
         if owner == side { "with effects" } else { note }
     );
     if is_queue {
-        sheet.part("consumers of rabbitmq", figure, words, FlowTarget::Nothing);
+        sheet.part("consumers of rabbitmq", figure, words, Click::NOTHING);
     } else {
         let (topic, group) = (sheet.world.topic().name.clone(), sheet.world.group().name().to_owned());
-        sheet.part(&topic, lane, "Kafka is the new side.".to_owned(), FlowTarget::Nothing);
-        sheet.target("group", figure);
-        sheet.part(&group, figure, words, FlowTarget::Nothing);
+        sheet.part(&topic, lane, "Kafka is the new side.".to_owned(), Click::NOTHING);
+        sheet.target(Target::Group, figure);
+        sheet.part(&group, figure, words, Click::NOTHING);
     }
 }
 

@@ -4,9 +4,8 @@ use super::layout::{Layout, inner_edge, outer_edge};
 use super::link::last_batches;
 use super::model::{has_running_consumer, is_down};
 use super::{Column, REGIONS, part_name};
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use crate::views::regions::signs::{Client, arrow, client};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, words_at};
 use partitura_engine::sim::{Focus, World};
@@ -88,7 +87,7 @@ fn draw_client(sheet: &mut Sheet, columns: &[Column], (region, topic): (Region, 
     };
     shapes.extend(client(kind, rect, title, sheet.font, is_down));
     sheet.layer(format!("{kind:?}-{place}"), shapes);
-    let click = FlowTarget::Part(SystemPart::Region(region), None);
+    let click = Click::on(Target::System(SystemPart::Region(region), None));
     sheet.part(&part_name(region, &name), rect, words, click);
 }
 

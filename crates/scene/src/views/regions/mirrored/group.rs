@@ -2,8 +2,8 @@
 
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::{Column, part_name};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::{FlowTarget, striped};
+use crate::drawing::{Click, Sheet};
+use crate::views::flow::striped;
 use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::{again, arrow};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
@@ -90,7 +90,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
         counted(twice, "record"),
         origin.name()
     );
-    sheet.part(&part_name(origin, "repeats"), own, words, FlowTarget::Nothing);
+    sheet.part(&part_name(origin, "repeats"), own, words, Click::NOTHING);
     shapes
 }
 

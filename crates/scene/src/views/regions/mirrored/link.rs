@@ -3,9 +3,8 @@
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::model::{LogPair, RegionLog};
 use super::{Column, REGIONS};
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use crate::views::regions::captions::Captions;
 use partitura_draw::signs::card;
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, between, words_at};
@@ -116,9 +115,9 @@ fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
     // Actions reach the MirrorMaker in east, or else the only one.
     let takes_actions = origin == Region::West || world.mirror().is_none();
     let click = if takes_actions {
-        FlowTarget::Part(SystemPart::System(System::Mirror), None)
+        Click::on(Target::System(SystemPart::System(System::Mirror), None))
     } else {
-        FlowTarget::Nothing
+        Click::NOTHING
     };
     let name = if origin == Region::East {
         "mirror"

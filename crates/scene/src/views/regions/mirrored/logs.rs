@@ -4,9 +4,9 @@ use super::layout::{Layout, inner_edge, outer_edge};
 use super::model::RegionLog;
 use super::offsets::records_from;
 use super::{Column, part_name};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::{Click, Sheet};
 use crate::palette::{record_of, tile_id};
-use crate::views::flow::{FlowTarget, striped};
+use crate::views::flow::striped;
 use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::Client;
 use partitura_draw::signs::{cross_sign, lane};
@@ -44,7 +44,7 @@ fn draw_lane(sheet: &mut Sheet, column: &Column, log: &RegionLog, rect: Rect) {
     sheet.layer(format!("log-{region}-{topic}"), shapes);
     let offsets = counted(log.log.end().saturating_sub(log.log.start()), "offset");
     let words = format!("In {region}, P{} of {topic} has {offsets}.", column.pair.partition);
-    sheet.part(&part_name(log.region, topic), rect, words, FlowTarget::Nothing);
+    sheet.part(&part_name(log.region, topic), rect, words, Click::NOTHING);
 }
 
 /// The records that only the source has, and their empty places in the copy. They are a fault once the source is lost.
@@ -84,7 +84,7 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
     }
     sheet.layer(format!("tail-{name}"), shapes);
     let words = format!("Only {name} has {}.", counted(pair.figures.not_copied, "record"));
-    sheet.part(&part_name(origin, "tail"), own, words, FlowTarget::Nothing);
+    sheet.part(&part_name(origin, "tail"), own, words, Click::NOTHING);
 }
 
 fn draw_tiles(sheet: &mut Sheet, layout: &Layout, column: &Column) {

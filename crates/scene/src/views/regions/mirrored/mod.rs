@@ -11,9 +11,8 @@ mod scale;
 
 use super::captions::Captions;
 use super::signs::{Client, machines};
-use crate::drawing::sheet::Sheet;
-use crate::menu::parts::SystemPart;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::{SystemPart, Target};
 use layout::Layout;
 use model::{LogPair, RegionLog, is_down};
 use partitura_draw::signs::cross_sign;
@@ -151,5 +150,10 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     shapes.push(ink.text(long.or(label(capitalised(name)), end - x)));
     sheet.layer(format!("region-{name}"), shapes);
     let words = format!("The region {name} is {}.", if is_down { "down" } else { "up" });
-    sheet.part(name, rect, words, FlowTarget::Part(SystemPart::Region(region), None));
+    sheet.part(
+        name,
+        rect,
+        words,
+        Click::on(Target::System(SystemPart::Region(region), None)),
+    );
 }

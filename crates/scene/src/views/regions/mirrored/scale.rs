@@ -1,7 +1,7 @@
 //! Where an offset is in a lane. The last records are tiles, and all earlier ones are pressed into a bar.
 
 use super::model::LogPair;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_draw::{Point, Rect, around};
 use partitura_engine::base::Offset;
 use std::ops::Range;

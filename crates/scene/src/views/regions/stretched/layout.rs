@@ -1,7 +1,7 @@
 //! The sites are the corners of a triangle, which grows with their distance. The waits are below it.
 
 use super::model::{MOST_SITES, Stretched};
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use crate::views::regions::signs::client_size;
 use partitura_draw::{Point, Rect, around, between};
 

@@ -2,7 +2,7 @@
 
 use super::layout::Layout;
 use super::model::Stretched;
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::arrow;
 use partitura_draw::signs::tick_sign;

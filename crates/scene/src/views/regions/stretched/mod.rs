@@ -7,8 +7,8 @@ mod sites;
 mod waits;
 
 use super::signs::{Client, client};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
 use layout::{Layout, edge_towards};
 use model::Stretched;
 use partitura_draw::signs::{cross_sign, tick_sign};
@@ -70,11 +70,9 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         "The producer has no acknowledgement for {}.",
         counted(unanswered, "record")
     );
-    sheet.target("producers", rect);
+    sheet.target(Target::Producers, rect);
     sheet.say(words.clone());
-    sheet
-        .thing("producer".to_owned(), rect, words, FlowTarget::Nothing)
-        .value = Some(unanswered);
+    sheet.thing("producer".to_owned(), rect, words, Click::NOTHING).value = Some(unanswered);
 }
 
 /// A sign for each controller, while one of them is down.

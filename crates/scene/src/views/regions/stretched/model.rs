@@ -1,6 +1,6 @@
 //! The copies of one partition, each in its site, and the waits of the last writes.
 
-use crate::drawing::sheet::Sheet;
+use crate::drawing::Sheet;
 use partitura_engine::base::{BrokerId, Micros, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{Flight, FlightKind};

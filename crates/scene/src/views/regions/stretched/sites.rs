@@ -2,8 +2,8 @@
 
 use super::layout::Layout;
 use super::model::{Site, Stretched};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
 use crate::views::regions::signs::{crown, machines};
 use partitura_draw::signs::{card, lane, ring};
 use partitura_draw::{Ink, Point, Rect, Shape, around, between, words_at};
@@ -49,9 +49,14 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
             _ => "is not in sync".to_owned(),
         };
         let words = format!("Broker {id} in rack {} {state}.", site.rack);
-        sheet.target(format!("broker {}", site.broker.0), rect);
+        sheet.target(Target::Broker(site.broker), rect);
         sheet.say(words.clone());
-        sheet.thing(format!("site-{id}"), rect, words, FlowTarget::Broker(site.broker));
+        sheet.thing(
+            format!("site-{id}"),
+            rect,
+            words,
+            Click::on(Target::Broker(site.broker)),
+        );
     }
 }
 

@@ -1,8 +1,7 @@
 //! The wait of each of the last writes, as a length.
 
 use super::model::{Stretched, Wait};
-use crate::drawing::sheet::Sheet;
-use crate::views::flow::FlowTarget;
+use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::tick_sign;
 use partitura_draw::{Ink, Point, Rect, Shape, around, draw_tiles, words_at};
 use partitura_engine::base::Micros;
@@ -33,11 +32,9 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
     let words = last.map_or("No write is acknowledged yet.".to_owned(), |us| {
         format!("The last write was acknowledged after {}.", lasted(us))
     });
-    sheet.target("part waits", room);
+    sheet.part_place("waits", room);
     sheet.say(words.clone());
-    sheet
-        .thing("part-waits".to_owned(), room, words, FlowTarget::Nothing)
-        .value = last;
+    sheet.thing("part-waits".to_owned(), room, words, Click::NOTHING).value = last;
 }
 
 /// The record, its wait, and a tick once that is over.

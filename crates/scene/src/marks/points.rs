@@ -1,7 +1,9 @@
 //! Finds on the page what a step points at.
 
-use super::marks::StepMark;
-use crate::views::brokers::{Tagged, Target};
+use super::StepMark;
+use crate::palette::Palette;
+use crate::target::Target;
+use crate::views::brokers::Tagged;
 use partitura_engine::base::{BrokerId, Dictionary, KeyId};
 use partitura_engine::observe::ClusterView;
 use partitura_lesson::{self as lesson, Pointer, Step};
@@ -18,8 +20,6 @@ pub struct Pointed {
     pub labels: Vec<(Tagged, String)>,
     /// Labels in the view of the logs: partition, offset, and the text while it is shown.
     pub offsets: Vec<(u16, u64, Option<String>)>,
-    /// The parts of a drawing that it points at now, each with its label.
-    pub parts: Vec<(String, Option<String>)>,
     /// The panel *Read*.
     pub page: bool,
     /// The panel *Result*.
@@ -75,7 +75,7 @@ pub fn after_a_change(pointers: &[Pointer]) -> Vec<Pointer> {
 pub fn pointed(
     pointers: &[Pointer],
     view: &ClusterView,
-    texts: &Dictionary,
+    (texts, palette): (&Dictionary, &Palette),
     partition_of: impl Fn(KeyId, u32) -> Option<u16>,
 ) -> Pointed {
     let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
@@ -113,7 +113,8 @@ pub fn pointed(
             | lesson::Target::Setting(_) => None,
             lesson::Target::Offset(of, offset) => Some(format!("offset {}:{offset}", row(of))),
             _ => in_picture
-                .and_then(Target::mark_name)
+                .filter(|target| !matches!(target, Target::Key(_)))
+                .and_then(|target| target.mark_name(palette))
                 .or_else(|| Some(target.to_string())),
         };
         found.marks.extend(name.map(|name| StepMark {
@@ -140,11 +141,6 @@ pub fn pointed(
         if let lesson::Target::Offset(of, offset) = target {
             found.offsets.push((row(of), *offset, label.clone()));
         }
-        if let lesson::Target::Part(name) = target
-            && during.contains(&view.now_us)
-        {
-            found.parts.push((name.clone(), label.clone()));
-        }
         found.labels.extend(tagged.zip(label));
     }
     found
@@ -164,7 +160,12 @@ mod tests {
             })
             .into();
         let mut view = ClusterView::default();
-        let found = pointed(&targets, &view, &Dictionary::default(), |_, _| None);
+        let found = pointed(
+            &targets,
+            &view,
+            (&Dictionary::default(), &Palette::default()),
+            |_, _| None,
+        );
         assert_eq!(
             found.targets,
             [Target::Broker(BrokerId(2)), Target::Consumer(3)],
@@ -177,7 +178,12 @@ mod tests {
         assert!(found.page && !found.timeline);
         assert_eq!(found.settings, ["rate"]);
         (view.group.coordinator, view.now_us) = (Some(BrokerId(3)), 5);
-        let found = pointed(&targets, &view, &Dictionary::default(), |_, _| None);
+        let found = pointed(
+            &targets,
+            &view,
+            (&Dictionary::default(), &Palette::default()),
+            |_, _| None,
+        );
         assert!(found.targets.contains(&Target::Broker(BrokerId(3))));
         assert!(found.labels.is_empty(), "their time is over");
         assert!(found.ringed.is_empty());

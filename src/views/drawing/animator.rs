@@ -6,40 +6,21 @@ use super::pen::Pen;
 use crate::browser::{now_ms, prefers_stillness};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use partitura_draw::{Dot, Motion, Sprites, Tile};
-use partitura_scene::views::flow::Animated;
+use partitura_scene::drawing::Drawing;
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::Callback;
 
-type FindDots<S> = dyn Fn(&S, &mut Vec<Dot>);
-
-/// Finds the dots of a scene at the present moment of its run.
-pub struct DotSource<S>(Rc<FindDots<S>>);
-
-impl<S> Clone for DotSource<S> {
-    fn clone(&self) -> Self {
-        Self(self.0.clone())
-    }
-}
-
-impl<S> DotSource<S> {
-    pub fn new(find: impl Fn(&S, &mut Vec<Dot>) + 'static) -> Self {
-        Self(Rc::new(find))
-    }
-}
-
-impl<S> PartialEq for DotSource<S> {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
-    }
-}
+/// Finds the dots of a drawing at the present moment of its run.
+pub(super) type FindDots = Rc<dyn Fn(&Drawing, &mut Vec<Dot>)>;
 
 /// The movements of one picture.
-pub struct Animator<S> {
+#[derive(Default)]
+pub(super) struct Animator {
     motion: Motion,
     sprites: Sprites,
-    scene: Option<(Rc<S>, DotSource<S>)>,
+    drawing: Option<(Rc<Drawing>, FindDots)>,
     /// With the theme and the zoom that it was made for.
     pen: Option<(Pen, [Option<String>; 2])>,
     dots: Vec<Dot>,
@@ -54,46 +35,26 @@ pub struct Animator<S> {
     next_frame: Option<AnimationFrame>,
 }
 
-// A derived one would demand a default of the scene.
-impl<S> Default for Animator<S> {
-    fn default() -> Self {
-        Self {
-            motion: Motion::default(),
-            sprites: Sprites::default(),
-            scene: None,
-            pen: None,
-            dots: Vec::new(),
-            jumps: (0, 0),
-            is_playing: false,
-            is_still: false,
-            has_travellers: false,
-            is_blank: false,
-            last_frame_ms: None,
-            next_frame: None,
-        }
-    }
-}
-
-impl<S: Animated + 'static> Animator<S> {
+impl Animator {
     /// Lays out a moment with `make`. `jumps` changes when the run jumps.
-    pub fn lay_out(
+    pub(super) fn lay_out(
         &mut self,
-        make: impl FnOnce(&mut Motion) -> S,
-        source: &DotSource<S>,
+        make: impl FnOnce(&mut Motion) -> Drawing,
+        source: &FindDots,
         is_playing: bool,
         jumps: (u64, u64),
-    ) -> Rc<S> {
+    ) -> Rc<Drawing> {
         (self.is_playing, self.is_still) = (is_playing, prefers_stillness());
-        let scene = Rc::new(make(self.motion.at(now_ms(), self.is_still, is_playing)));
+        let drawing = Rc::new(make(self.motion.at(now_ms(), self.is_still, is_playing)));
         if std::mem::replace(&mut self.jumps, jumps) != jumps || self.is_still {
             self.sprites.clear();
         }
         if !self.is_still {
-            scene.lead(&mut self.sprites, is_playing);
+            drawing.lead(&mut self.sprites, is_playing);
         }
         self.has_travellers = !self.is_still && (is_playing || self.sprites.is_moving());
-        self.scene = Some((scene.clone(), source.clone()));
-        scene
+        self.drawing = Some((drawing.clone(), source.clone()));
+        drawing
     }
 
     /// Whether that traveller of the last layout is on the canvas. The others stand still, and are SVG.
@@ -122,19 +83,19 @@ impl<S: Animated + 'static> Animator<S> {
     }
 
     fn draw(&mut self) {
-        let (Some((scene, source)), Some((pen, _))) = (&self.scene, &mut self.pen) else {
+        let (Some((drawing, source)), Some((pen, _))) = (&self.drawing, &mut self.pen) else {
             return;
         };
         self.dots.clear();
         if !self.is_still {
-            source.0(scene, &mut self.dots);
+            source(drawing, &mut self.dots);
         }
         let tiles = self.sprites.in_flight();
         let is_blank = self.dots.is_empty() && tiles.is_empty();
         if std::mem::replace(&mut self.is_blank, is_blank) && is_blank {
             return;
         }
-        pen.clear(scene.size());
+        pen.clear(drawing.size);
         pen.dots(&mut self.dots);
         let shapes = tiles.iter().flat_map(Tile::shapes);
         let names = tiles.iter().flat_map(Tile::name_shapes);
@@ -142,7 +103,7 @@ impl<S: Animated + 'static> Animator<S> {
     }
 }
 
-fn ask_for_frame<S: Animated + 'static>(shared: &Rc<RefCell<Animator<S>>>, redraw: Callback<()>) -> AnimationFrame {
+fn ask_for_frame(shared: &Rc<RefCell<Animator>>, redraw: Callback<()>) -> AnimationFrame {
     /// A hidden tab gets no frames. Its records do not leap when it is shown again.
     const LONGEST_FRAME_MS: f64 = 100.0;
     let weak = Rc::downgrade(shared);

@@ -57,9 +57,9 @@ impl Pen {
     pub(super) fn dots(&mut self, dots: &mut [Dot]) {
         dots.sort_unstable_by_key(|dot| (!dot.is_quiet, dot.ink));
         for alike in dots.chunk_by(|a, b| (a.is_quiet, a.ink) == (b.is_quiet, b.ink)) {
-            let (opacity, radius) = if alike[0].is_quiet { (0.85, 2.8) } else { (1.0, 3.4) };
+            let (paint, radius) = alike[0].look();
             self.use_ink(alike[0].ink, CanvasRenderingContext2d::set_fill_style_str);
-            self.context.set_global_alpha(opacity);
+            self.context.set_global_alpha(paint.opacity);
             self.context.begin_path();
             for Dot { centre, .. } in alike {
                 self.context.move_to(centre.x + radius, centre.y);

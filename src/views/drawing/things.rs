@@ -1,9 +1,9 @@
 //! What can be clicked in a picture, or chosen with the keyboard, and its tooltip.
 
 use crate::components::svg::px;
-use partitura_draw::Rect;
-use partitura_scene::views::brokers::focus::FocusStep;
-use partitura_scene::views::flow::{FlowTarget, FlowThing, next_thing};
+use partitura_draw::{ArrowKey, Rect};
+use partitura_scene::drawing::{Click, Thing};
+use partitura_scene::target::Target;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, SvgElement};
@@ -12,9 +12,9 @@ use yew::prelude::*;
 /// A click on a thing, or Enter.
 #[derive(Clone)]
 pub struct Choice {
-    pub target: FlowTarget,
-    /// The place of the thing, if it is in the picture.
-    pub rect: Option<Rect>,
+    pub click: Click,
+    /// The place of the thing.
+    pub rect: Rect,
     /// Where a menu would open, in the window.
     pub at: (f64, f64),
     /// Whether it was the other button of the mouse, or the menu key.
@@ -23,7 +23,7 @@ pub struct Choice {
 
 #[derive(Properties)]
 pub struct ThingsProps {
-    pub things: Rc<[FlowThing]>,
+    pub things: Rc<[Thing]>,
     /// That of the picture.
     pub size: (f64, f64),
     pub on_choice: Callback<Choice>,
@@ -51,7 +51,7 @@ pub fn Things(props: &ThingsProps) -> Html {
     let (things, (width, height)) = (&props.things, props.size);
     let first = things
         .iter()
-        .find(|thing| matches!(thing.target, FlowTarget::Lane(_)))
+        .find(|thing| matches!(thing.click.target, Some(Target::Partition(_))))
         .or(things.first());
     let stop = things
         .iter()
@@ -73,8 +73,8 @@ pub fn Things(props: &ThingsProps) -> Html {
                 .filter(|at| *at != (0.0, 0.0))
                 .unwrap_or((beside.left() + 12.0, beside.bottom()));
             on_choice.emit(Choice {
-                target: thing.target.clone(),
-                rect: Some(thing.rect),
+                click: thing.click.clone(),
+                rect: thing.rect,
                 at,
                 is_menu,
             });
@@ -99,10 +99,11 @@ pub fn Things(props: &ThingsProps) -> Html {
             }
             if matches!(event.key().as_str(), "Enter" | " ") {
                 choose(&event, None, event.shift_key());
-            } else if let Some(step) = FocusStep::from_key(&event.key()) {
-                if let Some(next) = next_thing(&things, &id, step) {
-                    focused.set(next.id.clone());
-                    move_focus(&host, things.iter().position(|thing| thing == next));
+            } else if let Some(step) = ArrowKey::named(&event.key()) {
+                let from = things.iter().find(|thing| thing.id == id);
+                if let Some(next) = from.and_then(|from| step.next(from.rect, things.iter().map(|thing| thing.rect))) {
+                    focused.set(things[next].id.clone());
+                    move_focus(&host, next);
                 }
             } else {
                 return;
@@ -123,15 +124,15 @@ pub fn Things(props: &ThingsProps) -> Html {
             .map(|(_, id)| id)
     });
     let area =
-        |thing: &FlowThing| html! { <Area key={&*thing.id} thing={thing.clone()} is_stop={Some(&thing.id) == stop} /> };
+        |thing: &Thing| html! { <Area key={&*thing.id} thing={thing.clone()} is_stop={Some(&thing.id) == stop} /> };
     html! {
         <>
             <svg
                 ref={host}
-                class="flow-things"
+                class="drawing-things"
                 viewBox={format!("0 0 {width} {height}")}
                 role="group"
-                aria-label={format!("The picture: {}", props.label)}
+                aria-label={format!("The picture. {}", props.label)}
                 aria-describedby={props.summary}
                 data-screen-only=""
                 onclick={on_mouse(false)}
@@ -153,7 +154,7 @@ pub fn Things(props: &ThingsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct AreaProps {
-    thing: FlowThing,
+    thing: Thing,
     is_stop: bool,
 }
 
@@ -164,7 +165,7 @@ fn Area(AreaProps { thing, is_stop }: &AreaProps) -> Html {
         <rect
             {x} {y} {width} {height}
             rx="9"
-            role={if thing.target == FlowTarget::Nothing { "img" } else { "button" }}
+            role={if thing.click == Click::NOTHING { "img" } else { "button" }}
             tabindex={if *is_stop { "0" } else { "-1" }}
             aria-label={thing.words.clone()}
             data-testid={thing.id.clone()}
@@ -179,18 +180,18 @@ fn thing_of(event: &Event) -> Option<(Element, String)> {
     Some((element, id))
 }
 
-fn move_focus(host: &NodeRef, place: Option<usize>) {
+fn move_focus(host: &NodeRef, place: usize) {
     let areas = host
         .cast::<Element>()
         .and_then(|host| host.query_selector_all("rect").ok());
-    let area = areas.zip(place).and_then(|(areas, place)| areas.item(place as u32));
+    let area = areas.and_then(|areas| areas.item(place as u32));
     if let Some(area) = area.and_then(|area| area.dyn_into::<SvgElement>().ok()) {
         let _ = area.focus();
     }
 }
 
 /// The tooltip is below its thing, or above it near the lower edge. Screen readers get the same words as a label.
-fn tip(thing: &FlowThing, (width, height): (f64, f64)) -> Html {
+fn tip(thing: &Thing, (width, height): (f64, f64)) -> Html {
     const SIZE: (f64, f64) = (248.0, 80.0);
     let margin = SIZE.0 / 2.0 + 8.0;
     let left = thing.rect.centre().x.clamp(margin, (width - margin).max(margin));

@@ -1,0 +1,76 @@
+//! The picture of a step, without a browser: the frame on which its clip rests.
+
+use crate::choices::Choices;
+use crate::drawing::DrawingRequest;
+use crate::shown::ShownRun;
+use crate::views::DrawnView;
+use partitura_draw::{Motion, Still};
+use partitura_lesson::{ControlKind, Scenario};
+use partitura_run::guess::Given;
+use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
+use partitura_run::{Plan, Run, Side};
+use std::rc::Rc;
+
+/// The room for the picture in a window of 1440 × 900, in CSS pixels.
+pub const USUAL_SIZE: (f64, f64) = (1050.0, 640.0);
+
+/// A lesson that is played from step to step.
+pub struct StepPictures {
+    playback: Playback,
+}
+
+impl StepPictures {
+    /// # Errors
+    /// If the lesson cannot be played.
+    pub fn new(lesson: Scenario) -> Result<Self, String> {
+        let mut playback = Playback::at(Run::open(Plan::new(Rc::new(lesson)))?, None, None).without_scouts();
+        playback.set_lesson(true);
+        Ok(Self { playback })
+    }
+
+    /// Plays the clip of that step, from 0, as the page does for a reader who makes no guess.
+    pub fn play(&mut self, step: usize) {
+        /// Any length will do, because the clip ends at the same moment.
+        const FRAME_US: u64 = 100_000;
+        let playback = &mut self.playback;
+        let mut wall_us = 0;
+        for intent in [Intent::GoToStep(step), Intent::Answer(Given::Pass)] {
+            if matches!(intent, Intent::GoToStep(_)) || playback.is_asking() {
+                playback.execute(intent);
+            }
+            while playback.is_playing() || playback.seek().is_some() {
+                wall_us += FRAME_US;
+                playback.frame(wall_us, || true);
+            }
+        }
+    }
+
+    /// The picture of the step that was played, for a room of that size in CSS pixels.
+    ///
+    /// # Errors
+    /// The view of the step, if that is a table.
+    pub fn picture(&self, size: (f64, f64)) -> Result<Still, ViewId> {
+        let playback = &self.playback;
+        let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;
+        let control = playback.step().and_then(|step| step.control.as_ref());
+        let choices = Choices {
+            key: control.and_then(|control| match &control.kind {
+                ControlKind::Key(key) => Some(key.clone()),
+                _ => None,
+            }),
+            ..Choices::default()
+        };
+        let request = DrawingRequest {
+            playback,
+            side: Side::Left,
+            shown: &ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default()),
+            size,
+            choices: &choices,
+            wants_words: true,
+        };
+        let drawing = view.draw(request, Motion::default().at(0.0, true, false));
+        Ok(drawing.still(playback.run()))
+    }
+}

@@ -1,0 +1,47 @@
+//! For tests: opens runs and lessons at a moment.
+
+use partitura_engine::base::Micros;
+use partitura_run::Run;
+use partitura_run::intent::Intent;
+use partitura_run::link::Link;
+use partitura_run::playback::Playback;
+
+/// The room for the picture in a window of 1440 × 900.
+pub(crate) const WIDE: (f64, f64) = (1050.0, 600.0);
+/// The room for the picture in windows of 1440 × 900, 1280 × 720 and 390 × 844, and on a slide.
+pub(crate) const SIZES: [(f64, f64); 4] = [WIDE, (890.0, 430.0), (390.0, 320.0), (700.0, 270.0)];
+
+/// The run of a link, outside of its lesson.
+pub(crate) fn open(link: &str, at_us: Micros) -> Playback {
+    let (link, problems) = Link::parse(&format!("v1;scenario={link}"));
+    assert_eq!(problems, []);
+    let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), None, Some(0));
+    playback.set_lesson(false);
+    go_to(&mut playback, at_us);
+    playback
+}
+
+/// The same in its lesson, with that step open. Steps count from 1.
+pub(crate) fn open_step(id: &str, step: usize, at_us: Micros) -> Playback {
+    let link = Link::parse(&format!("v1;scenario={id}")).0;
+    let mut playback = Playback::at(
+        Run::open(link.plan(link.lesson())).unwrap(),
+        Some(step - 1),
+        Some(at_us),
+    );
+    playback.set_lesson(true);
+    arrive(&mut playback);
+    playback
+}
+
+pub(crate) fn go_to(playback: &mut Playback, at_us: Micros) {
+    arrive(playback);
+    playback.execute(Intent::GoTo(at_us));
+    arrive(playback);
+}
+
+fn arrive(playback: &mut Playback) {
+    while playback.seek().is_some() {
+        playback.frame(0, || true);
+    }
+}

@@ -1,0 +1,89 @@
+//! The things of the pictures. One name serves what is clicked, focused or marked.
+
+use crate::palette::Palette;
+use partitura_engine::base::{BrokerId, EventId, KeyId, Offset, System};
+use partitura_engine::trace::Region;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::view_id::ViewId;
+
+/// A thing in a picture. Partitions are given by their index in the shown topic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Target {
+    /// A partition with all its replicas.
+    Partition(u16),
+    /// A broker with all its replicas.
+    Broker(BrokerId),
+    /// That partition on that broker.
+    Replica(u16, BrokerId),
+    /// The replica that leads this partition.
+    Leader(u16),
+    /// The high watermark of the leader.
+    HighWatermark(u16),
+    /// The entry at that offset of that partition.
+    Offset(u16, Offset),
+    /// All producers of the shown topic.
+    Producers,
+    /// How the last key found its partition.
+    Computation,
+    /// A controller with a process of its own.
+    Controller(u8),
+    /// The consumer with that number.
+    Consumer(u8),
+    /// The shown group.
+    Group,
+    /// A key.
+    Key(KeyId),
+    /// A record, wherever it is.
+    Record(RecordId),
+    /// A part around Kafka, and the view that shows more of it.
+    System(SystemPart, Option<ViewId>),
+    /// An alert, by the event with which it fired.
+    Alert(EventId),
+    /// The partitions that have no row.
+    MorePartitions,
+}
+
+/// A part of a drawing that has a menu, and is no broker or client.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SystemPart {
+    /// A system around Kafka.
+    System(System),
+    /// A region with all that it has.
+    Region(Region),
+    /// All brokers.
+    Brokers,
+    /// The move from a queue to Kafka.
+    Migration,
+}
+
+impl Target {
+    /// The partition that it belongs to.
+    pub fn partition(self) -> Option<u16> {
+        match self {
+            Self::Partition(index) | Self::Leader(index) | Self::HighWatermark(index) => Some(index),
+            Self::Replica(index, _) | Self::Offset(index, _) => Some(index),
+            _ => None,
+        }
+    }
+
+    /// Its name as a lesson writes it, in the one plain form: `partition 3` also stands for `partition of ad-1`. A
+    /// broker has its place among the brokers in it, and not its id. `None` for a thing that no step can mark.
+    pub fn mark_name(self, palette: &Palette) -> Option<String> {
+        Some(match self {
+            Self::Partition(index) => format!("partition {index}"),
+            Self::Broker(broker) => format!("broker {}", broker.0),
+            Self::Replica(index, broker) => format!("replica {index}@{}", broker.0),
+            Self::Leader(index) => format!("leader of {index}"),
+            Self::HighWatermark(index) => format!("high watermark of {index}"),
+            Self::Offset(index, offset) => format!("offset {index}:{offset}"),
+            Self::Producers => "producers".to_owned(),
+            Self::Consumer(number) => format!("consumer {number}"),
+            Self::Group => "group".to_owned(),
+            Self::Key(key) => format!("key {}", palette.text(key)),
+            Self::Record((subject, sequence)) => format!("record {}:{sequence}", palette.text(subject)),
+            Self::Computation | Self::Controller(_) | Self::System(..) | Self::Alert(_) | Self::MorePartitions => {
+                return None;
+            }
+        })
+    }
+}

@@ -1,0 +1,151 @@
+//! The steps from a key to its partition, in a frame below the lanes.
+
+use super::FlowScene;
+use crate::drawing::Click;
+use crate::views::flow::hash::{HashBox, HashChain};
+use partitura_draw::{Ink, Label, PathData, Rect, Shape, words_at};
+
+/// The room between two boxes, for an arrow.
+const GAP: f64 = 15.0;
+/// The room in a box, left and right of its texts.
+const PAD: f64 = 7.0;
+/// The width of 32 bits.
+const BITS: f64 = 80.0;
+
+/// What a box has room for.
+#[derive(Clone, Copy, PartialEq)]
+enum Form {
+    /// The step, its result, and the bits of that.
+    Tall,
+    /// The step above its result.
+    Low,
+    /// The step beside its result.
+    Line,
+}
+
+impl FlowScene {
+    pub(super) fn draw_hash(&mut self) {
+        let (model, (width, top)) = (self.model.clone(), self.columns.size);
+        if model.hash.is_empty() || model.hash_height == 0.0 {
+            return;
+        }
+        let room = Rect::new(
+            self.columns.keys,
+            top,
+            width - 2.0 * self.columns.keys,
+            model.hash_height - 5.0,
+        );
+        let form = match (model.hash.len(), room.h) {
+            (1, 56.0..) => Form::Tall,
+            (1, _) => Form::Low,
+            _ => Form::Line,
+        };
+        let pitch = (room.h - 6.0) / model.hash.len() as f64;
+        let (mut shapes, mut right) = (Vec::new(), 0.3 * width);
+        for (place, chain) in model.hash.iter().enumerate() {
+            let row = Rect::new(room.x + 5.0, top + 3.0 + pitch * place as f64, room.w - 10.0, pitch);
+            right = right.max(draw_chain(chain, row.inset(1.0), form, &mut shapes) + 5.0);
+        }
+        let frame = Rect::new(room.x, top, right.max(self.columns.gate.1 + 12.0) - room.x, room.h);
+        shapes.insert(0, Ink::Panel.fill().edged(Ink::Edge, 1.0).rect(frame, 10.0));
+        self.add_layer("hash", shapes);
+        let words: Vec<String> = model.hash.iter().map(HashChain::words).collect();
+        self.add_thing("flow-hash".to_owned(), Click::NOTHING, frame, words.join(" "), None);
+    }
+}
+
+/// Returns the right edge of its last box.
+fn draw_chain(chain: &HashChain, row: Rect, form: Form, shapes: &mut Vec<Shape>) -> f64 {
+    let length = |boxes: &[&HashBox]| boxes.iter().map(|one| width(one, form) + GAP).sum::<f64>() - GAP;
+    let mut boxes: Vec<&HashBox> = chain.boxes.iter().collect();
+    if length(&boxes) > row.w {
+        boxes.retain(|one| !one.is_inner);
+    }
+    // A line that is still too long leaves out the names of its steps. Then the key is cut, and never a number.
+    let is_bare = form == Form::Line && length(&boxes) > row.w;
+    let own_width = |one: &HashBox| {
+        if is_bare {
+            result(one).width() + 2.0 * PAD
+        } else {
+            width(one, form)
+        }
+    };
+    let excess = (boxes.iter().map(|one| own_width(one) + GAP).sum::<f64>() - GAP - row.w).max(0.0);
+    let (mut x, y) = (row.x, row.centre().y);
+    for (place, one) in boxes.iter().enumerate() {
+        let rect = Rect::new(x, row.y, own_width(one) - if place == 0 { excess } else { 0.0 }, row.h);
+        let is_end = place == 0 || place + 1 == boxes.len();
+        let (step_ink, ink) = match (is_end, one.is_inner) {
+            (true, _) => (Ink::OnKey, Ink::OnKey),
+            (_, true) => (Ink::Faint, Ink::Soft),
+            _ => (Ink::Faint, Ink::Text),
+        };
+        if place > 0 {
+            let arrow = [(x - 10.0, y - 5.0), (x - 4.0, y), (x - 10.0, y + 5.0)];
+            shapes.push(Ink::Edge.fill().path(PathData::lines(&arrow)));
+        }
+        let ground = if form == Form::Tall {
+            Rect::new(x, y - 20.0, rect.w, 40.0)
+        } else {
+            rect
+        };
+        shapes.extend(is_end.then(|| Ink::Key(chain.colour).fill().rect(ground, 7.0)));
+        let bits = one.bits.filter(|_| form == Form::Tall);
+        let (left, space, y) = (
+            x + PAD,
+            rect.w - 2.0 * PAD + 0.5,
+            if bits.is_some() { y - 5.0 } else { y },
+        );
+        let (step, result) = (step(one), result(one));
+        let [step_at, result_at] = match form {
+            Form::Line if is_bare => [(left, y), (left, y)],
+            Form::Line => [(left, y), (left + step.width() + 5.0, y)],
+            _ => [(left, y - 8.0), (left, y + 7.0)],
+        };
+        let placed = |label: Label, (x, y): (f64, f64)| label.fit(space).at(x, y + 4.3);
+        shapes.extend((!is_bare).then(|| step_ink.text(placed(step, step_at))));
+        shapes.push(ink.text(placed(result, result_at)));
+        let bars = if one.is_inner {
+            Ink::Edge
+        } else {
+            Ink::without_letters(chain.colour)
+        };
+        shapes.extend(bits.map(|word| bars.fill().path(bit_bars(word, left, y + 25.0))));
+        x = rect.right() + GAP;
+    }
+    x - GAP
+}
+
+fn step(one: &HashBox) -> Label {
+    words_at(0.0, 0.0, 11.0, &one.step)
+}
+
+fn result(one: &HashBox) -> Label {
+    words_at(0.0, 0.0, 13.0, &one.result).mono().strong_if(!one.is_inner)
+}
+
+fn width(one: &HashBox, form: Form) -> f64 {
+    let (step, result) = (step(one).width(), result(one).width());
+    let bits = if form == Form::Tall && one.bits.is_some() {
+        BITS
+    } else {
+        0.0
+    };
+    2.0 * PAD
+        + if form == Form::Line {
+            step + 5.0 + result
+        } else {
+            step.max(result).max(bits)
+        }
+}
+
+/// A one is a bar, and a zero is a dot. The highest bit is on the left.
+fn bit_bars(word: u32, left: f64, bottom: f64) -> PathData {
+    let mut bars = PathData::default();
+    for place in 0..32 {
+        let height = if word >> (31 - place) & 1 == 1 { 8.0 } else { 1.0 };
+        let x = left + BITS / 32.0 * f64::from(place);
+        bars.add_box(Rect::new(x, bottom - height, 1.7, height), 0.0);
+    }
+    bars
+}

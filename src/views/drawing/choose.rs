@@ -1,0 +1,65 @@
+//! Carries out a click on a thing of a drawing.
+
+use super::state::{PictureChoices, ShownDrawings};
+use super::things::Choice;
+use crate::board;
+use crate::context::{MenuOf, RunContext};
+use crate::panel::events::show_causes_by_id;
+use partitura_draw::Rect;
+use partitura_keys::KeyEncoding;
+use partitura_run::board::PartId;
+use partitura_run::{RecordName, Side};
+use partitura_scene::target::Target;
+
+/// A click in a part of the board opens its card, which also leads to the menu of the thing that was clicked.
+pub(super) fn choose(context: &RunContext, side: Side, choice: Choice) {
+    // Most of the thing must lie in the part. A region, which surrounds parts, is none of them.
+    let is_inside = |(_, part): &&(PartId, Rect)| 2.0 * choice.rect.overlap_area(part) > choice.rect.w * choice.rect.h;
+    let target = choice.click.target;
+    let is_plain = !choice.is_menu && !matches!(target, Some(Target::Record(_)));
+    let drawing = context.dispatch::<ShownDrawings>().get().of(side);
+    let drawing = drawing.filter(|_| is_plain && board::is_open(&context.read()));
+    let Some(part) = drawing.and_then(|drawing| Some(drawing.board_places.iter().find(is_inside)?.0.clone())) else {
+        return carry_out(context, side, choice);
+    };
+    let on_faults = target.map(|_| context.callback(move |context, ()| carry_out(context, side, choice.clone())));
+    board::choose_part(context, part, on_faults);
+}
+
+fn carry_out(context: &RunContext, side: Side, Choice { click, at, is_menu, .. }: Choice) {
+    let (choices, palette) = (
+        context.dispatch::<PictureChoices>(),
+        context.shown(side).palette.clone(),
+    );
+    let is_presenting = context.read().layout.is_presenting;
+    let menu = |target| context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at)));
+    match (click.target, click.leads) {
+        (Some(Target::Key(key)), _) => context.change(|page| {
+            let key = Some((palette.text(key).to_owned(), KeyEncoding::Text));
+            page.layout.key = key.filter(|key| page.layout.key.as_ref() != Some(key));
+        }),
+        (Some(Target::Record((subject, sequence))), _) => {
+            let subject = palette.text(subject).to_owned();
+            follow(context, RecordName { subject, sequence });
+        }
+        (Some(Target::MorePartitions), _) => choices.reduce_mut(|own| own.choices.page += 1),
+        (Some(target), _) if is_menu => menu(target),
+        // A slide has no panel, and no bar that leads back.
+        (Some(Target::Alert(_)), _) | (None, _) if is_presenting => {}
+        (Some(Target::Alert(event)), _) => show_causes_by_id(context, event),
+        (_, Some(destination)) if !is_presenting => context.open_view(destination),
+        (Some(target), _) => menu(target),
+        (None, _) => {}
+    }
+}
+
+/// A real record shows its content. A second click on any other lets it go.
+fn follow(context: &RunContext, name: RecordName) {
+    if !context.change(|page| page.open_real_record(&name)) {
+        let run = context.read().playback.run_number();
+        context.dispatch::<PictureChoices>().reduce_mut(|own| {
+            let is_followed = own.choices.record.as_ref() == Some(&name) && own.record_run == run;
+            (own.choices.record, own.record_run) = ((!is_followed).then_some(name), run);
+        });
+    }
+}

@@ -1,0 +1,60 @@
+//! The picture on the screen as a file.
+
+use super::state::ShownDrawings;
+use crate::browser::thrown_message;
+use crate::context::RunContext;
+use partitura_draw::{Theme, svg_file};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::{JsFuture, future_to_promise};
+use web_sys::js_sys::{Array, Object, Promise, Reflect, encode_uri_component};
+use web_sys::{ClipboardItem, HtmlCanvasElement, HtmlImageElement};
+
+/// Pixels of the PNG for each pixel of the page.
+const SHARPNESS: u32 = 2;
+
+/// The picture in the theme of the page. Two runs are side by side.
+pub fn svg(context: &RunContext) -> String {
+    let (page, shown) = (context.read(), context.dispatch::<ShownDrawings>().get());
+    let runs = page.playback.runs().iter();
+    let stills: Vec<_> = runs
+        .filter_map(|(side, run)| Some(shown.of(side)?.still(run)))
+        .collect();
+    let is_light = gloo::utils::document_element().get_attribute("data-theme").as_deref() == Some("light");
+    svg_file(&stills, if is_light { Theme::Light } else { Theme::Dark })
+}
+
+/// The same as a PNG.
+pub async fn png(svg: String) -> Result<web_sys::Blob, String> {
+    let made = rasterised(svg).await;
+    made.map(JsCast::unchecked_into)
+        .map_err(|thrown| thrown_message(&thrown))
+}
+
+/// Puts the PNG on the clipboard. Returns whether the browser allows that.
+pub async fn copy(svg: String) -> bool {
+    // Safari wants the call before the picture is ready, while it still remembers the click.
+    let (clipboard, kinds) = (gloo::utils::window().navigator().clipboard(), Object::new());
+    let _ = Reflect::set(&kinds, &"image/png".into(), &future_to_promise(rasterised(svg)));
+    match ClipboardItem::new_with_record_from_str_to_blob_promise(&kinds) {
+        Ok(item) if !clipboard.is_undefined() => JsFuture::from(clipboard.write(&Array::of1(&item))).await.is_ok(),
+        _ => false,
+    }
+}
+
+async fn rasterised(svg: String) -> Result<JsValue, JsValue> {
+    let image = HtmlImageElement::new()?;
+    image.set_src(&format!("data:image/svg+xml,{}", encode_uri_component(&svg)));
+    JsFuture::from(image.decode()).await?;
+    let canvas: HtmlCanvasElement = gloo::utils::document().create_element("canvas")?.unchecked_into();
+    canvas.set_width(image.width() * SHARPNESS);
+    canvas.set_height(image.height() * SHARPNESS);
+    let context = crate::browser::context_of(&canvas).ok_or("The browser has no canvas for the picture.")?;
+    let (width, height) = (canvas.width().into(), canvas.height().into());
+    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+    let blob = Promise::new(&mut |resolve, reject| {
+        if let Err(thrown) = canvas.to_blob(&resolve) {
+            let _ = reject.call1(&JsValue::NULL, &thrown);
+        }
+    });
+    JsFuture::from(blob).await
+}

@@ -1,0 +1,126 @@
+//! The one component for all drawn views: a drawing as SVG, and above it the canvas of its records in flight.
+
+use super::animator::{Animator, FindDots};
+use super::choose::choose;
+use super::state::{ShownDrawings, use_choices};
+use super::things::Things;
+use crate::board::{self, BoardMarks};
+use crate::browser::now_ms;
+use crate::components::shapes::Shapes;
+use crate::components::svg::px;
+use crate::context::{Pace, use_run};
+use crate::views::mark_area::mark_areas;
+use partitura_draw::Shape;
+use partitura_run::Side;
+use partitura_run::view_id::ViewId;
+use partitura_scene::drawing::{Drawing, DrawingRequest, Thing};
+use partitura_scene::views::DrawnView;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The picture in words changes seldom while the run plays, because it is read aloud.
+const DESCRIBED_EVERY_MS: f64 = 2_000.0;
+
+#[derive(Properties, PartialEq)]
+pub struct DrawnPictureProps {
+    pub view: ViewId,
+    pub side: Side,
+    /// The room for the picture, in CSS pixels.
+    pub size: (f64, f64),
+    /// The picture is only looked at.
+    #[prop_or_default]
+    pub is_preview: bool,
+}
+
+#[component]
+pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
+    let (side, context) = (props.side, use_run(Pace::Picture(props.side)));
+    let choices = use_choices(props.is_preview);
+    let (animator, update, canvas) = (use_mut_ref(Animator::default), use_force_update(), use_node_ref());
+    let described = use_mut_ref(|| (f64::NEG_INFINITY, AttrValue::default()));
+    let on_choice = use_memo(side, |&side| {
+        context.callback_of(side, move |context, choice| choose(context, side, choice))
+    });
+    let dots = use_memo(side, |&side| -> FindDots {
+        let context = context.clone();
+        Rc::new(move |drawing, dots| drawing.dots(context.read().run(side), dots))
+    });
+    use_effect({
+        let (animator, canvas) = (animator.clone(), canvas.clone());
+        move || {
+            if let Some(canvas) = canvas.cast() {
+                Animator::show(&animator, &canvas, Callback::from(move |()| update.force_update()));
+            }
+        }
+    });
+    let Some(view) = DrawnView::of(props.view) else {
+        return Html::default();
+    };
+
+    let (page, shown) = (context.read(), context.shown(side));
+    let (playback, mut described) = (&page.playback, described.borrow_mut());
+    let is_playing = playback.is_playing() && !playback.is_seeking();
+    let request = DrawingRequest {
+        playback,
+        side,
+        shown: &shown,
+        size: props.size,
+        choices: &choices,
+        wants_words: !is_playing || now_ms() - described.0 >= DESCRIBED_EVERY_MS,
+    };
+    let jumps = (playback.run_number(), playback.jumps());
+    let drawing = (animator.borrow_mut()).lay_out(|motion| view.draw(request, motion), &dots, is_playing, jumps);
+    if request.wants_words {
+        *described = (now_ms(), drawing.sentences.join(" ").into());
+    }
+    context.dispatch::<ShownDrawings>().get().keep(side, &drawing);
+    let summary = match side {
+        _ if props.is_preview => "live-summary",
+        Side::Left => "stage-summary",
+        Side::Right => "stage-summary-right",
+    };
+    html! {
+        <div class="drawing-sheet" style={format!("width:{}px;height:{}px", drawing.size.0, drawing.size.1)}>
+            <p id={summary} class="visually-hidden" data-testid="stage-summary">{ described.1.clone() }</p>
+            { svg(&drawing, &animator) }
+            <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
+            if !props.is_preview {
+                <Things
+                    things={Rc::<[Thing]>::from(&*drawing.things)}
+                    size={drawing.size}
+                    on_choice={(*on_choice).clone()}
+                    label={view.about}
+                    {summary}
+                />
+            }
+            { mark_areas(&shown.pointed.places(&drawing.targets)) }
+            if board::is_open(&page) { <BoardMarks places={drawing.board_places.clone()} /> }
+        </div>
+    }
+}
+
+/// The records in flight are here, too, at the ends of their ways. Only paper shows them.
+fn svg(drawing: &Drawing, animator: &RefCell<Animator>) -> Html {
+    let draw = |in_flight: bool| drawing.draw_travellers(|tile| animator.borrow().is_in_flight(tile) == in_flight);
+    let ([records, names], [flying, flying_names]) = (draw(false), draw(true));
+    let labels: Rc<[Shape]> = drawing.labels.iter().chain(&*names).cloned().collect();
+    let (width, height) = drawing.size;
+    let view_box = format!("0 0 {width} {height}");
+    html! {
+        <svg class="drawing-picture" width={px(width)} height={px(height)} viewBox={view_box} aria-hidden="true">
+            <g>
+                { for drawing.layers.iter().map(|layer| html! {
+                    <Shapes key={&*layer.id} name={layer.id.clone()} shapes={layer.shapes.clone()} />
+                }) }
+            </g>
+            <Shapes name="hints" shapes={Rc::<[Shape]>::from(&*drawing.hints)} />
+            <Shapes name="travellers" shapes={records} />
+            <g class="in-flight"><Shapes name="in-flight" shapes={flying} /></g>
+            <g data-lesson-label="" data-testid="tags">
+                <Shapes name="labels" shapes={labels} />
+                <g class="in-flight"><Shapes name="names" shapes={flying_names} /></g>
+            </g>
+        </svg>
+    }
+}

@@ -1,0 +1,58 @@
+//! The view *System*: the map of all parts, and its scenes.
+
+use super::ViewProps;
+use super::drawing::{DrawingHeader, DrawingRoom};
+use crate::board::{self, BoardTools};
+use crate::components::button::button;
+use crate::context::{Pace, RunContext, use_run};
+use crate::dialogs::sizing;
+use partitura_run::Side;
+use partitura_run::intent::Intent;
+use partitura_run::view_id::ViewId;
+use partitura_scene::views::{DRAWN_VIEWS, DrawnView};
+use yew::prelude::*;
+
+#[component]
+pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
+    let context = use_run(Pace::Controls);
+    let page = context.read();
+    let (view, is_board) = (page.layout.view, board::is_open(&page));
+    html! {
+        <div class="drawing" data-testid={view.name()}>
+            if page.has_picture_tools() {
+                <DrawingHeader {side}>
+                    { tools(&context, view, side) }
+                    if is_board { <p class="board-invitation">{ "Click a part to change or connect it." }</p> }
+                </DrawingHeader>
+            }
+            <DrawingRoom {view} {side} />
+            if is_board { <BoardTools /> }
+        </div>
+    }
+}
+
+/// The other pictures of this run, and the calculator.
+fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
+    let page = context.read();
+    let world = page.run(side).focus().world();
+    let scenes = DRAWN_VIEWS
+        .iter()
+        .filter(|view| view.id != ViewId::System && view.id.main_view() == ViewId::System);
+    let scenes = scenes.filter(|view| view.id == open || (view.applies)(world));
+    let way = |&DrawnView { id: view, about, .. }: &DrawnView| {
+        button("quiet", format!("open-{}", view.name()))
+            .title(about)
+            .pressed(view == open)
+            .on(context.callback(move |context, _| context.open_view(view)))
+            .text(view.title())
+    };
+    let sizing = button("quiet", "sizing").on(context.callback(|context, _| sizing::open(context)));
+    let follow = (open == ViewId::System).then(|| {
+        button("quiet", "follow-record")
+            .title("Names the next record of the topic, and shows how far it comes")
+            .pressed(page.run(side).account().system.trails.is_awaiting())
+            .on(context.callback(|context, _| context.execute(Intent::FollowRecord)))
+            .text("Follow a record")
+    });
+    html! { <>{ follow }{ for scenes.map(way) }if !page.run(side).is_live() { { sizing.text("How big?") } }</> }
+}
