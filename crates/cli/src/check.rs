@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Exit status: 0 when all is well, 1 when a checkpoint does not hold, 2 when a file is wrong.")]
 pub(crate) struct Args {
-    /// Scenario files
-    #[arg(value_name = "FILE", required = true)]
+    /// Scenario files, or names of built-in lessons
+    #[arg(value_name = "LESSON", required = true)]
     files: Vec<PathBuf>,
 }
 

@@ -1,7 +1,7 @@
 //! `partitura console`: Kafka's tools on a simulated cluster.
 
 use crate::end::Failure;
-use crate::input::{fragment_of, read_link, read_scenario, read_text};
+use crate::input::{fragment_of, read_lesson, read_link, read_scenario, read_text};
 use partitura_console::{Prompt, Run as _, Stream, Terminal};
 use partitura_engine::base::Micros;
 use partitura_run::console::ConsoleRun;
@@ -93,7 +93,7 @@ fn open(args: &Args) -> Result<ConsoleRun, Failure> {
             ConsoleRun::open(&read_link(fragment)?)
         }
         Some(file) => read_scenario(file)
-            .and_then(|_| read_text(file))
+            .and_then(|_| read_lesson(file))
             .map(|text| ConsoleRun::from_file(&text))?,
         None => {
             let is_set = |default: &str| {

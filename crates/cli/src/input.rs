@@ -1,7 +1,8 @@
 //! Reads scenario files.
 
 use crate::end::Failure;
-use partitura_lesson::{Scenario, ScenarioErrors};
+use partitura_engine::setup::did_you_mean;
+use partitura_lesson::{BUILT_IN, Scenario, ScenarioErrors};
 use partitura_run::link::{Link, MovedLink};
 use std::fs::File;
 use std::io::Read as _;
@@ -15,7 +16,7 @@ const MOST_MISTAKES: usize = 50;
 
 /// Reads a scenario. Error messages begin with the name of the file, followed by line and column if they are known.
 pub(crate) fn read_scenario(path: &Path) -> Result<Scenario, Failure> {
-    let text = read_text(path)?;
+    let text = read_lesson(path)?;
     Scenario::parse(&text).map_err(|errors| Failure::BadInput(mistakes(&path.display().to_string(), &errors)))
 }
 
@@ -32,6 +33,22 @@ pub(crate) fn mistakes(name: &str, errors: &ScenarioErrors) -> String {
     }
     lines.extend(errors.unread().map(str::to_owned));
     lines.join("\n")
+}
+
+/// The text of a file. If there is none, the path may be the name of a built-in lesson.
+pub(crate) fn read_lesson(path: &Path) -> Result<String, Failure> {
+    let name = path
+        .to_str()
+        .filter(|name| !path.is_file() && !name.contains(['/', '\\', '.']));
+    let Some(name) = name else { return read_text(path) };
+    match BUILT_IN.iter().find(|(id, _)| *id == name) {
+        Some((_, text)) => Ok((*text).to_owned()),
+        None if path.exists() => read_text(path),
+        None => {
+            let hint = did_you_mean(name, BUILT_IN.iter().map(|(id, _)| *id));
+            Err(Failure::BadInput(format!("there is no lesson or file {name}{hint}")))
+        }
+    }
 }
 
 pub(crate) fn read_text(path: &Path) -> Result<String, Failure> {

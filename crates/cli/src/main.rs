@@ -10,6 +10,7 @@ mod export;
 mod hash;
 mod input;
 mod keys;
+mod picture;
 mod run;
 mod serve;
 mod size;
@@ -38,6 +39,7 @@ enum Command {
     Check(check::Args),
     Challenge(challenge::Args),
     Steps(steps::Args),
+    Picture(picture::Args),
     Hash(hash::Args),
     Keys(keys::Args),
     Advise(advise::Args),
@@ -54,6 +56,7 @@ fn main() -> ExitCode {
         Command::Check(args) => check::check(&args),
         Command::Challenge(args) => challenge::challenge(&args),
         Command::Steps(args) => steps::steps(&args),
+        Command::Picture(args) => picture::picture(&args),
         Command::Hash(args) => hash::hash(&args),
         Command::Keys(args) => keys::keys(&args),
         Command::Advise(args) => advise::advise(&args),

@@ -33,8 +33,8 @@ use summary::Summary;
                         docs/reference/run.md explains each line, and each field of --json."
 )]
 pub(crate) struct Args {
-    /// The scenario's file, a link of the page in 'quotes', or a journal of `partitura serve`
-    #[arg(value_name = "FILE|LINK")]
+    /// A scenario's file, the name of a built-in lesson, a link of the page in 'quotes', or a journal of `partitura serve`
+    #[arg(value_name = "LESSON|LINK")]
     file: PathBuf,
     /// All chance in the run comes from this number, instead of the file's
     #[arg(long, value_name = "N", value_parser = seed, allow_negative_numbers = true)]

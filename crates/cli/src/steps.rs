@@ -14,10 +14,10 @@ use std::path::PathBuf;
 
 /// Play a scenario, and write down the state of cluster and groups at each of its steps
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Example: partitura steps scenarios/order-pipeline.toml --json")]
+#[command(after_help = "Example: partitura steps order-pipeline --json")]
 pub(crate) struct Args {
-    /// The scenario's file
-    #[arg(value_name = "FILE")]
+    /// A scenario's file, or the name of a built-in lesson
+    #[arg(value_name = "LESSON")]
     file: PathBuf,
     /// Write one JSON array, with an object for each step
     #[arg(long)]
