@@ -38,10 +38,10 @@ fn shape(shape: &Shape) -> Html {
                 </text>
             }
         }
-        Shape::Letters { letters, y, size } => {
+        Shape::Letters { letters, y, size, ink } => {
             let places: Vec<AttrValue> = letters.iter().map(|(_, x)| px(*x)).collect();
             let places: Vec<&str> = places.iter().map(AttrValue::as_str).collect();
-            let (x, y, fill) = (places.join(" "), px(*y), colour(Ink::OnKey));
+            let (x, y, fill) = (places.join(" "), px(*y), colour(*ink));
             html! {
                 <text class="heavy" {x} {y} font-size={px(*size)} text-anchor="middle" {fill}>
                     { letters.iter().map(|(letter, _)| letter).collect::<String>() }

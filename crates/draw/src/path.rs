@@ -43,6 +43,18 @@ impl PathData {
         }
     }
 
+    /// Lines through points that are given in units of `size` around the centre.
+    pub fn figure(centre: Point, size: f64, points: &[(f64, f64)]) -> Self {
+        let place = |(x, y): &(f64, f64)| (centre.x + x * size, centre.y + y * size);
+        Self::lines(&points.iter().map(place).collect::<Vec<_>>())
+    }
+
+    /// The same outline, back to its first point.
+    pub fn closed(mut self) -> Self {
+        self.add('z', &[]);
+        self
+    }
+
     /// Lines with round corners.
     pub fn rounded(points: &[Point], radius: f64) -> Self {
         let mut path = Self::default();

@@ -1,6 +1,6 @@
 //! The elements of a picture. SVG and the canvas both read these, so a record looks the same in both.
 
-use crate::{Label, Paint, Point, Rect};
+use crate::{Ink, Label, Paint, Point, Rect};
 use std::rc::Rc;
 
 /// The form of a figure.
@@ -29,6 +29,8 @@ pub enum Shape {
         y: f64,
         /// Their font size.
         size: f64,
+        /// Their colour.
+        ink: Ink,
     },
 }
 

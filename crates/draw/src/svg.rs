@@ -71,12 +71,12 @@ impl Writer {
                 self.text(label.ink, &label.text);
             }
             // Only browsers place the letters of one text one by one.
-            Shape::Letters { letters, y, size } => {
+            Shape::Letters { letters, y, size, ink } => {
                 for (letter, x) in letters {
                     self.svg += "<text";
                     self.lengths(&[("x", *x), ("y", *y), ("font-size", *size)]);
                     self.svg += " text-anchor=\"middle\" font-weight=\"600\"";
-                    self.text(Ink::OnKey, letter.encode_utf8(&mut [0; 4]));
+                    self.text(*ink, letter.encode_utf8(&mut [0; 4]));
                 }
             }
         }

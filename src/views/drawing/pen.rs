@@ -76,8 +76,8 @@ impl Pen {
                 self.begin_text(label.ink, label.strong, label.align);
                 self.write(&label.text, (label.at.x, label.at.y), label.size);
             }
-            Shape::Letters { letters, y, size } => {
-                self.begin_text(Ink::OnKey, true, Align::Middle);
+            Shape::Letters { letters, y, size, ink } => {
+                self.begin_text(*ink, true, Align::Middle);
                 for (letter, x) in letters {
                     self.write(letter.encode_utf8(&mut [0; 4]), (*x, *y), *size);
                 }

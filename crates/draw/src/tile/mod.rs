@@ -37,6 +37,14 @@ pub enum RecordLook {
     Dead,
     /// A member of a share group holds it.
     Acquired(u8),
+    /// Consumers may not read it yet: it is above the high watermark, or its transaction is open.
+    Uncommitted,
+    /// Its transaction was aborted, or its log is about to drop it.
+    Void,
+    /// It was acknowledged, and the leader does not have it.
+    Lost,
+    /// It has no value, and deletes its key.
+    Tombstone,
     /// It is no record, only a key.
     Typed,
 }

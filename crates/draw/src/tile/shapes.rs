@@ -1,7 +1,7 @@
 //! The shapes that draw a tile.
 
 use super::{RecordLook, Tile, pegged};
-use crate::{Ink, PathData, Point, Rect, Shape, words_at};
+use crate::{Ink, Paint, PathData, Point, Rect, Shape, words_at};
 use std::collections::BTreeMap;
 
 /// The opacity of a record that is not of the story.
@@ -9,17 +9,43 @@ const QUIET: f64 = 0.7;
 /// The font size of a name.
 pub(crate) const NAME_SIZE: f64 = 12.0;
 
+/// What the tiles have in common that are drawn as one path.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct PlainLook {
+    ink: Ink,
+    is_quiet: bool,
+    is_hollow: bool,
+}
+
+impl PlainLook {
+    /// The paint of the box, and the colour of its letters.
+    fn paint(self) -> (Paint, Ink) {
+        let opacity = if self.is_quiet { QUIET } else { 1.0 };
+        match self.is_hollow {
+            true => (Ink::Paper.fill().edged(self.ink, 1.5).faded(opacity), Ink::Text),
+            false => (self.ink.fill().faded(opacity), Ink::OnKey),
+        }
+    }
+}
+
 impl Tile {
-    /// The colour of a tile that is only a box with letters, and whether it is quiet.
-    fn plain_look(&self) -> Option<(Ink, bool)> {
+    /// How a tile looks that is only a box with letters.
+    fn plain_look(&self) -> Option<PlainLook> {
+        let letters = &self.mark.letters;
+        // A row of tiles gives each letter the same width, which is too coarse for words.
+        let is_word = letters.chars().count() > 2 && letters.chars().any(char::is_alphabetic);
+        let look = |ink, is_quiet| PlainLook {
+            ink,
+            is_quiet,
+            is_hollow: self.look == RecordLook::Uncommitted,
+        };
         match self.look {
-            // A word needs the spacing of its font.
-            _ if !self.pegs.is_empty() || self.mark.letters.chars().count() > 2 => None,
-            // Records in a producer lie on top of each other.
-            _ if self.title.is_some() || self.timer.is_some() || self.batch.is_some() => None,
-            RecordLook::Plain => Some((Ink::Key(self.mark.colour), self.is_quiet)),
-            RecordLook::Failed if self.rect.h < 13.0 => Some((Ink::Warn, false)),
-            RecordLook::Dead if self.rect.h < 13.0 => Some((Ink::Bad, false)),
+            _ if is_word || !self.pegs.is_empty() || self.title.is_some() || self.timer.is_some() => None,
+            // Those of a batch lie on top of each other.
+            _ if self.batch.is_some() => None,
+            RecordLook::Plain | RecordLook::Uncommitted => Some(look(Ink::Key(self.mark.colour), self.is_quiet)),
+            RecordLook::Failed if self.rect.h < 13.0 => Some(look(Ink::Warn, false)),
+            RecordLook::Dead if self.rect.h < 13.0 => Some(look(Ink::Bad, false)),
             _ => None,
         }
     }
@@ -32,7 +58,7 @@ impl Tile {
     fn letters(&self) -> Option<(String, f64)> {
         let rank = self.title.as_ref().and_then(|title| title.rank);
         let text = rank.map_or_else(|| self.mark.letters.clone(), ordinal);
-        let size = (0.46 * self.rect.h).clamp(10.0, 14.0);
+        let size = (0.46 * self.rect.h).clamp(10.0, (0.3 * self.rect.h).clamp(14.0, 20.0));
         let size = size.min((self.rect.w - 1.0) / (0.66 * text.chars().count() as f64));
         (size >= 10.0 && self.rect.h >= 13.0).then_some((text, size))
     }
@@ -67,6 +93,9 @@ impl Tile {
             RecordLook::Skipped => (Ink::Paper.fill().edged(Ink::Bad, 1.5), Ink::Soft),
             RecordLook::Failed if rect.h < 13.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
             RecordLook::Dead if rect.h < 13.0 => (Ink::Bad.fill(), Ink::Paper),
+            RecordLook::Uncommitted | RecordLook::Tombstone => (Ink::Paper.fill().edged(key, 1.5), Ink::Text),
+            RecordLook::Void => (key.fill().faded(0.3), Ink::Soft),
+            RecordLook::Lost => (Ink::Bad.fill(), Ink::Paper),
             RecordLook::Plain => (key.fill().faded(self.opacity()), Ink::OnKey),
             _ => (key.fill(), Ink::OnKey),
         };
@@ -74,6 +103,21 @@ impl Tile {
             [] => paint.rect(rect, corner),
             pegs => paint.path(pegged(rect, pegs)),
         });
+        let slash = || PathData::lines(&[(rect.x + 2.0, rect.bottom() - 2.0), (rect.right() - 2.0, rect.y + 2.0)]);
+        match self.look {
+            RecordLook::Void => shapes.push(Ink::Soft.stroke(1.5).path(slash())),
+            RecordLook::Tombstone => shapes.push(key.stroke(1.5).path(slash())),
+            RecordLook::Lost => {
+                let reach = 0.27 * rect.w.min(rect.h);
+                shapes.push(
+                    letters
+                        .stroke((0.4 * reach).clamp(1.0, 2.5))
+                        .path(PathData::cross(centre, reach)),
+                );
+                return shapes;
+            }
+            _ => {}
+        }
         if let Some((text, size)) = self.letters() {
             shapes.push(letters.text(words_at(centre.x, centre.y, size, text).strong().middle()));
         }
@@ -111,7 +155,7 @@ impl Tile {
                 let number = words_at(at.x, at.y, 10.0, member.to_string()).strong().middle();
                 shapes.extend([Ink::Focus.fill().circle(at, 7.0), Ink::Paper.text(number)]);
             }
-            RecordLook::Plain | RecordLook::Typed => {}
+            _ => {}
         }
     }
 
@@ -176,18 +220,21 @@ pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shap
         let own = own.map(|(place, letter)| (letter, centre.x + (f64::from(place) - middle) * 0.64 * size));
         let baseline = centre.y + 0.36 * size;
         match rows.last_mut() {
-            Some(Shape::Letters { letters, y, size: same }) if (*y, *same) == (baseline, size) => letters.extend(own),
+            Some(Shape::Letters {
+                letters,
+                y,
+                size: same,
+                ink,
+            }) if (*y, *same, *ink) == (baseline, size, look.paint().1) => letters.extend(own),
             _ => rows.push(Shape::Letters {
                 letters: own.collect(),
                 y: baseline,
                 size,
+                ink: look.paint().1,
             }),
         }
     }
-    let paint = |ink: Ink, is_quiet| ink.fill().faded(if is_quiet { QUIET } else { 1.0 });
-    let paths = paths
-        .into_iter()
-        .map(|((ink, is_quiet), path)| paint(ink, is_quiet).path(path));
+    let paths = paths.into_iter().map(|(look, path)| look.paint().0.path(path));
     let special = tiles.filter(|tile| tile.plain_look().is_none()).flat_map(Tile::shapes);
     paths.chain(rows).chain(special).collect()
 }

@@ -5,6 +5,7 @@
 //!
 //! **Invariant:** each tile and each dot is a record of the run. The only exception is a key that a person types.
 
+mod consumer_look;
 mod edge;
 mod marks;
 mod sheet;
@@ -12,6 +13,7 @@ mod sheet;
 pub(crate) mod tests;
 mod thing;
 
+pub(crate) use consumer_look::ConsumerLook;
 pub(crate) use sheet::Sheet;
 pub use thing::{Click, Thing};
 

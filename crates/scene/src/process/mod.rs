@@ -3,6 +3,7 @@
 pub mod history;
 
 use partitura_draw::Ink;
+use partitura_draw::signs::Mood;
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
@@ -134,6 +135,18 @@ impl ProcessStatus {
             status if !status.runs() => status,
             _ if consumer.owned.is_empty() => Self::Unassigned,
             _ => Self::Running,
+        }
+    }
+
+    /// How the sign of a consumer shows it.
+    pub(crate) fn mood(self, has_partitions: bool) -> Mood {
+        match self {
+            Self::Crashed | Self::DiskLost | Self::PoweredOff => Mood::Crashed,
+            Self::Closed | Self::Stopped => Mood::Closed,
+            Self::Paused | Self::Stalled => Mood::Hangs,
+            Self::Joining(_) | Self::Leaving if !has_partitions => Mood::Waits,
+            _ if has_partitions => Mood::Works,
+            _ => Mood::Spare,
         }
     }
 

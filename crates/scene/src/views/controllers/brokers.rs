@@ -1,6 +1,5 @@
 //! The brokers: each with its session, the metadata that it has fetched, and its copy of the partition.
 
-use super::crown::crown;
 use super::log::{LogCopy, MetadataLog};
 use super::places::{Places, strip};
 use super::quorum::log_strip;
@@ -9,10 +8,10 @@ use crate::process::ProcessStatus;
 use crate::target::Target;
 use crate::views::brokers::failover::facts::FailoverFacts;
 use crate::views::brokers::failover::heartbeats::is_cut;
-use partitura_draw::signs::{card, cross_sign, ring};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::signs::{Rule, card, cross_sign, crown, ring};
+use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, Tile, around, draw_tiles, signs, words_at};
 use partitura_engine::base::NodeId;
-use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
+use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
 use partitura_run::format::counted;
 
 /// Brokers are numbered from here among the parts that move.
@@ -131,7 +130,7 @@ fn crown_place(cell: Rect) -> (Point, f64) {
     (Point::new(cell.x + width * 0.7, cell.centre().y), width)
 }
 
-/// Its last records as dots. A copy in the ISR has a green outline.
+/// Its last records. A copy in the ISR has a green outline.
 fn replica(
     sheet: &Sheet,
     view: &ClusterView,
@@ -143,13 +142,7 @@ fn replica(
     let Some(own) = copies().find(|copy| copy.broker == broker.id) else {
         return Vec::new();
     };
-    let mut shapes = vec![Ink::Cell.fill().rect(cell, 7.0)];
-    if own.in_sync {
-        shapes.extend([
-            Ink::Ok.fill().faded(0.14).rect(cell, 7.0),
-            Ink::Ok.stroke(2.5).rect(cell, 7.0),
-        ]);
-    }
+    let mut shapes = signs::lane(cell, own.in_sync.then_some(Ink::Ok));
     let (left, radius) = (cell.x + crown_place(cell).1 * 1.4, (cell.h * 0.2).min(6.0));
     let places = ((cell.right() - 4.0 - left) / (2.5 * radius)) as u64;
     let places = places.min(own.last.len() as u64);
@@ -158,14 +151,18 @@ fn replica(
         .max()
         .unwrap_or(0)
         .saturating_sub(places);
-    for record in own.last.iter().filter(|record| record.offset >= first) {
-        let centre = Point::new(
-            left + radius * (1.25 + 2.5 * (record.offset - first) as f64),
-            cell.centre().y,
-        );
-        let ink = Ink::without_letters(sheet.shown.palette.colour(record.subject));
-        shapes.push(ink.fill().circle(centre, radius));
-    }
+    let tile = |record: &RecordView| {
+        let x = left + radius * (1.25 + 2.5 * (record.offset - first) as f64);
+        let rect = around(Point::new(x, cell.centre().y), 2.1 * radius, 2.8 * radius);
+        sheet.tile((record.subject, record.sequence), 0, rect)
+    };
+    let tiles: Vec<Tile> = own
+        .last
+        .iter()
+        .filter(|record| record.offset >= first)
+        .map(tile)
+        .collect();
+    shapes.extend(draw_tiles(tiles.iter()));
     shapes
 }
 
@@ -178,7 +175,15 @@ fn leader(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, plac
     let centre = Point::new(sheet.ease(0, "leader", centre.x), centre.y);
     sheet.layer(
         "leader",
-        vec![crown(centre, width, ProcessStatus::from(leader.process).runs())],
+        vec![crown(
+            centre,
+            width,
+            if ProcessStatus::from(leader.process).runs() {
+                Rule::Rules
+            } else {
+                Rule::Toppled
+            },
+        )],
     );
     sheet.target(Target::Partition(partition.index), replica_place(rect));
 }

@@ -1,7 +1,7 @@
 //! The last entries of the metadata log. Each copy shows the same offsets, so one that is behind has empty places.
 
-use super::crown;
 use crate::drawing::Sheet;
+use partitura_draw::signs::crown_outline;
 use partitura_draw::{Colour, Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::{BrokerIds, Micros, Offset};
 use partitura_engine::wire::{MetadataEntry, MetadataRecord};
@@ -118,10 +118,7 @@ fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64),
     let mut shapes = vec![Ink::Paper.fill().rect(rect, 3.0), paint.rect(rect, 3.0)];
     let text = match &entry.record {
         MetadataRecord::LeaderChange { .. } => {
-            shapes.push(
-                sign.fill()
-                    .path(crown::outline(rect.centre(), rect.w.min(rect.h) * 0.7)),
-            );
+            shapes.push(sign.fill().path(crown_outline(rect.centre(), rect.w.min(rect.h) * 0.7)));
             return shapes;
         }
         MetadataRecord::Partition { partition, .. } => format!("P{}", partition.index),

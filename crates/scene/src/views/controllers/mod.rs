@@ -2,7 +2,6 @@
 //! records of one partition, which never pass through a controller.
 
 mod brokers;
-mod crown;
 mod log;
 mod places;
 mod quorum;

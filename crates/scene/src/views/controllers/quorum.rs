@@ -1,13 +1,12 @@
 //! The controllers: who is active, who follows, and who asks for votes.
 
-use super::crown::crown;
 use super::log::{LogCopy, MetadataLog};
 use super::places::{Places, strip};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use crate::views::brokers::failover::heartbeats::is_cut;
-use partitura_draw::signs::{card, cross_sign};
+use partitura_draw::signs::{Rule, card, cross_sign, crown};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ClusterView, ControllerView};
@@ -171,11 +170,15 @@ fn crowns(sheet: &mut Sheet, view: &ClusterView, places: &Places, log: &Metadata
     let mut shapes = Vec::from_iter(
         before
             .and_then(place)
-            .map(|(centre, width)| crown(centre, width, false)),
+            .map(|(centre, width)| crown(centre, width, Rule::Former)),
     );
     if let Some((centre, width)) = place(wearer) {
         let centre = Point::new(sheet.ease(0, "crown", centre.x), centre.y);
-        shapes.push(crown(centre, width, view.active_controller.is_some()));
+        shapes.push(crown(
+            centre,
+            width,
+            view.active_controller.map_or(Rule::Toppled, |_| Rule::Rules),
+        ));
     }
     sheet.layer("crowns", shapes);
 }

@@ -4,8 +4,8 @@ use super::places::Places;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
-use partitura_draw::signs::{card, cross_sign};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::signs::{Consumer, Heap, Mood, card, cross_sign};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_run::account::traffic::Samples;
@@ -69,44 +69,36 @@ fn edge(sheet: &mut Sheet, courses: &[Course], samples: Option<&Samples>, partit
     sheet.edge(courses, width)
 }
 
-/// The box of a client with its name, and the room below the name.
-fn client(sheet: &Sheet, rect: Rect, [long, short]: [&str; 2], trouble: Option<Severity>) -> (Vec<Shape>, Rect) {
+/// The box of a client with its name, the centre and the radius of its sign, and the room below that.
+fn client(
+    sheet: &Sheet,
+    rect: Rect,
+    [long, short]: [&str; 2],
+    trouble: Option<Severity>,
+) -> (Vec<Shape>, (Point, f64), Rect) {
     let size = sheet.font.min(rect.w / 6.0).max(10.0);
     let name = |text: &str| words_at(rect.centre().x, rect.y + size, size, text).strong().middle();
     let mut shapes = card(rect, false, trouble.map(trouble_ink));
     shapes.push(Ink::Text.text(name(long).or(name(short), rect.w - 2.0)));
-    let top = rect.y + 3.2 * size;
+    let radius = (0.13 * rect.h).min(0.22 * rect.w).min(18.0);
+    let centre = Point::new(rect.centre().x, rect.y + 1.9 * size + radius);
+    let top = centre.y + radius + 1.5 * size;
     (
         shapes,
+        (centre, radius),
         Rect::new(rect.x + 6.0, top, rect.w - 12.0, rect.bottom() - 6.0 - top),
-    )
-}
-
-/// The centres of dots that fill the room from the bottom, and their radius.
-fn heap(room: Rect) -> (impl ExactSizeIterator<Item = Point>, f64) {
-    let columns = (room.w / 12.0).floor().max(1.0);
-    let pitch = room.w / columns;
-    let centre = move |place: u32| {
-        let (row, column) = ((f64::from(place) / columns).floor(), f64::from(place) % columns);
-        Point::new(room.x + pitch * (column + 0.5), room.bottom() - pitch * (row + 0.5))
-    };
-    (
-        (0..(columns * (room.h / pitch).floor()) as u32).map(centre),
-        pitch * 0.4,
     )
 }
 
 /// `waiting` is `None` unless records are held up.
 fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>) {
-    let (mut shapes, room) = client(sheet, rect, ["Producer", "Prod."], waiting.map(|_| Severity::Fault));
+    let (mut shapes, (centre, radius), room) =
+        client(sheet, rect, ["Producer", "Prod."], waiting.map(|_| Severity::Fault));
+    shapes.extend(signs::producer(centre, radius, Ink::Soft));
     if let Some(waiting) = waiting {
-        let (centres, radius) = heap(room);
+        let heap = Heap::with_side(room, 12.0);
         let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);
-        let count = (waiting * centres.len() as u64).div_ceil(full);
-        let mut pile = PathData::default();
-        for centre in centres.take(count as usize) {
-            pile.add_box(Rect::new(centre.x, centre.y, 0.0, 0.0).inset(-radius), radius);
-        }
+        let pile = heap.squares((waiting * heap.capacity()).div_ceil(full));
         let line = |text: String| words_at(rect.centre().x, room.y - 9.0, 11.0, text).strong().middle();
         let label = line(format!("{} wait", grouped(waiting))).or(line(grouped(waiting)), rect.w - 2.0);
         shapes.extend([Ink::Bad.fill().path(pile), Ink::Bad.text(label)]);
@@ -126,15 +118,17 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
 
 /// The consumers show the records of the last second.
 fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) {
-    let (mut shapes, room) = client(sheet, rect, ["Consumer", "Cons."], None);
+    let (mut shapes, (centre, radius), room) = client(sheet, rect, ["Consumer", "Cons."], None);
     let processed = sheet.run.account().traffic.processed.newest(0);
     let recent = processed.take_while(|sample| sheet.now < sample.at_us + LIVE_US);
     let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
-    let (centres, radius) = heap(room);
-    for (sample, centre) in recent.iter().zip(centres) {
-        let ink = Ink::without_letters(sheet.shown.palette.colour(sample.id.0));
-        shapes.push(ink.fill().circle(centre, radius));
-    }
+    shapes.extend(Consumer::new(Mood::Works).shapes(centre, radius));
+    let heap = Heap::with_side(room, 12.0);
+    let places = recent.iter().zip(0..heap.capacity());
+    let tiles: Vec<Tile> = places
+        .map(|(sample, place)| sheet.tile(sample.id, 0, heap.place(place)))
+        .collect();
+    shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("consumers", shapes);
     let gets = if recent.is_empty() { "gets no" } else { "reads" };
     let words = format!("The group {} {gets} records of P{partition}.", view.group.id);

@@ -1,7 +1,7 @@
 //! A sketch of a cluster before KRaft: two systems. It is grey and does not move, because ZooKeeper is not simulated.
 
-use super::crown::crown;
 use crate::drawing::{Click, Sheet};
+use partitura_draw::signs::{Rule, crown};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
 use std::f64::consts::PI;
 
@@ -112,7 +112,7 @@ fn brokers(room: Rect) -> Vec<Shape> {
             .edged(Ink::Soft, 1.5)
             .rect(around(centre, width, height), 5.0)
     });
-    let controller = crown(centres[0], width.min(height) * 0.7, false);
+    let controller = crown(centres[0], width.min(height) * 0.7, Rule::Former);
     boxes.into_iter().chain([controller]).collect()
 }
 

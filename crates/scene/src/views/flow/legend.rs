@@ -1,6 +1,6 @@
 //! The marks of the picture, each with its meaning.
 
-use super::layout::striped;
+use partitura_draw::signs::striped;
 use partitura_draw::{Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, around};
 
 /// The width and the height of a sample.

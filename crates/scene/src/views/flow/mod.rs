@@ -5,7 +5,6 @@
 //! records in flight.
 
 mod columns;
-mod consumer_look;
 mod describe;
 mod dots;
 mod hash;
@@ -20,8 +19,7 @@ mod way;
 
 pub use legend::{LEGEND_SAMPLE, legend};
 
-pub(crate) use consumer_look::ConsumerLook;
-pub(crate) use layout::{PileScale, rate_words, striped};
+pub(crate) use layout::rate_words;
 pub(crate) use model::usual_rate;
 
 use crate::drawing::{Movement, Sheet};

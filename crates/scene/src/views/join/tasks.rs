@@ -6,8 +6,8 @@ use super::topics::heading;
 use super::{Scene, counts, rows};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use partitura_draw::signs::card;
-use partitura_draw::{Ink, Rect, words_at};
+use partitura_draw::signs::{Consumer, Mood, card};
+use partitura_draw::{Ink, Point, Rect, signs, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::sim::Focus;
@@ -116,19 +116,24 @@ pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
 fn draw_card(sheet: &mut Sheet, task: &Task, is_join: bool, is_refused: bool) {
     let (rect, font) = (task.rect, sheet.font);
     let mut shapes = match task.consumer {
-        None if !is_refused => vec![Ink::Edge.stroke(1.0).dashed().rect(rect, 11.0)],
+        None if !is_refused => vec![signs::empty_card(rect)],
         consumer => card(rect, consumer.is_none(), None),
     };
     let name = task
         .consumer
         .map_or("no consumer".to_owned(), |number| format!("consumer {number}"));
     let y = rect.y + font / 2.0 + (0.035 * rect.h).clamp(3.0, 8.0);
-    let title = words_at(rect.x + 10.0, y, font, &name).strong().fit(rect.w - 20.0);
+    let (mood, radius) = (task.consumer.map_or(Mood::Spare, |_| Mood::Works), 0.56 * font);
+    shapes.extend(Consumer::new(mood).shapes(Point::new(rect.x + 8.0 + radius, y + 1.0), radius));
+    let left = 13.0 + 2.0 * radius;
+    let title = words_at(rect.x + left, y, font, &name)
+        .strong()
+        .fit(rect.w - left - 6.0);
     let keys = counted(task.keys as u64, if is_join { "row" } else { "count" });
     let drawn = task.lines.iter().filter(|line| line.kind < LineKind::Miss).count();
     if drawn < task.keys {
         let more = words_at(rect.right() - 10.0, y, font, format!("+{}", task.keys - drawn)).end();
-        shapes.push(Ink::Soft.text(more.fit(rect.w - 26.0 - title.width())));
+        shapes.push(Ink::Soft.text(more.fit(rect.w - left - 16.0 - title.width())));
     }
     shapes.push(Ink::Text.text(title));
     sheet.layer(format!("task-{}", task.index), shapes);

@@ -3,8 +3,8 @@
 use super::consumers::OtherSide;
 use super::row::{Job, Row, TileRole, Way, pile_ground};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::cross_sign;
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, around, words_at};
+use partitura_draw::signs::{Heap, cross_sign};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
 use partitura_engine::base::Micros;
 use partitura_run::format::counted;
 
@@ -13,23 +13,10 @@ pub(super) const MOST: usize = 40;
 /// A job that a broker has not taken stays in the picture for this long.
 const DROPPED_US: Micros = 30_000_000;
 
-/// The places of `count` tiles, in columns from the right of the room. Each column is centred.
+/// The places of `count` tiles, from the right of the room.
 pub(super) fn places(room: Rect, count: usize, unit: f64) -> impl Iterator<Item = Rect> {
-    const ASPECT: f64 = 0.8;
-    let height_with = move |rows: usize| {
-        let columns = count.div_ceil(rows).max(1) as f64;
-        (room.h / rows as f64).min(room.w / columns / ASPECT).min(1.12 * unit)
-    };
-    let rows = (1..=count.max(1))
-        .rev()
-        .max_by(|a, b| height_with(*a).total_cmp(&height_with(*b)));
-    let rows = rows.unwrap_or(1);
-    let height = height_with(rows).max(1.0);
-    (0..count).map(move |place| {
-        let x = room.right() - ((place / rows) as f64 + 0.5) * ASPECT * height;
-        let y = room.centre().y + ((place % rows) as f64 - (rows - 1) as f64 / 2.0) * height;
-        around(Point::new(x, y), 0.87 * ASPECT * height, 0.89 * height)
-    })
+    let heap = Heap::lying(room, count as u64, 1.1 * unit);
+    (0..count as u64).map(move |place| heap.place(place))
 }
 
 /// Draws up to [`MOST`] jobs. Returns the room that they take; `None` if there is no job.

@@ -1,7 +1,6 @@
 //! The forms by which the parts of this picture are recognised. Each fills its rectangle.
 
 use partitura_draw::{Ink, PathData, Point, Rect, Shape};
-use std::f64::consts::TAU;
 
 /// The point at these shares of the width and the height.
 fn at(rect: Rect, x: f64, y: f64) -> (f64, f64) {
@@ -23,66 +22,6 @@ fn lines(rect: Rect, all: &[&[(f64, f64)]]) -> PathData {
 
 fn pen(rect: Rect) -> f64 {
     (0.06 * rect.w.min(rect.h)).clamp(1.2, 2.6)
-}
-
-/// The producer.
-pub(super) fn paper_plane(rect: Rect) -> Shape {
-    let outline = [
-        (1.0, 0.5),
-        (0.0, 0.05),
-        (0.22, 0.5),
-        (0.0, 0.95),
-        (1.0, 0.5),
-        (0.22, 0.5),
-    ];
-    Ink::Soft.stroke(pen(rect)).path(lines(rect, &[&outline]))
-}
-
-/// A consumer. One whose work does not count is only an outline.
-pub(super) fn person(rect: Rect, ink: Ink, is_shadow: bool) -> [Shape; 2] {
-    let paint = if is_shadow {
-        Ink::Paper.fill().edged(ink, 1.5).dashed()
-    } else {
-        ink.fill()
-    };
-    let ((left, bottom), (right, _)) = (at(rect, 0.1, 0.97), at(rect, 0.9, 0.97));
-    let mut shoulders = PathData::default();
-    shoulders.add('M', &[left, bottom]);
-    shoulders
-        .add('A', &[0.4 * rect.w, 0.44 * rect.h, 0.0, 0.0, 1.0, right, bottom])
-        .add('z', &[]);
-    [
-        paint.circle(point(rect, 0.5, 0.26), 0.22 * rect.w),
-        paint.path(shoulders),
-    ]
-}
-
-/// A slow consumer.
-pub(super) fn snail(rect: Rect) -> [Shape; 4] {
-    const POINTS: u8 = 24;
-    let (centre, radius) = (point(rect, 0.38, 0.5), 0.34 * rect.w);
-    let turn = |step: u8| {
-        let share = f64::from(step) / f64::from(POINTS);
-        let (angle, reach) = (1.6 * TAU * share, 0.78 * radius * share);
-        (centre.x + reach * angle.cos(), centre.y + reach * angle.sin())
-    };
-    let spiral: Vec<(f64, f64)> = (0..=POINTS).map(turn).collect();
-    let foot = [point(rect, 0.0, 0.9), point(rect, 0.88, 0.9), point(rect, 0.88, 0.5)];
-    let feelers = lines(rect, &[&[(0.78, 0.18), (0.88, 0.5), (1.04, 0.2)]]);
-    [
-        Ink::Warn
-            .stroke(0.16 * rect.w)
-            .path(PathData::rounded(&foot, 0.2 * rect.w)),
-        Ink::Warn.stroke(pen(rect)).path(feelers),
-        Ink::Warn.fill().edged(Ink::Panel, 1.0).circle(centre, radius),
-        Ink::Panel.stroke(pen(rect)).path(PathData::lines(&spiral)),
-    ]
-}
-
-/// A consumer that is frozen, or hangs.
-pub(super) fn pause(rect: Rect) -> Shape {
-    let bars = lines(rect, &[&[(0.3, 0.2), (0.3, 0.8)], &[(0.7, 0.2), (0.7, 0.8)]]);
-    Ink::Warn.stroke(0.2 * rect.w).path(bars)
 }
 
 /// A bin with an open lid. Its can begins at a quarter of the height.

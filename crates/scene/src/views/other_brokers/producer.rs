@@ -1,10 +1,9 @@
 //! The producer, which gives each job to all brokers, and its edges.
 
-use super::icons;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::signs::card;
-use partitura_draw::{Course, Rect, Shape};
+use partitura_draw::{Course, Ink, Rect, Shape, signs};
 use partitura_engine::base::Micros;
 use partitura_run::format::counted;
 
@@ -13,7 +12,7 @@ const MOST_FOLLOWED: f64 = 14.0;
 
 pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
     let mut shapes = card(rect, false, None);
-    shapes.push(icons::paper_plane(rect.inset(0.2 * rect.w)));
+    shapes.extend(signs::producer(rect.centre(), 0.3 * rect.w, Ink::Soft));
     sheet.layer(id, shapes);
     let words = format!(
         "The producer sends {} a second.",

@@ -1,9 +1,8 @@
-//! A consumer of any broker: a card with a person, the job in work, and how far that work is.
+//! A consumer of any broker: a card with its sign and the job in work. The ring shows how far that work is.
 
-use super::icons;
 use super::row::Row;
-use partitura_draw::signs::card;
-use partitura_draw::{Ink, Point, Rect, Shape, around};
+use partitura_draw::signs::{Consumer, Mood, card};
+use partitura_draw::{Point, Rect, Shape, around};
 use partitura_engine::base::Micros;
 
 /// How a consumer is doing.
@@ -50,49 +49,24 @@ impl Worker {
 
     /// The place of the job in work.
     pub(super) fn desk(&self, row: &Row) -> Rect {
-        row.slot(Point::new(
-            self.rect.x + 0.7 * row.unit,
-            self.rect.centre().y - 0.07 * row.unit,
-        ))
+        row.slot(Point::new(self.rect.x + 0.7 * row.unit, self.rect.centre().y))
     }
 
     pub(super) fn shapes(&self, row: &Row) -> Vec<Shape> {
         let (rect, unit) = (self.rect, row.unit);
         let mut shapes = card(rect, self.state == WorkerState::Down, None);
-        let figure = around(
-            Point::new(rect.right() - 0.75 * unit, self.desk(row).centre().y),
-            unit,
-            unit,
-        );
-        let ink = if self.progress.is_some() { Ink::Soft } else { Ink::Edge };
-        match self.state {
-            WorkerState::Usual => shapes.extend(icons::person(figure.inset(0.04 * unit), ink, false)),
-            WorkerState::Slow => shapes.extend(icons::snail(figure.inset(-0.06 * unit))),
-            WorkerState::Stuck => shapes.push(icons::pause(figure)),
-            WorkerState::Closed | WorkerState::Down => shapes.extend(icons::person(figure, Ink::Edge, true)),
-        }
-        if let Some(progress) = self.progress {
-            let height = (0.1 * unit).max(2.0);
-            let track = Rect::new(
-                rect.x + 0.3 * unit,
-                rect.bottom() - 2.0 * height,
-                rect.w - 0.6 * unit,
-                height,
-            );
-            let ink = if self.state == WorkerState::Usual {
-                Ink::Ok
-            } else {
-                Ink::Warn
-            };
-            shapes.push(Ink::Line.fill().rect(track, height));
-            shapes.push(ink.fill().rect(
-                Rect {
-                    w: progress * track.w,
-                    ..track
-                },
-                height,
-            ));
-        }
+        let consumer = Consumer {
+            is_slow: self.state == WorkerState::Slow,
+            ..Consumer::new(match self.state {
+                WorkerState::Usual | WorkerState::Slow => Mood::Works,
+                WorkerState::Stuck => Mood::Hangs,
+                WorkerState::Closed => Mood::Closed,
+                WorkerState::Down => Mood::Crashed,
+            })
+        };
+        let centre = Point::new(rect.right() - 0.75 * unit, rect.centre().y);
+        let radius = (0.56 * unit).min(0.42 * rect.h);
+        shapes.extend(consumer.at_work(centre, radius, self.progress.unwrap_or(0.0)));
         shapes
     }
 

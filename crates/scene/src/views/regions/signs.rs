@@ -1,7 +1,7 @@
 //! The small pictures that say what a part of a region is.
 
-use partitura_draw::signs::card;
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::signs::{Consumer, Mood, card};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, signs, words_at};
 
 /// A kind of client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -10,13 +10,7 @@ pub(super) enum Client {
     Consumer,
 }
 
-/// Lines through points that are given in units of `radius` around the centre.
-fn figure(centre: Point, radius: f64, points: &[(f64, f64)]) -> PathData {
-    let place = |(x, y): &(f64, f64)| (centre.x + x * radius, centre.y + y * radius);
-    PathData::lines(&points.iter().map(place).collect::<Vec<_>>())
-}
-
-/// The card of a client: a paper plane for a producer, and an eye for a consumer.
+/// The card of a client, with its sign and its name.
 pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: bool) -> Vec<Shape> {
     let (radius, ink) = (
         0.24 * rect.h.min(0.33 * rect.w),
@@ -24,15 +18,12 @@ pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: b
     );
     let centre = Point::new(rect.x + 1.7 * radius, rect.centre().y);
     let mut shapes = card(rect, is_down, None);
-    if kind == Client::Producer {
-        let plane = [(-0.9, -0.85), (1.0, 0.0), (-0.9, 0.85), (-0.45, 0.0)];
-        shapes.push(ink.fill().path(figure(centre, radius, &plane)));
-    } else {
-        let (mut eye, Point { x, y }) = (PathData::default(), centre);
-        eye.add('M', &[x - radius, y])
-            .add('Q', &[x, y - 1.4 * radius, x + radius, y])
-            .add('Q', &[x, y + 1.4 * radius, x - radius, y]);
-        shapes.extend([ink.stroke(1.5).path(eye), ink.fill().circle(centre, 0.36 * radius)]);
+    match kind {
+        Client::Producer => shapes.extend(signs::producer(centre, radius, if is_down { ink } else { Ink::Soft })),
+        Client::Consumer => {
+            let mood = if is_down { Mood::Crashed } else { Mood::Works };
+            shapes.extend(Consumer::new(mood).shapes(centre, 1.2 * radius));
+        }
     }
     let x = centre.x + 1.5 * radius;
     shapes.push(ink.text(words_at(x, centre.y, font, name).fit(rect.right() - x)));
@@ -62,31 +53,6 @@ pub(super) fn machines(centre: Point, size: f64, count: u8, is_down: bool) -> Ve
         ]
     };
     (0..count).flat_map(one).collect()
-}
-
-/// The crown of a leader.
-pub(super) fn crown(centre: Point, radius: f64, ink: Ink) -> Shape {
-    let points = [
-        (-0.8, 0.7),
-        (-1.0, -0.45),
-        (-0.45, -0.05),
-        (0.0, -0.8),
-        (0.45, -0.05),
-        (1.0, -0.45),
-        (0.8, 0.7),
-    ];
-    ink.fill().path(figure(centre, radius, &points))
-}
-
-/// A disc with an arrow that turns back: it is done again.
-pub(super) fn again(centre: Point, radius: f64) -> [Shape; 2] {
-    let (mut turn, x) = (PathData::arc(centre, 0.52 * radius, 0.75), centre.x - 0.52 * radius);
-    let tip = Point::new(x, centre.y - 0.2 * radius);
-    turn.add_arrow(Point::new(x, centre.y + radius), tip, 0.3 * radius);
-    [
-        Ink::Warn.fill().edged(Ink::Paper, 1.5).circle(centre, radius),
-        Ink::Paper.stroke(0.17 * radius).path(turn),
-    ]
 }
 
 /// A straight arrow.

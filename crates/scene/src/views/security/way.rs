@@ -8,7 +8,9 @@ use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{card, lane};
-use partitura_draw::{Colour, Course, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, around, words_at};
+use partitura_draw::{
+    Colour, Course, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, around, signs, words_at,
+};
 use partitura_engine::wire::Credentials;
 use partitura_run::format::counted;
 use partitura_run::trouble::Severity;
@@ -75,9 +77,12 @@ fn producer(sheet: &mut Sheet, client: &Client, rect: Rect) -> Vec<Shape> {
         false,
         client.closed_gate().map(|_| Severity::Fault).map(trouble_ink),
     );
-    let (name, room) = named(sheet, rect, "Producer");
+    let (name, mut room) = named(sheet, rect, "Producer");
     shapes.extend(name);
-    let size = (room.w * 0.26).min(room.h * 0.85);
+    let plane = Point::new(room.right() - room.w / 8.0, room.centre().y);
+    room.w *= 0.75;
+    let size = (room.w * 0.28).min(room.h * 0.85);
+    shapes.extend(signs::producer(plane, 0.5 * size, Ink::Soft));
     for (gate, sixths) in Gate::ALL.into_iter().zip([1.0, 3.0, 5.0]) {
         let centre = Point::new(room.x + room.w * sixths / 6.0, room.centre().y);
         let square = around(centre, size, size);

@@ -5,7 +5,7 @@ use super::glyphs;
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::{Ink, Point, Rect, signs};
+use partitura_draw::{Ink, Rect, signs};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
 use partitura_engine::trace::Region;
@@ -120,12 +120,11 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
     );
     match id.kind {
         PartKind::Database => card.shapes.extend(signs::cylinder(sign, false).0),
-        PartKind::Producers | PartKind::Service => card.shapes.extend(glyphs::servers(body, 1)),
-        _ => {
-            let centre = Point::new(sign.centre().x, sign.centre().y);
-            card.shapes
-                .push(Ink::Panel.fill().edged(Ink::Edge, 2.0).circle(centre, 0.25 * side));
-        }
+        PartKind::Producers => card.shapes.extend(signs::producers(body, 1)),
+        PartKind::Service => card.shapes.extend(glyphs::servers(body, 1)),
+        _ => card
+            .shapes
+            .extend(signs::Consumer::new(signs::Mood::Spare).shapes(sign.centre(), 0.3 * side)),
     }
     let heading = Heading {
         facts: vec![id.kind_words().to_owned()],

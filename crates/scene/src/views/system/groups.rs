@@ -3,13 +3,12 @@
 use super::card::{Card, Heading, Row, RowOf};
 use super::layout::STORE;
 use super::topics::{click, half_pile, longest_log, positions};
-use crate::drawing::Click;
+use crate::drawing::{Click, ConsumerLook};
 use crate::process::ProcessStatus;
 use crate::real_clients::member_names;
 use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
-use crate::views::flow::{ConsumerLook, striped};
-use partitura_draw::signs::cross_sign;
+use partitura_draw::signs::{cross_sign, striped};
 use partitura_draw::{Ink, Point, Rect};
 use partitura_engine::apps::application::Operation;
 use partitura_engine::apps::consumer_app::ConsumerApp;

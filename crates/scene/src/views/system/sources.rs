@@ -6,7 +6,8 @@ use super::topics::click;
 use crate::real_clients::producer_names;
 use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
-use crate::views::flow::{rate_words, striped};
+use crate::views::flow::rate_words;
+use partitura_draw::signs::striped;
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, around, signs};
 use partitura_engine::observe::Unit;
 use partitura_engine::trace::Region;
@@ -50,7 +51,7 @@ pub(super) fn draw(card: &mut Card) {
     if shows_size || writes.too_large > 0 {
         record_and_gate(card, room);
     } else {
-        card.shapes.extend(glyphs::servers(room, producers.min(12) as _));
+        card.shapes.extend(signs::producers(room, producers as _));
     }
     let size = with_unit(setup.workload.value_bytes.into(), Unit::Bytes).replace(".0 ", " ");
     let note = match if real.is_some() {

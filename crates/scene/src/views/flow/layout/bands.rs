@@ -213,6 +213,14 @@ impl FlowScene {
                 .rect(around(Point::new(columns.source - 2.0, y), 5.0, width.max(7.0)), 2.0),
         ];
         let mut x = columns.keys;
+        // Without their keys, the producers are one source.
+        if !self.model.has_keys {
+            let (centre, radius) = match columns.is_narrow {
+                true => (Point::new(columns.source - 12.0, y), 6.5),
+                false => (Point::new(x + 16.0, y - 38.0), 16.0),
+            };
+            shapes.extend(signs::producer(centre, radius, trouble.map_or(Ink::Soft, |_| bar)));
+        }
         if source.subject.is_some() {
             let chip = Rect::new(
                 x,

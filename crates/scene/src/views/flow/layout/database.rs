@@ -1,11 +1,10 @@
 //! The database that the consumers write to. A record that comes twice is stored twice, or bounces off.
 
 use super::FlowScene;
-use super::pile::striped;
 use super::tail::left_edge;
 use crate::trouble_marks::symptom_ink;
 use crate::views::flow::model::FlowDatabase;
-use partitura_draw::signs::cylinder_paths;
+use partitura_draw::signs::{cylinder_paths, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
 use partitura_lesson::Symptom;
 use partitura_run::format::grouped;

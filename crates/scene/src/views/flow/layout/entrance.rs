@@ -1,9 +1,9 @@
 //! A lane that takes no records is shut, and they pile up in front of it.
 
-use super::pile::striped;
 use super::{FlowScene, PlacedLane};
 use crate::trouble_marks::trouble_ink;
 use crate::views::flow::model::FlowLane;
+use partitura_draw::signs::striped;
 use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
 use partitura_run::format::grouped;
 use partitura_run::trouble::Severity;

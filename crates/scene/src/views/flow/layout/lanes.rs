@@ -1,6 +1,5 @@
 //! The lane of each partition: its pile, and what is wrong with it.
 
-use super::pile::PileScale;
 use super::{FlowScene, PlacedBand, rate_words};
 use crate::destination::Destination;
 use crate::drawing::Click;
@@ -11,6 +10,7 @@ use crate::views::flow::describe::lane_words;
 use crate::views::flow::model::{FlowLane, FlowSource};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::PlacedRecord;
+use partitura_draw::signs::Queue;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, words_at};
 use partitura_run::format::{grouped, seconds};
 use partitura_run::trouble::TroubleKind;
@@ -31,7 +31,7 @@ pub(in crate::views::flow) struct PlacedLane {
     /// The part of that room that has neither records nor text.
     pub(in crate::views::flow) free: (f64, f64),
     pub(super) tile: (f64, f64),
-    pub(in crate::views::flow) scale: PileScale,
+    pub(in crate::views::flow) scale: Queue,
     /// The length of the pile.
     pub(in crate::views::flow) pile: f64,
 }
@@ -90,7 +90,7 @@ impl FlowScene {
             right - 5.0
         };
         let room = (left + if columns.is_narrow { 30.0 } else { 60.0 }, front);
-        let scale = PileScale::new(room.1 - room.0, tile.0, model.half_lag);
+        let scale = Queue::new(room.1 - room.0, tile.0, model.half_lag);
         for (((lane, (inflow, bands)), height), y) in model.lanes.iter().zip(inflows).zip(heights).zip(centres) {
             let mover = Mover::Lane(lane.partition);
             let (now_y, height) = (
@@ -156,16 +156,13 @@ impl FlowScene {
             };
             shapes.extend([under(6.0), under(3.0)]);
         }
-        shapes.push(Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, 9.0));
         let trouble = [&lane.held, &lane.closed]
             .into_iter()
             .flatten()
             .map(|trouble| trouble.severity)
             .min();
-        if let Some(severity) = trouble {
-            let ink = trouble_ink(severity);
-            shapes.extend([ink.fill().faded(0.14).rect(rect, 9.0), ink.stroke(2.0).rect(rect, 9.0)]);
-        } else if let Some(weak) = &lane.weak {
+        shapes.extend(signs::lane(rect, trouble.map(trouble_ink)));
+        if let Some(weak) = lane.weak.as_ref().filter(|_| trouble.is_none()) {
             shapes.push(trouble_ink(weak.severity).stroke(1.5).dashed().rect(rect, 9.0));
         }
         let (is_narrow, is_high) = (self.columns.is_narrow, rect.h >= 38.0 && !self.columns.is_narrow);

@@ -1,10 +1,10 @@
 //! The position and the committed offset of a lane. What lies between them is what a crash repeats, or skips.
 
-use super::pile::striped;
 use super::{FlowScene, PlacedLane};
 use crate::trouble_marks::symptom_ink;
 use crate::views::flow::model::FlowLane;
-use partitura_draw::{Ink, PathData, Rect, Shape, words_at};
+use partitura_draw::signs::striped;
+use partitura_draw::{Ink, Rect, Shape, signs, words_at};
 use partitura_lesson::Symptom;
 use partitura_run::format::grouped;
 
@@ -42,27 +42,8 @@ impl FlowScene {
             ],
         };
         let (top, bottom) = (rect.y - 3.0, rect.bottom() + 3.0);
-        let pointer = PathData::lines(&[
-            (position - 5.0, top - 5.0),
-            (position + 5.0, top - 5.0),
-            (position, top + 2.0),
-        ]);
-        let flag = PathData::lines(&[
-            (committed, bottom - 4.0),
-            (committed + 10.0, bottom + 1.0),
-            (committed, bottom + 6.0),
-        ]);
-        let own = if lane.is_read { Ink::Text } else { Ink::Faint };
-        shapes.extend([
-            Ink::Ok
-                .stroke(2.0)
-                .path(PathData::lines(&[(committed, rect.y + 5.0), (committed, bottom + 5.0)])),
-            Ink::Ok.fill().path(flag),
-            own.stroke(2.0)
-                .dashed_if(!lane.is_read)
-                .path(PathData::lines(&[(position, top), (position, rect.bottom() - 5.0)])),
-            own.fill().path(pointer),
-        ]);
+        shapes.extend(signs::commit_mark(committed, (rect.y + 5.0, bottom + 5.0)));
+        shapes.extend(signs::position_mark(position, (top, rect.bottom() - 5.0), lane.is_read));
         if lane.skipped > 0 {
             let length = 0.5 * (rect.right() - position) * lane.skipped as f64 / (lane.skipped as f64 + 20.0);
             shapes.extend(striped(

@@ -11,16 +11,14 @@ mod heads;
 mod lanes;
 mod links;
 mod marks;
-mod pile;
 mod side_lanes;
 mod tags;
 mod tail;
 
 pub(super) use bands::PlacedBand;
-pub(super) use cards::{PlacedCard, card_shapes};
+pub(super) use cards::PlacedCard;
 pub(super) use lanes::PlacedLane;
 pub(super) use links::PlacedLink;
-pub(crate) use pile::{PileScale, striped};
 pub(super) use side_lanes::PlacedSideLane;
 
 use super::columns::Columns;

@@ -6,7 +6,7 @@ use crate::drawing::Click;
 use crate::views::flow::describe::side_lane_words;
 use crate::views::flow::model::SideLane;
 use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, between, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, between, signs, words_at};
 use partitura_run::format::{delay, grouped};
 use partitura_run::view_id::ViewId;
 
@@ -73,7 +73,10 @@ impl FlowScene {
                 .map_or_else(|| "dead-letters".to_owned(), |(tier, _)| format!("retry-{tier}"));
             self.add_layer(&id, shapes);
             let mut tiles = waiting(lane, rect, columns.is_narrow);
-            tiles.extend(card.iter().flat_map(|card| card.trail(&lane.handled, card.room().1)));
+            tiles.extend(
+                card.iter()
+                    .flat_map(|card| card.trail(&lane.handled, card.places().room().1)),
+            );
             let records = self.add_tiles(tiles);
             self.add_layer(format!("{id}-records"), records);
             self.add_thing(
@@ -102,7 +105,7 @@ impl FlowScene {
     fn side_trough(&self, lane: &SideLane, placed: &PlacedSideLane) -> Vec<Shape> {
         let (rect, columns, y) = (placed.rect, self.columns, placed.rect.centre().y);
         let ink = if lane.tier.is_some() { Ink::Warn } else { Ink::Bad };
-        let mut shapes = vec![Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, 9.0)];
+        let mut shapes = signs::lane(rect, None);
         if lane.waiting > 0 {
             shapes.extend([ink.fill().faded(0.1).rect(rect, 9.0), ink.stroke(1.5).rect(rect, 9.0)]);
         }
@@ -147,26 +150,21 @@ impl FlowScene {
             }
         }
         let Some(card) = placed.card else { return shapes };
-        let ((dial, radius), (left, right)) = (card.dial(), card.room());
-        let mut again = PathData::arc(dial, 0.8 * radius, 0.8);
-        let tip = Point::new(dial.x - 0.76 * radius, dial.y - 0.25 * radius);
-        again.add_arrow(Point::new(tip.x - 2.0, tip.y + 9.0), tip, 0.3 * radius);
-        shapes.extend([
-            Ink::Edge
-                .stroke(1.2)
-                .path(PathData::lines(&[(rect.right(), y), (card.rect.x, y)])),
-            Ink::Panel.fill().edged(Ink::Line, 1.5).rect(card.rect, 11.0),
-            if lane.left > 0 { Ink::Ok } else { Ink::Soft }.stroke(2.0).path(again),
-        ]);
-        if lane.left > 0 {
-            let at = |x: f64, y: f64| (dial.x + x * radius, dial.y + y * radius);
-            shapes.push(
-                Ink::Ok
-                    .stroke(2.0)
-                    .path(PathData::lines(&[at(-0.3, 0.0), at(-0.08, 0.24), at(0.32, -0.24)])),
-            );
-        }
-        if card.has_two_rows() || lane.handled.is_empty() && right - left >= 70.0 {
+        let ((dial, radius), (left, right)) = (card.places().dial(), card.places().room());
+        let link = PathData::lines(&[(rect.right(), y), (card.rect.x, y)]);
+        shapes.push(Ink::Edge.stroke(1.2).path(link));
+        shapes.extend(signs::card(card.rect, false, None));
+        shapes.extend(signs::Consumer::new(signs::Mood::Works).shapes(dial, radius));
+        let (corner, size) = (
+            Point::new(dial.x + 0.8 * radius, dial.y + 0.7 * radius),
+            (0.45 * radius).max(5.5),
+        );
+        shapes.extend(if lane.left > 0 {
+            signs::tick_sign(corner, size)
+        } else {
+            signs::again_sign(corner, size)
+        });
+        if card.places().has_two_rows() || lane.handled.is_empty() && right - left >= 70.0 {
             let y = if lane.handled.is_empty() { y } else { y - 0.22 * rect.h };
             let (ink, text) = match lane.left {
                 0 => (Ink::Soft, "tries again".to_owned()),

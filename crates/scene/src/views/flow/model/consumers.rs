@@ -7,6 +7,7 @@ use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;
+use partitura_draw::signs::{Mood, Queue};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
@@ -14,21 +15,6 @@ use partitura_run::account::traffic::{HandledRecord, Handler, Outcome};
 
 use partitura_run::format::seconds;
 use partitura_run::trouble::{Severity, TroubleKind};
-
-/// What the dial of a consumer shows.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::views::flow) enum Mood {
-    Works,
-    /// It has no partition.
-    Spare,
-    /// It waits for its group.
-    Waits,
-    /// Its process is there, but does not poll.
-    Hangs,
-    /// It has ended in good order.
-    Closed,
-    Crashed,
-}
 
 /// A consumer, or all consumers that have no card of their own.
 #[derive(Debug, Clone, PartialEq)]
@@ -153,21 +139,10 @@ pub(super) fn handled(story: &Story, record: &HandledRecord, station: Station) -
     shown
 }
 
-pub(in crate::views::flow) fn mood(status: ProcessStatus, has_partitions: bool) -> Mood {
-    match status {
-        ProcessStatus::Crashed | ProcessStatus::DiskLost => Mood::Crashed,
-        ProcessStatus::Closed | ProcessStatus::Stopped => Mood::Closed,
-        ProcessStatus::Paused | ProcessStatus::Stalled => Mood::Hangs,
-        ProcessStatus::Joining(_) | ProcessStatus::Leaving if !has_partitions => Mood::Waits,
-        _ if has_partitions => Mood::Works,
-        _ => Mood::Spare,
-    }
-}
-
 fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (FlowConsumer, Vec<FlowLink>) {
     let (node, work) = (consumer.node, &moment.traffic.work);
     let status = ProcessStatus::from_consumer(consumer);
-    let mood = mood(status, !consumer.owned.is_empty() || consumer.owned_elsewhere > 0);
+    let mood = status.mood(!consumer.owned.is_empty() || consumer.owned_elsewhere > 0);
     let link = |partition, is_broken: bool| FlowLink {
         partition,
         node,
@@ -208,7 +183,7 @@ fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (Fl
         // The meter follows a change with a delay. A consumer that works on a long pile has no pause.
         let is_behind = |lane: &FlowLane| {
             lane.late_us > 400_000
-                && lane.waiting > FlowLane::TILES
+                && lane.waiting > Queue::MOST_TILES
                 && links.iter().any(|link| Some(link.partition) == lane.partition)
         };
         if consumer.busy && busy > 0.3 && lanes.iter().any(is_behind) {
@@ -276,7 +251,7 @@ fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowL
     } else {
         member.process.into()
     };
-    let mood = mood(status, !member.partitions.is_empty());
+    let mood = status.mood(!member.partitions.is_empty());
     let per_s = moment.traffic.work.per_s(Handler::Node(member.node), moment.now);
     let link = |partition: &u16| FlowLink {
         partition: *partition,

@@ -7,7 +7,7 @@ mod sources;
 mod story;
 mod tail;
 
-pub(super) use consumers::{FlowConsumer, FlowLink, Mood, mood};
+pub(super) use consumers::{FlowConsumer, FlowLink};
 pub(super) use lanes::FlowLane;
 pub(super) use retries::SideLane;
 pub(super) use sources::{FlowBand, FlowSource, TypedKey};

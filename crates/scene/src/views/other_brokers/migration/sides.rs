@@ -6,6 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, title};
 use crate::views::other_brokers::{icons, producer};
+use partitura_draw::signs::{Consumer, Mood};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, around, signs};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 
@@ -80,12 +81,8 @@ pub(super) fn draw(
     let (near, far) = board.gap(side);
     let size = (0.78 * (far - near).abs()).min(1.25 * board.pitch);
     let figure = around(Point::new(x, near + (0.62 * size).copysign(far - near)), size, size);
-    shapes.push(Ink::Paper.fill().rect(figure, 0.3 * size));
-    shapes.extend(icons::person(
-        figure,
-        if owner == side { Ink::Text } else { Ink::Soft },
-        owner != side,
-    ));
+    let mood = if owner == side { Mood::Works } else { Mood::Spare };
+    shapes.extend(Consumer::new(mood).shapes(figure.centre(), 0.5 * size));
     row.layer(sheet, name, shapes);
 
     let words = format!(

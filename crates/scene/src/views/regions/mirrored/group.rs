@@ -3,9 +3,9 @@
 use super::layout::{Layout, inner_edge, outer_edge};
 use super::{Column, part_name};
 use crate::drawing::{Click, Sheet};
-use crate::views::flow::striped;
 use crate::views::regions::captions::Captions;
-use crate::views::regions::signs::{again, arrow};
+use crate::views::regions::signs::arrow;
+use partitura_draw::signs::{again_sign, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::trace::Region;
 use partitura_run::format::counted;
@@ -76,7 +76,7 @@ fn repeats(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut C
         let bar = scale.in_bar(lane, longest).filter(|bar| bar.w > 12.0);
         shapes.extend(
             bar.into_iter()
-                .flat_map(|bar| again(bar.centre(), radius.min(0.5 * bar.w))),
+                .flat_map(|bar| again_sign(bar.centre(), radius.min(0.5 * bar.w))),
         );
     }
     let text = format!("{} twice", column.count(twice));

@@ -4,8 +4,8 @@ use super::layout::Layout;
 use super::model::{Site, Stretched};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use crate::views::regions::signs::{crown, machines};
-use partitura_draw::signs::{card, lane, ring};
+use crate::views::regions::signs::machines;
+use partitura_draw::signs::{Rule, card, crown, lane, ring};
 use partitura_draw::{Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
@@ -78,8 +78,8 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
     let title = label(format!("{name}, rack {}", site.rack)).or(label(name.to_owned()), crown_x - 0.6 * size - x);
     shapes.push(Ink::Text.text(title));
     if leads {
-        let ink = if site.is_down { Ink::Faint } else { Ink::Warn };
-        shapes.push(crown(Point::new(crown_x, y), 0.6 * size, ink));
+        let rule = if site.is_down { Rule::Toppled } else { Rule::Rules };
+        shapes.push(crown(Point::new(crown_x, y), 1.2 * size, rule));
     }
     shapes
 }

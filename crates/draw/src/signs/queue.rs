@@ -1,61 +1,61 @@
-//! A lag is a length. The first records of a pile are tiles, and the others are pressed into a bar.
+//! A queue: records that wait in their order. Its length is their number. The first ones are tiles, and
+//! the others are pressed into a bar.
 
-use crate::views::flow::model::FlowLane;
-use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape};
+use crate::{Colour, Ink, PathData, Point, Rect, Shape};
 use std::collections::BTreeMap;
 
 /// The length of a pile for each number of records. All lanes have the same scale, and it never changes while the run
 /// plays, so a pile that grows is seen to grow.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct PileScale {
+pub struct Queue {
     /// The number of records that have tiles.
-    pub(crate) tiles: u64,
+    pub tiles: u64,
     pitch: f64,
     /// The length that the bar comes near to, and the number of records that fills half of it.
     bar: (f64, f64),
 }
 
-impl PileScale {
-    pub(crate) fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
+impl Queue {
+    /// The most records that have tiles.
+    pub const MOST_TILES: u64 = 9;
+
+    /// For a room of that length. `half_lag` records fill half of the bar.
+    pub fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
         Self::with_tiles(0.3, room, tile_width, half_lag)
     }
 
     /// The tiles take that share of the room.
-    pub(crate) fn with_tiles(share: f64, room: f64, tile_width: f64, half_lag: f64) -> Self {
+    pub fn with_tiles(share: f64, room: f64, tile_width: f64, half_lag: f64) -> Self {
         let pitch = tile_width + 3.0;
-        let tiles = ((share * room / pitch) as u64).clamp(1, FlowLane::TILES);
+        let tiles = ((share * room / pitch) as u64).clamp(1, Self::MOST_TILES);
         let bar = ((room - tiles as f64 * pitch).max(1.0), half_lag);
         Self { tiles, pitch, bar }
     }
 
     /// It grows with each record, and never reaches the end of the lane.
-    pub(crate) fn length(&self, records: u64) -> f64 {
+    pub fn length(&self, records: u64) -> f64 {
         let pressed = records.saturating_sub(self.tiles) as f64;
         records.min(self.tiles) as f64 * self.pitch + self.bar.0 * pressed / (pressed + self.bar.1)
     }
 
     /// The distance from the front to the centre of the record that has that many in front of it.
-    pub(crate) fn centre(&self, in_front: u64) -> f64 {
+    pub fn centre(&self, in_front: u64) -> f64 {
         self.length(in_front) + self.pitch / 2.0
     }
 
-    /// The bar of a lane whose pile begins at `front`. It widens from the height of a tile to that of the lane.
-    pub(super) fn bar(&self, lane: &FlowLane, front: f64, y: f64, heights: (f64, f64)) -> Vec<Shape> {
-        let front = Point::new(front, y);
-        match lane.partition {
-            Some(_) => self.pressed(lane.waiting, lane.again, &lane.stripes, front, heights),
-            // The lane of all other partitions has no tiles.
-            None => self.drawn(
-                [(0.0, self.length(lane.waiting), Ink::Edge, false)].into_iter(),
-                front,
-                heights,
-            ),
-        }
+    /// A grey bar for records that have no tiles.
+    pub fn plain(&self, waiting: u64, front: Point, heights: (f64, f64)) -> Vec<Shape> {
+        self.drawn(
+            [(0.0, self.length(waiting), Ink::Edge, false)].into_iter(),
+            front,
+            heights,
+        )
     }
 
-    /// The same for any pile. `again` records at its front were processed before. Each of the `stripes` has the number
-    /// of records in front of it, its colour, and whether it is quiet.
-    pub(crate) fn pressed(
+    /// The bar behind the tiles. It widens from the first of the heights to the second. `again` records at its front
+    /// were processed before. Each of the `stripes` has the number of records in front of it, its colour, and whether it
+    /// is quiet.
+    pub fn pressed(
         &self,
         waiting: u64,
         again: u64,
@@ -109,7 +109,7 @@ impl PileScale {
 }
 
 /// A bar of records that have no colours of their own.
-pub(crate) fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
+pub fn striped(rect: Rect, ink: Ink) -> Vec<Shape> {
     let mut path = PathData::default();
     for stripe in 0..(rect.w / 5.0).ceil() as usize {
         let near = 5.0 * stripe as f64;

@@ -1,9 +1,9 @@
-//! A consumer of *Flow*, for other pictures.
+//! The card of a consumer of the run.
 
-use super::layout::{PlacedCard, card_shapes};
-use super::model::{FlowConsumer, Mood, mood};
 use crate::process::ProcessStatus;
 use crate::real_clients::consumer_name;
+use crate::trouble_marks::trouble_ink;
+use partitura_draw::signs::{CardPlaces, Consumer, ConsumerCard, Mood};
 use partitura_draw::{Rect, Shape};
 use partitura_engine::base::NodeId;
 use partitura_run::trouble::Severity;
@@ -27,7 +27,7 @@ pub(crate) struct ConsumerLook {
 impl ConsumerLook {
     /// The card with its dial, and the strip that is left for its records.
     pub(crate) fn shapes(&self, rect: Rect) -> (Vec<Shape>, Rect) {
-        let mood = mood(self.status, self.has_partitions);
+        let mood = self.status.mood(self.has_partitions);
         let of_status = || {
             if mood == Mood::Spare {
                 Some("no partition".to_owned())
@@ -42,23 +42,19 @@ impl ConsumerLook {
             ),
             None => (self.notice.clone().unwrap_or_default(), None),
         };
-        let consumer = FlowConsumer {
-            node: self.node,
-            name,
-            mood,
-            notice,
-            severity: self.severity,
+        let sign = Consumer {
+            number: self.node.map(NodeId::number),
             busy: self.busy.filter(|_| mood == Mood::Works),
-            timeout: None,
-            records: Vec::new(),
+            trouble: self.severity.map(trouble_ink),
+            ..Consumer::new(mood)
         };
-        let card = PlacedCard { node: self.node, rect };
-        let (shapes, right) = card_shapes(
-            &consumer,
-            &card,
-            consumer.busy,
-            mood == Mood::Works && self.notice.is_none(),
-        );
-        (shapes, card.strip(right))
+        let card = ConsumerCard {
+            sign,
+            name,
+            notice,
+            timeout: None,
+        };
+        let (shapes, right) = card.shapes(rect, mood == Mood::Works && self.notice.is_none());
+        (shapes, CardPlaces(rect).strip(right))
     }
 }

@@ -1,0 +1,182 @@
+//! A consumer: a person in a ring. The ring shows how much of its time it works.
+
+use crate::{Ink, PathData, Point, Shape, around, words_at};
+use std::f64::consts::TAU;
+
+/// How a consumer is doing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mood {
+    /// It reads its partitions.
+    Works,
+    /// It has no partition.
+    Spare,
+    /// It waits for its group.
+    Waits,
+    /// Its process is there, but does not poll.
+    Hangs,
+    /// It has ended in good order.
+    Closed,
+    /// Its process was killed.
+    Crashed,
+}
+
+/// A smaller ring has room for the number or for the person, and not for both.
+const ROOMY: f64 = 12.0;
+
+/// What the sign of a consumer shows.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Consumer {
+    /// `None` for a group, and for one without a number.
+    pub number: Option<u8>,
+    /// How it is doing.
+    pub mood: Mood,
+    /// It needs more time for a record than the others. A snail takes the place of the person.
+    pub is_slow: bool,
+    /// The share of the ring that is full, from 0 to 1; `None` if there is nothing to measure.
+    pub busy: Option<f64>,
+    /// The share of a timeout that is left. It takes the place of `busy`.
+    pub timeout: Option<f64>,
+    /// The colour of its worst trouble.
+    pub trouble: Option<Ink>,
+}
+
+impl Consumer {
+    /// One without a number, a measure or a trouble.
+    pub fn new(mood: Mood) -> Self {
+        Self {
+            number: None,
+            mood,
+            is_slow: false,
+            busy: None,
+            timeout: None,
+            trouble: None,
+        }
+    }
+
+    /// The colour of its ring.
+    pub fn ink(&self) -> Ink {
+        match (self.mood, self.trouble) {
+            (Mood::Crashed, _) => Ink::Bad,
+            (_, Some(ink)) => ink,
+            (Mood::Waits | Mood::Hangs, None) => Ink::Warn,
+            _ if self.timeout.is_some() || self.is_slow || self.busy.is_some_and(|busy| busy >= 0.85) => Ink::Warn,
+            (Mood::Works, None) => Ink::Ok,
+            _ => Ink::Faint,
+        }
+    }
+
+    /// Its sign.
+    pub fn shapes(&self, centre: Point, radius: f64) -> Vec<Shape> {
+        let mut shapes = self.ring(centre, radius, self.ink());
+        shapes.extend(self.inside(centre, radius));
+        shapes
+    }
+
+    /// The same while it works on one record, of which that share is done.
+    pub fn at_work(&self, centre: Point, radius: f64, done: f64) -> Vec<Shape> {
+        let busy = Some(done);
+        let mut shapes = Self { busy, ..*self }.ring(centre, radius, self.ink());
+        shapes.extend(self.inside(centre, radius));
+        shapes
+    }
+
+    fn ring(&self, centre: Point, radius: f64, ink: Ink) -> Vec<Shape> {
+        let width = (0.26 * radius).max(2.0);
+        let arc = |width: f64, share: f64| ink.stroke(width).path(PathData::arc(centre, radius, share));
+        let track = match self.mood {
+            Mood::Works => Ink::Panel.fill().edged(Ink::Line, width),
+            _ => Ink::Paper.fill().edged(ink, 1.0).dashed(),
+        };
+        let full = match (self.timeout, self.busy) {
+            (Some(left), _) => Some(arc(width, left)),
+            _ if self.mood != Mood::Works => None,
+            (None, Some(busy)) => (busy >= 0.005).then(|| arc(width, busy)),
+            (None, None) => Some(arc(1.5, 1.0)),
+        };
+        [track.circle(centre, radius)].into_iter().chain(full).collect()
+    }
+
+    fn inside(&self, centre: Point, radius: f64) -> Vec<Shape> {
+        let (ink, sign) = (self.ink(), 0.36 * radius);
+        let own = if self.mood == Mood::Spare {
+            Ink::Faint
+        } else {
+            Ink::Text
+        };
+        let number =
+            |at: Point, size: f64| Some(words_at(at.x, at.y, size, self.number?.to_string()).strong().middle());
+        let mut shapes = match self.mood {
+            Mood::Crashed => vec![ink.stroke((0.2 * radius).max(1.5)).path(PathData::cross(centre, sign))],
+            Mood::Closed => vec![ink.fill().rect(around(centre, 1.8 * sign, 1.8 * sign), 1.0)],
+            Mood::Waits | Mood::Hangs => {
+                let bar = |side: f64| {
+                    around(
+                        Point::new(centre.x + side * 0.6 * sign, centre.y),
+                        0.65 * sign,
+                        2.2 * sign,
+                    )
+                };
+                vec![ink.fill().rect(bar(-1.0), 1.0), ink.fill().rect(bar(1.0), 1.0)]
+            }
+            _ if self.is_slow => snail(centre, 0.62 * radius).to_vec(),
+            _ if let Some(number) = number(centre, 10.0).filter(|_| radius < ROOMY) => vec![own.text(number)],
+            _ => person(
+                centre,
+                0.56 * radius,
+                if self.mood == Mood::Spare { own } else { Ink::Soft },
+            )
+            .to_vec(),
+        };
+        let corner = Point::new(centre.x + 0.8 * radius, centre.y + 0.72 * radius);
+        if let Some(number) = number(corner, 10.0).filter(|_| radius >= ROOMY) {
+            let tag = around(corner, (number.width() + 3.0).max(13.0), 13.0);
+            shapes.extend([
+                own.fill().edged(Ink::Panel, 1.0).rect(tag, 6.5),
+                Ink::Paper.text(number),
+            ]);
+        }
+        shapes
+    }
+}
+
+fn person(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
+    let (bottom, half, mut shoulders) = (centre.y + 0.9 * radius, 0.85 * radius, PathData::default());
+    shoulders
+        .add('M', &[centre.x - half, bottom])
+        .add('A', &[half, 0.82 * radius, 0.0, 0.0, 1.0, centre.x + half, bottom]);
+    let head = Point::new(centre.x, centre.y - 0.52 * radius);
+    [
+        ink.fill().circle(head, 0.46 * radius),
+        ink.fill().path(shoulders.closed()),
+    ]
+}
+
+fn snail(centre: Point, radius: f64) -> [Shape; 3] {
+    const STEPS: u8 = 24;
+    let (shell, pen) = (
+        Point::new(centre.x - 0.24 * radius, centre.y - 0.1 * radius),
+        (0.12 * radius).max(1.0),
+    );
+    let turn = |step: u8| {
+        let share = f64::from(step) / f64::from(STEPS);
+        (share * (1.6 * TAU * share).cos(), share * (1.6 * TAU * share).sin())
+    };
+    let spiral: Vec<(f64, f64)> = (0..=STEPS).map(turn).collect();
+    let body = [
+        (-0.9, 0.7),
+        (0.76, 0.7),
+        (0.76, -0.1),
+        (0.58, -0.6),
+        (0.76, -0.1),
+        (1.02, -0.55),
+    ];
+    [
+        Ink::Warn
+            .stroke(2.0 * pen)
+            .path(PathData::figure(centre, radius, &body)),
+        Ink::Warn.fill().edged(Ink::Panel, 1.0).circle(shell, 0.68 * radius),
+        Ink::Panel
+            .stroke(pen)
+            .path(PathData::figure(shell, 0.53 * radius, &spiral)),
+    ]
+}

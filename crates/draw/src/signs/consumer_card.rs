@@ -1,0 +1,128 @@
+//! A consumer on a card: its sign, its name and its state, and room for the records that it has handled.
+
+use super::{Consumer, Mood, card, empty_card};
+use crate::{Ink, Point, Rect, Shape, words_at};
+
+/// The places on a card that fills the rectangle.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct CardPlaces(pub Rect);
+
+impl CardPlaces {
+    /// The centre and the radius of its dial.
+    pub fn dial(&self) -> (Point, f64) {
+        let radius = (self.0.h / 2.0 - 7.0)
+            .clamp((self.0.h / 2.0 - 2.0).min(8.5), 19.0)
+            .min((self.0.w / 7.0).max(12.0));
+        let x = (radius + if self.0.h < 40.0 { 6.0 } else { 10.0 }).min(self.0.w / 2.0);
+        (Point::new(self.0.x + x, self.0.centre().y), radius)
+    }
+
+    /// The room right of the dial.
+    pub fn room(&self) -> (f64, f64) {
+        let (centre, radius) = self.dial();
+        (centre.x + radius + 9.0, self.0.right() - 7.0)
+    }
+
+    /// Whether it has a line of text above its records.
+    pub fn has_two_rows(&self) -> bool {
+        self.0.h >= 40.0 && self.0.w >= 110.0
+    }
+
+    /// The room for its records, up to `right`.
+    pub fn strip(&self, right: f64) -> Rect {
+        let (height, y) = match self.has_two_rows() {
+            true => (
+                (0.38 * self.0.h).clamp(16.0, 24.0).round(),
+                self.0.centre().y + 0.19 * self.0.h,
+            ),
+            false => ((self.0.h - 10.0).clamp(14.0, 20.0), self.0.centre().y),
+        };
+        Rect::new(
+            self.room().0,
+            y - height / 2.0,
+            (right - self.room().0).max(0.0),
+            height,
+        )
+    }
+}
+
+/// What the card of a consumer shows.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ConsumerCard {
+    /// Without a number, the card stands for several.
+    pub sign: Consumer,
+    /// `Consumer 2`.
+    pub name: String,
+    /// Its state in words, unless it simply works.
+    pub notice: Option<String>,
+    /// What is left of the timeout in its sign, in words.
+    pub timeout: Option<String>,
+}
+
+impl ConsumerCard {
+    /// The shapes, and the right edge of the room that is left for records.
+    pub fn shapes(&self, rect: Rect, has_records: bool) -> (Vec<Shape>, f64) {
+        let mut shapes = match (self.sign.mood, self.sign.trouble) {
+            (Mood::Closed | Mood::Spare, None) => vec![empty_card(rect)],
+            (mood, trouble) => card(rect, mood == Mood::Crashed, trouble),
+        };
+        let (card, ink) = (CardPlaces(rect), self.sign.ink());
+        let (centre, radius) = card.dial();
+        shapes.extend(self.sign.shapes(centre, radius));
+        let percent = self.sign.busy.map(|busy| {
+            if busy < 0.005 {
+                "idle".to_owned()
+            } else {
+                format!("{:.0} %", 100.0 * busy)
+            }
+        });
+        let timeout = self.timeout.clone().filter(|_| card.has_two_rows());
+        let state = timeout.or_else(|| self.notice.clone()).or(percent);
+        let ((left, right), state_ink) = (card.room(), if ink == Ink::Ok { Ink::Soft } else { ink });
+        let state = |y: f64| {
+            state
+                .as_ref()
+                .map(|text| words_at(right, y, 11.5, text).strong_if(ink != Ink::Ok).end())
+        };
+        if card.has_two_rows() {
+            let y = rect.centre().y - 0.22 * rect.h;
+            let name = words_at(left, y, 12.0, &self.name).strong();
+            // The dial has the number, too.
+            let whole_name = (name.width() <= right - left).then(|| Ink::Text.text(name.clone()));
+            let has_no_records = !has_records || self.sign.mood == Mood::Crashed;
+            match state(y) {
+                Some(_) if has_no_records => {
+                    let below = state(rect.centre().y + 0.19 * rect.h).map(|state| (state.at.y, state.start()));
+                    shapes.extend(below.map(|(y, state)| state_ink.text(state.at(left, y).fit(right - left))));
+                    shapes.extend(whole_name);
+                }
+                Some(state) if state.width() + name.width() + 8.0 <= right - left => {
+                    shapes.extend([Ink::Text.text(name), state_ink.text(state)]);
+                }
+                Some(state) => shapes.push(state_ink.text(state.start().at(left, name.at.y).fit(right - left))),
+                None => shapes.extend(whole_name),
+            }
+            return (shapes, right);
+        }
+        let text = match self.sign.number {
+            None => Some(words_at(right, rect.centre().y, 11.5, &self.name).end()),
+            // The dial has a sign in the place of the number.
+            Some(number) if !matches!(self.sign.mood, Mood::Works | Mood::Spare) => {
+                state(rect.centre().y).map(|state| {
+                    let whole = format!("{number}: {}", state.text);
+                    state
+                        .clone()
+                        .text(whole)
+                        .or(state.text(number.to_string()), right - left)
+                })
+            }
+            Some(_) => state(rect.centre().y).filter(|_| self.notice.is_some() || right - left >= 100.0),
+        };
+        let Some(text) = text.filter(|text| text.width() <= right - left + 8.0) else {
+            return (shapes, right);
+        };
+        let taken = text.width().max(36.0) + 4.0;
+        shapes.push(state_ink.text(text));
+        (shapes, right - taken)
+    }
+}

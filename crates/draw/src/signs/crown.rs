@@ -1,0 +1,61 @@
+//! The crown of a leader, and of the active controller.
+
+use crate::{Ink, PathData, Point, Shape};
+
+/// Whether the wearer of a crown rules.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Rule {
+    /// It does.
+    Rules,
+    /// It should, but does not answer. Its crown is hollow and tilted.
+    Toppled,
+    /// It has ruled before.
+    Former,
+    /// It has not heard that another one rules.
+    Claims,
+}
+
+/// A crown of that width.
+pub fn crown(centre: Point, width: f64, rule: Rule) -> Shape {
+    let pen = (0.08 * width).max(1.1);
+    match rule {
+        Rule::Rules => Ink::Crown
+            .fill()
+            .edged(Ink::Crown, pen)
+            .path(crown_outline(centre, width)),
+        Rule::Toppled => Ink::Bad.stroke(pen).path(tilted(centre, width, -0.42)),
+        Rule::Former => Ink::Crown
+            .stroke(0.6 * pen)
+            .faded(0.7)
+            .path(crown_outline(centre, width)),
+        Rule::Claims => Ink::Bad.fill().edged(Ink::Bad, pen).path(crown_outline(centre, width)),
+    }
+}
+
+/// Its outline, for a small sign in another colour.
+pub fn crown_outline(centre: Point, width: f64) -> PathData {
+    tilted(centre, width, 0.0)
+}
+
+fn tilted(centre: Point, width: f64, radians: f64) -> PathData {
+    const POINTS: [(f64, f64); 7] = [
+        (-0.38, 0.28),
+        (-0.48, -0.21),
+        (-0.21, -0.04),
+        (0.0, -0.39),
+        (0.21, -0.04),
+        (0.48, -0.21),
+        (0.38, 0.28),
+    ];
+    const RIM: [(f64, f64); 2] = [(-0.36, 0.41), (0.36, 0.41)];
+    let (sin, cos) = radians.sin_cos();
+    let place = |(x, y): (f64, f64)| {
+        (
+            centre.x + width * (x * cos - y * sin),
+            centre.y + width * (x * sin + y * cos),
+        )
+    };
+    let mut path = PathData::lines(&POINTS.map(place)).closed();
+    path.add_lines(&RIM.map(place));
+    path
+}

@@ -1,0 +1,117 @@
+//! A heap: records without an order, as squares of one size. Its area is their number.
+
+use crate::{PathData, Rect};
+
+/// The places of a heap. It grows row by row from the bottom of its room.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub struct Heap {
+    room: Rect,
+    /// The squares in a row.
+    across: u64,
+    /// The distance from one square to the next.
+    pitch: f64,
+    /// It grows column by column from the right instead.
+    is_lying: bool,
+}
+
+impl Heap {
+    /// With squares of about that side, which fill the width of the room.
+    pub fn with_side(room: Rect, side: f64) -> Self {
+        let across = (room.w / side.min(room.h).max(1.0)).ceil().max(1.0);
+        Self {
+            room,
+            across: across as u64,
+            pitch: room.w.max(0.0) / across,
+            is_lying: false,
+        }
+    }
+
+    /// With the largest squares of which `count` fit, up to the side `largest`.
+    pub fn fitting(room: Rect, count: u64, largest: f64) -> Self {
+        let pitch = |across: u64| {
+            (room.w / across as f64)
+                .min(room.h / count.div_ceil(across) as f64)
+                .clamp(0.0, largest)
+        };
+        let across = (1..=count).max_by(|a, b| pitch(*a).total_cmp(&pitch(*b))).unwrap_or(1);
+        Self {
+            room,
+            across,
+            pitch: pitch(across),
+            is_lying: false,
+        }
+    }
+
+    /// The same for a heap that lies against the right edge of its room, in front of something.
+    pub fn lying(room: Rect, count: u64, largest: f64) -> Self {
+        let turned = Self::fitting(Rect::new(0.0, 0.0, room.h, room.w), count, largest);
+        // As few rows as hold them, so that a low room has one line.
+        let across = count.div_ceil(((room.w / turned.pitch.max(0.1) + 1e-6) as u64).max(1));
+        Self {
+            room,
+            across: across.clamp(1, turned.across),
+            is_lying: true,
+            ..turned
+        }
+    }
+
+    /// The same squares in another room.
+    pub fn within(self, room: Rect) -> Self {
+        Self { room, ..self }
+    }
+
+    /// Lifted, so that `count` squares are in the middle of its room.
+    pub fn centred(self, count: u64) -> Self {
+        let height = count.div_ceil(self.across) as f64 * self.pitch;
+        let h = f64::midpoint(self.room.h, height);
+        self.within(Rect { h, ..self.room })
+    }
+
+    /// How many squares fit.
+    pub fn capacity(&self) -> u64 {
+        let depth = if self.is_lying { self.room.w } else { self.room.h };
+        self.across * ((depth / self.pitch.max(0.1) + 1e-6) as u64).max(1)
+    }
+
+    /// The square with that number, from 0.
+    pub fn place(&self, number: u64) -> Rect {
+        let (pitch, middle) = (self.pitch, self.room.centre());
+        let aside = ((number % self.across) as f64 - self.across as f64 / 2.0) * pitch;
+        let deep = (number / self.across + 1) as f64 * pitch;
+        let (x, y) = match self.is_lying {
+            true => (self.room.right() - deep, middle.y + aside),
+            false => (middle.x + aside, self.room.bottom() - deep),
+        };
+        Rect::new(x, y, pitch, pitch).inset(0.09 * pitch)
+    }
+
+    /// The first `count` squares, as far as they fit.
+    pub fn squares(&self, count: u64) -> PathData {
+        let mut path = PathData::default();
+        for place in (0..count.min(self.capacity())).map(|number| self.place(number)) {
+            path.add_box(place, if place.w >= 9.0 { place.w / 5.0 } else { 0.0 });
+        }
+        path
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn all_squares_lie_in_the_room_and_none_on_another() {
+        for room in [Rect::new(5.0, 7.0, 200.0, 30.0), Rect::new(0.0, 0.0, 37.0, 160.0)] {
+            for count in [1, 2, 7, 40, 150] {
+                for heap in [Heap::fitting(room, count, 30.0), Heap::lying(room, count, 30.0)] {
+                    assert!(heap.capacity() >= count, "{heap:?}");
+                    let places: Vec<Rect> = (0..count).map(|number| heap.place(number)).collect();
+                    for (number, place) in places.iter().enumerate() {
+                        assert!(room.contains(place), "{heap:?} {number}");
+                        assert!(!places[..number].iter().any(|other| other.overlaps(place)));
+                    }
+                }
+            }
+        }
+    }
+}

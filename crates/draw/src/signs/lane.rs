@@ -1,0 +1,41 @@
+//! A partition, and the marks in it.
+
+use crate::{Ink, PathData, Rect, Shape};
+
+/// The ground of a partition, or of one copy of it. Its trouble tints it.
+pub fn lane(rect: Rect, trouble: Option<Ink>) -> Vec<Shape> {
+    let corner = (0.3 * rect.h).min(9.0);
+    let ground = Ink::Cell.fill().edged(Ink::Line, 1.0).rect(rect, corner);
+    let tint = |ink: Ink| {
+        [
+            ink.fill().faded(0.14).rect(rect, corner),
+            ink.stroke(2.0).rect(rect, corner),
+        ]
+    };
+    [ground].into_iter().chain(trouble.into_iter().flat_map(tint)).collect()
+}
+
+/// A reader's position: a line from `top` to `bottom` with a pointer on it. It is dashed while nothing reads.
+pub fn position_mark(x: f64, (top, bottom): (f64, f64), is_read: bool) -> [Shape; 2] {
+    let ink = if is_read { Ink::Text } else { Ink::Faint };
+    let pointer = PathData::lines(&[(x - 5.0, top - 5.0), (x + 5.0, top - 5.0), (x, top + 2.0)]);
+    let line = PathData::lines(&[(x, top), (x, bottom)]);
+    [ink.stroke(2.0).dashed_if(!is_read).path(line), ink.fill().path(pointer)]
+}
+
+/// A committed offset: a line from `top` to `bottom` with a flag at its lower end.
+pub fn commit_mark(x: f64, (top, bottom): (f64, f64)) -> [Shape; 2] {
+    let flag = PathData::lines(&[(x, bottom - 9.0), (x + 10.0, bottom - 4.0), (x, bottom + 1.0)]);
+    let line = PathData::lines(&[(x, top), (x, bottom)]);
+    [Ink::Ok.stroke(2.0).path(line), Ink::Ok.fill().path(flag)]
+}
+
+/// The line up to which consumers may read. That of a follower does not count, and is thin.
+pub fn watermark(x: f64, (top, bottom): (f64, f64), counts: bool) -> Shape {
+    let paint = if counts {
+        Ink::Ok.stroke(2.5)
+    } else {
+        Ink::Ok.stroke(1.0).faded(0.55)
+    };
+    paint.path(PathData::lines(&[(x, top), (x, bottom)]))
+}

@@ -1,0 +1,22 @@
+//! A producer: a paper plane.
+
+use super::Heap;
+use crate::{Ink, PathData, Point, Rect, Shape};
+
+/// A paper plane that reaches `radius` to each side, and flies to the right. With a negative radius it flies to the left.
+pub fn producer(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
+    let wing =
+        |side: f64| PathData::figure(centre, radius, &[(1.0, 0.0), (-0.9, 0.85 * side), (-0.5, 0.07 * side)]).closed();
+    [
+        ink.fill().path(wing(-radius.signum())),
+        ink.fill().faded(0.7).path(wing(radius.signum())),
+    ]
+}
+
+/// One for each producer, as far as they can be told apart in that room.
+pub fn producers(room: Rect, count: usize) -> Vec<Shape> {
+    let count = (count as u64).min(12).min((room.w * room.h / 220.0).max(1.0) as u64);
+    let heap = Heap::fitting(room, count, 56.0).centred(count);
+    let one = |place| producer(heap.place(place).centre(), 0.45 * heap.place(place).w, Ink::Soft);
+    (0..count).flat_map(one).collect()
+}

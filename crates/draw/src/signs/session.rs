@@ -1,0 +1,66 @@
+//! Timeouts, and the session that heartbeats keep open.
+
+use crate::{Ink, PathData, Point, Shape, words_at};
+
+/// A ring of which that share is left, for a timeout.
+pub fn ring(centre: Point, radius: f64, left: f64, ink: Ink) -> [Shape; 2] {
+    let width = (0.3 * radius).max(2.0);
+    // The round end of an empty arc would be a dot.
+    let ink = if left > 0.0 { ink } else { Ink::Line };
+    let rest = ink.stroke(width).path(PathData::arc(centre, radius, left));
+    [Ink::Line.stroke(width).circle(centre, radius), rest]
+}
+
+/// The state of a session.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SessionState {
+    /// Heartbeats extend it.
+    Alive,
+    /// No heartbeat arrives, so its time runs out.
+    Expiring,
+    /// Its time has run out.
+    Over,
+    /// There is no one to count its time.
+    Unwatched,
+}
+
+/// A session as a ring of which that share is left. `countdown` takes the place of the broken heart.
+pub fn session(centre: Point, radius: f64, left: f64, state: SessionState, countdown: Option<&str>) -> Vec<Shape> {
+    let ink = if state == SessionState::Alive {
+        Ink::Ok
+    } else {
+        Ink::Bad
+    };
+    let mut shapes = ring(centre, 0.87 * radius, left, ink).to_vec();
+    let (pen, width) = ((0.07 * radius).max(1.2), 0.8 * radius);
+    let text = |size: f64, text: &str| words_at(centre.x, centre.y, size.max(10.0), text).strong().middle();
+    shapes.push(match (state, countdown) {
+        (SessionState::Alive, _) => heart(centre, width),
+        (SessionState::Expiring, Some(left)) => Ink::Bad.text(text(0.44 * radius, left)),
+        (SessionState::Expiring, None) => {
+            let mut broken = heart_outline(centre, width);
+            let crack = [(0.0, -0.27), (-0.1, -0.09), (0.1, 0.07), (0.0, 0.25)];
+            broken.add_lines(&crack.map(|(x, y)| (centre.x + x * width, centre.y + y * width)));
+            Ink::Bad.stroke(pen).path(broken)
+        }
+        (SessionState::Over, _) => Ink::Bad.stroke(2.0 * pen).path(PathData::cross(centre, 0.34 * radius)),
+        (SessionState::Unwatched, _) => Ink::Soft.text(text(radius, "?")),
+    });
+    shapes
+}
+
+/// A heartbeat.
+pub fn heart(centre: Point, width: f64) -> Shape {
+    Ink::Ok.fill().edged(Ink::Paper, 1.0).path(heart_outline(centre, width))
+}
+
+fn heart_outline(centre: Point, width: f64) -> PathData {
+    let (unit, mut path) = (width / 16.0, PathData::default());
+    let (x, y, bow) = (|x: f64| centre.x + x * unit, |y: f64| centre.y + y * unit, 4.2 * unit);
+    path.add('M', &[x(0.0), y(7.0)])
+        .add('C', &[x(-5.0), y(3.2), x(-8.0), y(0.4), x(-8.0), y(-3.0)])
+        .add('A', &[bow, bow, 0.0, 0.0, 1.0, x(0.0), y(-4.4)])
+        .add('A', &[bow, bow, 0.0, 0.0, 1.0, x(8.0), y(-3.0)])
+        .add('C', &[x(8.0), y(0.4), x(5.0), y(3.2), x(0.0), y(7.0)]);
+    path.closed()
+}

@@ -1,0 +1,47 @@
+//! The systems around Kafka.
+
+use super::cross_sign;
+use crate::{Ink, PathData, Point, Rect, Shape, around};
+
+/// A plug, the sign of Kafka Connect. It reaches about `size` to each side.
+pub fn plug(centre: Point, size: f64) -> PathData {
+    let at = |x: f64, y: f64| (centre.x + x * size, centre.y + y * size);
+    let mut path = PathData::default();
+    path.add_box(around(centre, 0.9 * size, 1.2 * size), 0.25 * size);
+    for line in [
+        [at(-1.1, 0.0), at(-0.45, 0.0)],
+        [at(0.45, -0.3), at(1.0, -0.3)],
+        [at(0.45, 0.3), at(1.0, 0.3)],
+    ] {
+        path.add_lines(&line);
+    }
+    path
+}
+
+/// The side of a cylinder from `top` down, and the whole cylinder with its lid. It bulges by `bow` above and below.
+pub fn cylinder_paths(body: Rect, bow: f64, top: f64) -> [PathData; 2] {
+    let mut side = PathData::default();
+    side.add('M', &[body.x, top]).add('V', &[body.bottom()]);
+    side.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), body.bottom()])
+        .add('V', &[top]);
+    side.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.x, top]);
+    let mut whole = side.clone();
+    whole.add('A', &[body.w / 2.0, bow, 0.0, 0.0, 0.0, body.right(), top]);
+    [side, whole]
+}
+
+/// A database that fills the rectangle, and the free room on its side.
+pub fn cylinder(rect: Rect, is_down: bool) -> (Vec<Shape>, Rect) {
+    let bow = (0.08 * rect.w).min(0.1 * rect.h).min(14.0);
+    let body = Rect::new(rect.x, rect.y + bow, rect.w, rect.h - 2.0 * bow);
+    let [side, whole] = cylinder_paths(body, bow, body.y);
+    let edge = if is_down { Ink::Bad } else { Ink::Soft };
+    let mut shapes = vec![
+        Ink::Panel.fill().path(side),
+        edge.stroke(1.5).dashed_if(is_down).path(whole),
+    ];
+    if is_down {
+        shapes.extend(cross_sign(Point::new(rect.right() - 4.0, body.y), 9.0, Ink::Bad));
+    }
+    (shapes, Rect::new(body.x, body.y + bow, body.w, body.h - bow))
+}
