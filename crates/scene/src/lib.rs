@@ -17,6 +17,7 @@ pub mod panel;
 #[cfg(test)]
 mod playing;
 pub mod process;
+mod rates;
 pub mod real_clients;
 pub mod shown;
 pub mod slides;

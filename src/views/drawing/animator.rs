@@ -5,25 +5,25 @@
 use super::pen::Pen;
 use crate::browser::{now_ms, prefers_stillness};
 use gloo::render::{AnimationFrame, request_animation_frame};
-use partitura_draw::{Dot, Motion, Sprites, Tile};
-use partitura_scene::drawing::Drawing;
+use partitura_draw::{Motion, Sprites, Tile};
+use partitura_scene::drawing::{Drawing, UnderWay};
 use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::Callback;
 
-/// Finds the dots of a drawing at the present moment of its run.
-pub(super) type FindDots = Rc<dyn Fn(&Drawing, &mut Vec<Dot>)>;
+/// Finds what is under way in a drawing at the present moment of its run.
+pub(super) type FindUnderWay = Rc<dyn Fn(&Drawing, &mut UnderWay)>;
 
 /// The movements of one picture.
 #[derive(Default)]
 pub(super) struct Animator {
     motion: Motion,
     sprites: Sprites,
-    drawing: Option<(Rc<Drawing>, FindDots)>,
+    drawing: Option<(Rc<Drawing>, FindUnderWay)>,
     /// With the theme and the zoom that it was made for.
     pen: Option<(Pen, [Option<String>; 2])>,
-    dots: Vec<Dot>,
+    under_way: UnderWay,
     jumps: (u64, u64),
     is_playing: bool,
     /// `prefers-reduced-motion`: all records are at their places, and there are no dots.
@@ -40,7 +40,7 @@ impl Animator {
     pub(super) fn lay_out(
         &mut self,
         make: impl FnOnce(&mut Motion) -> Drawing,
-        source: &FindDots,
+        source: &FindUnderWay,
         is_playing: bool,
         jumps: (u64, u64),
     ) -> Rc<Drawing> {
@@ -86,17 +86,18 @@ impl Animator {
         let (Some((drawing, source)), Some((pen, _))) = (&self.drawing, &mut self.pen) else {
             return;
         };
-        self.dots.clear();
+        self.under_way.clear();
         if !self.is_still {
-            source(drawing, &mut self.dots);
+            source(drawing, &mut self.under_way);
         }
         let tiles = self.sprites.in_flight();
-        let is_blank = self.dots.is_empty() && tiles.is_empty();
+        let is_blank = self.under_way.dots.is_empty() && self.under_way.shapes.is_empty() && tiles.is_empty();
         if std::mem::replace(&mut self.is_blank, is_blank) && is_blank {
             return;
         }
         pen.clear(drawing.size);
-        pen.dots(&mut self.dots);
+        pen.dots(&mut self.under_way.dots);
+        self.under_way.shapes.iter().for_each(|shape| pen.shape(shape));
         let shapes = tiles.iter().flat_map(Tile::shapes);
         let names = tiles.iter().flat_map(Tile::name_shapes);
         shapes.chain(names).for_each(|shape| pen.shape(&shape));

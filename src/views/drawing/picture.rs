@@ -1,6 +1,6 @@
 //! The one component for all drawn views: a drawing as SVG, and above it the canvas of its records in flight.
 
-use super::animator::{Animator, FindDots};
+use super::animator::{Animator, FindUnderWay};
 use super::choose::choose;
 use super::state::{ShownDrawings, use_choices};
 use super::things::Things;
@@ -42,9 +42,9 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let on_choice = use_memo(side, |&side| {
         context.callback_of(side, move |context, choice| choose(context, side, choice))
     });
-    let dots = use_memo(side, |&side| -> FindDots {
+    let under_way = use_memo(side, |&side| -> FindUnderWay {
         let context = context.clone();
-        Rc::new(move |drawing, dots| drawing.dots(context.read().run(side), dots))
+        Rc::new(move |drawing, found| drawing.add_under_way(context.read().run(side), found))
     });
     use_effect({
         let (animator, canvas) = (animator.clone(), canvas.clone());
@@ -70,7 +70,7 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
         wants_words: !is_playing || now_ms() - described.0 >= DESCRIBED_EVERY_MS,
     };
     let jumps = (playback.run_number(), playback.jumps());
-    let drawing = (animator.borrow_mut()).lay_out(|motion| view.draw(request, motion), &dots, is_playing, jumps);
+    let drawing = (animator.borrow_mut()).lay_out(|motion| view.draw(request, motion), &under_way, is_playing, jumps);
     if request.wants_words {
         *described = (now_ms(), drawing.sentences.join(" ").into());
     }

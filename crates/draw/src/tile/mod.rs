@@ -150,10 +150,15 @@ impl Tile {
 
     /// With this text in place of the letter of its key, if it fits: `Anna: Bern`.
     pub fn reading(mut self, text: &str) -> Self {
-        if self.rect.w - 1.0 >= 6.6 * text.chars().count() as f64 {
+        if text.chars().count() <= Self::letters_that_fit(self.rect.w) {
             text.clone_into(&mut self.mark.letters);
         }
         self
+    }
+
+    /// How many letters a tile of that width can show.
+    pub fn letters_that_fit(width: f64) -> usize {
+        ((width - 1.0) / 6.61) as usize
     }
 
     /// With its fields as pegs on its right side.

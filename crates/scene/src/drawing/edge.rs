@@ -5,8 +5,6 @@ use partitura_draw::{Course, Dot, Ink, PathData, Point, Shape};
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::RecordId;
 
-/// How far a dot moves in a second of wall time, in pixels.
-const PIXELS_PER_S: f64 = 110.0;
 /// The least distance between two dots on a thin edge, in pixels.
 const LEAST_GAP: f64 = 9.0;
 
@@ -71,13 +69,13 @@ impl Sheet<'_> {
     /// The virtual time in which a dot passes these courses.
     pub(crate) fn crossing_us(&self, courses: &[Course]) -> Micros {
         let length: f64 = courses.iter().map(|course| course.span()).sum();
-        (length / PIXELS_PER_S * 1e6 * self.speed) as Micros
+        (length / self.dot_speed * 1e6 * self.speed) as Micros
     }
 
     /// Puts dots on an edge, for records that are too many to follow. `passed` has the records that have entered it,
     /// each with that moment, the newest first. Those that would cover each other are left out.
     pub(crate) fn stream(&mut self, courses: &[Course], width: f64, passed: impl Iterator<Item = (Micros, RecordId)>) {
-        let per_us = PIXELS_PER_S / 1e6 / self.speed;
+        let per_us = self.dot_speed / 1e6 / self.speed;
         let crossing_us = self.crossing_us(courses);
         let slot_us = ((LEAST_GAP / (width / 5.0).max(1.0) / per_us) as Micros).max(1);
         let mut dots: Vec<(Micros, Dot)> = Vec::new();
@@ -87,7 +85,10 @@ impl Sheet<'_> {
             }
             // The first record of each slot of time stands for it, so the same dots are chosen in each frame.
             dots.pop_if(|(later_us, _)| *later_us / slot_us == at_us / slot_us);
-            let (colour, is_quiet) = (self.shown.palette.colour(subject), self.is_quiet(subject));
+            let (colour, is_quiet) = match self.one_colour {
+                Some(colour) => (colour, false),
+                None => (self.shown.palette.colour(subject), self.is_quiet(subject)),
+            };
             let dot = Dot::on_band(Point::default(), width, sequence, colour, is_quiet);
             dots.push((at_us, dot));
         }

@@ -33,7 +33,7 @@ impl Sheet<'_> {
             drawing.targets.extend(stand_in.map(|rect| (name.clone(), rect)));
         }
         let marks = pointed.ringed_now();
-        if marks.is_empty() && !drawing.tiles.iter().any(|tile| tile.is_named()) {
+        if marks.is_empty() && self.notes.is_empty() && !drawing.tiles.iter().any(|tile| tile.is_named()) {
             return;
         }
         let texts = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
@@ -44,6 +44,9 @@ impl Sheet<'_> {
         let taken = taken.chain(self.kept_clear.drain(..)).collect();
         let mut places = TagPlaces::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), taken);
         drawing.tiles.iter_mut().for_each(|tile| places.name(tile));
+        for (near, text) in self.notes.drain(..) {
+            drawing.labels.extend(places.label(near, &text));
+        }
         for (name, label) in marks {
             let own = drawing.targets.iter().filter(|(other, _)| other == name);
             let Some(rect) = own.map(|(_, rect)| *rect).reduce(|all, rect| all.union(&rect)) else {

@@ -46,12 +46,29 @@ pub struct DrawingRequest<'a> {
 
 /// How the records of a view move, if the edges of its sheet and the routes of its tiles do not say it.
 pub(crate) trait Movement {
-    /// Adds the dots of the run's present moment, which may be later than the drawing's.
-    fn dots(&self, run: &Run, dots: &mut Vec<Dot>);
+    /// Adds what is under way at the run's present moment, which may be later than the drawing's.
+    fn add_under_way(&self, run: &Run, under_way: &mut UnderWay);
 
     /// The points that a tile passes from that stop to its place.
     fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {
         tile.route_from(from)
+    }
+}
+
+/// What moves with the run's clock, and has no place of its own.
+#[derive(Debug, Clone, Default)]
+pub struct UnderWay {
+    /// Records that are too many to follow.
+    pub dots: Vec<Dot>,
+    /// Messages, such as heartbeats.
+    pub shapes: Vec<Shape>,
+}
+
+impl UnderWay {
+    /// Empties it, and keeps its memory.
+    pub fn clear(&mut self) {
+        self.dots.clear();
+        self.shapes.clear();
     }
 }
 
@@ -85,11 +102,14 @@ pub struct Drawing {
 }
 
 impl Drawing {
-    /// Fills `dots` for the present moment of its run, which may be later than the drawing's.
-    pub fn dots(&self, run: &Run, dots: &mut Vec<Dot>) {
-        dots.clear();
-        dots.extend(self.streams.iter().flat_map(|stream| stream.dots(run.now())));
-        self.movement.iter().for_each(|movement| movement.dots(run, dots));
+    /// Adds what is under way at the present moment of its run, which may be later than the drawing's.
+    pub fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
+        under_way
+            .dots
+            .extend(self.streams.iter().flat_map(|stream| stream.dots(run.now())));
+        self.movement
+            .iter()
+            .for_each(|movement| movement.add_under_way(run, under_way));
     }
 
     /// Gives the sprites their new places and ways. While the run is paused, a new record is at its place at once.
@@ -124,9 +144,9 @@ impl Drawing {
             .iter()
             .flat_map(|layer| layer.shapes.iter().cloned())
             .collect();
-        let (mut dots, [records, names]) = (Vec::new(), self.draw_travellers(|_| true));
-        self.dots(run, &mut dots);
-        shapes.extend(dots.iter().map(Dot::shape));
+        let (mut under_way, [records, names]) = (UnderWay::default(), self.draw_travellers(|_| true));
+        self.add_under_way(run, &mut under_way);
+        shapes.extend(under_way.dots.iter().map(Dot::shape).chain(under_way.shapes));
         shapes.extend(records.iter().chain(&self.labels).chain(&*names).cloned());
         Still {
             size: self.size,

@@ -5,7 +5,8 @@ use crate::drawing::{Click, Thing};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
 use crate::target::Target;
-use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
+use crate::trouble_marks::TroubleMark;
+use partitura_draw::{Colour, Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::account::traffic::RecordId;
@@ -13,6 +14,7 @@ use partitura_run::board::PartId;
 use partitura_run::playback::Playback;
 use partitura_run::{RecordName, Run};
 use std::hash::Hash;
+use std::mem::take;
 
 /// A drawing while it is made. All places are in CSS pixels.
 pub(crate) struct Sheet<'r> {
@@ -31,12 +33,21 @@ pub(crate) struct Sheet<'r> {
     pub(crate) font: f64,
     /// About the most dots in the picture. Each is drawn in every frame.
     pub(crate) most_dots: f64,
+    /// How far a dot moves in a second of wall time, in pixels.
+    pub(crate) dot_speed: f64,
+    /// The colour of all records that are not of the story, in a picture that is not about keys.
+    pub(crate) one_colour: Option<Colour>,
     /// The records of the story, each with its name if that is shown now.
     pub(crate) named: Vec<(RecordId, Option<String>)>,
     /// The keys that stand out. If there are none, all keys are equal.
     story_keys: Vec<KeyId>,
+    /// Shapes behind all layers, and in front of them, for a picture that changes as a whole.
+    pub(crate) back: Vec<Shape>,
+    pub(crate) front: Vec<Shape>,
     /// Places without a text that the labels of a step must not cover.
     pub(super) kept_clear: Vec<Rect>,
+    /// Labels of the step for things that are out of sight, each with the place where its thing has left.
+    pub(crate) notes: Vec<(Rect, String)>,
     /// Whether the view has placed the names of its records and the labels of the step itself.
     pub(crate) has_own_marks: bool,
     pub(crate) drawing: Drawing,
@@ -93,6 +104,11 @@ impl<'r> Sheet<'r> {
             size,
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
             most_dots: 96.0,
+            dot_speed: 110.0,
+            one_colour: None,
+            notes: Vec::new(),
+            back: Vec::new(),
+            front: Vec::new(),
             story_keys: of_step.chain(named.iter().map(|(id, _)| id.0)).collect(),
             named,
             kept_clear: Vec::new(),
@@ -107,6 +123,12 @@ impl<'r> Sheet<'r> {
     }
 
     pub(crate) fn finish(mut self) -> Drawing {
+        let layer = |id: &str, shapes: Vec<Shape>| Layer {
+            id: id.to_owned(),
+            shapes: shapes.into(),
+        };
+        self.drawing.layers.insert(0, layer("back", take(&mut self.back)));
+        self.drawing.layers.push(layer("front", take(&mut self.front)));
         self.thin_out_dots();
         self.draw_marks();
         self.motion.end();
@@ -216,6 +238,21 @@ impl<'r> Sheet<'r> {
     /// The last value of a measured number, unless the new one differs by more than 7 % and by more than `least`.
     pub(crate) fn settle(&mut self, part: impl Hash, value: f64, least: f64) -> f64 {
         self.motion.settle(part, value, least)
+    }
+
+    /// From 0 to 1 in the moments after a thing has come into the picture. It is 1 at once after a jump.
+    pub(crate) fn arrival(&mut self, thing: impl Hash) -> f64 {
+        // The motion ignores small changes.
+        self.motion.ease_from(thing, "arrival", 0.0, 100.0) / 100.0
+    }
+
+    /// The badge of a trouble that has no shape in the picture. It begins at that point, and is centred on its height.
+    pub(crate) fn trouble_badge(&mut self, mark: Option<TroubleMark>, left: Point) {
+        if let Some(mark) = mark {
+            let badge = mark.badge();
+            self.layer("trouble", badge.shapes(left).to_vec());
+            self.thing(mark.id(), badge.frame(left), mark.sentence, Click::NOTHING);
+        }
     }
 
     /// A sentence in place of the picture.

@@ -1,8 +1,8 @@
 //! The picture in words, for screen readers and tooltips.
 
-use super::layout::rate_words;
 use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail};
 use super::record::{FlowRecord, FlowRecordId, Station};
+use crate::rates::rate_words;
 use partitura_draw::RecordLook;
 use partitura_run::format::{counted, delay, grouped};
 

@@ -19,13 +19,10 @@ mod way;
 
 pub use legend::{LEGEND_SAMPLE, legend};
 
-pub(crate) use layout::rate_words;
-pub(crate) use model::usual_rate;
-
-use crate::drawing::{Movement, Sheet};
+use crate::drawing::{Movement, Sheet, UnderWay};
 use layout::FlowScene;
 use model::FlowModel;
-use partitura_draw::{Dot, Point, Tile};
+use partitura_draw::{Point, Tile};
 use partitura_run::Run;
 use std::mem::take;
 use std::rc::Rc;
@@ -47,8 +44,8 @@ pub(super) fn draw(sheet: &mut Sheet) {
 }
 
 impl Movement for FlowScene {
-    fn dots(&self, run: &Run, found: &mut Vec<Dot>) {
-        dots::dots(self, &run.account().traffic, run.now(), found);
+    fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
+        dots::dots(self, &run.account().traffic, run.now(), &mut under_way.dots);
     }
 
     fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {

@@ -5,7 +5,7 @@ use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use super::topics::{positions, restored_share};
 use crate::drawing::Sheet;
-use crate::views::flow::usual_rate;
+use crate::rates::usual_rate;
 use partitura_draw::{Course, Ink, PathData, Point, Shape};
 use partitura_engine::apps::application::{Restore, Role};
 use partitura_engine::base::{Micros, NodeId, System, TopicId};

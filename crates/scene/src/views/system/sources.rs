@@ -1,12 +1,11 @@
 //! The card of a topic's producers.
 
 use super::card::{Card, Heading};
-use super::glyphs;
 use super::topics::click;
+use crate::rates::rate_words;
 use crate::real_clients::producer_names;
 use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
-use crate::views::flow::rate_words;
 use partitura_draw::signs::striped;
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, around, signs};
 use partitura_engine::observe::Unit;

@@ -1,8 +1,8 @@
 //! Plays runs, and asks the map what it shows.
 
 use crate::destination::Destination;
-use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::drawing::{Drawing, UnderWay};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_run::intent::Intent;
@@ -149,8 +149,9 @@ fn the_width_of_an_edge_is_its_rate() {
     let map = map(&playback);
     let [busy, quiet] = ["events", "quiet"].map(|topic| bands(&map, &format!("producers of {topic}"), topic)[0]);
     assert!((3.2..4.8).contains(&(busy / quiet)), "{busy} and {quiet}");
-    let mut dots = Vec::new();
-    map.dots(playback.run(), &mut dots);
+    let mut under_way = UnderWay::default();
+    map.add_under_way(playback.run(), &mut under_way);
+    let dots = under_way.dots;
     assert!(dots.len() > 30, "{}", dots.len());
 }
 

@@ -1,15 +1,16 @@
 //! The keys, the hash, and the bands through it. A band is as wide as its rate.
 
-use super::{FlowScene, rate_words};
+use super::FlowScene;
 use crate::destination::Destination;
 use crate::drawing::Click;
+use crate::rates::rate_words;
 use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
 use crate::views::flow::model::{FlowSource, TypedKey};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{BandId, PlacedRecord};
-use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, words_at};
+use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, signs, words_at};
 
 use partitura_run::account::traffic::RouteKey;
 use partitura_run::view_id::ViewId;

@@ -1,8 +1,9 @@
 //! The lane of each partition: its pile, and what is wrong with it.
 
-use super::{FlowScene, PlacedBand, rate_words};
+use super::{FlowScene, PlacedBand};
 use crate::destination::Destination;
 use crate::drawing::Click;
+use crate::rates::rate_words;
 use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
 use crate::views::flow::columns::spread;
@@ -11,7 +12,7 @@ use crate::views::flow::model::{FlowLane, FlowSource};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::PlacedRecord;
 use partitura_draw::signs::Queue;
-use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, signs, words_at};
 use partitura_run::format::{grouped, seconds};
 use partitura_run::trouble::TroubleKind;
 use partitura_run::view_id::ViewId;
@@ -214,12 +215,14 @@ impl FlowScene {
             0.0
         };
         let (scale, front, y) = (placed.scale, placed.room.1 - 2.0 * ring, placed.rect.centre().y);
-        let mut shapes = scale.bar(
-            lane,
-            front - 1.5,
-            y,
+        let mut shapes = match (
+            Point::new(front - 1.5, y),
             (placed.tile.1, (placed.rect.h - 10.0).max(placed.tile.1)),
-        );
+        ) {
+            // The lane of all other partitions has no tiles.
+            (front, heights) if lane.partition.is_none() => scale.plain(lane.waiting, front, heights),
+            (front, heights) => scale.pressed(lane.waiting, lane.again, &lane.stripes, front, heights),
+        };
         let mut tiles: Vec<PlacedRecord> = Vec::new();
         for (in_front, record) in &lane.records {
             let is_pressed = *in_front >= scale.tiles && record.title.is_none();

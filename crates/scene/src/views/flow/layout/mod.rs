@@ -28,7 +28,6 @@ use crate::drawing::{Click, Thing};
 use crate::target::Target;
 use crate::views::flow::mover::Mover;
 use partitura_draw::{Layer, Motion, RecordLook, Rect, Shape, Tile, draw_tiles};
-use partitura_run::format::rate;
 use std::rc::Rc;
 
 /// The picture at one moment of the run and of its movements.
@@ -166,14 +165,4 @@ impl FlowScene {
             }
         }
     }
-}
-
-/// `600/s`. It has two figures that count, because it is a measurement.
-pub(crate) fn rate_words(per_s: f64) -> String {
-    if 0.05 < per_s && per_s < 0.95 {
-        return format!("{per_s:.1}/s");
-    }
-    let whole = per_s.round() as u64;
-    let unit = 10_u64.pow(whole.checked_ilog10().unwrap_or(0).saturating_sub(1));
-    format!("{}/s", rate((whole + unit / 2) / unit * unit))
 }

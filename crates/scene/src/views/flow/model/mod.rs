@@ -18,11 +18,12 @@ use super::columns::{Columns, Extras};
 use super::hash::{self, HashChain};
 use crate::drawing::DrawingRequest;
 use crate::marks::Pointed;
+use crate::rates::usual_rate;
 use crate::target::Target;
 use crate::views::brokers::Tagged;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
-use partitura_engine::sim::{Command, Focus};
+use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, Symptoms};
 use partitura_run::Run;
 use partitura_run::account::traffic::Traffic;
@@ -229,17 +230,4 @@ fn pointed(pointed: &Pointed) -> Vec<(Target, Option<String>)> {
         }
     }
     all
-}
-
-/// The highest rate of the scenario, so that the scales stay while it plays. A higher rate of now takes its place.
-pub(crate) fn usual_rate(world: Focus) -> f64 {
-    let later = world
-        .setup()
-        .commands_for(world.topic)
-        .filter_map(|(_, command)| match command {
-            Command::Rate(rate) => Some(*rate),
-            _ => None,
-        });
-    let rates = later.chain([world.topic().workload.rate.per_second, world.rate()]);
-    rates.max().unwrap_or(0).into()
 }
