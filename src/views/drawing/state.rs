@@ -41,6 +41,7 @@ pub fn use_choices(is_preview: bool) -> Choices {
             .filter(|_| own.record_run == page.playback.run_number()),
         selected: page.layout.selected,
         copy: page.layout.copy,
+        clients: own_choices.clients.filter(|_| page.has_picture_tools()),
         ..own_choices
     }
 }

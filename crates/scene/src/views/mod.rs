@@ -1,7 +1,7 @@
 //! The views of a run. Each has a folder with its name on the screen.
 
 pub mod brokers;
-pub mod clients;
+mod clients;
 pub(crate) mod controllers;
 pub mod disks;
 pub mod flow;

@@ -1,6 +1,6 @@
 //! The table of the drawn views.
 
-use super::{controllers, flow, join, other_brokers, outbox, regions, schemas, security, system, windows};
+use super::{clients, controllers, flow, join, other_brokers, outbox, regions, schemas, security, system, windows};
 use crate::drawing::{Drawing, DrawingRequest, Sheet};
 use partitura_draw::Motion;
 use partitura_engine::sim::World;
@@ -30,6 +30,12 @@ pub const DRAWN_VIEWS: &[DrawnView] = &[
         about: "The map of all parts, from the producers to the last reader",
         applies: |_| true,
         draw: system::draw,
+    },
+    DrawnView {
+        id: ViewId::Clients,
+        about: "What follows from who a client is: its quota, its transactional id, and its zone",
+        applies: |_| true,
+        draw: clients::draw,
     },
     DrawnView {
         id: ViewId::Outbox,

@@ -6,7 +6,6 @@ use crate::shown::ShownRun;
 use crate::trouble_marks::{TopicMarks, TroubleMark};
 use crate::views::brokers::Captions;
 use crate::views::brokers::layout::Layout;
-use crate::views::clients::ClientsScene;
 use crate::views::disks::DisksScene;
 use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
@@ -41,10 +40,7 @@ pub(super) const VIEWS: &[(&str, Alarm)] = &[
     ("Disks", |moment| {
         worst(&DisksScene::from_world(moment.run.focus(), &moment.shown, (1000.0, 600.0)).mark)
     }),
-    ("Clients", |moment| {
-        worst(&ClientsScene::new(moment.playback, Side::Left, &moment.shown, None, (1000.0, 600.0)).mark)
-    }),
-    ("Keys and the bar of topics", |moment| {
+    ("Keys, Clients and the bar of topics", |moment| {
         worst(&TroubleMark::from_worst(&moment.shown.marked_troubles()))
     }),
 ];

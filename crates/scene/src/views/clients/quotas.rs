@@ -2,7 +2,10 @@
 //!
 //! A rate is the width of a band, and a quota the opening of a gate. Clients with one id go through one gate.
 
-use super::sheet::{Sheet, highest_load, per_second};
+use super::parts::{
+    band, card, heap, highest_load, name, per_second, purpose, signed_name, text, title, topic_ink, unread,
+};
+use crate::drawing::Sheet;
 use partitura_draw::{Course, Ink, Point, Rect, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::wire::QuotaType;
@@ -42,9 +45,9 @@ pub(super) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show("This run has no producer.");
     }
     let brokers: Vec<NodeId> = sheet.world.brokers().map(|broker| broker.id().into()).collect();
-    let (width, height) = sheet.scene.size;
+    let (width, height) = sheet.drawing.size;
     let height = height.max(2.0 * MARGIN + (LEAST_ROW * rows as f64).max(LEAST_BROKER * brokers.len() as f64));
-    sheet.scene.size.1 = height;
+    sheet.grow_to(height);
     let row = (height - 2.0 * MARGIN) / rows as f64;
     let busiest = gates
         .iter()
@@ -118,7 +121,9 @@ fn gates<'r>(sheet: &Sheet<'r>) -> Vec<Gate<'r>> {
 /// The brokers that a client exchanges records with.
 fn partners<'r>(sheet: &Sheet<'r>, client: NodeId) -> impl Iterator<Item = (NodeId, &'r Transfers)> + use<'r> {
     sheet
-        .activity
+        .run
+        .account()
+        .clients
         .transfers()
         .filter_map(move |(from, to, transfers)| match client {
             NodeId::Producer(_) => (from == client).then_some((to, transfers)),
@@ -133,14 +138,14 @@ fn rate(sheet: &Sheet, client: NodeId) -> u64 {
 }
 
 fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, brokers: &[(NodeId, Rect)]) {
-    let (high, height) = (columns.row * gate.clients.len() as f64, sheet.scene.size.1);
+    let (high, height) = (columns.row * gate.clients.len() as f64, sheet.drawing.size.1);
     let centre = Point::new(columns.gate, top + high / 2.0);
     let total: u64 = gate.clients.iter().map(|client| rate(sheet, *client)).sum();
     let mut edge = centre.y - total as f64 * columns.width_per_byte / 2.0;
     let (mut used, mut is_throttling) = (Vec::new(), false);
     for (client, place) in gate.clients.iter().zip(0..) {
         let y = top + columns.row * (f64::from(place) + 0.5);
-        let ink = sheet.topic_ink(*client);
+        let ink = topic_ink(sheet, *client);
         for (broker, transfers) in partners(sheet, *client) {
             let Some((_, rect)) = brokers.iter().find(|(node, _)| *node == broker) else {
                 continue;
@@ -153,7 +158,7 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
                 QuotaType::Produce => [Course::Level(from, through), Course::Level(through, to)],
                 QuotaType::Fetch => [Course::Level(to, through), Course::Level(through, from)],
             };
-            sheet.band(&courses, width.max(1.5), ink, transfers);
+            band(sheet, &courses, width.max(1.5), ink, transfers);
             edge += width;
             used.push(broker);
         }
@@ -174,7 +179,7 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
     let post = (widest - opening) / 2.0 + 10.0;
     for side in [-1.0, 1.0] {
         let middle = Point::new(centre.x, centre.y + side * (opening + post) / 2.0);
-        sheet.scene.shapes.push(paint.rect(around(middle, 14.0, post), 3.0));
+        sheet.front.push(paint.rect(around(middle, 14.0, post), 3.0));
     }
     let (away, room) = (
         widest / 2.0 + 10.0 + 0.7 * sheet.font,
@@ -184,13 +189,19 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
         0 => "no quota".to_owned(),
         quota => format!("quota {}", per_second(quota)),
     };
-    sheet.title(Point::new(centre.x, centre.y - away), room, gate.id);
-    sheet.text(Ink::Soft, Point::new(centre.x, centre.y + away), room, limit.clone());
+    title(sheet, Point::new(centre.x, centre.y - away), room, gate.id);
+    text(
+        sheet,
+        Ink::Soft,
+        Point::new(centre.x, centre.y + away),
+        room,
+        limit.clone(),
+    );
     let limit = match gate.quota {
         0 => limit,
         quota => format!("a quota of {} at each broker", per_second(quota)),
     };
-    sheet.scene.sentences.push(format!(
+    sheet.say(format!(
         "The client id {} has {limit}, and uses {} in all.",
         gate.id,
         per_second(total)
@@ -201,14 +212,15 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
 fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> bool {
     let (waiting, is_throttled) = match (client, sheet.world.producer(client.number())) {
         (NodeId::Producer(_), Some(own)) => (own.waiting() + own.backlog(), own.throttled_until(sheet.now).is_some()),
-        _ => (sheet.unread(client.number()), false),
+        _ => (unread(sheet, client.number()), false),
     };
-    let (ink, line, (x, width)) = (sheet.topic_ink(client), sheet.font + 4.0, columns.client);
+    let (ink, line, (x, width)) = (topic_ink(sheet, client), sheet.font + 4.0, columns.client);
     let centre = Point::new(x + width / 2.0, y);
-    sheet.card(client, around(centre, width, 3.0 * line + 12.0), ink);
-    sheet.title(Point::new(centre.x, y - line), width - 4.0, sheet.name(client));
-    sheet.text(Ink::Soft, centre, width - 4.0, sheet.purpose(client));
-    sheet.text(
+    card(sheet, client, around(centre, width, 3.0 * line + 12.0), Some(ink));
+    signed_name(sheet, Point::new(centre.x, y - line), width - 4.0, client);
+    text(sheet, Ink::Soft, centre, width - 4.0, purpose(sheet, client));
+    text(
+        sheet,
         Ink::Text,
         Point::new(centre.x, y + line),
         width - 4.0,
@@ -217,7 +229,7 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
     let high = (columns.row - line - 12.0).min(126.0);
     let top = (y + 1.5 * line + 6.0 - high).max(y - columns.row / 2.0 + 4.0);
     let place = Rect::new(columns.pile.0, top, columns.pile.1, high);
-    sheet.pile(place, waiting, ink);
+    heap(sheet, place, waiting, ink);
     if waiting > 0 {
         let text = if place.w > 90.0 {
             format!("{} wait", grouped(waiting))
@@ -225,15 +237,15 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
             grouped(waiting)
         };
         let label = words_at(place.right(), place.bottom() + line / 2.0 + 2.0, sheet.font, text);
-        sheet.scene.shapes.push(Ink::Soft.text(label.end()));
+        sheet.front.push(Ink::Soft.text(label.end()));
     }
     let throttled = if is_throttled { " It is throttled." } else { "" };
     let sentence = format!(
         "{} records wait for {}.{throttled}",
         grouped(waiting),
-        sheet.name(client).to_lowercase()
+        name(sheet, client).to_lowercase()
     );
-    sheet.scene.sentences.push(sentence);
+    sheet.say(sentence);
     is_throttled
 }
 
@@ -242,7 +254,9 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
 fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64>) {
     let (line, x, now) = (sheet.font + 4.0, rect.centre().x, sheet.now);
     let rates = sheet
-        .activity
+        .run
+        .account()
+        .clients
         .transfers()
         .map(|(from, to, transfers)| (from, to, transfers.bytes_per_s(now)));
     let rates: Vec<(NodeId, NodeId, u64)> = rates.collect();
@@ -255,27 +269,27 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
         .max(1);
     let percent = capacity.map(|_| 100 * total / most);
     let is_full = percent.is_some_and(|percent| percent >= FULL_PERCENT);
-    sheet.card(node, rect, if is_full { Ink::Warn } else { Ink::Edge });
-    sheet.title(Point::new(x, rect.y + line), rect.w, sheet.name(node));
+    card(sheet, node, rect, is_full.then_some(Ink::Warn));
+    signed_name(sheet, Point::new(x, rect.y + line), rect.w, node);
     let tank = Rect::new(rect.x + 12.0, rect.y + 1.8 * line, rect.w - 24.0, rect.h - 3.5 * line);
-    sheet.scene.shapes.push(Ink::Cell.fill().rect(tank, 4.0));
+    sheet.front.push(Ink::Cell.fill().rect(tank, 4.0));
     let mut level = tank.bottom();
     for (from, _, rate) in taken().rev().filter(|(.., rate)| *rate > 0) {
         let high = tank.h * *rate as f64 / most as f64;
         level -= high;
-        let paint = sheet.topic_ink(*from).fill().edged(Ink::Panel, 1.5);
+        let paint = topic_ink(sheet, *from).fill().edged(Ink::Panel, 1.5);
         sheet
-            .scene
-            .shapes
+            .front
             .push(paint.rect(Rect::new(tank.x, level, tank.w, high), 3.0));
     }
     let load = percent.map_or_else(|| per_second(total), |percent| format!("{percent} % busy"));
     let ink = if is_full { Ink::Warn } else { Ink::Soft };
-    sheet.text(
+    text(
+        sheet,
         ink,
         Point::new(x, rect.bottom() - 0.85 * line),
         rect.w - 4.0,
         load.clone(),
     );
-    sheet.scene.sentences.push(format!("{}: {load}.", sheet.name(node)));
+    sheet.say(format!("{}: {load}.", name(sheet, node)));
 }

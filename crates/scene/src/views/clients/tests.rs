@@ -1,28 +1,19 @@
 //! Plays the lessons of the view, and asks the picture what it shows.
 
-use super::{ClientsPicture, ClientsScene};
-use crate::playing::{open, open_step};
-use crate::shown::ShownRun;
-use partitura_draw::{Ink, Rect, Shape};
-use partitura_lesson::{BUILT_IN, Scenario};
-use partitura_run::Side;
-use partitura_run::playback::Playback;
+use crate::choices::{Choices, ClientsPicture};
+use crate::drawing::Drawing;
+use crate::drawing::tests::{assert_steps_are_legible, drawing, drawing_with};
+use crate::playing::{SIZES, WIDE, open};
+use partitura_draw::{Ink, Shape};
+use partitura_run::view_id::ViewId;
 
-/// The room for the picture in windows of 1440 × 900, 1280 × 720 and 390 × 844.
-const SIZES: [(f64, f64); 3] = [(1050.0, 580.0), (890.0, 410.0), (390.0, 245.0)];
-
-fn scene(playback: &Playback, picture: Option<ClientsPicture>, size: (f64, f64)) -> ClientsScene {
-    let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
-    ClientsScene::new(playback, Side::Left, &shown, picture, size)
-}
-
-fn at(lesson: &str, second: u64) -> ClientsScene {
-    scene(&open(lesson, second * 1_000_000), None, SIZES[0])
+fn at(lesson: &str, second: u64) -> Drawing {
+    drawing(&open(lesson, second * 1_000_000), ViewId::Clients, WIDE)
 }
 
 /// The widths of the bands of one colour.
-fn widths(scene: &ClientsScene, is_ink: impl Fn(Ink) -> bool) -> Vec<f64> {
-    let strokes = scene.bands.iter().filter_map(|shape| match shape {
+fn widths(scene: &Drawing, is_ink: impl Fn(Ink) -> bool) -> Vec<f64> {
+    let strokes = scene.layers[0].shapes.iter().filter_map(|shape| match shape {
         Shape::Figure(_, paint) => paint.stroke,
         _ => None,
     });
@@ -34,28 +25,7 @@ fn widths(scene: &ClientsScene, is_ink: impl Fn(Ink) -> bool) -> Vec<f64> {
 
 #[test]
 fn no_two_texts_overlap_in_any_step_and_none_is_cut_off() {
-    let mut faults = Vec::new();
-    let lessons = BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id));
-    for lesson in lessons.filter(|lesson| lesson.view == Some("clients")) {
-        for (step, number) in lesson.steps.iter().zip(1..) {
-            let playback = open_step(&lesson.id, number, step.at_us + 1_000_000);
-            for scene in SIZES.map(|size| scene(&playback, None, size)) {
-                let sheet = Rect::new(0.0, 0.0, scene.size.0, scene.size.1);
-                let texts = scene.shapes.iter().filter_map(|shape| match shape {
-                    Shape::Text(label) => Some((label.bounds(), &label.text)),
-                    _ => None,
-                });
-                let texts: Vec<_> = texts.collect();
-                for (place, (rect, text)) in texts.iter().enumerate() {
-                    let is_covered = texts[..place].iter().any(|(other, _)| other.overlaps(rect));
-                    if is_covered || !sheet.contains(rect) || text.ends_with('…') {
-                        faults.push(format!("{} {number} {:?}: {text}", lesson.id, scene.size));
-                    }
-                }
-            }
-        }
-    }
-    assert_eq!(faults, [""; 0]);
+    assert_steps_are_legible(ViewId::Clients);
 }
 
 #[test]
@@ -90,7 +60,15 @@ fn at_most_one_producer_has_the_key_of_an_id() {
 #[test]
 fn a_picture_that_the_run_has_nothing_for_says_so() {
     let playback = open("backpressure", 5_000_000);
-    let sentences = |picture| scene(&playback, Some(picture), SIZES[2]).sentences.join(" ");
+    let sentences = |picture| {
+        let choices = Choices {
+            clients: Some(picture),
+            ..Choices::default()
+        };
+        drawing_with(&playback, ViewId::Clients, SIZES[2], &choices)
+            .sentences
+            .join(" ")
+    };
     assert!(sentences(ClientsPicture::Zones).contains("no racks"));
     assert!(sentences(ClientsPicture::TransactionalIds).contains("No producer"));
     assert!(sentences(ClientsPicture::Quotas).contains("measurements has no quota"));

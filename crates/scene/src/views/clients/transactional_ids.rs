@@ -3,7 +3,8 @@
 //! An id is a key. It lies at the end of the lane of the producer that has its newest epoch, and its line shows who had
 //! it before. Producers with one id take the key from each other.
 
-use super::sheet::Sheet;
+use super::parts::{card, name, purpose, signed_name, text, title};
+use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, Rect, around};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
@@ -42,12 +43,12 @@ pub(super) fn draw(sheet: &mut Sheet) {
     if producers.is_empty() {
         return sheet.nothing_to_show("No producer has a transactional.id.");
     }
-    let ((width, height), rows) = (sheet.scene.size, producers.len() as f64);
+    let ((width, height), rows) = (sheet.drawing.size, producers.len() as f64);
     let row = ((height - FOOT - MARGIN) / rows).clamp(LEAST_ROW, MOST_ROW);
-    sheet.scene.size.1 = height.max(rows * row + FOOT + MARGIN);
-    let top = (sheet.scene.size.1 - FOOT - rows * row) / 2.0;
-    let (card, key) = ((0.18 * width).max(86.0), (0.15 * width).max(72.0));
-    let (left, high) = (MARGIN + card + 8.0, 0.74 * row);
+    sheet.grow_to(rows * row + FOOT + MARGIN);
+    let top = (sheet.drawing.size.1 - FOOT - rows * row) / 2.0;
+    let (left_column, key) = ((0.18 * width).max(86.0), (0.15 * width).max(72.0));
+    let (left, high) = (MARGIN + left_column + 8.0, 0.74 * row);
     let lanes = producers.iter().zip(0..).map(|((producer, _), place)| Lane {
         producer: *producer,
         rect: Rect::new(
@@ -59,12 +60,12 @@ pub(super) fn draw(sheet: &mut Sheet) {
     });
     let lanes: Vec<Lane> = lanes.collect();
     for lane in &lanes {
-        sheet.scene.bands.push(Ink::Cell.fill().rect(lane.rect, 8.0));
+        sheet.back.push(Ink::Cell.fill().rect(lane.rect, 8.0));
         draw_transactions(sheet, lane);
     }
     let holders = draw_id_lines(sheet, &lanes);
     for (lane, (_, producer)) in lanes.iter().zip(&producers) {
-        let place = Rect::new(MARGIN, lane.rect.y, card, lane.rect.h);
+        let place = Rect::new(MARGIN, lane.rect.y, left_column, lane.rect.h);
         draw_producer(sheet, lane, producer, place, holders.contains(&lane.producer));
     }
     if let Some(last) = lanes.last() {
@@ -75,7 +76,9 @@ pub(super) fn draw(sheet: &mut Sheet) {
 fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
     let (now, rect) = (sheet.now, lane.rect);
     for span in sheet
-        .activity
+        .run
+        .account()
+        .clients
         .transactions(lane.producer)
         .into_iter()
         .flat_map(|own| &own.spans)
@@ -100,7 +103,7 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
 fn draw_block(sheet: &mut Sheet, block: Rect, outcome: Option<TransactionOutcome>) {
     let (Point { x, y }, size) = (block.centre(), (0.28 * block.w.min(block.h)).min(9.0));
     let failed = sheet.shown.ink_of(Symptom::Aborted);
-    let shapes = &mut sheet.scene.shapes;
+    let shapes = &mut sheet.front;
     match outcome {
         None => shapes.push(Ink::Soft.stroke(1.5).dashed().rect(block, 4.0)),
         Some(TransactionOutcome::Committed) => {
@@ -129,7 +132,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     let now = sheet.now;
     let mut all: Vec<(IdTaken, &Lane)> = Vec::new();
     for lane in lanes {
-        let history = sheet.activity.transactions(lane.producer);
+        let history = sheet.run.account().clients.transactions(lane.producer);
         all.extend(
             history
                 .into_iter()
@@ -161,7 +164,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
         }
     }
     if !line.is_empty() {
-        sheet.scene.shapes.push(Ink::Focus.stroke(3.0).path(line));
+        sheet.front.push(Ink::Focus.stroke(3.0).path(line));
     }
     holders
 }
@@ -171,7 +174,7 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
         return;
     };
     let node = NodeId::Producer(lane.producer);
-    let has_started = sheet.activity.transactions(lane.producer).is_some();
+    let has_started = sheet.run.account().clients.transactions(lane.producer).is_some();
     let has_id = took_id_last && state != ProducerTransactionState::FatalError;
     let (ink, status) = match state {
         ProducerTransactionState::Uninitialized => (Ink::Faint, "not started"),
@@ -181,12 +184,12 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
         _ => (Ink::Bad, "fenced"),
     };
     let (centre, line) = (place.centre(), sheet.font + 4.0);
-    sheet.card(node, place, if ink == Ink::Bad { ink } else { Ink::Edge });
-    sheet.title(Point::new(centre.x, centre.y - line), place.w, sheet.name(node));
-    sheet.text(Ink::Soft, centre, place.w, sheet.purpose(node));
-    sheet.text(ink, Point::new(centre.x, centre.y + line), place.w, status);
+    card(sheet, node, place, (ink == Ink::Bad).then_some(ink));
+    signed_name(sheet, Point::new(centre.x, centre.y - line), place.w, node);
+    text(sheet, Ink::Soft, centre, place.w, purpose(sheet, node));
+    text(sheet, ink, Point::new(centre.x, centre.y + line), place.w, status);
 
-    let room = sheet.scene.size.0 - lane.rect.right();
+    let room = sheet.drawing.size.0 - lane.rect.right();
     let size = (0.13 * room).min(0.16 * lane.rect.h);
     let (x, y) = (lane.rect.right() + 10.0 + size, lane.key_y());
     let (pen, tip) = (
@@ -200,45 +203,51 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
     let mut blade = PathData::lines(&[(x + size, y), (tip, y), (tip, y + 0.9 * size)]);
     blade.add_lines(&[(tip - size, y), (tip - size, y + 0.7 * size)]);
     sheet
-        .scene
-        .shapes
+        .front
         .extend([pen.circle(Point::new(x, y), size), pen.path(blade)]);
     let below = Point::new(lane.rect.right() + room / 2.0, y + size + line);
-    sheet.title(below, room, id.to_string());
+    title(sheet, below, room, id.to_string());
     let epoch = producer
         .producer_epoch()
         .filter(|_| has_started)
         .map(|(_, epoch)| format!("epoch {epoch}"));
     if let Some(epoch) = epoch {
-        sheet.text(Ink::Soft, Point::new(below.x, below.y + line), room, epoch);
+        text(sheet, Ink::Soft, Point::new(below.x, below.y + line), room, epoch);
     }
-    sheet.scene.sentences.push(format!(
+    sheet.say(format!(
         "{} with the transactional id {id}: {status}.",
-        sheet.name(node)
+        name(sheet, node)
     ));
 }
 
 /// The axis of time, and what the blocks mean.
 fn draw_foot(sheet: &mut Sheet, lane: Rect) {
     let y = lane.bottom() + 14.0;
-    sheet.text(
+    text(
+        sheet,
         Ink::Faint,
         Point::new(lane.x + 30.0, y),
         90.0,
         format!("{} s ago", SHOWN_US / 1_000_000),
     );
-    sheet.text(Ink::Faint, Point::new(lane.right() - 14.0, y), 60.0, "now");
+    text(sheet, Ink::Faint, Point::new(lane.right() - 14.0, y), 60.0, "now");
     let kinds = [
         (Some(TransactionOutcome::Committed), "committed"),
         (Some(TransactionOutcome::Failed), "failed"),
         (None, "open"),
     ];
     let step = 8.0 * sheet.font + 16.0;
-    let mut x = sheet.scene.size.0 / 2.0 - 1.4 * step;
-    for (outcome, name) in kinds {
+    let mut x = sheet.drawing.size.0 / 2.0 - 1.4 * step;
+    for (outcome, word) in kinds {
         draw_block(sheet, around(Point::new(x, y + 24.0), 18.0, 18.0), outcome);
-        let width = 0.62 * sheet.font * name.len() as f64;
-        sheet.text(Ink::Soft, Point::new(x + 14.0 + width / 2.0, y + 24.0), step, name);
+        let width = 0.62 * sheet.font * word.len() as f64;
+        text(
+            sheet,
+            Ink::Soft,
+            Point::new(x + 14.0 + width / 2.0, y + 24.0),
+            step,
+            word,
+        );
         x += step;
     }
 }

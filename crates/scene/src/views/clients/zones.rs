@@ -2,8 +2,10 @@
 //!
 //! A rate is the width of a band. A band that leaves its zone adds to the bar below the columns.
 
-use super::sheet::{Sheet, highest_load, per_second};
-use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around};
+use super::parts::{band, card, heap, highest_load, per_second, purpose, signed_name, text, title, unread};
+use crate::drawing::Sheet;
+use partitura_draw::signs::Rule;
+use partitura_draw::{Colour, Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, signs};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_lesson::Symptom;
@@ -32,8 +34,8 @@ pub(super) fn draw(sheet: &mut Sheet) {
     if zones.is_empty() {
         return sheet.nothing_to_show("The brokers have no racks. Set racks to 3.");
     }
-    sheet.scene.size.1 = sheet.scene.size.1.max(LEAST_HEIGHT);
-    let (width, height) = sheet.scene.size;
+    sheet.grow_to(LEAST_HEIGHT);
+    let (width, height) = sheet.drawing.size;
     let step = (width - MARGIN) / zones.len() as f64;
     let mut places = Vec::new();
     for (zone, column) in zones.iter().zip(0..) {
@@ -43,8 +45,9 @@ pub(super) fn draw(sheet: &mut Sheet) {
             step - MARGIN,
             height - bar_height(sheet) - BAR_WORDS - MARGIN,
         );
-        sheet.scene.bands.push(Ink::Cell.fill().rect(rect, 12.0));
-        sheet.text(
+        sheet.back.push(Ink::Cell.fill().rect(rect, 12.0));
+        text(
+            sheet,
             Ink::Soft,
             Point::new(rect.centre().x, rect.y + 14.0),
             rect.w,
@@ -58,8 +61,8 @@ pub(super) fn draw(sheet: &mut Sheet) {
             NodeId::Broker(number) => draw_broker(sheet, BrokerId(number), rect),
             NodeId::Consumer(number) => draw_consumer(sheet, number, rect),
             _ => {
-                sheet.card(node, rect, Ink::Edge);
-                sheet.title(rect.centre(), rect.w, sheet.name(node));
+                card(sheet, node, rect, None);
+                signed_name(sheet, rect.centre(), rect.w, node);
             }
         }
     }
@@ -67,7 +70,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
 }
 
 fn is_low(sheet: &Sheet) -> bool {
-    sheet.scene.size.1 < FULL_HEIGHT
+    sheet.drawing.size.1 < FULL_HEIGHT
 }
 
 fn bar_height(sheet: &Sheet) -> f64 {
@@ -123,7 +126,7 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
 
 /// Returns the bytes per second that leave their zone, for each of [`KINDS`].
 fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
-    let (world, now, activity) = (sheet.world, sheet.now, sheet.activity);
+    let (world, now, activity) = (sheet.world, sheet.now, &sheet.run.account().clients);
     let writes = activity
         .transfers()
         .filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
@@ -147,13 +150,13 @@ fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64
         };
         let ink = if source == target { Ink::Ok } else { Ink::Warn };
         let width = (widest * rate as f64 / most).clamp(2.5, 2.0 * widest);
-        sheet.band(&[course(start, end)], width, ink, transfers);
+        band(sheet, &[course(start, end)], width, ink, transfers);
     }
     // A consumer fetches also while it gets nothing.
     for (node, end) in places.iter().filter(|(node, _)| matches!(node, NodeId::Consumer(_))) {
         for start in read_replicas(sheet, node.number()).into_iter().filter_map(place) {
             let line = Ink::Soft.stroke(1.5).dashed().path(course(start, *end).path());
-            sheet.scene.bands.push(line);
+            sheet.back.push(line);
         }
     }
     crossing
@@ -196,21 +199,21 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         _ if leads == replicas.len() => (Ink::Text, "leader".to_owned()),
         _ => (Ink::Text, format!("leads {leads}")),
     };
-    sheet.card(
-        id.into(),
-        rect,
-        if matches!(ink, Ink::Bad | Ink::Text) {
-            ink
-        } else {
-            Ink::Edge
-        },
-    );
-    sheet.title(Point::new(x, rect.y + 0.75 * line), rect.w, sheet.name(id.into()));
-    sheet.text(ink, Point::new(x, rect.bottom() - 0.7 * line), rect.w, role);
+    card(sheet, id.into(), rect, (ink == Ink::Bad).then_some(ink));
+    signed_name(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, id.into());
+    text(sheet, ink, Point::new(x, rect.bottom() - 0.7 * line), rect.w, role);
+    if leads > 0 {
+        let crown = signs::crown(Point::new(x, rect.y - 0.4 * line), 1.2 * line, Rule::Rules);
+        sheet.front.push(crown);
+    }
     let logs = Rect::new(rect.x + 6.0, rect.y + 1.4 * line, rect.w - 12.0, rect.h - 2.7 * line);
     let row = logs.h / replicas.len().clamp(1, MOST_PARTITIONS) as f64;
     let step = (logs.w / TILES as f64).min(row);
-    let (mut readable, mut stored) = (PathData::default(), PathData::default());
+    let mark = KeyMark {
+        colour: Colour::from_rank(1),
+        ..KeyMark::blank()
+    };
+    let mut tiles = Vec::new();
     for (replica, place) in replicas.iter().take(MOST_PARTITIONS).zip(0..) {
         let copies = shown
             .view
@@ -221,21 +224,16 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         for offset in first.max(replica.log_start)..replica.log_end {
             let along = (offset - first) as f64 + 0.5 - TILES as f64 / 2.0;
             let centre = Point::new(x + step * along, logs.y + row * (f64::from(place) + 0.5));
-            let path = if offset < replica.high_watermark {
-                &mut readable
+            let look = if offset < replica.high_watermark {
+                RecordLook::Plain
             } else {
-                &mut stored
+                RecordLook::Uncommitted
             };
-            path.add_box(around(centre, 0.8 * step, 0.8 * step), 2.0);
+            tiles
+                .push(Tile::new(TileId::default(), mark.clone(), around(centre, 0.8 * step, 0.8 * step)).looking(look));
         }
     }
-    let ink = Ink::Key(Colour::from_rank(1));
-    let tiles = [(ink.fill(), readable), (ink.stroke(1.5), stored)].into_iter();
-    sheet.scene.shapes.extend(
-        tiles
-            .filter(|(_, path)| !path.is_empty())
-            .map(|(paint, path)| paint.path(path)),
-    );
+    sheet.front.extend(draw_tiles(tiles.iter()));
 }
 
 /// A consumer, with the delay of its last record as a bar, and a pile of the records that it has not got.
@@ -243,39 +241,46 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     /// A consumer that keeps up has fewer unread records.
     const BEHIND: u64 = 30;
     let (node, line, x) = (NodeId::Consumer(number), sheet.font + 4.0, rect.centre().x);
-    let unread = sheet.unread(number);
+    let unread = unread(sheet, number);
     let high = if is_low(sheet) { 14.0 } else { 50.0 };
-    sheet.pile(
+    heap(
+        sheet,
         Rect::new(rect.x, rect.y - high - 4.0, rect.w, high),
         unread,
         Ink::Key(Colour::from_rank(1)),
     );
     let behind = sheet.shown.ink_of(Symptom::Lag);
-    sheet.card(node, rect, if unread >= BEHIND { behind } else { Ink::Edge });
-    sheet.title(Point::new(x, rect.y + 0.75 * line), rect.w, sheet.name(node));
+    card(sheet, node, rect, (unread >= BEHIND).then_some(behind));
+    signed_name(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, node);
     if !is_low(sheet) {
-        sheet.text(
+        text(
+            sheet,
             Ink::Soft,
             Point::new(x, rect.y + 1.7 * line),
             rect.w,
-            sheet.purpose(node),
+            purpose(sheet, node),
         );
     }
     let last = Point::new(x, rect.y + (consumer_lines(sheet) - 0.35) * line);
     if unread >= BEHIND {
-        sheet.text(behind, last, rect.w, format!("{} unread", grouped(unread)));
-    } else if let Some(delay_us) = sheet.activity.last_latency_us(number, sheet.now) {
+        text(sheet, behind, last, rect.w, format!("{} unread", grouped(unread)));
+    } else if let Some(delay_us) = sheet.run.account().clients.last_latency_us(number, sheet.now) {
         let share = (delay_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
         let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);
         let ink = if share > 0.5 { Ink::Warn } else { Ink::Soft };
-        sheet.text(ink, last, rect.w, format!("delay {} ms", grouped(delay_us / 1_000)));
+        text(
+            sheet,
+            ink,
+            last,
+            rect.w,
+            format!("delay {} ms", grouped(delay_us / 1_000)),
+        );
         let bar = Rect {
             w: (track.w * share).max(2.0),
             ..track
         };
         sheet
-            .scene
-            .shapes
+            .front
             .extend([Ink::Line.fill().rect(track, 3.0), ink.fill().rect(bar, 3.0)]);
     }
     let world = sheet.world;
@@ -285,10 +290,12 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
         .collect();
     if let Some(zone) = world.zone_of(node).filter(|_| !sources.is_empty()) {
         let delay = sheet
-            .activity
+            .run
+            .account()
+            .clients
             .last_latency_us(number, sheet.now)
             .map(|us| format!(" Its last record took {}.", lasted(us)));
-        sheet.scene.sentences.push(format!(
+        sheet.say(format!(
             "Consumer {number} in zone {zone} reads from zone {}, and has {} unread records.{}",
             Vec::from_iter(sources).join(" and "),
             grouped(unread),
@@ -299,7 +306,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
 
 /// The bytes that cross zones, as a bar with a part for each kind.
 fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
-    let ((width, height), world) = (sheet.scene.size, sheet.world);
+    let ((width, height), world) = (sheet.drawing.size, sheet.world);
     let total: u64 = crossing.iter().sum();
     // Each record crosses at most once to its leader, to each other copy, and to each group.
     let crossings = u64::from(world.topic().replication_factor) + world.groups().count() as u64;
@@ -307,21 +314,20 @@ fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
     let high = bar_height(sheet);
     let track = Rect::new(MARGIN, height - high - 4.0, width - 2.0 * MARGIN, high);
     let heading = format!("Between zones: {}", per_second(total));
-    sheet.title(Point::new(width / 2.0, track.y - 12.0), width, heading);
-    sheet.scene.shapes.push(Ink::Cell.fill().rect(track, 4.0));
+    title(sheet, Point::new(width / 2.0, track.y - 12.0), width, heading);
+    sheet.front.push(Ink::Cell.fill().rect(track, 4.0));
     let mut x = track.x;
     for (kind, rate) in KINDS.into_iter().zip(crossing).filter(|(_, rate)| *rate > 0) {
         let part = Rect::new(x, track.y, track.w * rate as f64 / most as f64, track.h);
         sheet
-            .scene
-            .shapes
+            .front
             .push(Ink::Warn.fill().edged(Ink::Paper, 2.0).rect(part, 4.0));
         if part.w > 4.2 * sheet.font {
-            sheet.text(Ink::Paper, part.centre(), part.w, kind);
+            text(sheet, Ink::Paper, part.centre(), part.w, kind);
         }
         x = part.right();
     }
     let [writes, copies, reads] = crossing.map(per_second);
     let sentence = format!("Between zones travel {writes} of writes, {copies} of copies, and {reads} of reads.");
-    sheet.scene.sentences.push(sentence);
+    sheet.say(sentence);
 }

@@ -1,0 +1,148 @@
+//! The parts that the three pictures share.
+
+use crate::drawing::{Click, Sheet};
+use crate::process::ProcessStatus;
+use crate::target::Target;
+use partitura_draw::signs::{self, Heap};
+use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_at};
+use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::client::consumer::Consumer;
+use partitura_engine::observe::Unit;
+use partitura_engine::sim::{Command, Focus};
+use partitura_run::account::clients::Transfers;
+use partitura_run::format::with_unit;
+
+/// The time on the screen in which a parcel travels along its band.
+const TRAVEL_US: f64 = 900_000.0;
+
+/// The colour of a producer's topic.
+pub(super) fn topic_ink(sheet: &Sheet, producer: NodeId) -> Ink {
+    let topic = sheet.world.topic_of(producer);
+    topic.map_or(Ink::Edge, |topic| Ink::Key(Colour::from_rank(topic + 1)))
+}
+
+/// `Broker 2`, `Producer 1` or `Consumer 3`.
+pub(super) fn name(sheet: &Sheet, node: NodeId) -> String {
+    match node {
+        NodeId::Broker(number) => format!("Broker {}", sheet.world.setup().broker_ids.of(BrokerId(number))),
+        NodeId::Producer(number) => format!("Producer {number}"),
+        _ => format!("Consumer {}", node.number()),
+    }
+}
+
+/// The topic of a producer, or the group of a consumer.
+pub(super) fn purpose(sheet: &Sheet, node: NodeId) -> String {
+    let topic = || Some(sheet.world.setup().topics[sheet.world.topic_of(node)?].name.clone());
+    let group = sheet.world.group_of(node).map(ToString::to_string);
+    group.or_else(topic).unwrap_or_default()
+}
+
+/// A text that is centred on a point, and cut to a width.
+pub(super) fn text(sheet: &mut Sheet, ink: Ink, centre: Point, width: f64, text: impl Into<String>) {
+    let label = words_at(centre.x, centre.y, sheet.font, text).middle().fit(width);
+    sheet.front.push(ink.text(label));
+}
+
+/// The same in bold, for a name.
+pub(super) fn title(sheet: &mut Sheet, centre: Point, width: f64, text: impl Into<String>) {
+    let label = words_at(centre.x, centre.y, sheet.font + 1.0, text).middle().strong();
+    sheet.front.push(Ink::Text.text(label.fit(width)));
+}
+
+/// The sign of a client, and its name or else its number. A broker has only its name.
+pub(super) fn signed_name(sheet: &mut Sheet, centre: Point, width: f64, node: NodeId) {
+    if matches!(node, NodeId::Broker(_)) {
+        return title(sheet, centre, width, name(sheet, node));
+    }
+    let radius = 0.62 * sheet.font;
+    let label = |text: String| words_at(0.0, centre.y, sheet.font + 1.0, text).strong();
+    let label = label(name(sheet, node)).or(label(node.number().to_string()), width - 2.0 * radius - 8.0);
+    let sign = Point::new(centre.x - label.width() / 2.0 - 2.0, centre.y);
+    match node {
+        NodeId::Producer(_) => sheet.front.extend(signs::producer(sign, radius, Ink::Soft)),
+        _ => {
+            let mood = ProcessStatus::of(node, sheet.world.world()).mood(true);
+            sheet.front.extend(signs::Consumer::new(mood).shapes(sign, radius));
+        }
+    }
+    let baseline = label.at.y;
+    sheet
+        .front
+        .push(Ink::Text.text(label.at(sign.x + radius + 4.0, baseline)));
+}
+
+/// The card of a node, which opens its menu.
+pub(super) fn card(sheet: &mut Sheet, node: NodeId, rect: Rect, trouble: Option<Ink>) {
+    let (is_down, name) = (!sheet.world.is_there(node), name(sheet, node));
+    sheet.front.extend(signs::card(rect, is_down, trouble));
+    if is_down {
+        sheet.say(format!("{name} is down."));
+    }
+    let target = match node {
+        NodeId::Broker(number) => Target::Broker(BrokerId(number)),
+        NodeId::Consumer(number) => Target::Consumer(number),
+        _ => Target::Producers,
+    };
+    sheet.target(target, rect);
+    sheet.thing(name.to_lowercase().replace(' ', "-"), rect, name, Click::on(target));
+}
+
+/// A band whose width is a rate, over these courses, with a parcel for each recent transfer.
+pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, transfers: &Transfers) {
+    let paint = ink.stroke(width).flat().faded(0.45);
+    sheet
+        .back
+        .extend(courses.iter().map(|course| paint.path(course.path())));
+    let travel_us = ((TRAVEL_US * sheet.speed) as Micros).clamp(1, Transfers::KEPT_US);
+    let (mut parcels, mut last_age_us) = (PathData::default(), None);
+    for (age_us, _) in transfers.recent(sheet.now, travel_us) {
+        // Parcels that would cover each other are one.
+        if last_age_us.is_some_and(|last: Micros| last - age_us < travel_us / 12) {
+            continue;
+        }
+        last_age_us = Some(age_us);
+        let along = courses.len() as f64 * age_us as f64 / travel_us as f64;
+        let side = (0.6 * width).clamp(7.0, 16.0);
+        parcels.add_box(around(courses[along as usize].at(along.fract()), side, side), 2.0);
+    }
+    let id = format!("parcels-{}", sheet.drawing.layers.len());
+    sheet.layer(id, vec![ink.fill().edged(Ink::Paper, 1.0).path(parcels)]);
+}
+
+/// Records that wait, until they fill their place.
+pub(super) fn heap(sheet: &mut Sheet, place: Rect, records: u64, ink: Ink) {
+    sheet
+        .front
+        .push(ink.fill().path(Heap::with_side(place, 8.0).squares(records)));
+}
+
+/// The committed records that a consumer has not processed, in its partitions.
+pub(super) fn unread(sheet: &Sheet, consumer: u8) -> u64 {
+    let owned = sheet.world.consumer(consumer).into_iter().flat_map(Consumer::owned);
+    let unread = owned.filter(|owned| owned.is_placed).filter_map(|owned| {
+        let leader = sheet.world.authoritative_image().leader(owned.partition)?;
+        let replica = sheet.world.broker_of(leader)?.replica(owned.partition)?;
+        Some(replica.high_watermark().saturating_sub(owned.processed))
+    });
+    unread.sum()
+}
+
+/// `12.5 kB/s`
+pub(super) fn per_second(bytes: u64) -> String {
+    format!("{}/s", with_unit(bytes, Unit::Bytes).replace(".0 ", " "))
+}
+
+/// The bytes per second that the producers of a topic have to send at the highest rate of the scenario. Widths are
+/// measured against it, so that a band which gets thinner stays thinner.
+pub(super) fn highest_load(world: Focus) -> u64 {
+    let setup = world.setup();
+    let workload = &setup.topics[world.topic].workload;
+    let commanded = setup
+        .commands_for(world.topic)
+        .filter_map(|(_, command)| match command {
+            Command::Rate(per_second) => Some(*per_second),
+            _ => None,
+        });
+    let rate = commanded.fold(workload.rate.per_second, u32::max);
+    u64::from(rate) * u64::from(workload.value_bytes)
+}
