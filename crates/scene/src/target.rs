@@ -37,8 +37,8 @@ pub enum Target {
     Record(RecordId),
     /// A part around Kafka, and the view that shows more of it.
     System(SystemPart, Option<ViewId>),
-    /// An alert, by the event with which it fired.
-    Alert(EventId),
+    /// An alert or a rebalance, by the event that began it.
+    Cause(EventId),
     /// The partitions that have no row.
     MorePartitions,
 }
@@ -81,7 +81,7 @@ impl Target {
             Self::Group => "group".to_owned(),
             Self::Key(key) => format!("key {}", palette.text(key)),
             Self::Record((subject, sequence)) => format!("record {}:{sequence}", palette.text(subject)),
-            Self::Computation | Self::Controller(_) | Self::System(..) | Self::Alert(_) | Self::MorePartitions => {
+            Self::Computation | Self::Controller(_) | Self::System(..) | Self::Cause(_) | Self::MorePartitions => {
                 return None;
             }
         })

@@ -3,6 +3,7 @@
 use crate::context::{Pace, use_run};
 use partitura_keys::KeyEncoding;
 use partitura_run::Side;
+use partitura_run::view_id::ChartLanes;
 use partitura_scene::choices::Choices;
 use partitura_scene::drawing::Drawing;
 use std::cell::RefCell;
@@ -41,6 +42,11 @@ pub fn use_choices(is_preview: bool) -> Choices {
             .filter(|_| own.record_run == page.playback.run_number()),
         selected: page.layout.selected,
         copy: page.layout.copy,
+        // The lanes of the members are too high for a slide.
+        chart: match own_choices.chart {
+            (_, window) if page.layout.is_presenting => (ChartLanes::Partitions, window),
+            chosen => chosen,
+        },
         clients: own_choices.clients.filter(|_| page.has_picture_tools()),
         ..own_choices
     }

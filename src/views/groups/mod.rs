@@ -1,56 +1,42 @@
 //! The view *Groups*: who owns which partition over time. Its size is bounded by the pixels of the chart.
 
-mod chart;
-
 use super::ViewProps;
+use super::drawing::{DrawnPicture, PictureChoices, use_choices};
 use crate::browser::under;
 use crate::components::button::{button, choice};
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::figure::Figure;
 use crate::components::icon::{Icon, sign};
+use crate::components::size::use_size;
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{MenuOf, Pace, RunContext, use_run};
-use crate::panel::events::show_causes_by_id;
-use chart::ChartPart;
-use partitura_engine::base::EventId;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::{ChartLanes, ChartWindow};
+use partitura_run::view_id::{ChartLanes, ChartWindow, ViewId};
 use partitura_scene::panel::result::Trial;
-use partitura_scene::process::history::member_state;
 use partitura_scene::target::Target;
 use partitura_scene::views::groups::described::{Printed, command};
 use partitura_scene::views::groups::head::{GroupFigure, Rival};
-use partitura_scene::views::groups::lanes::{ENDS, SPELLS, ending};
 use partitura_scene::views::groups::scene::GroupsScene;
-use std::rc::Rc;
-use yew::{Callback, Html, MouseEvent, component, html};
-use yewdux::{Store, use_store_value};
-
-/// The chart that the person has chosen. Two compared runs have the same one.
-#[derive(Default, Clone, PartialEq, Store)]
-struct GroupsState {
-    lanes: ChartLanes,
-    window: ChartWindow,
-}
+use yew::{Callback, Html, MouseEvent, component, html, use_node_ref};
 
 enum Msg {
     Chart(ChartLanes, ChartWindow),
     ShowGroup(String),
     /// Opens the menu of a thing, at a place of the window.
     Menu(Target, (f64, f64)),
-    WhyOf(EventId),
     Compare(Trial),
     Copy(String),
 }
 
 fn update(context: &RunContext, msg: Msg) {
     match msg {
-        Msg::Chart(lanes, window) => context.dispatch().set(GroupsState { lanes, window }),
+        Msg::Chart(lanes, window) => context
+            .dispatch::<PictureChoices>()
+            .reduce_mut(|own| own.choices.chart = (lanes, window)),
         Msg::ShowGroup(group) => {
             context.change(|page| page.execute(Intent::Show(page.playback.run().with_group(group))));
         }
         Msg::Menu(target, at) => context.change(|page| page.layout.menu = Some((MenuOf::Thing(target), at))),
-        Msg::WhyOf(event) => show_causes_by_id(context, event),
         Msg::Compare(trial) => context.compare(&trial),
         Msg::Copy(text) => context.copy(text),
     }
@@ -59,30 +45,16 @@ fn update(context: &RunContext, msg: Msg) {
 #[component]
 pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
-    let state = use_store_value::<GroupsState>();
+    let (choices, host) = (use_choices(false), use_node_ref());
+    let size = use_size(host.clone());
     let (page, shown) = (context.read(), context.shown(side));
-    // The lanes of the members are too high for a slide.
-    let lanes = if page.layout.is_presenting {
-        ChartLanes::Partitions
-    } else {
-        state.lanes
-    };
-    let scene = GroupsScene {
-        pointed: shown.pointed.clone(),
-        ..GroupsScene::from_run(
-            page.run(side),
-            &shown.view,
-            &shown.marked_troubles(),
-            lanes,
-            state.window,
-        )
-    };
-    let is_real = page.run(side).focus().is_real_group();
-    picture(&Rc::new(scene), is_real, &context.callback_of(side, update))
-}
-
-/// The history of a group comes from inside of its consumers, so a real group has only its tables.
-fn picture(scene: &Rc<GroupsScene>, is_real: bool, on: &Callback<Msg>) -> Html {
+    let scene = &GroupsScene::from_run(page.run(side), &shown.view, &shown.marked_troubles());
+    // The history of a group comes from inside of its consumers, so a real group has only its tables.
+    let (is_real, on) = (
+        page.run(side).focus().is_real_group(),
+        &context.callback_of(side, update),
+    );
+    let picture = size.map(|(width, _)| html! { <DrawnPicture view={ViewId::Groups} {side} size={(width, 120.0)} /> });
     html! {
         <section
             class="groups"
@@ -96,17 +68,17 @@ fn picture(scene: &Rc<GroupsScene>, is_real: bool, on: &Callback<Msg>) -> Html {
                 { groups(scene, on) }
                 if !is_real { { figures(&scene.figures) } }
             </header>
-            if !is_real {
-                { rivals(&scene.rivals, on) }
-                { chart(scene, on) }
-            }
+            if !is_real { { rivals(&scene.rivals, on) } }
+            <section class="groups-chart">
+                if !is_real { { chart_choices(choices.chart, on) } }
+                <div class="gantt" ref={host} data-testid="gantt">{ picture.filter(|_| !is_real) }</div>
+            </section>
             { tables(scene, on) }
         </section>
     }
 }
 
-fn chart(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
-    let (shown, window) = (scene.reading, scene.past.window);
+fn chart_choices((shown, window): (ChartLanes, ChartWindow), on: &Callback<Msg>) -> Html {
     let reading = |name, reading| {
         let choose = on.reform(move |_: MouseEvent| Msg::Chart(reading, window));
         (name, shown == reading, choose)
@@ -120,47 +92,11 @@ fn chart(scene: &Rc<GroupsScene>, on: &Callback<Msg>) -> Html {
         (name, one == window, choose)
     });
     html! {
-        <section class="groups-chart">
-            <div class="groups-bar">
-                <h3>{ "Partition owners" }</h3>
-                { choice("Chart", "groups-reading", &readings) }
-                { choice("Time span", "groups-window", &windows) }
-            </div>
-            <ChartPart scene={scene.clone()} on={on.clone()} />
-            { legend(scene.reading) }
-        </section>
-    }
-}
-
-fn legend(reading: ChartLanes) -> Html {
-    let spell = |does| {
-        html! {
-            <li title={member_state(does).1}>
-                <svg width="22" height="8" aria-hidden="true">
-                    <g class={member_state(does).0}>{ chart::piece(0.0, 0.5, 22.0, does) }</g>
-                </svg>
-                { member_state(does).0 }
-            </li>
-        }
-    };
-    let end = |end| {
-        html! {
-            <li title={ending(end).1}>
-                <svg width="22" height="12" aria-hidden="true">
-                    <rect class="owned" x="0" y="1" width="15" height="10" />
-                    { chart::cap(15.0, 1.0, 10.0, end) }
-                </svg>
-                { ending(end).0 }
-            </li>
-        }
-    };
-    html! {
-        <ul class="groups-legend" aria-label="Legend">
-            if reading == ChartLanes::Members { { for SPELLS.into_iter().map(spell) } }
-            else { <li><i class="gap-key"></i>{ "no owner" }</li> }
-            { for ENDS.into_iter().map(end) }
-            <li><i class="band-key"></i>{ "rebalance" }</li>
-        </ul>
+        <div class="groups-bar">
+            <h3>{ "Partition owners" }</h3>
+            { choice("Chart", "groups-reading", &readings) }
+            { choice("Time span", "groups-window", &windows) }
+        </div>
     }
 }
 

@@ -7,6 +7,7 @@
 
 mod consumer_look;
 mod edge;
+mod legend;
 mod marks;
 mod sheet;
 #[cfg(test)]
@@ -14,6 +15,8 @@ pub(crate) mod tests;
 mod thing;
 
 pub(crate) use consumer_look::ConsumerLook;
+pub use legend::{LegendEntry, SAMPLE};
+pub(crate) use legend::{entries, sample_tile, shared_signs};
 pub(crate) use sheet::Sheet;
 pub use thing::{Click, Thing};
 

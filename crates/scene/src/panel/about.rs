@@ -21,9 +21,12 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
         Target::Replica(index, broker) => of_partition(index) && touches(event, broker.into()),
         Target::Consumer(number) => touches(event, NodeId::Consumer(number)),
         Target::Producers | Target::Computation => matches!(event.node, NodeId::Producer(_)),
-        Target::Offset(..) | Target::Record(_) | Target::System(..) | Target::Alert(_) | Target::MorePartitions => {
-            false
-        }
+        Target::Offset(..)
+        | Target::Files(..)
+        | Target::Record(_)
+        | Target::System(..)
+        | Target::Cause(_)
+        | Target::MorePartitions => false,
         Target::Group => of_group(&event.fact),
         Target::Key(key) => matches!(
             event.fact.record(),
@@ -44,9 +47,12 @@ pub fn words(target: Target, ids: &BrokerIds) -> String {
         Target::Producers | Target::Computation => "the producers".to_owned(),
         Target::Group => "the group".to_owned(),
         Target::Key(_) => "one key".to_owned(),
-        Target::Offset(..) | Target::Record(_) | Target::System(..) | Target::Alert(_) | Target::MorePartitions => {
-            "one thing".to_owned()
-        }
+        Target::Offset(..)
+        | Target::Files(..)
+        | Target::Record(_)
+        | Target::System(..)
+        | Target::Cause(_)
+        | Target::MorePartitions => "one thing".to_owned(),
     }
 }
 

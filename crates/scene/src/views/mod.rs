@@ -20,4 +20,4 @@ pub mod system;
 mod table;
 pub(crate) mod windows;
 
-pub use table::{DRAWN_VIEWS, DrawnView};
+pub use table::{DRAWN_VIEWS, DrawnView, legend};

@@ -9,6 +9,7 @@ use crate::views::brokers::layout::Layout;
 use crate::views::disks::DisksScene;
 use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
+use crate::views::groups::scene::Past;
 use crate::views::log::scene::LogScene;
 use crate::views::queue::QueueScene;
 use crate::views::retries::scene::RetriesScene;
@@ -66,7 +67,16 @@ impl Moment<'_> {
 
     pub(super) fn groups(&self) -> GroupsScene {
         let (view, troubles) = (&self.shown.view, self.shown.marked_troubles());
-        GroupsScene::from_run(self.run, view, &troubles, ChartLanes::Members, ChartWindow::default())
+        GroupsScene::from_run(self.run, view, &troubles)
+    }
+
+    pub(super) fn past(&self) -> Past {
+        Past::from_run(
+            self.run,
+            &self.shown.view,
+            &self.shown.marked_troubles(),
+            ChartWindow::default(),
+        )
     }
 
     fn retries(&self) -> RetriesScene {
@@ -119,7 +129,7 @@ fn flow(moment: &Moment) -> Option<Severity> {
 
 fn groups(moment: &Moment) -> Option<Severity> {
     let scene = moment.groups();
-    let chart = Chart::new(&scene.past, scene.reading, 800.0);
+    let chart = Chart::new(&moment.past(), ChartLanes::Members, 800.0);
     worst(
         chart
             .lanes

@@ -17,7 +17,7 @@ mod record;
 mod tests;
 mod way;
 
-pub use legend::{LEGEND_SAMPLE, legend};
+pub(super) use legend::legend;
 
 use crate::drawing::{Movement, Sheet, UnderWay};
 use layout::FlowScene;

@@ -8,23 +8,23 @@ use partitura_run::view_id::ChartLanes;
 
 /// The chart of one group, in CSS pixels from its upper left corner.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Chart {
+pub(crate) struct Chart {
     /// As given by the page.
-    pub width: f64,
+    pub(crate) width: f64,
     /// Follows from the lanes. It includes the labels above them and the times below.
-    pub height: f64,
+    pub(crate) height: f64,
     /// Upper edge of the lanes.
-    pub top: f64,
+    pub(crate) top: f64,
     /// Lower edge of the lanes.
-    pub bottom: f64,
+    pub(crate) bottom: f64,
     /// Time runs from left to right.
-    pub axis: Axis,
+    pub(crate) axis: Axis,
     /// Places and texts of the time axis.
-    pub ticks: Vec<(f64, String)>,
+    pub(crate) ticks: Vec<(f64, String)>,
     /// From top to bottom.
-    pub lanes: Vec<ChartLane>,
+    pub(crate) lanes: Vec<ChartLane>,
     /// The oldest first.
-    pub bands: Vec<RebalanceBand>,
+    pub(crate) bands: Vec<RebalanceBand>,
 }
 
 /// Width of the lane names, in a wide and in a narrow chart.
@@ -38,7 +38,7 @@ const FOOT: f64 = 20.0;
 
 impl Chart {
     /// Lays out the history in a chart that is `width` pixels wide.
-    pub fn new(past: &Past, reading: ChartLanes, width: f64) -> Self {
+    pub(crate) fn new(past: &Past, reading: ChartLanes, width: f64) -> Self {
         let names = if width < NARROW { NAMES.1 } else { NAMES.0 };
         let (from_us, until_us) = past.window.at(past.now_us);
         let axis = Axis {
@@ -69,17 +69,17 @@ impl Chart {
 
 /// Converts moments to places.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Axis {
+pub(crate) struct Axis {
     /// The virtual time at the left end.
-    pub from_us: Micros,
+    pub(crate) from_us: Micros,
     /// The virtual time at the right end. In a young run it lies in the future.
-    pub until_us: Micros,
+    pub(crate) until_us: Micros,
     /// Nothing is drawn beyond it.
-    pub now_us: Micros,
+    pub(crate) now_us: Micros,
     /// Place of the first moment, in pixels.
-    pub x0: f64,
+    pub(crate) x0: f64,
     /// Place of the last moment, in pixels.
-    pub x1: f64,
+    pub(crate) x1: f64,
 }
 
 /// Least distance of two ticks, in pixels.
@@ -87,19 +87,19 @@ const APART: f64 = 64.0;
 
 impl Axis {
     /// The place of a moment, clamped to the axis.
-    pub fn x(&self, at: Micros) -> f64 {
+    pub(crate) fn x(&self, at: Micros) -> f64 {
         let at = at.clamp(self.from_us, self.until_us);
         let span = (self.until_us - self.from_us).max(1);
         self.x0 + (self.x1 - self.x0) * (at - self.from_us) as f64 / span as f64
     }
 
     /// The visible part of a time span.
-    pub fn seen(&self, from: Micros, until: Micros) -> Option<(f64, f64)> {
+    pub(crate) fn seen(&self, from: Micros, until: Micros) -> Option<(f64, f64)> {
         (until >= self.from_us && from <= self.until_us).then(|| (self.x(from), self.x(until)))
     }
 
     /// Places and texts.
-    pub fn ticks(&self) -> Vec<(f64, String)> {
+    pub(crate) fn ticks(&self) -> Vec<(f64, String)> {
         const STEPS: [Micros; 10] = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
         let span = (self.until_us - self.from_us).max(1);
         let most = ((self.x1 - self.x0) / APART).max(1.0) as Micros;
@@ -114,53 +114,53 @@ impl Axis {
 
 /// A rebalance, or several that are too short to show apart.
 #[derive(Debug, Clone, PartialEq)]
-pub struct RebalanceBand {
+pub(crate) struct RebalanceBand {
     /// Its left edge, in pixels.
-    pub x: f64,
+    pub(crate) x: f64,
     /// At least [`NARROWEST`].
-    pub w: f64,
+    pub(crate) w: f64,
     /// The event that led to it.
-    pub reason: EventId,
+    pub(crate) reason: EventId,
     /// The generation after it.
-    pub generation: u32,
+    pub(crate) generation: u32,
     /// Whether it has not ended yet.
-    pub is_open: bool,
+    pub(crate) is_open: bool,
     /// Number of rebalances.
-    pub count: u32,
+    pub(crate) count: u32,
     /// `None` if newer rebalances have taken the space.
-    pub label: Option<RebalanceLabel>,
+    pub(crate) label: Option<RebalanceLabel>,
     /// Text for the tooltip and for screen readers.
-    pub title: String,
+    pub(crate) title: String,
 }
 
 /// Two lines above a band.
 #[derive(Debug, Clone, PartialEq)]
-pub struct RebalanceLabel {
+pub(crate) struct RebalanceLabel {
     /// Its left edge, in pixels.
-    pub x: f64,
+    pub(crate) x: f64,
     /// Its estimated width, in pixels.
-    pub w: f64,
+    pub(crate) w: f64,
     /// Whether the band is at its right end.
-    pub is_left: bool,
+    pub(crate) is_left: bool,
     /// 0 is the row next to the lanes.
-    pub row: u8,
+    pub(crate) row: u8,
     /// `gen 3`, and with space `gen 3 · 2.9 s · 5 moved`.
-    pub first: String,
+    pub(crate) first: String,
     /// The reason.
-    pub second: String,
+    pub(crate) second: String,
 }
 
 /// Rows of labels.
-pub const ROWS: u8 = 2;
+pub(crate) const ROWS: u8 = 2;
 /// Height of a row.
-pub const ROW: f64 = 32.0;
+pub(crate) const ROW: f64 = 32.0;
 const NARROWEST: f64 = 2.0;
 /// Estimated width of a letter, and of the space around a text.
-const LETTER: f64 = 5.9;
+const LETTER: f64 = 6.1;
 const AROUND: f64 = 12.0;
 
 /// The visible bands, the oldest first. The newest ones get their labels first.
-pub fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
+pub(crate) fn bands(past: &Past, axis: &Axis) -> Vec<RebalanceBand> {
     let mut bands: Vec<(RebalanceBand, &ExplainedRebalance)> = Vec::new();
     for told in &past.rebalances {
         let one = &told.rebalance;

@@ -10,90 +10,90 @@ use partitura_run::format::lasted;
 
 /// A horizontal lane of the chart, for one member or one partition.
 #[derive(Debug, Clone, PartialEq)]
-pub struct ChartLane {
+pub(crate) struct ChartLane {
     /// For tests: `c4`, `P2`.
-    pub id: String,
+    pub(crate) id: String,
     /// The number of the member; `None` in the lane of a partition.
-    pub consumer: Option<u8>,
+    pub(crate) consumer: Option<u8>,
     /// Its name on the left: `consumer 4`, `P2`.
-    pub title: String,
+    pub(crate) title: String,
     /// `worker-1`, `working`
-    pub notes: Vec<String>,
+    pub(crate) notes: Vec<String>,
     /// What is wrong with the member or the partition now. It stands in place of the note `working`.
-    pub mark: Option<TroubleMark>,
+    pub(crate) mark: Option<TroubleMark>,
     /// The present state of a member.
-    pub does: Option<MemberDoes>,
+    pub(crate) does: Option<MemberDoes>,
     /// Whether the process of the member was killed.
-    pub is_crashed: bool,
+    pub(crate) is_crashed: bool,
     /// Its upper edge, in pixels.
-    pub y: f64,
+    pub(crate) y: f64,
     /// Its height, in pixels.
-    pub h: f64,
+    pub(crate) h: f64,
     /// The past states of a member.
-    pub strip: Vec<Piece>,
+    pub(crate) strip: Vec<Piece>,
     /// Who owned what, and when. Bars of the same time are below each other.
-    pub bars: Vec<Bar>,
+    pub(crate) bars: Vec<Bar>,
     /// Times without an owner.
-    pub gaps: Vec<Gap>,
+    pub(crate) gaps: Vec<Gap>,
 }
 
 /// A state of a member.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Piece {
+pub(crate) struct Piece {
     /// Its left edge, in pixels.
-    pub x: f64,
+    pub(crate) x: f64,
     /// Its width, in pixels.
-    pub w: f64,
+    pub(crate) w: f64,
     /// Decides its colour: see [`member_state`](crate::process::history::member_state).
-    pub does: MemberDoes,
+    pub(crate) does: MemberDoes,
     /// Duration.
-    pub long_us: Micros,
+    pub(crate) long_us: Micros,
 }
 
 /// A period of ownership, or several that are too short to show apart.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Bar {
+pub(crate) struct Bar {
     /// Its left edge, in pixels.
-    pub x: f64,
+    pub(crate) x: f64,
     /// Its width, in pixels. It can be less than one.
-    pub w: f64,
+    pub(crate) w: f64,
     /// Its upper edge, in pixels.
-    pub y: f64,
+    pub(crate) y: f64,
     /// Its height, in pixels. The more rows a chart has, the lower they are.
-    pub h: f64,
+    pub(crate) h: f64,
     /// Index of its colour.
-    pub ink: u16,
+    pub(crate) ink: u16,
     /// `None` without space.
-    pub label: Option<String>,
+    pub(crate) label: Option<String>,
     /// How the ownership ended, which the sign at its right end shows.
-    pub end: SpanEnd,
+    pub(crate) end: SpanEnd,
     /// Number of periods.
-    pub count: u32,
+    pub(crate) count: u32,
     /// Text for the tooltip.
-    pub title: String,
+    pub(crate) title: String,
 }
 
 /// A time in which a partition had no owner. It is at least one pixel wide.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Gap {
+pub(crate) struct Gap {
     /// Its left edge, in pixels.
-    pub x: f64,
+    pub(crate) x: f64,
     /// Its width, in pixels.
-    pub w: f64,
+    pub(crate) w: f64,
     /// Its upper edge, in pixels.
-    pub y: f64,
+    pub(crate) y: f64,
     /// Its height, in pixels.
-    pub h: f64,
+    pub(crate) h: f64,
     /// The duration; `None` without space.
-    pub label: Option<String>,
+    pub(crate) label: Option<String>,
     /// Text for the tooltip.
-    pub title: String,
+    pub(crate) title: String,
 }
 
 /// Gap between two lanes.
 const BETWEEN: f64 = 8.0;
 /// The height of the strip of a member's states, in pixels.
-pub const STRIP: f64 = 7.0;
+pub(crate) const STRIP: f64 = 7.0;
 /// Distance of the bars from the upper edge of a member's lane.
 const ABOVE_BARS: f64 = STRIP + 4.0;
 /// Least height of a lane, for its name.
@@ -117,7 +117,7 @@ fn fits(text: &str, width: f64, height: f64) -> bool {
 }
 
 /// `top` is the upper edge of the first lane.
-pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
+pub(crate) fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.rows.len());
     let mut y = top;
     let lane = |person: &Person| {
@@ -163,7 +163,7 @@ pub fn of_members(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
 }
 
 /// `top` is the upper edge of the first lane.
-pub fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
+pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane> {
     let height = bar_height(past.places.len()).max(10.0);
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
@@ -310,7 +310,7 @@ fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -
 }
 
 /// How an ownership ended, in a word, and the meaning.
-pub fn ending(end: SpanEnd) -> (&'static str, &'static str) {
+pub(crate) fn ending(end: SpanEnd) -> (&'static str, &'static str) {
     match end {
         SpanEnd::Open => ("ongoing", "still the owner"),
         SpanEnd::Revoked => ("revoked", "given up in a rebalance (onPartitionsRevoked)"),
@@ -319,16 +319,3 @@ pub fn ending(end: SpanEnd) -> (&'static str, &'static str) {
         SpanEnd::Closed => ("closed", "closed, and left the group"),
     }
 }
-
-/// In the legend.
-pub const ENDS: [SpanEnd; 4] = [SpanEnd::Revoked, SpanEnd::Lost, SpanEnd::Crashed, SpanEnd::Closed];
-
-/// In the legend.
-pub const SPELLS: [MemberDoes; 6] = [
-    MemberDoes::Working,
-    MemberDoes::Idle,
-    MemberDoes::Waiting,
-    MemberDoes::Paused,
-    MemberDoes::Stalled,
-    MemberDoes::Gone,
-];

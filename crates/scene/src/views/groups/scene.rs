@@ -2,22 +2,19 @@
 
 use super::described::{self, Printed};
 use super::head::{self, GroupFigure, Rival, rivals};
-use crate::marks::Pointed;
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
 use crate::trouble_marks::TroubleMark;
-use crate::views::brokers::consumer_box::number;
 use partitura_engine::base::{Micros, NodeId, PartitionId};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
 use partitura_run::Run;
 use partitura_run::account::reason::Reasons;
 use partitura_run::trouble::{TroubleKind, Troubles};
-use partitura_run::view_id::{ChartLanes, ChartWindow};
+use partitura_run::view_id::ChartWindow;
 use partitura_run::why::Words;
 use std::collections::BTreeMap;
 use std::ops::Range;
-use std::rc::Rc;
 
 /// The content of the view *Groups*, for one group.
 #[derive(Debug, Clone, PartialEq)]
@@ -30,31 +27,19 @@ pub struct GroupsScene {
     pub groups: Vec<(String, &'static str)>,
     /// The figures above the chart, from left to right.
     pub figures: Vec<GroupFigure>,
-    /// Whether the lanes are members or partitions.
-    pub reading: ChartLanes,
-    /// What the chart shows. The page lays it out, because only it knows the width.
-    pub past: Past,
     /// `None` for a group that reads another topic.
     pub offsets: Option<Printed>,
     /// The lag in time, for each row of `offsets`.
     pub lags: Vec<String>,
     /// The members, as `kafka-consumer-groups.sh` prints them.
     pub members: Printed,
-    /// What the open step marks.
-    pub pointed: Rc<Pointed>,
     /// The assignors that the user can try.
     pub rivals: Vec<Rival>,
 }
 
 impl GroupsScene {
     /// `view` is that of the shown group.
-    pub fn from_run(
-        run: &Run,
-        view: &ClusterView,
-        troubles: &Troubles,
-        reading: ChartLanes,
-        window: ChartWindow,
-    ) -> Self {
+    pub fn from_run(run: &Run, view: &ClusterView, troubles: &Troubles) -> Self {
         let (world, group) = (run.focus(), &view.group);
         let (topic, trace) = (&world.topic().name, world.trace());
         let history = world.group_key(&group.id).and_then(|key| trace.groups().of(key));
@@ -62,38 +47,12 @@ impl GroupsScene {
             names: world.world().names(),
             topic: world.topic_id(),
         };
-        let mut past = history.map_or_else(Past::default, |history| {
-            let people = history.present_spells().map(|spell| {
-                let consumer = view.consumers.iter().find(|one| number(one) == spell.consumer);
-                Person {
-                    mark: troubles.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
-                    ..person(spell.consumer, spell.does, consumer, group)
-                }
-            });
-            let mut people: Vec<Person> = people.collect();
-            people.sort_by_key(|person| person.consumer);
-            let reasons = &run.account().reasons;
-            Past::from_history(history, reasons, view.now_us, window, people, |place| {
-                words.partition(place)
-            })
-        });
-        (past.now_us, past.window) = (view.now_us, window);
-        past.is_modern = group.protocol == "consumer";
-        past.forget_the_gone();
-        past.wait_during(run.account().watch.outages());
-        let of_topic = past.places.iter().filter(|(place, _)| Some(place.topic) == words.topic);
-        let marks = of_topic.filter_map(|(place, _)| {
-            // A missing replica does not concern the group.
-            let trouble = troubles.of_partition(place.index)?;
-            (trouble.kind != TroubleKind::UnderReplicated).then(|| (*place, trouble.into()))
-        });
-        past.marks = marks.collect();
+        let past = Past::from_run(run, view, troubles, ChartWindow::default());
         let is_of_topic = group.id == world.group().name();
         Self {
             mark: TroubleMark::from_worst(troubles),
             groups: view.groups.iter().map(|one| (one.id.clone(), one.state)).collect(),
             figures: head::figures(group, history, run, &past.places, view.now_us),
-            reading,
             offsets: is_of_topic.then(|| described::offsets(group, topic)),
             lags: described::lags(group),
             members: if is_of_topic {
@@ -101,10 +60,8 @@ impl GroupsScene {
             } else {
                 members_elsewhere(group, &past, &words)
             },
-            pointed: Rc::default(),
             rivals: rivals(run),
             group: group.id.clone(),
-            past,
         }
     }
 }
@@ -196,6 +153,45 @@ pub struct Past {
 }
 
 impl Past {
+    /// That of the group in `view`.
+    pub(crate) fn from_run(run: &Run, view: &ClusterView, troubles: &Troubles, window: ChartWindow) -> Self {
+        let (world, group) = (run.focus(), &view.group);
+        let history = world
+            .group_key(&group.id)
+            .and_then(|key| world.trace().groups().of(key));
+        let words = Words {
+            names: world.world().names(),
+            topic: world.topic_id(),
+        };
+        let mut past = history.map_or_else(Past::default, |history| {
+            let people = history.present_spells().map(|spell| {
+                let consumer = view.consumers.iter().find(|one| one.node.number() == spell.consumer);
+                Person {
+                    mark: troubles.of_node(NodeId::Consumer(spell.consumer)).map(Into::into),
+                    ..person(spell.consumer, spell.does, consumer, group)
+                }
+            });
+            let mut people: Vec<Person> = people.collect();
+            people.sort_by_key(|person| person.consumer);
+            let reasons = &run.account().reasons;
+            Past::from_history(history, reasons, view.now_us, window, people, |place| {
+                words.partition(place)
+            })
+        });
+        (past.now_us, past.window) = (view.now_us, window);
+        past.is_modern = group.protocol == "consumer";
+        past.forget_the_gone();
+        past.wait_during(run.account().watch.outages());
+        let of_topic = past.places.iter().filter(|(place, _)| Some(place.topic) == words.topic);
+        let marks = of_topic.filter_map(|(place, _)| {
+            // A missing replica does not concern the group.
+            let trouble = troubles.of_partition(place.index)?;
+            (trouble.kind != TroubleKind::UnderReplicated).then(|| (*place, trouble.into()))
+        });
+        past.marks = marks.collect();
+        past
+    }
+
     /// `called` is the name of a partition.
     pub fn from_history(
         history: &GroupHistory,

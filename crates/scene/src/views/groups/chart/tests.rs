@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::views::groups::lanes::{Bar, ChartLane};
-use crate::views::groups::scene::{GroupsScene, Past};
+use crate::views::groups::scene::Past;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
@@ -38,12 +38,12 @@ fn run(settings: &[(&str, &str)], seconds: u64) -> Run {
     run
 }
 
-fn scene(run: &Run, reading: ChartLanes, window: ChartWindow) -> GroupsScene {
-    GroupsScene::from_run(run, &run.focus().view(), &Troubles::from_run(run), reading, window)
+fn past(run: &Run, window: ChartWindow) -> Past {
+    Past::from_run(run, &run.focus().view(), &Troubles::from_run(run), window)
 }
 
 fn chart(run: &Run, reading: ChartLanes, window: ChartWindow, width: f64) -> Chart {
-    Chart::new(&scene(run, reading, window).past, reading, width)
+    Chart::new(&past(run, window), reading, width)
 }
 
 fn lane<'c>(chart: &'c Chart, id: &str) -> &'c ChartLane {
@@ -112,7 +112,7 @@ fn the_chart_shows_a_join_and_a_crash() {
         "range is eager: it gives up everything"
     );
     assert_eq!(lane(&chart, "c1").does, Some(MemberDoes::Gone));
-    let past = scene(&run, ChartLanes::Members, ChartWindow::All).past;
+    let past = past(&run, ChartWindow::All);
     let whys: Vec<String> = past.rebalances.into_iter().map(|told| told.why).collect();
     assert!(whys[0].ends_with("joined"), "{whys:?}");
     assert_eq!(&whys[1..], ["consumer 3 joined", "consumer 1 timed out"]);
@@ -127,7 +127,7 @@ fn the_chart_shows_a_join_and_a_crash() {
 #[test]
 fn a_rebalance_has_its_reason_in_every_protocol() {
     let whys = |settings: &[(&str, &str)]| -> Vec<String> {
-        let past = scene(&run(settings, 25), ChartLanes::Members, ChartWindow::All).past;
+        let past = past(&run(settings, 25), ChartWindow::All);
         past.rebalances.into_iter().skip(1).map(|told| told.why).collect()
     };
     assert_eq!(whys(&[("group.protocol", "consumer")]), ["consumer 3 joined"]);
@@ -201,7 +201,7 @@ fn the_chart_is_valid_in_every_width_and_protocol() {
 #[test]
 fn spans_narrower_than_a_pixel_are_joined() {
     let run = run(&[], 13);
-    let mut past: Past = scene(&run, ChartLanes::Members, ChartWindow::All).past;
+    let mut past: Past = past(&run, ChartWindow::All);
     let one = past.spans[0];
     // A thousand changes of owner in a second, of an axis of ten minutes.
     past.now_us = 600 * SECOND;

@@ -1,0 +1,52 @@
+//! The signs that all pictures share, each with its meaning. The samples are drawn by the code that draws the pictures.
+
+use partitura_draw::signs::{self, Badge, Consumer, Mood};
+use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, TileId, around};
+
+/// The room of a sample.
+pub const SAMPLE: Rect = Rect::new(0.0, 0.0, 80.0, 36.0);
+
+/// A sample within [`SAMPLE`], and what it means.
+pub type LegendEntry = (Vec<Shape>, String);
+
+/// A sample of a record with these letters.
+pub(crate) fn sample_tile(letters: &str, look: RecordLook) -> Tile {
+    let mark = KeyMark {
+        letters: letters.to_owned(),
+        colour: Colour::from_rank(1),
+    };
+    Tile::new(TileId::default(), mark, around(SAMPLE.centre(), 20.0, 22.0)).looking(look)
+}
+
+/// The entries with these samples and meanings.
+pub(crate) fn entries(all: impl IntoIterator<Item = (Vec<Shape>, &'static str)>) -> Vec<LegendEntry> {
+    all.into_iter()
+        .map(|(sample, meaning)| (sample, meaning.to_owned()))
+        .collect()
+}
+
+pub(crate) fn shared_signs() -> Vec<LegendEntry> {
+    let (at, frame) = (SAMPLE.centre(), SAMPLE.inset(6.0));
+    let badge = |badge: Badge| badge.shapes(Point::new(at.x - badge.width() / 2.0, at.y)).to_vec();
+    let fault = Badge {
+        is_filled: true,
+        ..Badge::new("✕", Ink::Bad)
+    };
+    entries([
+        (signs::producer(at, 13.0, Ink::Soft).to_vec(), "A producer."),
+        (signs::lane(frame, None), "A partition, or one copy of it."),
+        (
+            Consumer::new(Mood::Works).at_work(at, 13.0, 0.6),
+            "A consumer. Its ring shows how much of its time it works. After a crash, it shows the session timeout.",
+        ),
+        (signs::card(frame, true, None), "A process that is down."),
+        (
+            badge(fault),
+            "A fault: records are stuck or lost, or a process has failed.",
+        ),
+        (
+            badge(Badge::new("!", Ink::Warn)),
+            "A warning: it works, but slowly or without a reserve.",
+        ),
+    ])
+}

@@ -1,0 +1,249 @@
+//! Draws the chart. Each state and each end has its own shape, and not only its own colour.
+
+use super::chart::{Chart, ROW, RebalanceBand};
+use super::lanes::{Bar, ChartLane, Gap, STRIP, ending};
+use super::scene::Past;
+use crate::drawing::{Click, LegendEntry, SAMPLE, Sheet};
+use crate::process::history::member_state;
+use crate::target::Target;
+use partitura_draw::signs::{self, Consumer, Mood};
+use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_engine::trace::{MemberDoes, SpanEnd};
+use partitura_run::format::counted;
+
+/// A narrower bar has no tooltip.
+const LEAST_WIDTH: f64 = 4.0;
+
+pub(in crate::views) fn draw(sheet: &mut Sheet) {
+    let (reading, window) = sheet.request.choices.chart;
+    let past = Past::from_run(sheet.run, &sheet.shown.view, &sheet.shown.marked_troubles(), window);
+    let chart = Chart::new(&past, reading, sheet.size.0);
+    sheet.grow_to(chart.height);
+    let upright = |x: f64| PathData::lines(&[(x, chart.top - 4.0), (x, chart.bottom)]);
+    for (x, moment) in &chart.ticks {
+        let label = words_at(*x, chart.bottom + 10.0, 11.0, moment).middle();
+        sheet
+            .back
+            .extend([Ink::Line.stroke(1.0).path(upright(*x)), Ink::Faint.text(label)]);
+    }
+    chart.bands.iter().for_each(|band| draw_band(sheet, &chart, band));
+    chart.lanes.iter().for_each(|lane| draw_lane(sheet, &chart, lane));
+    if chart.lanes.is_empty() {
+        let label = words_at(
+            chart.axis.x0 + 8.0,
+            chart.top + 18.0,
+            11.0,
+            "No consumer has owned a partition yet.",
+        );
+        sheet.front.push(Ink::Soft.text(label));
+    }
+    sheet
+        .front
+        .push(Ink::Soft.stroke(1.0).path(upright(chart.axis.x(chart.axis.now_us))));
+    let (lines, rebalances) = (
+        counted(chart.lanes.len() as u64, "line"),
+        counted(chart.bands.len() as u64, "rebalance"),
+    );
+    sheet.say(format!(
+        "{lines} over time, with {rebalances}. The tables below show what each member owns now."
+    ));
+}
+
+fn draw_band(sheet: &mut Sheet, chart: &Chart, band: &RebalanceBand) {
+    let ink = if band.is_open { Ink::Warn } else { Ink::Focus };
+    let mut place = Rect::new(band.x, chart.top - 4.0, band.w, chart.bottom - chart.top + 4.0);
+    sheet.back.push(ink.fill().faded(0.17).rect(place, 0.0));
+    if let Some(label) = &band.label {
+        // The line of an upper label reaches down to its band.
+        let height = ROW * f64::from(label.row + 1);
+        let frame = Rect::new(label.x, chart.top - 6.0 - height, label.w, height);
+        let line = |y: f64, text: &str| match label.is_left {
+            true => words_at(frame.right() - 6.0, frame.y + y, 10.5, text).end(),
+            false => words_at(frame.x + 6.0, frame.y + y, 10.5, text),
+        };
+        let x = if label.is_left { frame.right() } else { frame.x };
+        sheet.front.extend([
+            ink.stroke(2.0)
+                .flat()
+                .path(PathData::lines(&[(x, frame.y), (x, frame.bottom())])),
+            Ink::Text.text(line(7.0, &label.first)),
+            Ink::Soft.text(line(21.0, &label.second)),
+        ]);
+        place = Rect { h: ROW, ..frame };
+    }
+    let id = format!("rebalance-{}", sheet.drawing.things.len());
+    sheet
+        .thing(id, place, band.title.clone(), Click::on(Target::Cause(band.reason)))
+        .value = Some(band.generation.into());
+}
+
+fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
+    let bottom = lane.y + lane.h + 4.0;
+    let mut shapes = vec![
+        Ink::Line
+            .stroke(1.0)
+            .path(PathData::lines(&[(0.0, bottom), (chart.axis.x1, bottom)])),
+    ];
+    shapes.extend(
+        lane.strip
+            .iter()
+            .map(|one| state(Rect::new(one.x, lane.y, one.w, STRIP), one.does)),
+    );
+    shapes.extend(lane.gaps.iter().flat_map(gap));
+    shapes.extend(lane.bars.iter().flat_map(bar));
+    shapes.extend(name(
+        sheet,
+        lane,
+        Rect::new(1.0, lane.y - 2.0, chart.axis.x0 - 8.0, lane.h + 4.0),
+    ));
+    sheet.layer(format!("lane-{}", lane.id), shapes);
+    let bars = lane
+        .bars
+        .iter()
+        .map(|bar| (Rect::new(bar.x, bar.y, bar.w, bar.h), &bar.title));
+    let gaps = lane
+        .gaps
+        .iter()
+        .map(|gap| (Rect::new(gap.x, gap.y, gap.w, gap.h), &gap.title));
+    for (place, (rect, title)) in bars.chain(gaps).filter(|(rect, _)| rect.w >= LEAST_WIDTH).enumerate() {
+        sheet.thing(format!("bar-{}-{place}", lane.id), rect, title.clone(), Click::NOTHING);
+    }
+}
+
+/// The name of a lane. That of a member opens its menu.
+fn name(sheet: &mut Sheet, lane: &ChartLane, rect: Rect) -> Vec<Shape> {
+    let (id, trouble) = (format!("groups-lane-{}", lane.id), lane.mark.as_ref());
+    let said = [&lane.title]
+        .into_iter()
+        .chain(&lane.notes)
+        .chain(trouble.map(|mark| &mark.sentence));
+    let said = Vec::from_iter(said.map(String::as_str)).join(", ");
+    let (Some(number), Some(does)) = (lane.consumer, lane.does) else {
+        let label = words_at(rect.x, rect.centre().y, 12.0, &lane.title)
+            .strong()
+            .fit(rect.w);
+        let right = label.bounds().right() + 4.0;
+        let note = trouble.map(|mark| words_at(right, rect.centre().y, 10.0, mark.badge().text).ink(mark.badge().ink));
+        sheet.thing(id, rect, said, Click::NOTHING);
+        return [label]
+            .into_iter()
+            .chain(note.map(|note| note.fit(rect.right() + 6.0 - right)))
+            .map(Shape::Text)
+            .collect();
+    };
+    let mood = match does {
+        _ if lane.is_crashed => Mood::Crashed,
+        MemberDoes::Working => Mood::Works,
+        MemberDoes::Idle => Mood::Spare,
+        MemberDoes::Waiting => Mood::Waits,
+        MemberDoes::Paused | MemberDoes::Stalled => Mood::Hangs,
+        MemberDoes::Gone => Mood::Closed,
+    };
+    let sign = Consumer {
+        number: Some(number),
+        trouble: trouble.map(|mark| mark.badge().ink),
+        ..Consumer::new(mood)
+    };
+    let mut shapes = sign.shapes(Point::new(rect.x + 14.0, rect.y + 17.0), 12.0);
+    let notes = lane.notes.iter().chain(trouble.map(|mark| &mark.label));
+    let ink = if mood == Mood::Works && trouble.is_none() {
+        Ink::Soft
+    } else {
+        sign.ink()
+    };
+    let line =
+        |(note, place): (&String, u8)| words_at(rect.x + 33.0, rect.y + 15.0 + 12.0 * f64::from(place), 10.0, note);
+    shapes.extend(notes.zip(0..).map(|note| ink.text(line(note).fit(rect.w - 27.0))));
+    sheet.target(Target::Consumer(number), rect);
+    sheet.thing(id, rect, said, Click::on(Target::Consumer(number)));
+    shapes
+}
+
+fn state(rect: Rect, does: MemberDoes) -> Shape {
+    let line = |y: f64| [(rect.x, y), (rect.right(), y)];
+    let middle = || PathData::lines(&line(rect.centre().y));
+    match does {
+        MemberDoes::Working => Ink::Ok.fill().rect(rect, 0.0),
+        MemberDoes::Idle => Ink::Soft.stroke(1.0).rect(rect.inset(0.5), 0.0),
+        MemberDoes::Waiting => Ink::Warn.stroke(rect.h).flat().dashed().path(middle()),
+        MemberDoes::Stalled => Ink::Warn.stroke(3.0).flat().path(middle()),
+        MemberDoes::Gone => Ink::Bad.stroke(1.5).flat().dashed().path(middle()),
+        MemberDoes::Paused => {
+            let mut both = PathData::lines(&line(rect.y + 1.0));
+            both.add_lines(&line(rect.bottom() - 1.0));
+            Ink::Warn.stroke(2.0).flat().path(both)
+        }
+    }
+}
+
+fn bar(bar: &Bar) -> Vec<Shape> {
+    let rect = Rect::new(bar.x, bar.y, bar.w.max(0.75), bar.h);
+    let mut shapes = owned(rect, Colour::from_rank(bar.ink.into()), bar.end);
+    let label = |text| Ink::OnKey.text(words_at(rect.x + 4.0, rect.centre().y, 10.5, text).strong());
+    shapes.extend(bar.label.iter().map(label));
+    shapes
+}
+
+fn owned(rect: Rect, colour: Colour, end: SpanEnd) -> Vec<Shape> {
+    let (at, reach) = (Point::new(rect.right(), rect.centre().y), rect.h / 2.0 + 1.0);
+    let mut shapes = vec![Ink::Key(colour).fill().rect(rect, 2.0)];
+    match end {
+        SpanEnd::Open => {}
+        SpanEnd::Revoked => shapes.push(Ink::Text.stroke(2.0).path(PathData::figure(
+            at,
+            reach,
+            &[(0.0, -1.0), (0.0, 1.0)],
+        ))),
+        SpanEnd::Lost => {
+            let broken = PathData::figure(at, reach, &[(0.0, -1.0), (0.5, -0.3), (-0.1, 0.3), (0.4, 1.0)]);
+            shapes.push(Ink::Warn.stroke(2.0).path(broken));
+        }
+        SpanEnd::Crashed => shapes.extend(signs::cross_sign(at, reach.min(7.0), Ink::Bad)),
+        SpanEnd::Closed => shapes.push(Ink::Text.fill().edged(Ink::Paper, 1.0).rect(around(at, 6.0, 6.0), 0.0)),
+    }
+    shapes
+}
+
+fn gap(gap: &Gap) -> Vec<Shape> {
+    let rect = Rect::new(gap.x, gap.y + 0.5, gap.w, gap.h - 1.0);
+    let label = |text| Ink::Warn.text(words_at(rect.centre().x, rect.centre().y, 10.5, text).middle());
+    no_owner(rect).into_iter().chain(gap.label.iter().map(label)).collect()
+}
+
+fn no_owner(rect: Rect) -> [Shape; 2] {
+    [
+        Ink::Warn.fill().faded(0.18).rect(rect, 0.0),
+        Ink::Warn.stroke(1.0).dashed().rect(rect, 0.0),
+    ]
+}
+
+pub(in crate::views) fn legend() -> Vec<LegendEntry> {
+    use MemberDoes::{Gone, Idle, Paused, Stalled, Waiting, Working};
+    let sample = |height: f64| around(SAMPLE.centre(), 50.0, height);
+    let said = |(word, meaning): (&str, &str)| format!("{word}: {meaning}");
+    let states = [Working, Idle, Waiting, Paused, Stalled, Gone];
+    let states = states.map(|does| {
+        (
+            vec![state(sample(STRIP), does)],
+            format!("A member that is {}.", said(member_state(does))),
+        )
+    });
+    let ends = [SpanEnd::Revoked, SpanEnd::Lost, SpanEnd::Crashed, SpanEnd::Closed];
+    let ends = ends.map(|end| {
+        (
+            owned(sample(14.0), Colour::from_rank(1), end),
+            format!("An ownership ends, {}.", said(ending(end))),
+        )
+    });
+    let others = [
+        (
+            no_owner(sample(14.0)).to_vec(),
+            "The partition has no owner.".to_owned(),
+        ),
+        (
+            vec![Ink::Focus.fill().faded(0.17).rect(sample(30.0), 0.0)],
+            "A rebalance. A click on its name gives its cause.".to_owned(),
+        ),
+    ];
+    states.into_iter().chain(ends).chain(others).collect()
+}
