@@ -9,7 +9,7 @@ use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::menu::Submenu;
 use partitura_scene::target::Target;
-use partitura_scene::views::log::scene::OpenedCopy;
+use partitura_scene::views::log::OpenedCopy;
 
 #[derive(Default)]
 pub struct PageLayout {

@@ -7,7 +7,7 @@ pub mod drawing;
 mod flow;
 mod groups;
 mod keys;
-pub mod log;
+mod log;
 mod mark_area;
 mod queue;
 mod retries;

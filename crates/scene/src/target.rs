@@ -1,7 +1,7 @@
 //! The things of the pictures. One name serves what is clicked, focused or marked.
 
 use crate::palette::Palette;
-use partitura_engine::base::{BrokerId, EventId, KeyId, Offset, System};
+use partitura_engine::base::{BrokerId, EventId, KeyId, Offset, PartitionId, System};
 use partitura_engine::trace::Region;
 use partitura_run::account::traffic::RecordId;
 use partitura_run::view_id::ViewId;
@@ -21,6 +21,8 @@ pub enum Target {
     HighWatermark(u16),
     /// The entry at that offset of that partition.
     Offset(u16, Offset),
+    /// The files of a copy, in any topic.
+    Files(PartitionId, BrokerId),
     /// All producers of the shown topic.
     Producers,
     /// How the last key found its partition.
@@ -81,7 +83,12 @@ impl Target {
             Self::Group => "group".to_owned(),
             Self::Key(key) => format!("key {}", palette.text(key)),
             Self::Record((subject, sequence)) => format!("record {}:{sequence}", palette.text(subject)),
-            Self::Computation | Self::Controller(_) | Self::System(..) | Self::Cause(_) | Self::MorePartitions => {
+            Self::Files(..)
+            | Self::Computation
+            | Self::Controller(_)
+            | Self::System(..)
+            | Self::Cause(_)
+            | Self::MorePartitions => {
                 return None;
             }
         })

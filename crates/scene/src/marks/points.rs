@@ -92,6 +92,7 @@ pub fn pointed(
             lesson::Target::Producers | lesson::Target::Producer(_) => Some(Target::Producers),
             lesson::Target::Consumers | lesson::Target::Group => Some(Target::Group),
             lesson::Target::Consumer(number) => Some(Target::Consumer(*number)),
+            lesson::Target::Offset(of, offset) => Some(Target::Offset(row(of), *offset)),
             lesson::Target::Key(key) => texts.find_key(key).map(Target::Key),
             _ => None,
         };
@@ -111,7 +112,6 @@ pub fn pointed(
             | lesson::Target::Timeline
             | lesson::Target::Clock
             | lesson::Target::Setting(_) => None,
-            lesson::Target::Offset(of, offset) => Some(format!("offset {}:{offset}", row(of))),
             _ => in_picture
                 .filter(|target| !matches!(target, Target::Key(_)))
                 .and_then(|target| target.mark_name(palette))

@@ -183,13 +183,10 @@ fn without_brokers_the_records_stay_and_the_consumers_wait() {
     assert_eq!(queue.marks.title.unwrap().label, "611 wait in producers");
     assert_eq!(groups.mark.unwrap().label, "611 wait in producers");
     assert_eq!(groups.figures[0].note, "no coordinator");
-    let states: Vec<&str> = groups.past.people.iter().map(|person| &*person.state).collect();
+    let past = moment.past();
+    let states: Vec<&str> = past.people.iter().map(|person| &*person.state).collect();
     assert_eq!(states, ["no broker"; 3]);
-    let working = groups
-        .past
-        .spells
-        .iter()
-        .filter(|spell| spell.does == MemberDoes::Working);
+    let working = past.spells.iter().filter(|spell| spell.does == MemberDoes::Working);
     assert_eq!(working.map(|spell| spell.until_us).max(), Some(10 * SECOND));
 }
 

@@ -1,7 +1,7 @@
 //! The table of the drawn views.
 
 use super::{
-    clients, controllers, flow, groups, join, other_brokers, outbox, regions, schemas, security, system, windows,
+    clients, controllers, flow, groups, join, log, other_brokers, outbox, regions, schemas, security, system, windows,
 };
 use crate::drawing::{Drawing, DrawingRequest, LegendEntry, Sheet, shared_signs};
 use partitura_draw::Motion;
@@ -36,6 +36,13 @@ pub const DRAWN_VIEWS: &[DrawnView] = &[
         applies: |_| true,
         draw: system::draw,
         legend: Vec::new,
+    },
+    DrawnView {
+        id: ViewId::Log,
+        about: "The records in each log, with their segments, their transactions and their readers",
+        applies: |_| true,
+        draw: log::draw,
+        legend: log::legend,
     },
     DrawnView {
         id: ViewId::Groups,

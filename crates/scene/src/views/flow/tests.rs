@@ -49,7 +49,11 @@ fn a_run_without_producers_has_its_pictures() {
         FlowScene::new(&model, &mut Motion::default());
         crate::views::brokers::layout::Layout::from_view(&shown.view, &shown.palette, &shown.captions, size);
         for (picture, _) in crate::choices::ClientsPicture::ALL {
-            crate::views::clients::ClientsScene::new(&playback, Side::Left, &shown, Some(picture), size);
+            let choices = Choices {
+                clients: Some(picture),
+                ..Choices::default()
+            };
+            crate::drawing::tests::drawing_with(&playback, partitura_run::view_id::ViewId::Clients, size, &choices);
         }
     }
 }

@@ -8,33 +8,32 @@ use std::ops::Range;
 /// Brackets that overlap lie above each other. Those that need a further level are left out.
 const LEVELS: usize = 3;
 
-partitura_run::table! {
-    /// The state of a transaction in one partition, with its CSS class and its word.
-    pub enum Outcome: [&'static str; 2] {
-        /// Its producer can still add records.
-        Open = ["open", "open"],
-        /// The coordinator has decided, but the marker is not here yet.
-        Decided = ["open", "waits for its marker"],
-        /// Every consumer gets its records.
-        Committed = ["committed", "committed"],
-        /// A consumer with `read_committed` skips its records.
-        Aborted = ["aborted", "aborted"],
-    }
+/// The state of a transaction in one partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Outcome {
+    /// Its producer can still add records.
+    Open,
+    /// The coordinator has decided, but the marker is not here yet.
+    Decided,
+    /// Every consumer gets its records.
+    Committed,
+    /// A consumer with `read_committed` skips its records.
+    Aborted,
 }
 
 impl Outcome {
-    /// The CSS class of a bracket and of the records below it.
-    pub fn class(self) -> &'static str {
-        self.row()[0]
-    }
-
     /// The text on a bracket.
-    pub fn words(self) -> &'static str {
-        self.row()[1]
+    pub(crate) fn words(self) -> &'static str {
+        match self {
+            Self::Open => "open",
+            Self::Decided => "waits for its marker",
+            Self::Committed => "committed",
+            Self::Aborted => "aborted",
+        }
     }
 
     /// The outcome of a producer's transactional record, as the log knows it.
-    pub fn at(log: &Log, producer: ProducerId, offset: Offset) -> Self {
+    pub(crate) fn at(log: &Log, producer: ProducerId, offset: Offset) -> Self {
         let producers = log.producers();
         let open_from = producers.get(producer).and_then(|state| state.open_from);
         let mut aborted = producers.aborted_between(offset, offset + 1).into_iter();
@@ -48,19 +47,19 @@ impl Outcome {
 
 /// The line above the records of one transaction in one partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Bracket {
+pub(crate) struct Bracket {
     /// The producer whose transaction it is.
-    pub producer: ProducerId,
+    pub(crate) producer: ProducerId,
     /// Indexes in [`LogStrip::columns`]. An open transaction reaches to the end of the log.
-    pub columns: Range<usize>,
+    pub(crate) columns: Range<usize>,
     /// Its row, from 0 to 2. Brackets that overlap have different ones.
-    pub level: usize,
+    pub(crate) level: usize,
     /// Decides its colour and its text.
-    pub outcome: Outcome,
+    pub(crate) outcome: Outcome,
 }
 
 /// The brackets, by their first columns. `decided` has the producers whose coordinators are sending markers.
-pub fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
+pub(crate) fn brackets(strip: &LogStrip, log: &Log, decided: &[ProducerId]) -> Vec<Bracket> {
     let (mut brackets, mut unended): (Vec<Bracket>, Vec<usize>) = Default::default();
     for (place, column) in strip.columns.iter().enumerate() {
         let Some(producer) = column.transaction else { continue };

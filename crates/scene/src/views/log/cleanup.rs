@@ -7,8 +7,25 @@ use partitura_engine::observe::Unit;
 use partitura_engine::server::broker::Replica;
 use partitura_run::format::{counted, grouped, in_words, time_left, with_unit};
 
+/// What is to become of the segments in a frame.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) enum SegmentState {
+    Deleted,
+    /// Several segments share the frame.
+    Many,
+    /// The next check of retention deletes it.
+    Expired,
+    /// It gets the new records.
+    Active,
+    /// The cleaner has compacted it.
+    Clean,
+    Dirty,
+    /// With the share of `retention.ms` that is left, if there is such a limit.
+    Closed(Option<f64>),
+}
+
 /// The future of one replica's log.
-pub struct Cleanup<'a> {
+pub(crate) struct Cleanup<'a> {
     replica: &'a Replica,
     now: Micros,
     /// The broker's next check of retention, and the next round of its cleaner.
@@ -32,7 +49,7 @@ fn exactly(us: Micros) -> String {
 }
 
 /// What a topic keeps, in one or two sentences.
-pub fn policy(config: &LogConfig) -> String {
+pub(crate) fn policy(config: &LogConfig) -> String {
     let time = config
         .retention
         .0
@@ -56,7 +73,7 @@ pub fn policy(config: &LogConfig) -> String {
 
 impl<'a> Cleanup<'a> {
     /// `tasks` has the times of the broker's next check of retention and of its cleaner's next round.
-    pub fn from_replica(replica: &'a Replica, now: Micros, tasks: [Option<Micros>; 2]) -> Self {
+    pub(crate) fn from_replica(replica: &'a Replica, now: Micros, tasks: [Option<Micros>; 2]) -> Self {
         let (log, committed) = (replica.log(), replica.high_watermark());
         let due = Breach::ALL.map(|breach| log.deletable(breach, committed, now.cast_signed()));
         Self {
@@ -68,8 +85,8 @@ impl<'a> Cleanup<'a> {
         }
     }
 
-    /// The CSS class of a frame, and its state in a few words.
-    pub fn state(&self, frame: &SegmentFrame) -> (&'static str, String) {
+    /// The state of a frame, and the same in a few words.
+    pub(crate) fn state(&self, frame: &SegmentFrame) -> (SegmentState, String) {
         let log = self.replica.log();
         let (place, compacts) = (frame.segments.start, log.config().cleanup.compact);
         let segment = &log.segments()[place];
@@ -78,21 +95,24 @@ impl<'a> Cleanup<'a> {
             .filter(|_| segment.bytes > 0)
             .map(|at| (at - self.now.cast_signed()).max(0).cast_unsigned());
         match frame.segments.len() {
-            0 => ("deleted", "deleted".to_owned()),
-            2.. => ("many", counted(frame.segments.len() as u64, "segment")),
-            _ if place < self.due => ("due", "expired".to_owned()),
-            _ if place + 1 == log.segments().len() => ("active", "active".to_owned()),
-            _ if compacts && segment.base < self.cleanable.first_dirty => ("clean", "clean".to_owned()),
-            _ if compacts => ("dirty", "dirty".to_owned()),
+            0 => (SegmentState::Deleted, "deleted".to_owned()),
+            2.. => (SegmentState::Many, counted(frame.segments.len() as u64, "segment")),
+            _ if place < self.due => (SegmentState::Expired, "expired".to_owned()),
+            _ if place + 1 == log.segments().len() => (SegmentState::Active, "active".to_owned()),
+            _ if compacts && segment.base < self.cleanable.first_dirty => (SegmentState::Clean, "clean".to_owned()),
+            _ if compacts => (SegmentState::Dirty, "dirty".to_owned()),
             _ => (
-                "closed",
+                SegmentState::Closed(
+                    left.zip(log.config().retention.0)
+                        .map(|(us, all)| us as f64 / all.max(us).max(1) as f64),
+                ),
                 left.map_or("closed".to_owned(), |us| format!("{} left", time_left(us))),
             ),
         }
     }
 
     /// What happens to the log next; empty if nothing does soon.
-    pub fn next(&self) -> String {
+    pub(crate) fn next(&self) -> String {
         let (log, cleanable) = (self.replica.log(), &self.cleanable);
         let [check, round] = self.tasks.map(|at| at.map(|at| time_left(at.saturating_sub(self.now))));
         let dirty = in_words(cleanable.dirty_permille(), Unit::Permille);

@@ -1,6 +1,6 @@
 //! The files of a log: its segments with their two indexes.
 
-use super::strip::LogStrip;
+use super::strip::{ColumnContent, LogStrip};
 use partitura_engine::log::Log;
 use partitura_engine::observe::Unit;
 use partitura_run::format::{grouped, moment, with_unit};
@@ -16,8 +16,9 @@ pub const HEADS: [&str; 4] = [
     "Time index: time → offset",
 ];
 
-/// A line below [`HEADS`] for each segment with a frame of its own.
-pub fn rows(log: &Log, strip: &LogStrip) -> Vec<[String; 4]> {
+/// A line below [`HEADS`] for each segment that has a frame of its own in the picture.
+pub fn rows(log: &Log) -> Vec<[String; 4]> {
+    let strip = LogStrip::from_log(log, &|_| ColumnContent::More);
     let single = strip.frames.iter().filter(|frame| frame.segments.len() == 1);
     let line = |place: usize| {
         let (segment, indexes) = (&log.segments()[place], log.indexes(place));

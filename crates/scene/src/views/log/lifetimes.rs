@@ -12,20 +12,20 @@ const YEAR_MS: i64 = 31_556_952_000;
 
 /// The bar of one record.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Lifetime {
+pub(crate) struct Lifetime {
     /// The time that is left, from 0 to 1. A record with the time of this moment has 1.
-    pub left: f64,
+    pub(crate) left: f64,
     /// Where its timestamp is, if the bar has no space for it.
-    pub beyond: Option<Beyond>,
+    pub(crate) beyond: Option<Beyond>,
     /// The producer's timestamp, if that is not the time of `send()`: `1970`, `+50 min`. Otherwise empty.
-    pub label: String,
+    pub(crate) label: String,
     /// Whether the broker has replaced that timestamp.
-    pub is_replaced: bool,
+    pub(crate) is_replaced: bool,
 }
 
 /// A timestamp outside of the time that a topic keeps.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Beyond {
+pub(crate) enum Beyond {
     /// It was too old when it was sent.
     Past,
     /// It is later than the broker's clock.
@@ -33,7 +33,7 @@ pub enum Beyond {
 }
 
 /// One item for each column of the strip. Empty if the log has no limit of time.
-pub fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<Lifetime>> {
+pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<Lifetime>> {
     let Some(retention_us) = log.config().retention.0.filter(|_| log.config().cleanup.delete) else {
         return Vec::new();
     };

@@ -1,15 +1,18 @@
 //! The view *Log* shows the inside of partitions: segments, what retention and compaction do to them, transactions with
 //! their markers, and what each group gets to read.
 //!
-//! [`LogScene`] holds the data of one moment. Its size is bounded, however long the logs are. `src/views/log` draws it.
+//! `LogScene` holds the data of one moment. Its size is bounded, however long the logs are. `picture` draws it.
 
-pub mod brackets;
-pub mod cleanup;
+mod brackets;
+mod cleanup;
 pub mod files;
-pub mod lifetimes;
-pub mod readers;
-pub mod scene;
-pub mod strip;
+mod lifetimes;
+mod picture;
+mod readers;
+pub(crate) mod scene;
+mod strip;
 pub mod writers;
 
-pub use scene::LogScene;
+pub use scene::OpenedCopy;
+
+pub(super) use picture::{draw, legend};

@@ -2,6 +2,8 @@
 
 use super::brackets::Outcome;
 use super::strip::{ColumnContent, LogStrip};
+use crate::process::ProcessStatus;
+use partitura_draw::signs::Mood;
 use partitura_engine::apps::application::Guarantee;
 use partitura_engine::base::PartitionId;
 use partitura_engine::log::Log;
@@ -13,35 +15,37 @@ use partitura_run::format::grouped;
 
 /// A group below a strip.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Reader {
+pub(crate) struct Reader {
     /// Its `group.id`.
-    pub group: String,
+    pub(crate) group: String,
     /// `isolation.level`, if the run has transactions.
-    pub level: &'static str,
+    pub(crate) level: &'static str,
     /// The consumer that owns the partition.
-    pub owner: Option<u8>,
-    /// The [border](Strip::border) up to which it has read.
-    pub reach: usize,
+    pub(crate) owner: Option<u8>,
+    /// The state of that consumer.
+    pub(crate) mood: Mood,
+    /// The [border](LogStrip::border) up to which it has read.
+    pub(crate) reach: usize,
     /// The columns whose records its application has got.
-    pub got: Vec<usize>,
+    pub(crate) got: Vec<usize>,
     /// Its committed offset and its lag, in words.
-    pub figures: String,
+    pub(crate) figures: String,
     /// Records that it has missed or processed twice; only counts above 0.
-    pub counts: Vec<ReaderCount>,
+    pub(crate) counts: Vec<ReaderCount>,
 }
 
 /// Records that a group has not processed exactly once.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ReaderCount {
+pub(crate) struct ReaderCount {
     /// Such as `58 never read`.
-    pub words: String,
+    pub(crate) words: String,
     /// What makes it red; `None` if it is harmless.
-    pub fault: Option<Symptom>,
+    pub(crate) fault: Option<Symptom>,
 }
 
 impl Reader {
     /// The words behind its name: its figures, and whether it lacks a consumer.
-    pub fn status(&self) -> String {
+    pub(crate) fn status(&self) -> String {
         match (self.owner, self.figures.as_str()) {
             (Some(_), figures) => figures.to_owned(),
             (None, "") => "no consumer".to_owned(),
@@ -50,7 +54,7 @@ impl Reader {
     }
 
     /// `None` for a group that has no consumers and has never committed.
-    pub fn from_group(
+    pub(crate) fn from_group(
         focus: Focus,
         view: &ClusterView,
         id: PartitionId,
@@ -66,6 +70,7 @@ impl Reader {
         if members.peek().is_none() && own.committed.is_none() {
             return None;
         }
+        let owner = members.clone().find(|member| Some(member.node.number()) == own.owner);
         let owned = members
             .flat_map(|member| &member.owned)
             .find(|owned| owned.partition == id.index);
@@ -90,6 +95,7 @@ impl Reader {
                 Some(_) => "read_uncommitted",
             },
             owner: own.owner,
+            mood: owner.map_or(Mood::Spare, |owner| ProcessStatus::from_consumer(owner).mood(true)),
             reach: strip.border(position),
             got: (0..strip.columns.len()).filter(has_got).collect(),
             figures: format!("{committed} · lag {}", grouped(own.lag)),

@@ -1,24 +1,22 @@
 //! The data of the view at one moment.
 
 use super::brackets::{self, Bracket, Outcome};
-use super::cleanup::{Cleanup, policy};
+use super::cleanup::{Cleanup, SegmentState, policy};
 use super::lifetimes::{Lifetime, lifetimes};
 use super::readers::Reader;
 use super::strip::{COLUMNS, LogStrip, describe};
-use super::writers::{self, Writer};
 use crate::details::ShownDetails;
 use crate::marks::Pointed;
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use crate::trouble_marks::TopicMarks;
-use crate::views::brokers::Tagged;
 use crate::worst_first::rank;
-use partitura_engine::base::{BrokerId, NodeId, PartitionId};
+use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
 use partitura_engine::observe::{ClusterView, PartitionView, Unit};
 use partitura_engine::sim::Focus;
-use partitura_lesson::{Detail, Symptom, Symptoms};
+use partitura_lesson::{Detail, Symptoms};
 use partitura_run::format::{counted, grouped, with_unit};
 use partitura_run::trouble::Troubles;
 use std::rc::Rc;
@@ -33,101 +31,81 @@ pub type OpenedCopy = (PartitionId, BrokerId);
 
 /// The content of the view.
 #[derive(Debug, Clone, PartialEq)]
-pub struct LogScene {
+pub(crate) struct LogScene {
     /// All topics if they have at most eight partitions together, and else the shown one.
-    pub topics: Vec<Topic>,
-    /// The transactional ids; at most six.
-    pub transactions: Vec<Writer>,
+    pub(crate) topics: Vec<Topic>,
     /// Whether the segments are drawn as frames.
-    pub has_segments: bool,
-    /// Whether an aborted transaction is no fault here.
-    pub intends_aborts: bool,
-    /// The label of the open step for a writer, or for all producers.
-    pub tags: Vec<(Option<NodeId>, String)>,
-    /// The [names](crate::lesson::marks) of the writers that the page needs now, in the same form.
-    pub marks: Vec<(Option<NodeId>, String)>,
+    pub(crate) has_segments: bool,
 }
 
 /// A topic with the logs of its partitions.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Topic {
+pub(crate) struct Topic {
     /// As Kafka knows it: `orders`.
-    pub name: String,
+    pub(crate) name: String,
     /// Whether it is the topic that the page shows.
-    pub is_shown: bool,
+    pub(crate) is_shown: bool,
     /// What it keeps.
-    pub policy: String,
+    pub(crate) policy: String,
     /// Whether those are Kafka's defaults.
-    pub is_usual: bool,
+    pub(crate) is_usual: bool,
     /// The leader of each partition, and the followers that are opened or pointed at.
-    pub copies: Vec<LogCopy>,
+    pub(crate) copies: Vec<LogCopy>,
     /// What is wrong now, beside the title and at the partitions.
-    pub marks: TopicMarks,
+    pub(crate) marks: TopicMarks,
     /// Number of partitions for which there is no space.
-    pub hidden: usize,
-    /// The applications that turn its records into those of another topic.
-    pub applications: Vec<Writer>,
+    pub(crate) hidden: usize,
+    /// Whether its writers use transactions. Its logs then have room for brackets at once, so that nothing jumps.
+    pub(crate) has_transactions: bool,
+    /// Whether producers without transactions write to it.
+    pub(crate) has_producers: bool,
 }
 
 /// One replica's log.
 #[derive(Debug, Clone, PartialEq)]
-pub struct LogCopy {
+pub(crate) struct LogCopy {
     /// Its partition and its broker.
-    pub id: OpenedCopy,
-    /// Its broker and its role.
-    pub place: String,
+    pub(crate) id: OpenedCopy,
+    /// `broker 3`.
+    pub(crate) broker: String,
+    /// `leader`, `follower`, or the state of its broker.
+    pub(crate) role: String,
+    /// Whether it is the copy that consumers read, or would read.
+    pub(crate) is_read: bool,
+    pub(crate) is_leader: bool,
     /// Its broker does not run. The log is shown as it lies on the disk.
-    pub is_down: bool,
+    pub(crate) is_down: bool,
     /// Its records and segments.
-    pub strip: LogStrip,
-    /// For each frame of the strip: its CSS class, and its state in words.
-    pub states: Vec<(&'static str, String)>,
+    pub(crate) strip: LogStrip,
+    /// For each frame of the strip: its state, and the same in words.
+    pub(crate) states: Vec<(SegmentState, String)>,
     /// For each column: the time that its record has left. Empty if no bars are drawn.
-    pub lifetimes: Vec<Option<Lifetime>>,
+    pub(crate) lifetimes: Vec<Option<Lifetime>>,
     /// For each column: the outcome of its transaction.
-    pub outcomes: Vec<Option<Outcome>>,
+    pub(crate) outcomes: Vec<Option<Outcome>>,
     /// Its transactions, as far as they are in the strip.
-    pub brackets: Vec<Bracket>,
+    pub(crate) brackets: Vec<Bracket>,
     /// Whether a transaction that has not ended has this partition.
-    pub is_in_transaction: bool,
-    /// The last stable offset and the high watermark, where they are not the end of the log: border and name.
-    pub lines: Vec<(usize, &'static str)>,
+    pub(crate) is_in_transaction: bool,
+    /// The last stable offset and the high watermark, where they hold records back: their borders.
+    pub(crate) lines: [Option<usize>; 2],
     /// At most three groups. Only the copy that consumers read has any.
-    pub readers: Vec<Reader>,
+    pub(crate) readers: Vec<Reader>,
     /// Its first and its next offset, in words.
-    pub figures: String,
+    pub(crate) figures: String,
     /// Its size, in words.
-    pub size: String,
+    pub(crate) size: String,
     /// For each column: its width, from 0 to 1, in proportion to its bytes. Empty if all columns are equally wide.
-    pub widths: Vec<f64>,
+    pub(crate) widths: Vec<f64>,
     /// What happens to it next.
-    pub next: String,
+    pub(crate) next: String,
     /// The newest batch of a busy log, in words.
-    pub last_batch: String,
-    /// Whether labels and brackets may come. They get their rows at once, so that nothing jumps.
-    pub reserves: [bool; 2],
-    /// Empty unless it is opened.
-    pub files: Vec<[String; 4]>,
-    /// The labels of the open step: for a column, for a group, or for the whole copy.
-    pub tags: Vec<(CopyPlace, String)>,
-    /// The [names](crate::lesson::marks) of its parts that the page needs now.
-    pub marks: Vec<(CopyPlace, String)>,
-}
-
-/// Where the label of a lesson stands in a [`LogCopy`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum CopyPlace {
-    /// Beside its name.
-    Copy,
-    /// Above the column with that index in [`LogStrip::columns`].
-    Column(usize),
-    /// By its place in [`LogCopy::readers`].
-    Reader(usize),
+    pub(crate) last_batch: String,
 }
 
 impl LogScene {
     /// The open step of a lesson points at parts of the topic in `shown`. `troubles` are those of that topic.
-    pub fn from_world(
+    pub(crate) fn from_world(
         shown: Focus,
         palette: &Palette,
         pointed: &Pointed,
@@ -158,29 +136,15 @@ impl LogScene {
             }
             .topic(is_shown(topic), troubles)
         };
-        let writers = pointed.labels.iter().filter_map(|(tagged, label)| match tagged {
-            Tagged::Thing(Target::Producers) => Some((None, label.clone())),
-            Tagged::Thing(Target::Consumer(number)) => Some((Some(NodeId::Consumer(*number)), label.clone())),
-            _ => None,
-        });
-        let consumers = views.iter().flat_map(|view| &view.consumers);
-        let consumers = consumers.map(|one| (Some(one.node), Target::Consumer(one.node.number())));
-        let marks = consumers.chain([(None, Target::Producers)]);
-        let marks = marks.filter_map(|(node, target)| Some((node, target.mark_name(&Default::default())?)));
         Self {
             topics: topics.iter().zip(&views).map(topic).collect(),
-            transactions: writers::transactions(shown, &views),
             has_segments: true,
-            intends_aborts: false,
-            tags: writers.collect(),
-            marks: marks.filter(|(_, name)| pointed.needs(name)).collect(),
         }
     }
 
     /// The same scene without red for what the lesson intends.
     #[must_use]
-    pub fn with_intended(mut self, intended: Symptoms) -> Self {
-        self.intends_aborts = intended.has(Symptom::Aborted);
+    pub(crate) fn with_intended(mut self, intended: Symptoms) -> Self {
         let copies = self.topics.iter_mut().flat_map(|topic| &mut topic.copies);
         for count in copies
             .flat_map(|copy| &mut copy.readers)
@@ -192,7 +156,7 @@ impl LogScene {
     }
 
     /// Marks the topics. `troubles_of` returns the troubles of a topic and a group of the run.
-    pub fn with_troubles(mut self, shown: Focus, troubles_of: &dyn Fn(Focus) -> Rc<Troubles>) -> Self {
+    pub(crate) fn with_troubles(mut self, shown: Focus, troubles_of: &dyn Fn(Focus) -> Rc<Troubles>) -> Self {
         for topic in &mut self.topics {
             let other = shown.world().topics().find(|other| other.topic().name == topic.name);
             let troubles = troubles_of(other.filter(|_| !topic.is_shown).unwrap_or(shown));
@@ -204,7 +168,7 @@ impl LogScene {
     /// Leaves out segments, offsets, lag and bytes, unless they are among the details. With bytes, the records of busy
     /// logs get their widths, to one scale.
     #[must_use]
-    pub fn with_details(mut self, details: ShownDetails) -> Self {
+    pub(crate) fn with_details(mut self, details: ShownDetails) -> Self {
         self.has_segments = details.has(Detail::Segments);
         let busy = self
             .topics
@@ -251,7 +215,7 @@ impl LogScene {
     }
 
     /// Leaves out the figures and forecasts that would answer an open question.
-    pub fn without_answers(mut self) -> Self {
+    pub(crate) fn without_answers(mut self) -> Self {
         for topic in &mut self.topics {
             topic.policy.clear();
             for copy in &mut topic.copies {
@@ -259,10 +223,11 @@ impl LogScene {
                 for reader in &mut copy.readers {
                     (reader.figures, reader.counts) = Default::default();
                 }
-                copy.states
+                let closed = copy
+                    .states
                     .iter_mut()
-                    .filter(|(class, _)| *class == "closed")
-                    .for_each(|(_, words)| words.clear());
+                    .filter(|(state, _)| matches!(state, SegmentState::Closed(_)));
+                closed.for_each(|state| *state = (SegmentState::Closed(None), String::new()));
             }
         }
         self
@@ -323,7 +288,8 @@ impl TopicFacts<'_> {
             copies,
             marks: TopicMarks::default(),
             hidden,
-            applications: writers::applications(self.world, self.view),
+            has_transactions: is_written_in_transactions(self.world),
+            has_producers: self.world.topic().producers > 0 && !is_written_in_transactions(self.world),
         }
     }
 
@@ -353,10 +319,7 @@ impl TopicFacts<'_> {
             .filter_map(|group| Reader::from_group(group, self.view, id, (&strip, log)))
             .take(READERS)
             .collect();
-        let lines = [
-            (log.last_stable(committed), committed, "last stable offset"),
-            (committed, log.end(), "high watermark"),
-        ];
+        let lines = [(log.last_stable(committed), committed), (committed, log.end())];
         let state = self.view.brokers.iter().find(|one| one.id == broker)?;
         let role = match ProcessStatus::from_broker(state, self.view) {
             ProcessStatus::Running if replica.is_leader() => "leader".to_owned(),
@@ -365,7 +328,10 @@ impl TopicFacts<'_> {
         };
         Some(LogCopy {
             id: (id, broker),
-            place: format!("broker {} · {role}", self.view.broker_ids.of(broker)),
+            broker: format!("broker {}", self.view.broker_ids.of(broker)),
+            is_leader: role == "leader",
+            role,
+            is_read,
             is_down: tasks.is_none(),
             states: strip.frames.iter().map(|frame| cleanup.state(frame)).collect(),
             lifetimes: lifetimes(&strip, log, world.now()),
@@ -376,110 +342,15 @@ impl TopicFacts<'_> {
                 .collect(),
             brackets: brackets::brackets(&strip, log, &decided),
             is_in_transaction: own().next().is_some(),
-            lines: lines
-                .into_iter()
-                .filter(|(at, next, _)| at < next && is_read)
-                .map(|(at, _, name)| (strip.border(at), name))
-                .collect(),
+            lines: lines.map(|(at, next)| (at < next && is_read).then(|| strip.border(at))),
             figures: format!("start {} · end {}", grouped(log.start()), grouped(log.end())),
             size: with_unit(log.bytes(), Unit::Bytes),
             widths: Vec::new(),
             next: cleanup.next(),
             last_batch: last_batch(log).unwrap_or_default(),
-            reserves: [
-                self.pointed
-                    .offsets
-                    .iter()
-                    .any(|(index, ..)| *index == id.index && is_read),
-                is_written_in_transactions(world),
-            ],
-            files: if self.opened == Some((id, broker)) {
-                super::files::rows(log, &strip)
-            } else {
-                Vec::new()
-            },
-            tags: self.tags((id, broker), is_read, &strip, &readers),
-            marks: self.marks((id, broker), is_read, &strip, &readers),
             strip,
             readers,
         })
-    }
-
-    fn marks(
-        &self,
-        (id, broker): OpenedCopy,
-        is_read: bool,
-        strip: &LogStrip,
-        readers: &[Reader],
-    ) -> Vec<(CopyPlace, String)> {
-        let (pointed, index) = (self.pointed, id.index);
-        let mut things = vec![(CopyPlace::Copy, Target::Replica(index, broker))];
-        let mut offsets: Vec<u64> = Vec::new();
-        if is_read {
-            things.extend([Target::Leader(index), Target::Partition(index)].map(|whole| (CopyPlace::Copy, whole)));
-            let own = readers
-                .iter()
-                .position(|reader| reader.group == self.world.group().name());
-            things.extend(
-                own.filter(|_| index == 0)
-                    .map(|place| (CopyPlace::Reader(place), Target::Group)),
-            );
-            let columns = strip
-                .columns
-                .iter()
-                .filter(|column| pointed.is_marking && !column.offsets.is_empty());
-            offsets.extend(columns.map(|column| column.offsets.start));
-            offsets.extend(
-                pointed
-                    .offsets
-                    .iter()
-                    .filter(|(of, ..)| *of == index)
-                    .map(|(_, offset, _)| offset),
-            );
-        }
-        let things = things
-            .into_iter()
-            .filter_map(|(place, target)| Some((place, target.mark_name(&Default::default())?)));
-        let column = |offset| {
-            Some((
-                CopyPlace::Column(strip.place_of(offset)?),
-                format!("offset {index}:{offset}"),
-            ))
-        };
-        let all = things.chain(offsets.into_iter().filter_map(column));
-        all.filter(|(_, name)| pointed.needs(name)).collect()
-    }
-
-    fn tags(
-        &self,
-        (id, broker): OpenedCopy,
-        is_read: bool,
-        strip: &LogStrip,
-        readers: &[Reader],
-    ) -> Vec<(CopyPlace, String)> {
-        let things = self.pointed.labels.iter().filter_map(|(tagged, label)| {
-            let place = match *tagged {
-                Tagged::Thing(Target::Replica(index, of)) if (index, of) == (id.index, broker) => CopyPlace::Copy,
-                Tagged::Thing(Target::Partition(index) | Target::Leader(index)) if index == id.index && is_read => {
-                    CopyPlace::Copy
-                }
-                Tagged::Thing(Target::Group) if id.index == 0 => CopyPlace::Reader(
-                    readers
-                        .iter()
-                        .position(|reader| reader.group == self.world.group().name())?,
-                ),
-                _ => return None,
-            };
-            Some((place, label.clone()))
-        });
-        let offsets = self
-            .pointed
-            .offsets
-            .iter()
-            .filter(|(index, ..)| *index == id.index && is_read);
-        let offsets = offsets
-            .filter_map(|(_, offset, label)| Some((CopyPlace::Column(strip.place_of(*offset)?), label.clone()?)));
-        things.chain(offsets).collect()
     }
 }
 

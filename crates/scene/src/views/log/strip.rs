@@ -4,11 +4,12 @@ use crate::palette::Palette;
 use partitura_draw::KeyMark;
 use partitura_engine::base::{Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry};
+use partitura_run::account::traffic::RecordId;
 use partitura_run::format::shortened;
 use std::ops::Range;
 
 /// The most columns of a strip.
-pub const COLUMNS: usize = 28;
+pub(crate) const COLUMNS: usize = 28;
 /// The most segments with a frame of their own. Further ones, in the middle, share a frame.
 const FRAMES: usize = 6;
 /// A frame has at least this many columns, so that its words fit.
@@ -20,24 +21,25 @@ const SEARCHED: u64 = 256;
 
 /// One column.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct StripColumn {
+pub(crate) struct StripColumn {
     /// Empty for a column that only fills its frame.
-    pub offsets: Range<Offset>,
+    pub(crate) offsets: Range<Offset>,
     /// A record, a marker, or what stands for offsets without one.
-    pub content: ColumnContent,
+    pub(crate) content: ColumnContent,
     /// The producer whose transaction it belongs to.
-    pub transaction: Option<ProducerId>,
+    pub(crate) transaction: Option<ProducerId>,
     /// The first offset of its batch.
-    pub batch: Option<Offset>,
+    pub(crate) batch: Option<Offset>,
     /// Its share of the bytes of its batch, as that is stored; `None` without a batch.
-    pub bytes: Option<u32>,
+    pub(crate) bytes: Option<u32>,
 }
 
 /// What a column shows.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ColumnContent {
+pub(crate) enum ColumnContent {
     /// `text` has the key and the value.
     Record {
+        id: RecordId,
         /// The letters and the colour of its subject.
         key: KeyMark,
         /// For the tooltip: `match-7: update 12`.
@@ -64,28 +66,28 @@ pub enum ColumnContent {
 
 /// The columns of one or more segments. Without segments, it stands for those that are deleted.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SegmentFrame {
+pub(crate) struct SegmentFrame {
     /// Places in [`Log::segments`].
-    pub segments: Range<usize>,
+    pub(crate) segments: Range<usize>,
     /// Indexes in [`LogStrip::columns`]; at least three.
-    pub columns: Range<usize>,
+    pub(crate) columns: Range<usize>,
 }
 
 /// One replica's log in at most [`COLUMNS`] columns.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct LogStrip {
+pub(crate) struct LogStrip {
     /// By ascending offset.
-    pub columns: Vec<StripColumn>,
+    pub(crate) columns: Vec<StripColumn>,
     /// From left to right. Each column is in exactly one.
-    pub frames: Vec<SegmentFrame>,
+    pub(crate) frames: Vec<SegmentFrame>,
 }
 
 /// Turns a record into the content of its column.
-pub type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> ColumnContent;
+pub(crate) type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> ColumnContent;
 
 impl LogStrip {
     /// The newest segments get the most columns.
-    pub fn from_log(log: &Log, describe: Describe) -> Self {
+    pub(crate) fn from_log(log: &Log, describe: Describe) -> Self {
         let count = log.segments().len();
         let mut groups: Vec<Range<usize>> = (0..count).map(|place| place..place + 1).collect();
         if count > FRAMES {
@@ -125,13 +127,13 @@ impl LogStrip {
     }
 
     /// The number of columns that end at or before an offset, which is the place of a line in front of that offset.
-    pub fn border(&self, offset: Offset) -> usize {
+    pub(crate) fn border(&self, offset: Offset) -> usize {
         let is_before = |column: &StripColumn| !column.offsets.is_empty() && column.offsets.end <= offset;
         self.columns.iter().rposition(is_before).map_or(0, |place| place + 1)
     }
 
     /// The columns of each batch.
-    pub fn batches(&self) -> Vec<Range<usize>> {
+    pub(crate) fn batches(&self) -> Vec<Range<usize>> {
         let mut from = 0;
         let runs = self.columns.chunk_by(|a, b| a.batch == b.batch).filter_map(|run| {
             from += run.len();
@@ -139,17 +141,17 @@ impl LogStrip {
         });
         runs.collect()
     }
-
-    /// The column with an offset.
-    pub fn place_of(&self, offset: Offset) -> Option<usize> {
-        self.columns.iter().position(|column| column.offsets.contains(&offset))
-    }
 }
 
 /// The content of a record's column.
-pub fn describe(record: &partitura_engine::log::Record, palette: &Palette, value: Option<&str>) -> ColumnContent {
+pub(crate) fn describe(
+    record: &partitura_engine::log::Record,
+    palette: &Palette,
+    value: Option<&str>,
+) -> ColumnContent {
     let said = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
     ColumnContent::Record {
+        id: (record.subject, record.sequence),
         key: palette.mark(record.subject),
         text: format!("{}: {said}", palette.text(record.subject)),
         value: value

@@ -1,119 +1,122 @@
-//! The writers that matter in a log: transactional ids, and applications that write results.
+//! The writers that matter in a log: producers with transactions, and applications that write results.
 
 use crate::process::ProcessStatus;
 use partitura_engine::apps::application::{CallName, Guarantee};
-use partitura_engine::base::NodeId;
+use partitura_engine::base::{Micros, NodeId, PartitionId};
 use partitura_engine::log::{TransactionMetadata, TransactionState};
-use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Command, Focus};
 use partitura_run::format::{capitalised, counted, time_left};
 use partitura_run::why::node;
 
-/// The most writers of a kind that are listed.
+/// The most writers that are listed, and the most partitions in a sentence.
 const LISTED: usize = 6;
 
-/// One line.
+/// A process that writes, or the open transaction that one has left behind.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Writer {
-    /// The transactional id, or `Consumer 2`.
+    /// `Consumer 2`, or else the transactional id.
     pub name: String,
-    /// Its process; `None` for a transactional id that is not used any more.
-    pub node: Option<NodeId>,
-    /// The word behind its name.
-    pub state: WriterState,
-    /// The state in a sentence.
-    pub sentence: String,
-    /// Details for those who know Kafka.
-    pub details: String,
     /// The commands that a person can give it, each with the text of its button.
     pub commands: Vec<(String, Command)>,
+    /// `None` for a transactional id that is not used any more.
+    pub(super) process: Option<(NodeId, ProcessStatus)>,
+    pub(super) transaction: Option<Transaction>,
+    /// The names of the topics that it writes to.
+    pub(super) topics: Vec<String>,
+    /// All about it, in whole sentences.
+    pub(super) words: String,
 }
 
-/// The state of a [`Writer`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum WriterState {
-    /// Of a transactional id, as its coordinator has it.
-    Transaction {
-        /// The CSS class of its colour.
-        class: &'static str,
-        /// Kafka's name for it: `Ongoing`.
-        name: &'static str,
-    },
-    /// Of an application.
-    Process(ProcessStatus),
+/// A transactional id, as its coordinator has it.
+#[derive(Debug, Clone, PartialEq)]
+pub(super) struct Transaction {
+    pub(super) state: TransactionState,
+    /// Those that have no marker yet.
+    pub(super) partitions: Vec<PartitionId>,
+    /// What is left of `transaction.timeout.ms` while it is open, and the same from 0 to 1.
+    pub(super) left: Option<(Micros, f64)>,
+    /// The records in its producer's buffer.
+    pub(super) waiting: u64,
 }
 
-/// The transactional ids of the run, as their coordinators have them.
-pub fn transactions(world: Focus, views: &[ClusterView]) -> Vec<Writer> {
+/// The writers of all topics: first the applications, then the other transactional ids.
+pub fn writers(world: Focus) -> Vec<Writer> {
+    let mut all: Vec<Writer> = world.world().topics().flat_map(applications).collect();
     let mut known: Vec<_> = world.transactions().collect();
-    // An application with a new id at each start leaves many behind.
-    known.sort_by_key(|(id, state)| {
-        (
-            world.transaction_owner(id).is_none() && state.partitions.is_empty(),
-            state.producer_id,
-        )
-    });
-    let line = |(id, state): (&std::sync::Arc<str>, &TransactionMetadata)| {
+    known.sort_by_key(|(_, state)| state.producer_id);
+    for (id, state) in known {
         let owner = world.transaction_owner(id);
-        let coordinator = world
-            .transaction_coordinator(id)
-            .map_or(0, |broker| world.setup().broker_ids.of(broker));
-        let mut producers = views.iter().flat_map(|view| &view.producers);
-        let waiting = producers
-            .find(|producer| Some(producer.node) == owner)
-            .map_or(0, |producer| producer.waiting);
-        let (class, mut sentence) = words(state, world);
-        match owner {
-            None => sentence += " Its producer is gone.",
-            Some(_) if waiting > 0 => {
-                sentence += &format!(" In its producer's buffer: {}.", counted(waiting, "record"));
-            }
-            Some(_) => {}
+        let own = all
+            .iter()
+            .position(|writer| writer.process.is_some_and(|(node, _)| Some(node) == owner));
+        let writer = match own {
+            Some(place) => &mut all[place],
+            // An application with a new id at each start leaves many behind.
+            None if owner.is_none() && state.partitions.is_empty() => continue,
+            None => all.push_mut(Writer {
+                name: id.to_string(),
+                commands: owner.map(|owner| calls(owner, world)).unwrap_or_default(),
+                process: owner.map(|owner| (owner, ProcessStatus::of(owner, world.world()))),
+                transaction: None,
+                topics: Vec::from_iter(
+                    owner.and_then(|owner| Some(world.setup().topics[world.topic_of(owner)?].name.clone())),
+                ),
+                words: String::new(),
+            }),
+        };
+        let waiting = match owner {
+            Some(NodeId::Producer(number)) => world.producer(number).map_or(0, |producer| producer.waiting()),
+            _ => 0,
+        };
+        let left_us = (state.started_us + state.timeout_us).saturating_sub(world.now());
+        let transaction = Transaction {
+            state: state.state,
+            partitions: state.partitions.iter().copied().collect(),
+            left: (state.state == TransactionState::Ongoing)
+                .then(|| (left_us, left_us as f64 / state.timeout_us.max(1) as f64)),
+            waiting,
+        };
+        writer.words += &describe(id, state, &transaction, world);
+        if owner.is_none() {
+            writer.words += " Its producer is gone.";
         }
-        Writer {
-            name: id.to_string(),
-            node: owner,
-            state: WriterState::Transaction {
-                class,
-                name: state.state.name(),
-            },
-            sentence,
-            details: format!(
-                "producer id {} · epoch {} · coordinator: broker {coordinator}",
-                state.producer_id, state.epoch
-            ),
-            commands: owner.map(|owner| calls(owner, world)).unwrap_or_default(),
-        }
-    };
-    known.into_iter().take(LISTED).map(line).collect()
+        writer.transaction = Some(transaction);
+    }
+    all.truncate(LISTED);
+    all
 }
 
-fn words(state: &TransactionMetadata, world: Focus) -> (&'static str, String) {
-    let name = |partition: &_| match world.names().partition(*partition) {
+fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, world: Focus) -> String {
+    let name = |partition: &PartitionId| match world.names().partition(*partition) {
         name if name.starts_with("__") => "the group's offsets".to_owned(),
         name => name,
     };
-    let partitions = state
-        .partitions
-        .iter()
-        .take(LISTED)
-        .map(name)
-        .collect::<Vec<_>>()
-        .join(", ");
-    match state.state {
-        TransactionState::Empty => ("", "No transaction yet.".to_owned()),
-        TransactionState::Ongoing => {
-            let left = time_left((state.started_us + state.timeout_us).saturating_sub(world.now()));
-            ("open", format!("Open in {partitions}. It times out in {left}."))
-        }
-        TransactionState::PrepareCommit => (
-            "open",
-            format!("The commit is decided. Markers to write: {partitions}."),
-        ),
-        TransactionState::PrepareAbort => ("open", format!("The abort is decided. Markers to write: {partitions}.")),
-        TransactionState::CompleteCommit => ("committed", "Its last transaction is committed.".to_owned()),
-        TransactionState::CompleteAbort => ("aborted", "Its last transaction is aborted.".to_owned()),
+    let partitions = Vec::from_iter(transaction.partitions.iter().take(LISTED).map(name)).join(", ");
+    let decided = |what: &str| match partitions.as_str() {
+        "" => format!("The {what} is decided."),
+        _ => format!("The {what} is decided. Markers to write: {partitions}."),
+    };
+    let sentence = match (state.state, transaction.left) {
+        (_, Some((left_us, _))) => format!("Open in {partitions}. It times out in {}.", time_left(left_us)),
+        (TransactionState::PrepareCommit, _) => decided("commit"),
+        (TransactionState::PrepareAbort, _) => decided("abort"),
+        (TransactionState::CompleteCommit, _) => "Its last transaction is committed.".to_owned(),
+        (TransactionState::CompleteAbort, _) => "Its last transaction is aborted.".to_owned(),
+        _ => "No transaction yet.".to_owned(),
+    };
+    let coordinator = world
+        .transaction_coordinator(id)
+        .map_or(0, |broker| world.setup().broker_ids.of(broker));
+    let mut words = format!(
+        "The transactional id {id} has the producer id {} in epoch {}, and broker {coordinator} coordinates it. {}: {sentence}",
+        state.producer_id,
+        state.epoch,
+        state.state.name()
+    );
+    if transaction.waiting > 0 {
+        words += &format!(" In its producer's buffer: {}.", counted(transaction.waiting, "record"));
     }
+    words
 }
 
 /// The calls of a producer whose transactions a person begins and ends.
@@ -133,45 +136,49 @@ fn calls(owner: NodeId, world: Focus) -> Vec<(String, Command)> {
 }
 
 /// The consumers of a topic that write results to another one.
-pub fn applications(topic: Focus, view: &ClusterView) -> Vec<Writer> {
-    let mut lines = Vec::new();
-    for focus in topic.groups() {
-        let (group, application) = (focus.group().name(), &focus.group().application);
-        let members = view.consumers.iter().filter(|consumer| *consumer.group == *group);
-        for consumer in members.filter(|_| application.has_output()).take(LISTED) {
-            let status = ProcessStatus::from_application(consumer);
+fn applications(topic: Focus) -> Vec<Writer> {
+    let mut writers = Vec::new();
+    for focus in topic.groups().filter(|focus| focus.group().application.has_output()) {
+        let (group, application, view) = (focus.group().name(), &focus.group().application, topic.view());
+        let topics = Vec::from_iter(application.output_topics().map(str::to_owned));
+        let how = match application.guarantee {
+            Guarantee::ExactlyOnce => "in transactions".to_owned(),
+            Guarantee::AtLeastOnce => "without transactions".to_owned(),
+            Guarantee::Outbox => format!(
+                "from its outbox, which has {}",
+                counted(focus.outbox_rows() as u64, "row")
+            ),
+        };
+        for consumer in view
+            .consumers
+            .iter()
+            .filter(|consumer| *consumer.group == *group)
+            .take(LISTED)
+        {
+            let (status, name) = (
+                ProcessStatus::from_application(consumer),
+                capitalised(&node(consumer.node)),
+            );
             let kill = |call: CallName| {
-                let command = Command::CrashAfter {
-                    consumer: consumer.node.number(),
-                    call,
-                };
-                (format!("Kill after {}", call.name()), command)
+                let consumer = consumer.node.number();
+                (
+                    format!("Kill after {}", call.name()),
+                    Command::CrashAfter { consumer, call },
+                )
             };
-            let how = match application.guarantee {
-                Guarantee::ExactlyOnce => "in transactions".to_owned(),
-                Guarantee::AtLeastOnce => "without transactions".to_owned(),
-                Guarantee::Outbox => format!(
-                    "from its outbox, which has {}",
-                    counted(focus.outbox_rows() as u64, "row")
-                ),
-            };
-            lines.push(Writer {
-                name: capitalised(&node(consumer.node)),
-                node: Some(consumer.node),
-                state: WriterState::Process(status),
-                sentence: format!(
-                    "It reads {} and writes {}, {how}.",
-                    topic.topic().name,
-                    application.output_topics().collect::<Vec<_>>().join(" and ")
-                ),
-                details: String::new(),
-                commands: if !status.is_gone() {
-                    application.calls().iter().copied().map(kill).collect()
-                } else {
-                    vec![("Start again".to_owned(), status.switch(consumer.node).command)]
+            let (state, source, sinks) = (status.words(), &topic.topic().name, topics.join(" and "));
+            writers.push(Writer {
+                words: format!("{name} ({state}) reads {source} and writes {sinks}, {how}. "),
+                name,
+                commands: match status.is_gone() {
+                    true => vec![("Start again".to_owned(), status.switch(consumer.node).command)],
+                    false => application.calls().iter().copied().map(kill).collect(),
                 },
+                process: Some((consumer.node, status)),
+                transaction: None,
+                topics: topics.clone(),
             });
         }
     }
-    lines
+    writers
 }

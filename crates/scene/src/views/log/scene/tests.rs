@@ -1,9 +1,13 @@
 //! The data of the view *Log* in runs of the built-in lessons.
 
 use super::*;
+use crate::drawing::tests::assert_steps_are_legible;
+use crate::views::log::files::rows;
 use crate::views::log::strip::{COLUMNS, ColumnContent, StripColumn};
+use crate::views::log::writers::writers;
 use partitura_engine::setup::Setting;
 use partitura_lesson::Scenario;
+use partitura_run::view_id::ViewId;
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 
@@ -120,19 +124,18 @@ fn compaction_leaves_gaps_and_a_tombstone() {
 
 #[test]
 fn an_opened_follower_is_shown_with_its_files() {
-    let scene = at(&mut run("user-profiles", &[]), 33_000, Some(3));
+    let mut run = run("user-profiles", &[]);
+    let scene = at(&mut run, 33_000, Some(3));
     let [down, leader] = &scene.topics[0].copies[..] else {
         panic!("two copies")
     };
     assert_eq!(
-        (&*down.place, &*leader.place),
-        ("broker 3 · stopped, fenced", "broker 1 · leader")
+        [&down.broker, &down.role, &leader.broker, &leader.role],
+        ["broker 3", "stopped, fenced", "broker 1", "leader"]
     );
-    assert_eq!(
-        (drawn(down), down.files.len(), leader.files.len()),
-        ("[clean: ___CAB][active: C]".to_owned(), 2, 0)
-    );
-    assert_eq!(down.files[0][0], "00000000000000000000.log");
+    let files = rows(run.world().replica_at(down.id.1, down.id.0).unwrap().log());
+    assert_eq!((drawn(down), files.len()), ("[clean: ___CAB][active: C]".to_owned(), 2));
+    assert_eq!(files[0][0], "00000000000000000000.log");
 }
 
 #[test]
@@ -170,15 +173,31 @@ fn the_two_isolation_levels_get_different_records() {
     );
     let again = &scene.topics[0].copies[0].readers[0].counts[0];
     assert_eq!((&*again.words, again.fault), ("1 processed again after an abort", None));
-    assert_eq!(
-        scene.topics[0].applications[0].sentence,
-        "It reads orders and writes invoices, in transactions."
+}
+
+#[test]
+fn an_application_and_its_transactional_id_are_one_writer() {
+    let mut run = run("topic-to-topic", &[]);
+    run.advance_to(20_000_000, || true);
+    let [writer] = &writers(run.focus())[..] else {
+        panic!("one writer")
+    };
+    assert!(
+        writer
+            .words
+            .contains("reads orders and writes invoices, in transactions. The transactional id billing-c1")
     );
 }
 
 #[test]
+fn each_step_is_legible() {
+    assert_steps_are_legible(ViewId::Log);
+}
+
+#[test]
 fn an_open_transaction_lies_over_the_later_ones() {
-    let scene = at(&mut run("open-transaction", &[]), 16_000, None);
+    let mut run = run("open-transaction", &[]);
+    let scene = at(&mut run, 16_000, None);
     let copy = &scene.topics[1].copies[0];
     let brackets: Vec<_> = copy
         .brackets
@@ -186,12 +205,13 @@ fn an_open_transaction_lies_over_the_later_ones() {
         .map(|one| (one.columns.clone(), one.level))
         .collect();
     assert_eq!(brackets, [(0..2, 0), (2..7, 0), (3..5, 1), (5..7, 1)]);
-    assert_eq!(copy.lines, [(2, "last stable offset")]);
-    let open = scene.transactions.iter().find(|one| one.node.is_none()).unwrap();
-    assert_eq!(
-        open.sentence,
-        "Open in fares-0, the group's offsets. It times out in 55\u{a0}s. Its producer is gone."
-    );
+    assert_eq!(copy.lines, [Some(2), None]);
+    let open = writers(run.focus())
+        .into_iter()
+        .find(|one| one.process.is_none())
+        .unwrap();
+    let end = "Open in fares-0, the group's offsets. It times out in 55\u{a0}s. Its producer is gone.";
+    assert!(open.words.ends_with(end), "{}", open.words);
 }
 
 #[test]

@@ -1,0 +1,140 @@
+//! The writers, right of the logs. A wire leads to each log that one writes to. It is amber while a transaction is open there.
+
+use super::places::PlacedLog;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
+use crate::views::log::writers::Writer;
+use partitura_draw::signs::{self, Consumer};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, around, words_at};
+use partitura_engine::base::NodeId;
+use partitura_engine::log::TransactionState;
+use partitura_lesson::Symptom;
+use partitura_run::format::{grouped, time_left};
+
+/// The distance between two cards, at least and at most.
+const PITCH: (f64, f64) = (64.0, 190.0);
+
+pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], room: Rect) {
+    let count = writers.len() as f64;
+    let pitch = (room.h / count.max(1.0)).clamp(PITCH.0, PITCH.1);
+    sheet.grow_to(pitch * count);
+    let is_written = |log: &&PlacedLog| writers.iter().any(|writer| writer.topics.contains(&log.topic.name));
+    let written = logs
+        .iter()
+        .filter(is_written)
+        .map(|log| log.lane)
+        .reduce(|all, lane| all.union(&lane));
+    let top = (written.unwrap_or(room).centre().y - pitch * count / 2.0)
+        .min(room.bottom() - pitch * count)
+        .max(0.0);
+    for (writer, place) in writers.iter().zip(0..) {
+        let centre = Point::new(
+            room.centre().x,
+            sheet.ease(&writer.name, "y", top + pitch * (f64::from(place) + 0.5)),
+        );
+        let rect = around(centre, room.w, (pitch - 8.0).min(0.9 * room.w + 14.0));
+        for log in logs.iter().filter(|log| log.copy.is_read) {
+            let is_open = writer
+                .transaction
+                .as_ref()
+                .is_some_and(|own| own.partitions.contains(&log.copy.id.0));
+            let (from, to) = (
+                Point::new(rect.x, centre.y),
+                Point::new(log.lane.right() + 2.0, log.tiles.centre().y),
+            );
+            let mut wire = Course::Level(from, to).path();
+            wire.add_arrow(Point::new(to.x + 9.0, to.y), to, 5.0);
+            if is_open || writer.topics.contains(&log.topic.name) {
+                sheet.back.push(
+                    if is_open {
+                        Ink::Warn.stroke(3.0)
+                    } else {
+                        Ink::Edge.stroke(1.2)
+                    }
+                    .path(wire),
+                );
+            }
+        }
+        let id = format!("writer-{}", writer.name);
+        sheet.layer(&id, card(sheet, writer, rect));
+        sheet.keep_clear(rect);
+        let target = writer.process.map(|(node, _)| match node {
+            NodeId::Consumer(number) => Target::Consumer(number),
+            _ => Target::Producers,
+        });
+        target.into_iter().for_each(|target| sheet.target(target, rect));
+        sheet.say(writer.words.trim_end());
+        sheet.thing(
+            id,
+            rect,
+            writer.words.trim_end().to_owned(),
+            target.map_or(Click::NOTHING, Click::on),
+        );
+    }
+}
+
+fn card(sheet: &Sheet, writer: &Writer, rect: Rect) -> Vec<Shape> {
+    let (transaction, font) = (writer.transaction.as_ref(), sheet.font);
+    let (ink, word) = match transaction.map(|own| own.state) {
+        Some(TransactionState::Ongoing) => (Ink::Warn, "open"),
+        Some(TransactionState::PrepareCommit) => (Ink::Warn, "commits"),
+        Some(TransactionState::PrepareAbort) => (Ink::Warn, "aborts"),
+        Some(TransactionState::CompleteCommit) => (Ink::Ok, "committed"),
+        Some(TransactionState::CompleteAbort) => (sheet.shown.ink_of(Symptom::Aborted), "aborted"),
+        Some(TransactionState::Empty) | None => (Ink::Soft, ""),
+    };
+    let is_down = writer.process.is_none_or(|(_, status)| status.is_gone());
+    let mut shapes = signs::card(rect, is_down, (ink == Ink::Warn).then_some(ink));
+    let line = |from_below: f64, text: &str| {
+        words_at(
+            rect.centre().x,
+            rect.bottom() - (1.25 * from_below + 0.9) * font,
+            font,
+            text,
+        )
+        .middle()
+    };
+    let radius = (0.5 * (rect.h - 3.0 * font) - 4.0).min(0.22 * rect.w);
+    let centre = Point::new(rect.centre().x, rect.y + 0.5 * (rect.h - 2.7 * font));
+    let left = transaction.and_then(|own| own.left);
+    match writer.process {
+        Some((NodeId::Consumer(_), status)) => {
+            let timeout = left.map(|(_, share)| share);
+            shapes.extend(
+                Consumer {
+                    timeout,
+                    ..Consumer::new(status.mood(true))
+                }
+                .shapes(centre, radius),
+            );
+        }
+        _ => {
+            shapes.extend(
+                left.into_iter()
+                    .flat_map(|(_, share)| signs::ring(centre, radius, share, Ink::Warn)),
+            );
+            shapes.extend(signs::producer(centre, -0.62 * radius, Ink::Soft));
+        }
+    }
+    let name = line(1.0, &writer.name);
+    let name = name
+        .clone()
+        .size((font * (rect.w - 3.0) / name.clone().strong().width()).clamp(9.0, font));
+    shapes.push(Ink::Text.text(name.strong().fit(rect.w)));
+    let notice = writer
+        .process
+        .and_then(|(_, status)| status.notice().filter(|_| !status.runs()));
+    let state = match (notice, transaction) {
+        (Some(notice), _) => line(0.0, &notice).ink(if is_down { Ink::Bad } else { Ink::Warn }),
+        (None, Some(own)) if own.waiting > 0 => line(0.0, &format!("holds {}", grouped(own.waiting))).ink(Ink::Warn),
+        // The time could be the answer to an open question.
+        _ => match left.filter(|_| !sheet.playback.is_asking()) {
+            Some((left_us, _)) => line(0.0, &format!("{word}, {} left", time_left(left_us)))
+                .or(line(0.0, word), rect.w)
+                .ink(ink),
+            None => line(0.0, word).ink(ink),
+        },
+    };
+    shapes.push(Shape::Text(state.fit(rect.w)));
+    shapes
+}

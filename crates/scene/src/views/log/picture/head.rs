@@ -1,0 +1,136 @@
+//! The line above a log: its name, its broker, its trouble, and as many figures as fit.
+
+use super::places::PlacedLog;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
+use partitura_draw::signs::{self, Badge, Rule};
+use partitura_draw::{Ink, Point, Rect, words_at};
+use partitura_run::format::counted;
+
+pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
+    let (topic, copy, (partition, broker), font) = (log.topic, log.copy, log.copy.id, sheet.font);
+    let (y, mut shapes) = (log.head.y + log.line / 2.0, Vec::new());
+    let is_first = topic.copies.first().is_some_and(|first| first.id == copy.id);
+    if let Some(rect) = log.policy {
+        shapes.push(Ink::Soft.text(words_at(rect.x, rect.centre().y, font, &topic.policy).fit(rect.w)));
+    }
+    let name = words_at(
+        log.head.x,
+        y,
+        font + 2.0,
+        format!("{} P{}", topic.name, partition.index),
+    )
+    .strong()
+    .fit(0.6 * log.head.w);
+    let (mut left, mut right) = (name.bounds().right() + 4.0, log.head.right());
+    shapes.push(Ink::Text.text(name));
+    if copy.is_leader {
+        shapes.push(signs::crown(Point::new(left + 0.6 * font, y), 1.15 * font, Rule::Rules));
+        left += 1.5 * font;
+    }
+    if sheet.shown.details.is_free() {
+        let files = Badge {
+            is_filled: sheet.request.choices.copy == Some(copy.id),
+            ..Badge::new("Files", Ink::Soft)
+        };
+        right -= files.width() + 6.0;
+        let at = Point::new(right + 6.0, y);
+        sheet.drawing.hints.extend(files.shapes(at));
+        let (words, click) = (
+            "Lists the files of this log, or closes the list.".to_owned(),
+            Click::on(Target::Files(partition, broker)),
+        );
+        sheet.thing(format!("files-{}", log.id), files.frame(at), words, click);
+    }
+    let title = topic.marks.title.as_ref().filter(|_| is_first);
+    let trouble = topic
+        .marks
+        .partitions
+        .get(&partition.index)
+        .filter(|_| copy.is_read)
+        .or(title);
+    if let Some(mark) = trouble {
+        let whole = mark.badge();
+        let badge = if left + whole.width() <= right {
+            whole
+        } else {
+            Badge {
+                text: mark.severity.sign().to_string(),
+                ..whole
+            }
+        };
+        right -= badge.width() + 6.0;
+        shapes.extend(badge.shapes(Point::new(right + 6.0, y)));
+    }
+    let place = match copy.is_leader {
+        true => copy.broker.clone(),
+        false => format!("{} · {}", copy.broker, copy.role),
+    };
+    // The most urgent one gets its room first.
+    let notes = [
+        (&copy.next, Ink::Warn),
+        (&copy.last_batch, Ink::Text),
+        (&place, Ink::Soft),
+        (&copy.figures, Ink::Soft),
+        (&copy.size, Ink::Soft),
+    ];
+    let (mut room, gap) = (right - left, 0.8 * font);
+    let mut fitting = notes.map(|(text, ink)| {
+        let label = words_at(0.0, y, font, text).ink(ink);
+        let fits = !text.is_empty() && label.width() <= room;
+        room -= if fits { label.width() + gap } else { 0.0 };
+        fits.then_some(label)
+    });
+    fitting.rotate_left(2);
+    for mut label in fitting.into_iter().flatten() {
+        label.at.x = left;
+        left += label.width() + gap;
+        shapes.push(label.ink.text(label));
+    }
+    if topic.hidden > 0 && topic.copies.last().is_some_and(|last| last.id == copy.id) {
+        let below = log.readers.last().unwrap_or(&log.foot).bottom() + log.line / 2.0 + 2.0;
+        let more = counted(topic.hidden as u64, "more partition");
+        let whole = words_at(
+            log.head.x,
+            below,
+            font,
+            format!("{more}. Open one from its lane in Flow, or from its cell in Brokers."),
+        );
+        shapes.push(Ink::Soft.text(whole.clone().or(whole.text(more), log.head.w)));
+    }
+    sheet.layer(format!("head-{}", log.id), shapes);
+
+    let facts = [&copy.role, &copy.figures, &copy.size, &copy.last_batch]
+        .into_iter()
+        .filter(|fact| !fact.is_empty());
+    let facts = Vec::from_iter(facts.map(String::as_str)).join(" · ");
+    let mut words = format!(
+        "{} P{} on {}: {facts}. {}",
+        topic.name, partition.index, copy.broker, copy.next
+    );
+    words.extend(trouble.map(|mark| format!(" {}: {}.", mark.label, mark.sentence)));
+    if is_first && !topic.policy.is_empty() {
+        sheet.say(format!("Topic {}. {}", topic.name, topic.policy));
+    }
+    sheet.say(words.trim_end());
+    let click = if topic.is_shown {
+        Click::on(Target::Replica(partition.index, broker))
+    } else {
+        Click::NOTHING
+    };
+    sheet.thing(
+        format!("log-{}", log.id),
+        Rect {
+            w: right - log.head.x,
+            ..log.head
+        },
+        words.trim_end().to_owned(),
+        click,
+    );
+    if topic.is_shown {
+        sheet.target(Target::Replica(partition.index, broker), log.lane);
+        if copy.is_read {
+            sheet.target(Target::Partition(partition.index), log.lane);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! The signs of a log, each with its meaning.
+
+use super::records::gap;
+use super::segments::segment;
+use super::transactions::last_stable;
+use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
+use crate::views::log::cleanup::SegmentState;
+use partitura_draw::{Ink, RecordLook, around, signs};
+
+pub(in crate::views) fn legend() -> Vec<LegendEntry> {
+    let (at, tile) = (SAMPLE.centre(), |look| sample_tile("A", look).shapes());
+    entries([
+        (
+            tile(RecordLook::Plain),
+            "A record. Its offset is below it. Below the log, it is one that a group has got.",
+        ),
+        (tile(RecordLook::Uncommitted), "A record that is not committed yet."),
+        (tile(RecordLook::Void), "A record of a transaction that was aborted."),
+        (
+            tile(RecordLook::Tombstone),
+            "A tombstone: it has no value, and deletes its key.",
+        ),
+        (
+            vec![gap(around(at, 20.0, 22.0))],
+            "The cleaner or retention has removed the record. Its offset stays empty.",
+        ),
+        (
+            signs::tick_sign(at, 11.0).to_vec(),
+            "A commit marker. It takes an offset, and no application sees it.",
+        ),
+        (signs::cross_sign(at, 11.0, Ink::Soft).to_vec(), "An abort marker."),
+        (
+            segment(SAMPLE.inset(2.0), SegmentState::Closed(Some(0.6)), "7 s", 11.0),
+            "A segment, with the time until retention deletes it.",
+        ),
+        (
+            last_stable(around(at, 40.0, 30.0)).to_vec(),
+            "The last stable offset. A consumer with read_committed stops here.",
+        ),
+        (
+            vec![signs::watermark(at.x, (4.0, 32.0), true)],
+            "The high watermark. All consumers stop here.",
+        ),
+    ])
+}

@@ -1,0 +1,77 @@
+//! A bar above each record for the time that it has left, and a line at the height of a new one.
+
+use super::places::PlacedLog;
+use crate::drawing::{Click, Sheet};
+use crate::views::log::lifetimes::Beyond;
+use partitura_draw::{Ink, PathData, Point, Rect, words_at};
+
+pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
+    if log.copy.lifetimes.is_empty() {
+        return;
+    }
+    let (limit, floor, font) = (log.lives.y + 2.0 * log.line, log.lives.bottom() - 2.0, sheet.font);
+    let mut shapes = vec![
+        Ink::Edge
+            .stroke(1.0)
+            .dashed()
+            .path(PathData::lines(&[(log.lives.x, limit), (log.lives.right(), limit)])),
+    ];
+    let mut taken: Vec<Rect> = Vec::new();
+    for (place, lifetime) in log
+        .copy
+        .lifetimes
+        .iter()
+        .enumerate()
+        .filter_map(|(place, one)| Some((place, one.as_ref()?)))
+    {
+        let slot = log.span(place..place + 1, log.lives);
+        let (x, half) = (slot.centre().x, (0.2 * slot.w).min(14.0));
+        let (ink, top, said) = match lifetime.beyond {
+            Some(Beyond::Future) => (Ink::Bad, log.lives.y + log.line, "is in the future".to_owned()),
+            Some(Beyond::Past) => (Ink::Bad, floor - 2.0 * half, "was too old when it was sent".to_owned()),
+            None => {
+                let said = format!("leaves it {:.0} % of retention.ms", lifetime.left * 100.0);
+                (Ink::Soft, floor - ((floor - limit) * lifetime.left).max(2.0), said)
+            }
+        };
+        let bar = |top: f64| ink.fill().rect(Rect::new(x - half, top, 2.0 * half, floor - top), 2.0);
+        let tip = |y: f64, side: f64| {
+            ink.fill()
+                .path(PathData::figure(Point::new(x, y), half, &[(-1.7, 0.0), (1.7, 0.0), (0.0, 2.0 * side)]).closed())
+        };
+        match lifetime.beyond {
+            Some(Beyond::Future) => shapes.extend([bar(top + 2.0 * half - 1.0), tip(top + 2.0 * half, -1.0)]),
+            Some(Beyond::Past) => shapes.push(tip(top, 1.0)),
+            None => shapes.push(bar(top)),
+        }
+        let y = if lifetime.is_replaced { limit } else { top } - log.line / 2.0;
+        let mut label = words_at(x, y, font - 1.0, &lifetime.label).strong().middle();
+        label.at.x += (log.lives.x - label.bounds().x).max(0.0) - (label.bounds().right() - log.lives.right()).max(0.0);
+        // Of neighbours that cover each other, the first one has a label.
+        if !lifetime.label.is_empty() && !taken.iter().any(|other| other.overlaps(&label.bounds())) {
+            let bounds = label.bounds();
+            let struck = PathData::lines(&[(bounds.x, y), (bounds.right(), y)]);
+            taken.push(bounds);
+            shapes.extend(
+                [ink.text(label)]
+                    .into_iter()
+                    .chain(lifetime.is_replaced.then(|| ink.stroke(1.5).path(struck))),
+            );
+        }
+        let bar = Rect::new(slot.x, top, slot.w, floor - top);
+        sheet.keep_clear(bar);
+        let words = format!(
+            "The timestamp of offset {} {said}.",
+            log.copy.strip.columns[place].offsets.start
+        );
+        sheet.thing(format!("life-{}-{place}", log.id), bar, words, Click::NOTHING);
+    }
+    let name = words_at(log.lives.right(), limit - log.line / 2.0, font - 1.0, "retention.ms").end();
+    shapes.extend(
+        taken
+            .iter()
+            .all(|other| !other.overlaps(&name.bounds()))
+            .then(|| Ink::Soft.text(name)),
+    );
+    sheet.layer(format!("lives-{}", log.id), shapes);
+}

@@ -1,0 +1,61 @@
+//! Draws the logs below each other, and those who write to them on their right.
+
+mod cards;
+mod head;
+mod legend;
+mod lifetimes;
+mod places;
+mod readers;
+mod records;
+mod segments;
+mod transactions;
+
+pub(in crate::views) use legend::legend;
+
+use super::scene::LogScene;
+use super::writers::writers;
+use crate::drawing::Sheet;
+use partitura_draw::Rect;
+
+pub(in crate::views) fn draw(sheet: &mut Sheet) {
+    let (shown, run) = (sheet.shown, sheet.run);
+    let mut scene = LogScene::from_world(
+        sheet.world,
+        &shown.palette,
+        &shown.pointed,
+        &shown.troubles,
+        sheet.request.choices.copy,
+    )
+    .with_details(shown.details)
+    .with_intended(shown.intended)
+    .with_troubles(sheet.world, &|other| shown.marked_troubles_of(run, other));
+    if sheet.playback.is_asking() {
+        scene = scene.without_answers();
+    }
+    if scene.topics.iter().all(|topic| topic.copies.is_empty()) {
+        return sheet.nothing_to_show("The topic does not exist.");
+    }
+    let (writers, (width, height)) = (writers(sheet.world), sheet.size);
+    let margin = (0.02 * width).clamp(6.0, 20.0);
+    let (cards, gutter) = match writers.is_empty() {
+        true => (0.0, 0.0),
+        false => ((0.17 * width).clamp(72.0, 180.0), (0.05 * width).max(14.0)),
+    };
+    let room = Rect::new(margin, 2.0, width - 2.0 * margin - cards - gutter, height - 4.0);
+    let logs = places::lay_out(sheet, &scene, room);
+    for log in &logs {
+        head::draw(sheet, log);
+        segments::draw(sheet, log, scene.has_segments);
+        lifetimes::draw(sheet, log);
+        transactions::draw_brackets(sheet, log);
+        records::draw(sheet, log);
+        transactions::draw_lines(sheet, log);
+        readers::draw(sheet, log);
+    }
+    cards::draw(
+        sheet,
+        &writers,
+        &logs,
+        Rect::new(room.right() + gutter, room.y, cards, room.h),
+    );
+}

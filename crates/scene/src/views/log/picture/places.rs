@@ -1,0 +1,196 @@
+//! The places of the logs. Texts have a fixed height. Records, bars and readers share the rest of the room.
+
+use crate::drawing::Sheet;
+use crate::views::log::scene::{LogCopy, LogScene, Topic};
+use crate::views::log::strip::COLUMNS;
+use partitura_draw::Rect;
+use std::ops::Range;
+
+/// The height of a record, at least and at most.
+const TILE: (f64, f64) = (16.0, 150.0);
+/// The height of the bars of time, and that of a reader, as a multiple of a record's.
+const LIFE: f64 = 1.3;
+const READER: f64 = 0.6;
+/// The columns that a lane has room for. It takes the next step only when it is full, so that its records stand still.
+const SLOTS: [usize; 6] = [4, 7, 10, 14, 20, COLUMNS];
+
+/// One copy at its place.
+pub(super) struct PlacedLog<'s> {
+    pub(super) topic: &'s Topic,
+    pub(super) copy: &'s LogCopy,
+    /// `orders-0-B3`.
+    pub(super) id: String,
+    /// The height of a line of text.
+    pub(super) line: f64,
+    /// The line that says what its topic keeps, if it is the first copy of that.
+    pub(super) policy: Option<Rect>,
+    pub(super) head: Rect,
+    pub(super) lives: Rect,
+    pub(super) brackets: Rect,
+    pub(super) lane: Rect,
+    /// The row of the records in the lane. Their offsets are below it.
+    pub(super) tiles: Rect,
+    /// The line below the lane, for the names of the lines in it. It can have no height.
+    pub(super) foot: Rect,
+    pub(super) readers: Vec<Rect>,
+    /// The x in front of each column, and behind the last one.
+    borders: Vec<f64>,
+}
+
+impl PlacedLog<'_> {
+    pub(super) fn border(&self, place: usize) -> f64 {
+        self.borders[place.min(self.borders.len() - 1)]
+    }
+
+    /// The part of a row that lies above or below these columns.
+    pub(super) fn span(&self, columns: Range<usize>, row: Rect) -> Rect {
+        let x = self.border(columns.start);
+        Rect::new(x, row.y, self.border(columns.end) - x, row.h)
+    }
+
+    pub(super) fn tile(&self, place: usize) -> Rect {
+        let slot = self.span(place..place + 1, self.tiles);
+        let gap = (0.08 * slot.w).min(8.0);
+        Rect::new(slot.x + gap, slot.y, slot.w - 2.0 * gap, slot.h)
+    }
+
+    /// The end of the lane that no record reaches.
+    pub(super) fn inlet(&self) -> Rect {
+        Rect::new(
+            self.tiles.right(),
+            self.tiles.y,
+            self.lane.right() - self.tiles.right(),
+            self.tiles.h,
+        )
+    }
+}
+
+/// What all logs of a picture have in common.
+#[derive(Clone, Copy)]
+struct Scale {
+    line: f64,
+    tile: f64,
+    /// Between two logs.
+    gap: f64,
+    has_segments: bool,
+    /// Whether there is room for the lines that only explain.
+    has_notes: bool,
+}
+
+pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, room: Rect) -> Vec<PlacedLog<'s>> {
+    let is_free = sheet.shown.details.is_free();
+    let height = |scale| stack(scene, room, scale, is_free).1 - room.y;
+    let mut scale = Scale {
+        line: (1.3 * sheet.font).round(),
+        tile: TILE.0,
+        gap: 3.0,
+        has_segments: scene.has_segments,
+        has_notes: true,
+    };
+    scale.has_notes = is_free
+        || height(Scale {
+            tile: 1.5 * TILE.0,
+            ..scale
+        }) <= room.h;
+    // A record that is much higher than wide looks like a bar.
+    let slots = scene.topics.iter().map(slots).min().unwrap_or(COLUMNS);
+    let highest = (2.6 * room.w / slots as f64).min(0.22 * room.w).min(TILE.1);
+    let grown = |tile: f64| Scale {
+        tile,
+        gap: (0.3 * tile - 2.0).min(24.0),
+        ..scale
+    };
+    let fitting = (TILE.0 as u32..=highest as u32)
+        .step_by(2)
+        .map(f64::from)
+        .collect::<Vec<_>>();
+    let place = fitting.partition_point(|tile| height(grown(*tile)) <= room.h);
+    let tile = place.checked_sub(1).map_or(TILE.0, |last| fitting[last]);
+    sheet.grow_to(height(grown(tile)) + 4.0);
+    let y = sheet.ease("logs", "top", room.y + 0.45 * (room.h - height(grown(tile))).max(0.0));
+    let scale = grown(sheet.ease("logs", "tile", tile));
+    stack(scene, Rect { y, ..room }, scale, is_free).0
+}
+
+fn slots(topic: &Topic) -> usize {
+    let has_widths = topic.copies.iter().any(|copy| !copy.widths.is_empty());
+    let longest = topic
+        .copies
+        .iter()
+        .map(|copy| copy.strip.columns.len())
+        .max()
+        .unwrap_or(0);
+    SLOTS
+        .into_iter()
+        .find(|slots| *slots >= longest && !has_widths)
+        .unwrap_or(COLUMNS)
+}
+
+/// The logs from the top of the room, and the lower edge of the last one.
+fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<PlacedLog<'_>>, f64) {
+    let (Scale { line, tile, .. }, mut y, mut logs) = (scale, room.y, Vec::new());
+    let mut row = |height: f64| {
+        y += height;
+        Rect::new(room.x, y - height, room.w, height)
+    };
+    let pad = (0.12 * tile).clamp(2.0, 12.0);
+    for topic in &scene.topics {
+        let has_policy = scale.has_notes && !topic.policy.is_empty() && (is_free || !topic.is_usual);
+        let inlet = if topic.has_producers {
+            (0.07 * room.w).min(64.0)
+        } else {
+            pad
+        };
+        for (place, copy) in topic.copies.iter().enumerate() {
+            row(if logs.is_empty() { 0.0 } else { scale.gap });
+            let (policy, head) = ((has_policy && place == 0).then(|| row(line)), row(line + 0.5 * pad));
+            let lives = row(if copy.lifetimes.is_empty() {
+                0.0
+            } else {
+                LIFE * tile + 2.0 * line
+            });
+            let levels = copy.brackets.iter().map(|bracket| bracket.level + 1).max().unwrap_or(1);
+            let brackets = row(match topic.has_transactions {
+                true => levels as f64 * (line + 0.4 * pad),
+                false if copy.last_batch.is_empty() => 0.0,
+                false => 4.0 + 0.5 * pad,
+            });
+            let above = pad + if scale.has_segments { line } else { 0.0 };
+            let lane = row(above + tile + 0.85 * line + 0.5 * pad);
+            let tiles = Rect::new(lane.x + pad, lane.y + above, lane.w - pad - inlet, tile);
+            let pitch = tiles.w / slots(topic) as f64;
+            let ends = (0..copy.strip.columns.len()).scan(tiles.x, |x, column| {
+                *x += pitch * copy.widths.get(column).unwrap_or(&1.0);
+                Some(*x)
+            });
+            let foot = row(if topic.has_transactions && copy.is_read {
+                0.9 * line
+            } else {
+                0.0
+            });
+            logs.push(PlacedLog {
+                topic,
+                copy,
+                id: format!("{}-{}-B{}", topic.name, copy.id.0.index, copy.id.1.0),
+                line,
+                policy,
+                head,
+                lives,
+                brackets,
+                lane,
+                tiles,
+                foot,
+                readers: copy
+                    .readers
+                    .iter()
+                    .map(|_| row((READER * tile).clamp(16.0, 60.0) + line))
+                    .collect(),
+                borders: [tiles.x].into_iter().chain(ends).collect(),
+            });
+        }
+        // The note on the partitions without a log.
+        row(if topic.hidden > 0 { line + 4.0 } else { 0.0 });
+    }
+    let bottom = row(0.0).y;
+    (logs, bottom)
+}

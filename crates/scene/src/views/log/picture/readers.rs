@@ -1,0 +1,130 @@
+//! A group below a log: its consumer stands at its position, and behind it lie the records that it has got.
+
+use super::places::PlacedLog;
+use super::records::tile;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
+use crate::views::log::readers::Reader;
+use crate::views::log::strip::ColumnContent;
+use partitura_draw::signs::{self, Consumer, Mood};
+use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, around, draw_tiles, words_at};
+use partitura_lesson::Symptom;
+
+pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
+    for (reader, row) in log.copy.readers.iter().zip(&log.readers) {
+        let way = Rect {
+            h: row.h - log.line,
+            ..*row
+        };
+        let (radius, y, x) = (0.42 * way.h, way.centre().y + 0.05 * way.h, log.border(reader.reach));
+        let sign = around(
+            Point::new((x + radius).min(row.right() - radius), y),
+            2.0 * radius,
+            2.0 * radius,
+        );
+        let mut shapes = vec![
+            Ink::Edge
+                .stroke(2.0)
+                .path(PathData::lines(&[(log.tiles.x, y), (sign.x, y)])),
+        ];
+        shapes.push(
+            Ink::Text
+                .stroke(1.5)
+                .dashed_if(reader.mood != Mood::Works)
+                .path(PathData::lines(&[(x, y), (x, way.y)])),
+        );
+        shapes.extend(got(sheet, log, reader, way));
+        let consumer = Consumer {
+            number: reader.owner.filter(|_| radius >= 12.0),
+            ..Consumer::new(reader.mood)
+        };
+        shapes.extend(consumer.shapes(sign.centre(), radius));
+        let (labels, said) = words(
+            reader,
+            Rect::new(row.x, way.bottom(), row.w, log.line),
+            sign.centre().x,
+            sheet.font,
+        );
+        let whole = labels.iter().fold(sign, |all, label| all.union(&label.bounds()));
+        shapes.extend(labels.into_iter().map(Shape::Text));
+        sheet.layer(format!("reader-{}-{}", reader.group, log.id), shapes);
+        sheet.keep_clear(Rect {
+            w: sign.right() - way.x,
+            ..way
+        });
+        let is_shown = log.topic.is_shown && reader.group == sheet.world.group().name();
+        if is_shown && log.copy.id.0.index == 0 {
+            sheet.target(Target::Group, whole);
+        }
+        let click = reader.owner.map(Target::Consumer).or(is_shown.then_some(Target::Group));
+        sheet.say(said.clone());
+        sheet
+            .thing(
+                format!("reader-{}-{}", reader.group, log.id),
+                whole,
+                said,
+                click.map_or(Click::NOTHING, Click::on),
+            )
+            .value = Some(reader.got.len() as u64);
+    }
+}
+
+/// A small tile for each record that the group has got. If it has skipped records, a cross for each of those.
+fn got(sheet: &Sheet, log: &PlacedLog, reader: &Reader, way: Rect) -> Vec<Shape> {
+    let has_skipped = reader.counts.iter().any(|count| count.fault == Some(Symptom::Skipped));
+    let (mut tiles, mut shapes) = (Vec::new(), Vec::new());
+    for (place, column) in log.copy.strip.columns.iter().enumerate().take(reader.reach) {
+        let side = (0.62 * way.h).min(log.tile(place).w);
+        let rect = around(
+            Point::new(log.tile(place).centre().x, way.centre().y + 0.05 * way.h),
+            side,
+            side,
+        );
+        if reader.got.contains(&place) {
+            let plain = |tile: Tile| Tile {
+                title: None,
+                ..tile.looking(RecordLook::Plain)
+            };
+            tiles.extend(tile(sheet, log, place, rect).map(plain));
+        } else if has_skipped && matches!(column.content, ColumnContent::Record { .. }) {
+            shapes.extend(signs::cross_sign(rect.centre(), 0.45 * side, Ink::Bad));
+        }
+    }
+    shapes.extend(draw_tiles(tiles.iter()));
+    shapes
+}
+
+/// As many words as fit into the row, near that x, and all of them as a sentence.
+fn words(reader: &Reader, row: Rect, near: f64, font: f64) -> (Vec<Label>, String) {
+    let label = |text: &str, ink: Ink| words_at(0.0, row.centre().y, font, text).ink(ink);
+    let mut all = vec![label(&reader.group, Ink::Text).strong().fit(row.w)];
+    all.extend(
+        reader
+            .counts
+            .iter()
+            .map(|count| label(&count.words, count.fault.map_or(Ink::Text, |_| Ink::Bad)).strong()),
+    );
+    all.extend([
+        label(reader.level, Ink::Soft).mono(),
+        label(&reader.status(), Ink::Soft),
+    ]);
+    all.retain(|label| !label.text.is_empty());
+    let said = format!(
+        "Group {}.",
+        Vec::from_iter(all.iter().map(|label| label.text.as_str())).join(", ")
+    );
+    let (gap, mut width) = (0.6 * font, 0.0);
+    all.retain(|label| {
+        let fits = width + label.width() <= row.w;
+        width += if fits { label.width() + gap } else { 0.0 };
+        fits
+    });
+    let mut x = (near - all.first().map_or(0.0, Label::width) / 2.0)
+        .min(row.right() - width + gap)
+        .max(row.x);
+    for label in &mut all {
+        label.at.x = x;
+        x += label.width() + gap;
+    }
+    (all, said)
+}

@@ -1,0 +1,150 @@
+//! What a log has at each offset: a record, a marker, or nothing any more.
+
+use super::places::PlacedLog;
+use super::transactions::outcome_ink;
+use crate::drawing::{Click, Sheet};
+use crate::palette::offset_on_tile;
+use crate::target::Target;
+use crate::views::log::brackets::Outcome;
+use crate::views::log::strip::{ColumnContent, StripColumn};
+use partitura_draw::{Ink, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at};
+use partitura_run::format::grouped;
+
+/// The place of a record that compaction or retention has removed.
+pub(super) fn gap(rect: Rect) -> Shape {
+    Ink::Edge
+        .stroke(1.2)
+        .dashed()
+        .rect(rect.inset(0.5), rect.w.min(rect.h) / 5.0)
+}
+
+/// The tile of a column that has a record.
+pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, place: usize, rect: Rect) -> Option<Tile> {
+    let (copy, column) = (log.copy, &log.copy.strip.columns[place]);
+    let ColumnContent::Record {
+        id,
+        key,
+        value,
+        is_tombstone,
+        ..
+    } = &column.content
+    else {
+        return None;
+    };
+    let look = match copy.outcomes[place] {
+        _ if *is_tombstone => RecordLook::Tombstone,
+        Some(Outcome::Aborted) => RecordLook::Void,
+        Some(Outcome::Open | Outcome::Decided) => RecordLook::Uncommitted,
+        _ if copy.lines[1].is_some_and(|border| place >= border) => RecordLook::Uncommitted,
+        _ => RecordLook::Plain,
+    };
+    // A record can be in several topics and copies, and twice in one log.
+    let log_number = (copy.id.0.topic.0 % 8) << 5 | u16::from(copy.id.1.0 % 32);
+    let tile = sheet
+        .tile(*id, log_number << 8 | (column.offsets.start % 256) as u16, rect)
+        .looking(look);
+    let tile = if copy.is_down { tile.quiet_if(true) } else { tile };
+    Some(match value {
+        Some(value) => tile.reading(&format!("{}: {value}", key.letters)),
+        None => tile,
+    })
+}
+
+pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
+    let (copy, mut shapes, mut tiles) = (log.copy, Vec::new(), Vec::new());
+    let is_busy = copy
+        .strip
+        .columns
+        .iter()
+        .any(|column| column.content == ColumnContent::More);
+    let (mut taken, size) = (f64::MIN, (sheet.font - 1.0).min(0.8 * log.line));
+    for (place, column) in copy
+        .strip
+        .columns
+        .iter()
+        .enumerate()
+        .filter(|(_, column)| !column.offsets.is_empty())
+    {
+        let rect = log.tile(place);
+        let (centre, radius) = (rect.centre(), 0.5 * rect.w.min(rect.h).min(64.0));
+        match (&column.content, tile(sheet, log, place, rect)) {
+            // The records of a busy log change their places too often to be followed.
+            (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
+            (_, Some(tile)) if copy.is_leader => sheet.record(tile.along([log.inlet().centre()])),
+            (_, Some(tile)) => sheet.record(tile.without_name()),
+            (ColumnContent::Marker { commit: true }, _) => shapes.extend(signs::tick_sign(centre, radius)),
+            (ColumnContent::Marker { .. }, _) => {
+                shapes.extend(signs::cross_sign(centre, radius, outcome_ink(sheet, Outcome::Aborted)))
+            }
+            (ColumnContent::More, _) => shapes.push(Ink::Soft.text(words_at(centre.x, centre.y, size, "…").middle())),
+            _ => shapes.push(gap(rect)),
+        }
+        let label = words_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column, rect.w)).middle();
+        // Offsets that would cover each other are left out.
+        if !label.text.is_empty() && label.bounds().x >= taken.max(log.lane.x) {
+            taken = label.bounds().right() + 0.4 * size;
+            shapes.push(Ink::Soft.text(label));
+        }
+        note(sheet, log, place, rect);
+    }
+    shapes.extend(draw_tiles(tiles.iter()));
+    sheet.layer(format!("records-{}", log.id), shapes);
+    sheet.keep_clear(log.span(0..copy.strip.columns.len(), log.tiles));
+}
+
+fn number(column: &StripColumn, width: f64) -> String {
+    match (column.offsets.start, column.offsets.end - 1) {
+        (first, last) if first == last => offset_on_tile(first, width.max(21.0)),
+        (first, last @ ..1_000) if column.content == ColumnContent::Deleted => format!("{first}–{last}"),
+        _ => String::new(),
+    }
+}
+
+/// Gives a column its tooltip, and lets a step mark it.
+fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
+    let (copy, column) = (log.copy, &log.copy.strip.columns[place]);
+    let (what, click) = match &column.content {
+        ColumnContent::Record {
+            id, text, is_tombstone, ..
+        } => {
+            let kind = is_tombstone
+                .then_some("tombstone")
+                .or(copy.outcomes[place].map(Outcome::words));
+            // Only the records of real clients have a content to show.
+            let click = if sheet.run.is_live() {
+                Click::on(Target::Record(*id))
+            } else {
+                Click::NOTHING
+            };
+            (
+                kind.map_or_else(|| text.clone(), |kind| format!("{text} ({kind})")),
+                click,
+            )
+        }
+        ColumnContent::Marker { commit: true } => ("commit marker".to_owned(), Click::NOTHING),
+        ColumnContent::Marker { .. } => ("abort marker".to_owned(), Click::NOTHING),
+        ColumnContent::Gap => ("removed by compaction".to_owned(), Click::NOTHING),
+        ColumnContent::Deleted => ("deleted".to_owned(), Click::NOTHING),
+        ColumnContent::More | ColumnContent::Nothing => ("not shown".to_owned(), Click::NOTHING),
+    };
+    let words = match (column.offsets.start, column.offsets.end - 1) {
+        (first, last) if first == last => format!("Offset {}, {what}", grouped(first)),
+        (first, last) => format!("Offsets {} to {}, {what}", grouped(first), grouped(last)),
+    };
+    sheet.thing(format!("entry-{}-{place}", log.id), rect, words, click);
+    if log.topic.is_shown && copy.is_read {
+        let (pointed, index) = (sheet.shown.pointed.clone(), copy.id.0.index);
+        let is_here =
+            |target: &Target| matches!(target, Target::Offset(of, at) if *of == index && column.offsets.contains(at));
+        let own = pointed
+            .is_marking
+            .then_some(Target::Offset(index, column.offsets.start));
+        pointed
+            .targets
+            .iter()
+            .copied()
+            .filter(is_here)
+            .chain(own)
+            .for_each(|target| sheet.target(target, rect));
+    }
+}

@@ -1,0 +1,69 @@
+//! The lane of a log, and a frame for each of its segments.
+
+use super::places::PlacedLog;
+use crate::drawing::Sheet;
+use crate::views::log::cleanup::SegmentState;
+use partitura_draw::{Ink, Point, Rect, Shape, signs, words_at};
+
+pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
+    let copy = log.copy;
+    let mut shapes = if copy.is_down {
+        signs::dead_card(log.lane, Ink::Bad)
+    } else {
+        signs::lane(log.lane, None)
+    };
+    let rim = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
+    for (frame, (state, words)) in copy.strip.frames.iter().zip(&copy.states).filter(|_| has_segments) {
+        let rect = log.span(frame.columns.clone(), log.lane.inset(rim));
+        shapes.extend(segment(
+            Rect {
+                w: rect.w - 1.5,
+                ..rect
+            },
+            *state,
+            words,
+            sheet.font,
+        ));
+    }
+    if log.topic.has_producers && copy.is_leader {
+        let inlet = log.inlet();
+        shapes.extend(signs::producer(
+            inlet.centre(),
+            -(0.3 * inlet.w).min(0.5 * inlet.h),
+            Ink::Soft,
+        ));
+    }
+    sheet.layer(format!("lane-{}", log.id), shapes);
+}
+
+/// A closed segment has a ring for the time that retention leaves it.
+pub(super) fn segment(rect: Rect, state: SegmentState, words: &str, font: f64) -> Vec<Shape> {
+    let (ground, ink) = match state {
+        SegmentState::Active => (Ink::Panel.fill(), Ink::Text),
+        SegmentState::Expired | SegmentState::Dirty => (Ink::Warn.fill().faded(0.14), Ink::Warn),
+        SegmentState::Clean => (Ink::Ok.fill().faded(0.1), Ink::Ok),
+        SegmentState::Deleted => (Ink::Paper.fill(), Ink::Soft),
+        SegmentState::Many | SegmentState::Closed(_) => (Ink::Lead.fill(), Ink::Soft),
+    };
+    let edge = ink.stroke(1.2).dashed_if(state == SegmentState::Deleted);
+    let (mut shapes, mut at) = (
+        vec![ground.rect(rect, 6.0), edge.rect(rect, 6.0)],
+        Point::new(rect.x + 4.0, rect.y + 0.72 * font),
+    );
+    let size = (font - 1.0)
+        .min((rect.w - 4.0) / (0.58 * words.chars().count().max(1) as f64))
+        .max(9.0);
+    if let SegmentState::Closed(Some(left)) = state
+        && rect.w >= 6.5 * font
+    {
+        shapes.extend(signs::ring(
+            Point::new(at.x + 0.5 * font, at.y),
+            0.38 * font,
+            left,
+            Ink::Warn,
+        ));
+        at.x += 1.3 * font;
+    }
+    shapes.push(ink.text(words_at(at.x, at.y, size, words).fit(rect.right() - at.x + 1.0)));
+    shapes
+}

@@ -1,0 +1,104 @@
+//! A bracket above each transaction or batch, and the lines at which readers must stop.
+
+use super::places::PlacedLog;
+use crate::drawing::Sheet;
+use crate::target::Target;
+use crate::views::log::brackets::Outcome;
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
+use partitura_lesson::Symptom;
+
+pub(super) fn outcome_ink(sheet: &Sheet, outcome: Outcome) -> Ink {
+    match outcome {
+        Outcome::Open | Outcome::Decided => Ink::Warn,
+        Outcome::Committed => Ink::Ok,
+        Outcome::Aborted => sheet.shown.ink_of(Symptom::Aborted),
+    }
+}
+
+/// That of an open transaction has no right end.
+fn bracket(rect: Rect, is_open: bool) -> PathData {
+    let inset = (0.04 * rect.w).min(3.0);
+    let (left, right, top) = (rect.x + inset, rect.right() - inset, rect.y + 1.0);
+    let corners = [
+        (left, rect.bottom() - 1.0),
+        (left, top),
+        (right, top),
+        (right, rect.bottom() - 1.0),
+    ];
+    PathData::rounded(
+        &corners.map(|(x, y)| Point::new(x, y))[..if is_open { 3 } else { 4 }],
+        3.0,
+    )
+}
+
+pub(super) fn draw_brackets(sheet: &mut Sheet, log: &PlacedLog) {
+    let (copy, row, mut shapes) = (log.copy, log.brackets, Vec::new());
+    let levels = copy.brackets.iter().map(|bracket| bracket.level + 1).max().unwrap_or(1) as f64;
+    for one in copy.brackets.iter().filter(|_| row.h > 0.0) {
+        let h = row.h / levels;
+        let level = Rect {
+            y: row.bottom() - h * (one.level + 1) as f64,
+            h,
+            ..row
+        };
+        let (rect, ink) = (log.span(one.columns.clone(), level), outcome_ink(sheet, one.outcome));
+        let is_open = matches!(one.outcome, Outcome::Open | Outcome::Decided);
+        shapes.push(ink.stroke(2.0).path(bracket(rect, is_open)));
+        let label = words_at(
+            rect.x + 6.0,
+            rect.centre().y + 1.0,
+            sheet.font - 1.0,
+            one.outcome.words(),
+        );
+        // Nothing follows an open one in its row.
+        let room = if is_open { row.right() } else { rect.right() } - rect.x - 8.0;
+        shapes.extend((label.width() <= room).then(|| ink.text(label)));
+        sheet.keep_clear(Rect { h: 3.0, ..rect });
+    }
+    if !copy.last_batch.is_empty() && !log.topic.has_transactions {
+        let one = |columns| Ink::Soft.stroke(1.0).path(bracket(log.span(columns, row), false));
+        shapes.extend(copy.strip.batches().into_iter().map(one));
+    }
+    sheet.layer(format!("brackets-{}", log.id), shapes);
+}
+
+/// The wall in front of an open transaction, with a shadow on all that lies behind it.
+pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
+    let wall = PathData::lines(&[(behind.x, behind.y), (behind.x, behind.bottom())]);
+    [
+        Ink::Warn.fill().faded(0.14).rect(behind, 0.0),
+        Ink::Warn.stroke(4.0).flat().path(wall),
+    ]
+}
+
+pub(super) fn draw_lines(sheet: &mut Sheet, log: &PlacedLog) {
+    let ([stable, committed], mut shapes) = (log.copy.lines, Vec::new());
+    let row = log.lane.union(&log.foot);
+    shapes.extend(
+        stable
+            .into_iter()
+            .flat_map(|border| last_stable(log.span(border..log.copy.strip.columns.len(), log.lane))),
+    );
+    shapes.extend(committed.map(|border| signs::watermark(log.border(border), (row.y, row.bottom()), true)));
+    let named = stable.map(|border| (border, "last stable offset", Ink::Warn));
+    if let Some((border, name, ink)) = named
+        .or(committed.map(|border| (border, "high watermark", Ink::Ok)))
+        .filter(|_| log.foot.h > 0.0)
+    {
+        let label = |x: f64| words_at(x, log.foot.centre().y, sheet.font - 1.0, name);
+        let (x, width) = (log.border(border), label(0.0).width());
+        shapes.push(ink.text(if x + width + 5.0 <= row.right() {
+            label(x + 5.0)
+        } else {
+            label(x - 5.0).end()
+        }));
+    }
+    if log.topic.is_shown && log.copy.is_read {
+        let x = log.border(committed.unwrap_or(log.copy.strip.columns.len()));
+        sheet.target(
+            Target::HighWatermark(log.copy.id.0.index),
+            Rect::new(x - 3.0, row.y, 6.0, row.h),
+        );
+    }
+    sheet.layer(format!("lines-{}", log.id), shapes);
+}
