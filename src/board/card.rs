@@ -9,9 +9,9 @@ use crate::panel::search_settings;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
+use partitura_design::board::{Board, Choice, Edit, PartId, PartKind};
 use partitura_engine::sim::Selection;
 use partitura_run::Run;
-use partitura_run::board::{Board, Edit, PartId, PartKind};
 use partitura_scene::destination::Destination;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -34,7 +34,7 @@ pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
     use_place(&node, card);
     use_dismissal(&context);
     let page = context.read();
-    let (run, board) = (page.playback.run(), page.playback.run().board());
+    let (run, board) = (page.playback.run(), Board::from_run(page.playback.run()));
     let onkeydown = context.callback(|context, event: KeyboardEvent| {
         // Undo still works. The other shortcuts of the page would take the keys of the fields.
         if !event.ctrl_key() && !event.meta_key() {
@@ -65,7 +65,7 @@ pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
                 { connections::offers(&context, id, *direction, offers) }
             } else {
                 if let Some(id) = &card.part { { connections::list(&context, &board, id) } }
-                { choices::list(&context, card.part.as_ref(), &run.choices(card.part.as_ref())) }
+                { choices::list(&context, card.part.as_ref(), &Choice::all(run, card.part.as_ref())) }
                 <div class="board-card-foot">{ footer(&context, card, run, &board) }</div>
             }
         </section>
@@ -84,7 +84,7 @@ fn title(context: &RunContext, own: Option<&PartId>, name: &str) -> Html {
             .trim()
             .to_owned();
         if name != id.name {
-            apply(context, Edit::Rename(id.clone(), name));
+            apply(context, &Edit::Rename(id.clone(), name));
         }
     });
     html! {
@@ -120,7 +120,7 @@ fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Ht
         .filter(|id| board.check_own(id, run.setup()).is_ok())
         .map(|id| {
             let onclick = context.callback(move |context, _| {
-                if apply(context, Edit::Remove(id.clone())) {
+                if apply(context, &Edit::Remove(id.clone())) {
                     close_card(context);
                 }
             });

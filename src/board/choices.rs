@@ -4,14 +4,14 @@ use super::apply;
 use crate::components::button::button;
 use crate::components::form::SelectField;
 use crate::context::RunContext;
-use partitura_run::board::{Choice, ChoiceControl, ChosenValues, Edit, PartId};
+use partitura_design::board::{Choice, ChoiceControl, ChosenValues, Edit, PartId};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// The main choices, and the others one click further.
 pub(super) fn list(context: &RunContext, part: Option<&PartId>, choices: &[Choice]) -> Html {
     let part = part.cloned();
-    let on_choose = context.callback(move |context, values| _ = apply(context, Edit::Choose(part.clone(), values)));
+    let on_choose = context.callback(move |context, values| _ = apply(context, &Edit::Choose(part.clone(), values)));
     let rows = |choices: &[Choice]| html! { <div>{ for choices.iter().map(|choice| row(choice, &on_choose)) }</div> };
     // One more choice takes no more room than the way to it.
     let shown = if choices.len() == Choice::MAIN + 1 {

@@ -4,7 +4,7 @@ use super::{BoardState, apply, change_card};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::context::RunContext;
-use partitura_run::board::{Board, Direction, Edit, Offer, PartId, PartKind};
+use partitura_design::board::{Board, Direction, Edit, Offer, PartId, PartKind};
 use yew::prelude::*;
 
 /// A line for each side of the part.
@@ -20,7 +20,7 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
             let cut = board.check_cut(&connection).is_ok().then(|| {
                 button("ghost", format!("cut-{}", other.name))
                     .label(format!("Disconnect {}", other.name))
-                    .on(context.callback(move |context, _| _ = apply(context, Edit::Disconnect(connection.clone()))))
+                    .on(context.callback(move |context, _| _ = apply(context, &Edit::Disconnect(connection.clone()))))
                     .icon(Icon::Close)
             });
             html! { <span class="board-chip">{ &other.name }{ cut }</span> }
@@ -49,7 +49,7 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
 }
 
 fn begin(context: &RunContext, id: &PartId, direction: Direction) {
-    let offers = context.read().playback.run().plan().offers(id, direction);
+    let offers = Offer::all(context.read().playback.run().plan(), id, direction);
     change_card(context, |card| {
         (card.offers, card.problem) = (Some((direction, offers.into())), None);
     });
@@ -72,7 +72,7 @@ pub(super) fn offers(context: &RunContext, id: &PartId, direction: Direction, of
     let entry = |Offer { part, edit, note }: &Offer| {
         let edit = edit.clone();
         let is_refused = edit.is_none();
-        let onclick = context.callback(move |context, _| edit.iter().for_each(|edit| _ = apply(context, edit.clone())));
+        let onclick = context.callback(move |context, _| edit.iter().for_each(|edit| _ = apply(context, edit)));
         html! {
             <button type="button" aria-disabled={is_refused.then_some("true")} {onclick}
                 data-testid={format!("offer-{}", part.name)}>

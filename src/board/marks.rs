@@ -3,8 +3,8 @@
 use super::card::{ANCHOR, PartCard};
 use super::{BoardState, close_card};
 use crate::context::{Pace, use_run};
+use partitura_design::board::{Offer, PartId};
 use partitura_draw::Rect;
-use partitura_run::board::{Offer, PartId};
 use yew::prelude::*;
 use yewdux::use_store_value;
 

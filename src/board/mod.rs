@@ -10,8 +10,7 @@ pub use marks::BoardMarks;
 pub use tools::BoardTools;
 
 use crate::context::{PageState, RunContext};
-use partitura_run::board::{Direction, Edit, Offer, PartId};
-use partitura_run::intent::Intent;
+use partitura_design::board::{Direction, Edit, Offer, PartId};
 use partitura_run::view_id::ViewId;
 use std::rc::Rc;
 use yew::Callback;
@@ -53,7 +52,7 @@ pub fn choose_part(context: &RunContext, part: PartId, on_faults: Option<Callbac
         .flat_map(|card| &card.offers)
         .flat_map(|(_, offers)| offers.iter());
     match offers.into_iter().find(|offer| offer.part == part) {
-        Some(Offer { edit: Some(edit), .. }) => _ = apply(context, edit.clone()),
+        Some(Offer { edit: Some(edit), .. }) => _ = apply(context, edit),
         Some(Offer { note, .. }) => change_card(context, |card| card.problem = Some(note.clone())),
         None => open_card(context, Some(part), false, on_faults),
     }
@@ -80,17 +79,18 @@ fn close_card(context: &RunContext) {
 }
 
 /// Carries out an edit, or shows in the open card why it is refused. Returns whether it is done.
-fn apply(context: &RunContext, edit: Edit) -> bool {
-    let problem = context.read().playback.run().plan().edited(&edit).err();
+fn apply(context: &RunContext, edit: &Edit) -> bool {
+    let intent = edit.to_intent(context.read().playback.run().plan());
+    let problem = intent.as_ref().err().cloned();
     let is_possible = problem.is_none();
     change_card(context, |card| {
         (card.problem, card.offers) = (problem, None);
-        if let (Edit::Rename(_, name), Some(part), true) = (&edit, &mut card.part, is_possible) {
+        if let (Edit::Rename(_, name), Some(part), true) = (edit, &mut card.part, is_possible) {
             part.name.clone_from(name);
         }
     });
-    if is_possible {
-        context.execute(Intent::Edit(edit));
+    if let Ok(intent) = intent {
+        context.execute(intent);
     }
     is_possible
 }

@@ -3,9 +3,8 @@
 use super::open_card;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
-use partitura_run::board::{Edit, PartKind};
+use partitura_design::board::{Board, Edit, PartKind};
 use partitura_run::format::counted;
-use partitura_run::intent::Intent;
 use yew::prelude::*;
 
 const KINDS: [(PartKind, &str); 5] = [
@@ -20,7 +19,7 @@ const KINDS: [(PartKind, &str); 5] = [
 pub fn BoardTools() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let (run, board) = (page.playback.run(), page.playback.run().board());
+    let (run, board) = (page.playback.run(), Board::from_run(page.playback.run()));
     let add = |(kind, name): (PartKind, &str)| {
         button("ghost", format!("add-{}", kind.name()))
             .label(format!("Add: {name}"))
@@ -40,10 +39,15 @@ pub fn BoardTools() -> Html {
 }
 
 fn add(context: &RunContext, kind: PartKind) {
-    let id = context.read().playback.run().board().spare_id(kind);
-    context.execute(Intent::Edit(Edit::Add(id.clone())));
+    let board = || Board::from_run(context.read().playback.run());
+    let id = board().spare_id(kind);
+    let intent = Edit::Add(id.clone()).to_intent(context.read().playback.run().plan());
     // A toast says why if the run has no room for it.
-    if context.read().playback.run().board().part(&id).is_some() {
+    match intent {
+        Ok(intent) => context.execute(intent),
+        Err(problem) => context.say(problem),
+    }
+    if board().part(&id).is_some() {
         open_card(context, Some(id), true, None);
     }
 }

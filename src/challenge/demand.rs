@@ -5,9 +5,9 @@ use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
+use partitura_design::judge::{DemandState, DemandVerdict, demand_terms};
 use partitura_lesson::challenge::Demand;
 use partitura_lesson::question_of;
-use partitura_run::judge::{DemandState, DemandVerdict, demand_terms};
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -3,9 +3,9 @@
 use crate::context::RunContext;
 use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped};
 use futures::future::try_join_all;
+use partitura_design::judge::{Design, Examination, Replay, TroubleOutcome};
+use partitura_jobs::SentDesign;
 use partitura_run::Plan;
-use partitura_run::job::SentDesign;
-use partitura_run::judge::{Design, Examination, Replay, TroubleOutcome};
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Dispatch, Store};

@@ -3,8 +3,8 @@
 use super::test::TestState;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
+use partitura_design::judge::{Replay, flaw_figure};
 use partitura_run::intent::Intent;
-use partitura_run::judge::{Replay, flaw_figure};
 use partitura_run::view_id::ViewId;
 use partitura_run::{Plan, Side};
 use std::rc::Rc;

@@ -7,7 +7,7 @@ use crate::context::{Pace, Pane, use_run};
 use crate::views::{Picture, ViewProps};
 use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_run::status_line::StatusLine;
+use partitura_scene::status_line::StatusLine;
 use yew::prelude::*;
 
 #[component]

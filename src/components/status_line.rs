@@ -1,7 +1,7 @@
 //! The line above a picture: what is wrong now, or what has just happened.
 
 use partitura_run::format::short_moment;
-use partitura_run::status_line::StatusLine;
+use partitura_scene::status_line::StatusLine;
 use yew::{Html, classes, html};
 
 /// With `has_time`, it says when its event happened.

@@ -2,6 +2,7 @@
 
 use super::{Problems, RunContext};
 use crate::browser::{file_text, save};
+use partitura_design::board::plan_with_design;
 use partitura_lesson::challenge::{CHALLENGES, challenge_of_design};
 use partitura_lesson::{Draft, ScenarioError, ScenarioErrors};
 use partitura_run::link::Origin;
@@ -96,7 +97,7 @@ pub fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>
     let mut plan = Plan::new(origin.scenario.clone());
     if challenge.is_some() {
         let design = (origin.scenario.read_design(&text)).map_err(|errors| problems(mistakes(&errors)))?;
-        plan = plan.with_design(&design).map_err(problem)?;
+        plan = plan_with_design(plan.scenario, &design).map_err(problem)?;
     }
     let run = Run::open(plan).map_err(problem)?;
     Ok((run, Rc::new(origin)))

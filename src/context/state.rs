@@ -62,12 +62,12 @@ impl PageState {
         self.counts.intents += 1;
         let is_change = matches!(
             intent,
-            Intent::Act(_) | Intent::Set(..) | Intent::Play(..) | Intent::Edit(_) | Intent::Compare(_)
+            Intent::Act(_) | Intent::Set(..) | Intent::Play(..) | Intent::Edit(..) | Intent::Compare(_)
         );
         let is_answer = matches!(intent, Intent::Answer(_));
         let is_revert = matches!(
             intent,
-            Intent::Revert(_) | Intent::Return(_) | Intent::Edit(_) | Intent::Watch(..)
+            Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..)
         );
         // A problem with a setting is shown beside it.
         let is_setting = matches!(intent, Intent::Set(..));

@@ -8,8 +8,8 @@ use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
-use partitura_run::status_line::StatusLine;
 use partitura_run::trouble::Troubles;
+use partitura_scene::status_line::StatusLine;
 use yew::{Callback, Html, classes, component, html};
 
 /// Says that the clip plays fast now, or that it has skipped some time.

@@ -11,9 +11,9 @@ use partitura_lesson::{Ask, Text};
 use partitura_run::format::short_moment;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::status_line::StatusLine;
 use partitura_run::trouble::Troubles;
 use partitura_scene::slides::beat::Beat;
+use partitura_scene::status_line::StatusLine;
 use yew::{Callback, Html, html};
 
 /// The question that waits for an answer.

@@ -2,7 +2,7 @@
 
 use gloo::events::EventListener;
 use gloo::worker::{HandlerId, Worker, WorkerScope};
-use partitura_run::job::{Job, JobReply, JobRunner};
+use partitura_jobs::{Job, JobReply, JobRunner};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsCast;
 use web_sys::{DedicatedWorkerGlobalScope, js_sys};

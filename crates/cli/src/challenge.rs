@@ -2,12 +2,13 @@
 
 use crate::end::Failure;
 use crate::input::{fragment_of, mistakes, read_link, read_scenario, read_text};
+use partitura_design::board::plan_with_design;
+use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, dollars};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::did_you_mean;
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::{CHALLENGES, Flaw};
 use partitura_run::Plan;
-use partitura_run::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, dollars};
 use partitura_run::link::Link;
 use serde_json::{Value, json};
 use std::fmt::Write as _;
@@ -100,9 +101,7 @@ fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> 
         }
         None => (challenge.read_design(&text)).map_err(|errors| Failure::BadInput(mistakes(design, &errors)))?,
     };
-    Plan::new(challenge.clone())
-        .with_design(&setup)
-        .map_err(Failure::BadInput)
+    plan_with_design(challenge.clone(), &setup).map_err(Failure::BadInput)
 }
 
 /// Plays the runs on all cores.

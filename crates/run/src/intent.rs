@@ -1,6 +1,5 @@
 //! What a person can do with the run on the screen.
 
-use crate::board::Edit;
 use crate::guess::Given;
 use crate::landmark::Landmark;
 use crate::playback::{ControlInput, UndoDirection};
@@ -48,8 +47,8 @@ pub enum Intent {
     Show(Selection),
     /// Follows the next record of the shown topic through the map.
     FollowRecord,
-    /// Changes the design on the board.
-    Edit(Edit),
+    /// Goes on with a changed design. The text names the change, after *Undone:*.
+    Edit(Box<Plan>, String),
     /// Plays another run of the same design from that moment on, in real time. The text says what happens in it.
     Watch(Box<Plan>, Micros, String),
     /// Pauses at that moment.

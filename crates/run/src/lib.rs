@@ -6,9 +6,8 @@
 //! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
 //! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and
 //!   times.
-//! - The [`board`] is a plan as parts that a person can connect, and the [`judge`] tests it against a challenge.
 //! - A [`journal`] has the inputs of a run with real clients, and a [`live`] run follows one that grows.
-//! - A [`handout`] gives a run to a class, and a [`job`] is a run without a picture, for the page's worker.
+//! - A [`handout`] gives a run to a class.
 //!
 //! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.
 
@@ -16,7 +15,6 @@
 mod table;
 
 pub mod account;
-pub mod board;
 pub mod console;
 mod design;
 pub mod export;
@@ -28,9 +26,7 @@ pub mod headline;
 mod heap;
 pub mod history;
 pub mod intent;
-pub mod job;
 pub mod journal;
-pub mod judge;
 mod keyframes;
 pub mod lag;
 pub mod landmark;
@@ -48,7 +44,6 @@ mod scripted;
 mod side;
 mod span;
 pub mod speed;
-pub mod status_line;
 mod topics;
 mod travel;
 pub mod trial;

@@ -17,9 +17,9 @@ mod write;
 pub use moved::MovedLink;
 pub use origin::{Origin, Task};
 pub use problem::{LinkProblem, LinkTooLong};
-pub(crate) use read::command as read_action;
+pub use read::command as read_action;
 pub use versus::Versus;
-pub(crate) use write::action as write_action;
+pub use write::action as write_action;
 
 use crate::playback::ControlUse;
 use crate::view_id::ViewId;
@@ -151,12 +151,12 @@ impl Link {
     }
 
     /// The parts of a link whose origin has a file, in any length. It is a message for a worker, and no address.
-    pub(crate) fn to_unpacked(&self) -> String {
+    pub fn to_unpacked(&self) -> String {
         write::parts(self)
     }
 
     /// Reads [`Link::to_unpacked`], without any built-in lesson. Fails with the first problem.
-    pub(crate) fn from_unpacked(parts: &str) -> Result<Self, LinkProblem> {
+    pub fn from_unpacked(parts: &str) -> Result<Self, LinkProblem> {
         read::read_unpacked(parts)
     }
 

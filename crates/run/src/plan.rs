@@ -54,7 +54,7 @@ impl Plan {
     }
 
     /// The scenario's setup with the plan's settings, which may contradict each other.
-    pub(super) fn configured(&self) -> Result<Setup, String> {
+    pub fn configured(&self) -> Result<Setup, String> {
         configured(&self.scenario, &self.settings, self.seed)
     }
 
@@ -223,11 +223,7 @@ impl Plan {
 }
 
 /// The scenario's setup with those settings. A challenge refuses the settings that it gives, and imposes them.
-pub(super) fn configured(
-    scenario: &Scenario,
-    settings: &[(ScopedSetting, String)],
-    seed: u64,
-) -> Result<Setup, String> {
+pub fn configured(scenario: &Scenario, settings: &[(ScopedSetting, String)], seed: u64) -> Result<Setup, String> {
     let mut setup = scenario.setup.clone();
     setup.seed = seed;
     apply_all(settings, &mut setup).map_err(|(_, message)| message)?;
@@ -240,7 +236,7 @@ pub(super) fn configured(
 }
 
 /// The setup with those actions in its script that create a topic or a broker, so that other actions may name it.
-pub(super) fn with_script<'a>(setup: &Setup, actions: impl IntoIterator<Item = &'a Action>) -> Setup {
+pub fn with_script<'a>(setup: &Setup, actions: impl IntoIterator<Item = &'a Action>) -> Setup {
     let creations = actions
         .into_iter()
         .filter(|action| action.command.created_topic().is_some() || matches!(action.command, Command::AddBroker(_)));

@@ -346,7 +346,7 @@ impl Playback {
                 self.arrive_soon();
             }
             Intent::FollowRecord => self.runs.iter_mut().for_each(|(_, run)| run.follow_next_record()),
-            Intent::Edit(edit) => return self.edit(&edit),
+            Intent::Edit(plan, _) => return self.edit(*plan),
             Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
             Intent::GoToPresent => {}
             Intent::GoTo(at_us) => self.jump(at_us),

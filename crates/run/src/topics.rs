@@ -122,6 +122,3 @@ fn edit_list(plan: &mut Plan, name: &str, edit: &dyn Fn(&mut Vec<String>)) -> Re
     edit(&mut entries);
     plan.set(setting, &entries.join(","))
 }
-
-#[cfg(test)]
-mod tests;

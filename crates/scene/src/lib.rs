@@ -21,6 +21,7 @@ mod rates;
 pub mod real_clients;
 pub mod shown;
 pub mod slides;
+pub mod status_line;
 pub mod target;
 pub mod timeline;
 pub mod topic_bar;

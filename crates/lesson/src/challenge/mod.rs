@@ -1,7 +1,7 @@
 //! Challenges: a task for a design, with a workload, demands in figures, and the troubles that test them.
 //!
 //! A challenge is a [`Scenario`](crate::Scenario) with a table `[challenge]`, described in `challenges/README.md`. Its
-//! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_run::judge` plays
+//! settings are the cluster, the workload, and the design that the candidate starts from. `partitura_design::judge` plays
 //! it.
 
 mod built_in;

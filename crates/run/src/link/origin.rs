@@ -42,7 +42,8 @@ impl Origin {
         })
     }
 
-    pub(crate) fn from_scenario(scenario: Rc<Scenario>) -> Self {
+    /// The origin of a scenario without a file or a task.
+    pub fn from_scenario(scenario: Rc<Scenario>) -> Self {
         Self {
             scenario,
             file: None,

@@ -472,7 +472,7 @@ fn moment(seconds: &str) -> Result<Micros, String> {
 }
 
 /// `rate:500`, `crash:b3`, `send:match-7:Goal`, `send:Goal`, `send-to:3:match-7:Goal`.
-pub(crate) fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
+pub fn command(action: &str, ids: &BrokerIds) -> Result<Command, String> {
     if let Some((name, rest)) = action.split_once('/')
         && !name.contains(':')
         && (rest.starts_with("send:") || rest.starts_with("send-to:"))

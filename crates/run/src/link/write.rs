@@ -128,7 +128,8 @@ fn right(text: &mut String, link: &Link, versus: &Versus) {
     }
 }
 
-pub(crate) fn action(command: &Command, ids: &BrokerIds) -> String {
+/// A command as a link has it: `crash:b3`.
+pub fn action(command: &Command, ids: &BrokerIds) -> String {
     match command {
         Command::For { name, command } => format!("{name}/{}", action(command, ids)),
         Command::Send { key, value, partition } => {

@@ -2,7 +2,6 @@
 
 use super::{Answer, Playback};
 use crate::Plan;
-use crate::board::Edit;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use partitura_lesson::Speed;
@@ -21,16 +20,12 @@ impl Playback {
         }
     }
 
-    pub(super) fn edit(&mut self, edit: &Edit) -> Answer {
-        let (now, plan) = (self.moment(), self.run().plan());
-        let edited = plan.edited(edit).and_then(|mut edited| {
-            let done = edited.actions.partition_point(|action| action.at_us <= now);
-            edited.hold_script(done, now).map(|()| edited)
-        });
-        let plan = match edited {
-            Ok(plan) => plan,
-            Err(problem) => return Answer::Refused(problem),
-        };
+    pub(super) fn edit(&mut self, mut plan: Plan) -> Answer {
+        let now = self.moment();
+        let done = plan.actions.partition_point(|action| action.at_us <= now);
+        if let Err(problem) = plan.hold_script(done, now) {
+            return Answer::Refused(problem);
+        }
         // A run in which nothing has happened looks the same at any time, so a long replay would be in vain.
         let is_uneventful = plan.actions.is_empty() && plan.scenario.steps.is_empty();
         let ready_us = (plan.scenario.challenge.as_ref()).map_or(READY_US, |challenge| challenge.healthy_until_us);

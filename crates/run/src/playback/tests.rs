@@ -1,7 +1,6 @@
 //! Jumps, searches, branches and undo. Each result is compared with the same plan, played straight from its start.
 
 use super::{Answer, Playback, UndoDirection};
-use crate::board::{Edit, PartId, PartKind};
 use crate::guess::Given;
 use crate::intent::Intent;
 use crate::keyframes::Keyframes;
@@ -11,7 +10,7 @@ use crate::view_id::{PagePlace, ViewId};
 use crate::{Plan, Run, Side};
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::observe::Measure;
-use partitura_engine::setup::parse_action;
+use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::{Event, Fact};
 use partitura_lesson::{Scenario, Solution, Step};
@@ -312,6 +311,12 @@ fn each_kind_of_change_can_be_undone_and_redone() {
     does(&mut playback, Intent::GoTo(4 * SECOND));
     let all = |playback: &Playback| (playback.plans(), playback.runs().map(state));
     let mut versions = vec![all(&playback)];
+    let first = playback.run().plan().clone();
+    let with_more_topics = |topics| {
+        let mut plan = first.clone();
+        plan.set(Setting::named("more.topics").unwrap(), topics).unwrap();
+        Intent::Edit(Box::new(plan), "the new topic".into())
+    };
     for intent in [
         Intent::Act(parse_action("crash:b1").unwrap()),
         Intent::Set("rate", "10".into()),
@@ -320,8 +325,8 @@ fn each_kind_of_change_can_be_undone_and_redone() {
         Intent::Compare(None),
         Intent::Set("acks", "1".into()),
         Intent::Keep(Side::Right),
-        Intent::Edit(Edit::Add(PartId::new(PartKind::Topic, "payments"))),
-        Intent::Edit(Edit::Remove(PartId::new(PartKind::Topic, "payments"))),
+        with_more_topics("payments"),
+        with_more_topics("payments,refunds"),
         Intent::Forget,
     ] {
         does(&mut playback, intent);

@@ -180,7 +180,7 @@ impl Playback {
             Intent::Act(command) => return Some(self.run().words_for(command)),
             Intent::Set(name, _) | Intent::Alike(name, _) => return Some(format!("the change of {name}")),
             Intent::Play(_, what) => return Some(format!("the run with {what}")),
-            Intent::Edit(edit) => return Some(edit.words()),
+            Intent::Edit(_, what) => return Some(what.clone()),
             Intent::Watch(.., what) => return Some(format!("the run “{what}”")),
             Intent::Answer(_) => "your answer",
             Intent::BackToLesson => "the return to the lesson",

@@ -14,7 +14,7 @@ mod producers;
 mod systems;
 mod watch;
 
-pub(crate) use bottleneck::per_second;
+pub use bottleneck::per_second;
 pub use bottleneck::{Bottleneck, BottleneckCause};
 pub use cluster::is_cut_off;
 pub use kind::{Severity, TroubleArea, TroubleKind};

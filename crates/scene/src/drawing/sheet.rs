@@ -1,5 +1,6 @@
 //! A drawing while it is made: what it is drawn from, and how a picture adds to it.
 
+use partitura_design::board::PartId;
 use super::{Drawing, DrawingRequest};
 use crate::drawing::{Click, Thing};
 use crate::palette::tile_id;
@@ -10,7 +11,6 @@ use partitura_draw::{Colour, Ink, Layer, Motion, Point, Rect, Shape, Tile, words
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::account::traffic::RecordId;
-use partitura_run::board::PartId;
 use partitura_run::playback::Playback;
 use partitura_run::{RecordName, Run};
 use std::hash::Hash;

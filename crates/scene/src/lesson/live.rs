@@ -1,10 +1,10 @@
 //! The small picture on the start page: the pile of a hot key grows, the key is salted, and the pile drains.
 
 use crate::shown::ShownRun;
+use crate::status_line::StatusLine;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Scenario, Speed, Step};
 use partitura_run::playback::Playback;
-use partitura_run::status_line::StatusLine;
 use partitura_run::{Plan, Run, Side};
 use std::rc::Rc;
 

@@ -248,7 +248,7 @@ impl Reader<'_> {
 }
 
 /// `0.5`, `83`, `6 000`.
-pub(crate) fn per_second(rate: f64) -> String {
+pub fn per_second(rate: f64) -> String {
     match rate {
         ..0.95 => format!("{rate:.1}"),
         _ => rounded(rate.round() as u64),

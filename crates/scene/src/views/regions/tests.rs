@@ -3,11 +3,11 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
+use crate::status_line::StatusLine;
 use partitura_draw::{Ink, Shape};
 use partitura_engine::trace::Region;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
-use partitura_run::status_line::StatusLine;
 use partitura_run::trouble::Troubles;
 use partitura_run::view_id::ViewId;
 

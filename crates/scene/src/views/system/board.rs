@@ -1,5 +1,6 @@
 //! The board in the map: the parts that no record reaches yet, and which part each node stands for.
 
+use partitura_design::board::{Board, Connection, PartId, PartKind};
 use super::card::{Card, Heading};
 use super::glyphs;
 use super::graph::{Graph, Node, Part};
@@ -9,7 +10,6 @@ use partitura_draw::{Ink, Rect, signs};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
 use partitura_engine::trace::Region;
-use partitura_run::board::{Board, Connection, PartId, PartKind};
 
 impl<'w> Graph<'w> {
     /// Adds the parts of the board that the run has not shown yet.

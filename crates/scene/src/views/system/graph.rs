@@ -1,13 +1,13 @@
 //! The parts of a run, and which one feeds which. Each part is there once.
 
 use crate::drawing::Sheet;
+use partitura_design::board::{Board, PartId};
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::{NodeId, Scope, System};
 use partitura_engine::observe::ShareGroupView;
 use partitura_engine::sim::{Command, Focus, World};
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
-use partitura_run::board::PartId;
 
 /// What a node is.
 #[derive(Debug, Clone)]
@@ -103,7 +103,7 @@ impl<'w> Graph<'w> {
         }
         graph.add_other_brokers(east);
         if !sheet.playback.is_lesson() && !sheet.run.is_live() {
-            graph.add_board(&sheet.run.board(), east);
+            graph.add_board(&Board::from_run(sheet.run), east);
         }
         graph
     }

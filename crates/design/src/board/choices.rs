@@ -1,0 +1,282 @@
+//! The choices of a part: what a designer decides about it, in plain words, each with Kafka's name.
+
+use super::choice::{Chooser, option};
+use super::{Board, Choice, ChoiceOption, PartId, PartKind};
+use partitura_engine::apps::application::{FailurePolicy, Guarantee, Operation};
+use partitura_engine::setup::{Limits, Setting};
+use partitura_lesson::challenge::Challenge;
+use partitura_run::Run;
+use partitura_run::format::{delay, grouped};
+
+impl Choice {
+    /// The choices of a part, or without one of the cluster, the most important first. A part that is not in the run
+    /// has none.
+    #[must_use]
+    pub fn all(run: &Run, part: Option<&PartId>) -> Vec<Self> {
+        let home = part.map_or(Some(0), |id| Board::from_run(run).part(id)?.home);
+        let Some(home) = home else { return Vec::new() };
+        let chooser = Chooser {
+            run,
+            setup: run.setup(),
+            challenge: run.scenario().challenge.as_deref(),
+            home,
+        };
+        let mut choices = match part.map(|id| id.kind) {
+            None => chooser.of_cluster(),
+            Some(PartKind::Producers) => chooser.of_producers(),
+            Some(PartKind::Service) => chooser.of_service(),
+            Some(PartKind::Topic) => chooser.of_topic(),
+            Some(PartKind::Consumers) => chooser.of_consumers(),
+            Some(PartKind::StreamStep) => chooser.of_stream_step(),
+            Some(PartKind::Database) => chooser.of_database(),
+        };
+        let is_free = |choice: &Choice| Setting::find(choice.setting).is_some_and(Challenge::lets_choose);
+        choices.retain(|choice| chooser.challenge.is_none() || is_free(choice));
+        choices
+    }
+}
+
+impl Chooser<'_> {
+    fn of_cluster(&self) -> Vec<Choice> {
+        let racks = [("none", "0"), ("two", "2"), ("three", "3")];
+        vec![
+            self.number("Brokers", "brokers", Limits::MAX_BROKERS.into()),
+            self.list("Racks", "racks", &racks),
+        ]
+    }
+
+    fn key(&self) -> Choice {
+        let subject = self.challenge.map_or("subject", |challenge| &challenge.subject);
+        let hottest = self.setup.topics[self.home].workload.keys.first();
+        let mut keys = vec![
+            (format!("the {subject}"), "subject".to_owned()),
+            (format!("the {subject}, with a salt of 16"), "salt:16".to_owned()),
+        ];
+        keys.extend(hottest.map(|key| {
+            (
+                format!("the {subject}; a salt only for {key}"),
+                format!("salt:16:{key}"),
+            )
+        }));
+        keys.push(("none".to_owned(), "none".to_owned()));
+        self.list("Key", "key", &keys)
+    }
+
+    fn of_producers(&self) -> Vec<Choice> {
+        let rates = [1, 20, 200, 1_000, 10_000].map(|rate| (format!("{} a second", grouped(rate)), rate.to_string()));
+        let spread = [
+            ("all equal", "uniform"),
+            ("a few are frequent", "zipf:1"),
+            ("one has 60 %", "hot:60"),
+        ];
+        let repeats = [("is stored once", "true"), ("can be stored twice", "false")];
+        let mut choices = vec![
+            self.key(),
+            self.acks(),
+            self.list("Records", "rate", &rates),
+            self.list("How often each subject comes", "keys", &spread),
+        ];
+        // Kafka turns idempotence off without acks=all.
+        if self.value("acks") == "all" {
+            choices.push(self.list("A record that is sent again", "enable.idempotence", &repeats));
+        }
+        choices.push(self.times(
+            "Give up on a silent broker after",
+            "request.timeout.ms",
+            &[30_000, 5_000, 2_000],
+        ));
+        choices
+    }
+
+    fn acks(&self) -> Choice {
+        let acks = [
+            ("all copies in sync have it", "all"),
+            ("the leader has it", "1"),
+            ("it is sent", "0"),
+        ];
+        self.list("A write counts when", "acks", &acks)
+    }
+
+    fn of_service(&self) -> Vec<Choice> {
+        let writes = [
+            ("its database, then Kafka", "database-first"),
+            ("Kafka, then its database", "kafka-first"),
+            ("an outbox, which Connect copies", "outbox"),
+        ];
+        let mut choices = vec![self.list("It writes", "service.writes", &writes)];
+        if self.value("service.writes") == "outbox" {
+            let label = "Connect saves its place every";
+            choices.push(self.times(label, "offset.flush.interval.ms", &[60_000, 5_000, 1_000]));
+        } else {
+            choices.push(self.acks());
+        }
+        choices
+    }
+
+    fn of_topic(&self) -> Vec<Choice> {
+        let keep = |label: &str, policy: &str, retention: &str| {
+            option(label, &[("cleanup.policy", policy), ("retention.ms", retention)])
+        };
+        let keep = vec![
+            keep("for 7 days", "delete", "604800000"),
+            keep("for an hour", "delete", "3600000"),
+            keep("for ever", "delete", "-1"),
+            keep("the last of each key", "compact", "604800000"),
+        ];
+        let copies = self.setup.topics[self.home].replication_factor;
+        let choices = [
+            self.number("Partitions", "partitions", Limits::MAX_PARTITIONS.into()),
+            self.number("Copies", "replication.factor", self.setup.brokers.into()),
+            self.number("Copies that a write needs", "min.insync.replicas", copies.into()),
+            self.one_of("Keep records", keep),
+        ];
+        // It is a setting of the producers, but people look for it here.
+        let key = (self.setup.topics[self.home].producers > 0).then(|| self.key());
+        key.into_iter().chain(choices).collect()
+    }
+
+    fn of_consumers(&self) -> Vec<Choice> {
+        let application = &self.setup.groups[self.home].application;
+        let policy = |label: &str, policy: &str| option(label, &[("failure.policy", policy)]);
+        let retry_topics = |label: &str, keeps_order: &str| {
+            option(
+                label,
+                &[("failure.policy", "retry-topics"), ("retry.keep.order", keeps_order)],
+            )
+        };
+        let policies = vec![
+            policy("try again for ever", "stop"),
+            policy("skip it", "skip"),
+            policy("try again in place, then a dead letter", "in-place"),
+            retry_topics("retry topics, then a dead letter", "off"),
+            retry_topics("retry topics, in the order of its key", "on"),
+        ];
+        let waits = [
+            ("0.1 s, once", "100"),
+            ("0.2 s, 0.5 s and 1 s", "200,500,1000"),
+            ("1 s, 5 s and 30 s", "1000,5000,30000"),
+            ("six times, from 0.5 s to 16 s", "exponential:500:2:6"),
+        ];
+        let polls = ["500", "10", "1"].map(|records| (records, records));
+        let mut choices = vec![
+            self.number("Consumers", "consumers", Limits::MAX_CONSUMERS.into()),
+            self.one_of("If a record fails", policies),
+        ];
+        let waits = self.list("Wait between attempts", "retry.delays.ms", &waits);
+        choices.extend(application.sends_on().then(|| waits.clone()));
+        choices.extend(self.isolation());
+        let (is_slow, poll) = (
+            application.processing_us >= 100_000,
+            self.list("Records in one poll", "max.poll.records", &polls),
+        );
+        choices.extend(is_slow.then(|| poll.clone()));
+        choices.extend(self.session());
+        choices.push(self.guarantee().unwrap_or_else(|| self.commit()));
+        choices.extend((!is_slow).then_some(poll));
+        choices.extend((application.policy == FailurePolicy::Stop).then_some(waits));
+        choices.extend(
+            (application.tiers() > 0).then(|| self.number("Consumers of each retry topic", "retry.consumers", 3)),
+        );
+        choices
+    }
+
+    fn of_stream_step(&self) -> Vec<Choice> {
+        let stream = &self.setup.groups[self.home].application.stream;
+        let operations = [
+            ("counts by key", "count"),
+            ("merges the counts of salted keys", "merge"),
+            ("takes the subject as key", "repartition"),
+            ("passes records on", "map"),
+        ];
+        let mut choices = vec![
+            self.list("What it does", "stream.operation", &operations),
+            self.number("Instances", "consumers", Limits::MAX_CONSUMERS.into()),
+        ];
+        let (counts, is_count) = (stream.has_counts(), stream.operation == Operation::Count);
+        if is_count && stream.window_us > 0 {
+            let emits = [
+                ("whenever it changes", "updates"),
+                ("when its window closes", "suppress"),
+            ];
+            choices.push(self.times(
+                "Wait for late records",
+                "window.grace.ms",
+                &[0, 2_000, 5_000, 10_000, 30_000],
+            ));
+            choices.push(self.list("Write a count", "window.emit", &emits));
+        }
+        if stream.is_kafka_streams() {
+            let label = if counts {
+                "Write its counts every"
+            } else {
+                "Commit every"
+            };
+            choices.push(self.times(label, "commit.interval.ms", &[30_000, 5_000, 1_000, 200]));
+        }
+        let policies = [("end the step", "stop"), ("skip it", "skip")];
+        choices.push(self.list("If a record fails", "failure.policy", &policies));
+        choices.extend(self.guarantee().into_iter().chain(self.session()));
+        choices.extend(
+            self.isolation()
+                .filter(|_| self.value("processing.guarantee") != "exactly_once_v2"),
+        );
+        choices.extend(is_count.then(|| self.times("Windows of", "window.size.ms", &[0, 5_000, 60_000])));
+        choices
+    }
+
+    fn of_database(&self) -> Vec<Choice> {
+        let repeats = [("is written twice", "off"), ("is recognised and ignored", "on")];
+        vec![
+            self.list("A record that comes twice", "sink.dedup", &repeats),
+            self.times("A write takes", "processing.ms", &[0, 1, 10, 100]),
+        ]
+    }
+
+    fn commit(&self) -> Choice {
+        let by_hand = |label: &str, when: &str| option(label, &[("commit", when), ("enable.auto.commit", "false")]);
+        let options = vec![
+            by_hand("after the records of a poll", "each-poll"),
+            by_hand("after each record", "each-record"),
+            by_hand("before the work", "before-processing"),
+            option("by a timer", &[("commit", "each-poll"), ("enable.auto.commit", "true")]),
+        ];
+        self.one_of("Commit", options)
+    }
+
+    /// Only for an application that writes a topic.
+    fn guarantee(&self) -> Option<Choice> {
+        let guarantees = [
+            ("may be written twice", "at_least_once"),
+            ("are in a transaction", "exactly_once_v2"),
+        ];
+        let mut outputs = self.setup.groups[self.home].application.output_topics();
+        (outputs.next()).map(|_| self.list("Its results", "processing.guarantee", &guarantees))
+    }
+
+    /// Only for a group that reads what is written in transactions.
+    fn isolation(&self) -> Option<Choice> {
+        let is_input = |name: &str| {
+            let topic = self.setup.find_topic(name);
+            topic.is_some_and(|topic| self.setup.topics_of(self.home).contains(&topic))
+        };
+        let mut writers = self.setup.groups.iter().map(|group| &group.application);
+        let levels = [("are read", "read_uncommitted"), ("are left out", "read_committed")];
+        writers
+            .any(|writer| writer.guarantee == Guarantee::ExactlyOnce && writer.output_topics().any(is_input))
+            .then(|| self.list("Aborted records", "isolation.level", &levels))
+    }
+
+    /// The other protocols leave it to the broker.
+    fn session(&self) -> Option<Choice> {
+        let timeout = |session: u64, heartbeat: u64| {
+            let values = [session, heartbeat].map(|ms| ms.to_string());
+            let names = ["session.timeout.ms", "heartbeat.interval.ms"];
+            ChoiceOption {
+                label: delay(session * 1_000),
+                values: names.into_iter().zip(values).collect(),
+            }
+        };
+        let options = vec![timeout(45_000, 3_000), timeout(10_000, 3_000), timeout(6_000, 2_000)];
+        (self.value("group.protocol") == "classic").then(|| self.one_of("A crash is noticed after", options))
+    }
+}

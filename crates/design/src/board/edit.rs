@@ -1,0 +1,210 @@
+//! What a person can do on the board.
+
+use super::settings::Changes;
+use super::{Board, Connection, PartId, PartKind};
+use partitura_engine::setup::{Scope, Setting, Setup};
+use partitura_lesson::Scenario;
+use partitura_run::Plan;
+use partitura_run::intent::Intent;
+use std::rc::Rc;
+
+/// Longer names do not fit in the map.
+const LONGEST_NAME: usize = 40;
+
+/// Names of settings with their values.
+pub type ChosenValues = Vec<(&'static str, String)>;
+
+/// A change of the design.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Edit {
+    /// Adds a part that is connected to nothing.
+    Add(PartId),
+    /// Gives a part another name.
+    Rename(PartId, String),
+    /// Removes a part with its connections.
+    Remove(PartId),
+    /// Connects two parts, in place of the connections in the list.
+    Connect(Connection, Vec<Connection>),
+    /// Removes a connection. A part that has no input afterwards leaves the run, and forgets its settings.
+    Disconnect(Connection),
+    /// Sets values of a part, or without one of the cluster, for the whole run.
+    Choose(Option<PartId>, ChosenValues),
+}
+
+impl Edit {
+    /// The change, after *Undone:*.
+    fn words(&self) -> String {
+        match self {
+            Self::Add(id) => format!("the new {} {}", id.kind_words(), id.name),
+            Self::Rename(_, name) => format!("the name {name}"),
+            Self::Remove(id) => format!("the removal of {}", id.name),
+            Self::Connect(Connection { from, to }, _) => format!("the connection from {} to {}", from.name, to.name),
+            Self::Disconnect(Connection { from, to }) => format!("the cut between {} and {}", from.name, to.name),
+            Self::Choose(_, values) => format!("the change of {}", values.first().map_or("nothing", |(name, _)| name)),
+        }
+    }
+
+    /// The plan after this edit. It keeps the actions that still have their topic, group or node. A plan of a challenge
+    /// keeps none, because they are not part of its design.
+    ///
+    /// # Errors
+    /// A sentence that says why the edit is impossible, or why its result cannot be played.
+    pub fn applied_to(&self, plan: &Plan) -> Result<Plan, String> {
+        let setup = plan.setup()?;
+        let mut board = Board::new(&setup, plan.scenario.challenge.as_deref());
+        let changes = board.apply(self, &setup)?;
+        let plan = board.plan(plan, &setup, &changes);
+        plan.map_err(|problem| format!("{}.", partitura_run::format::capitalised(&problem)))
+    }
+
+    /// The intent that makes this edit in the run of a plan.
+    ///
+    /// # Errors
+    /// Those of [`Edit::applied_to`].
+    pub fn to_intent(&self, plan: &Plan) -> Result<Intent, String> {
+        Ok(Intent::Edit(Box::new(self.applied_to(plan)?), self.words()))
+    }
+}
+
+/// The plan of a scenario with the design of another setup: all that the scenario lets a design choose.
+///
+/// # Errors
+/// A message if that design cannot be played in this scenario.
+pub fn plan_with_design(scenario: Rc<Scenario>, design: &Setup) -> Result<Plan, String> {
+    let board = Board::new(design, scenario.challenge.as_deref());
+    board.plan(&Plan::new(scenario), design, &Changes::default())
+}
+
+impl Board {
+    /// Says why no part of that kind can be added, if none can.
+    ///
+    /// # Errors
+    /// That sentence.
+    pub fn check_new(&self, kind: PartKind) -> Result<(), &'static str> {
+        match kind {
+            PartKind::Producers if self.is_challenge => Err("The challenge gives the producers and their traffic."),
+            PartKind::Service => Err("A run has one service at most: set service.topic."),
+            _ => Ok(()),
+        }
+    }
+
+    /// Says why a part cannot be renamed or removed, if it cannot. `setup` is that of the board.
+    ///
+    /// # Errors
+    /// That sentence.
+    pub fn check_own(&self, id: &PartId, setup: &Setup) -> Result<(), String> {
+        let part = self.part(id).ok_or_else(|| format!("There is no part {}.", id.name))?;
+        if part.is_given {
+            return Err(format!("The challenge gives {}.", id.name));
+        }
+        if part.home.is_some_and(|home| is_scripted(id, home, setup)) {
+            return Err(format!("The script of this run needs {}.", id.name));
+        }
+        Ok(())
+    }
+
+    fn apply(&mut self, edit: &Edit, setup: &Setup) -> Result<Changes, String> {
+        let mut changes = Changes::default();
+        match edit {
+            Edit::Add(id) => {
+                self.check_new(id.kind)?;
+                self.check_name(&id.name)?;
+                self.add(id.clone(), None);
+            }
+            Edit::Rename(id, name) => {
+                self.check_own(id, setup)?;
+                self.check_name(name)?;
+                let new = PartId::new(id.kind, name);
+                let parts = self.parts.iter_mut().map(|part| &mut part.id);
+                let ends = self.connections.iter_mut().flat_map(|one| [&mut one.from, &mut one.to]);
+                parts
+                    .chain(ends)
+                    .filter(|own| *own == id)
+                    .for_each(|own| own.clone_from(&new));
+                changes.renamed = Some((id.clone(), new));
+            }
+            Edit::Remove(id) => {
+                self.check_own(id, setup)?;
+                self.check_removal(id)?;
+                self.parts.retain(|part| part.id != *id);
+                self.connections.retain(|one| one.from != *id && one.to != *id);
+            }
+            Edit::Connect(connection, replaced) => {
+                self.connections.retain(|one| !replaced.contains(one));
+                self.check_connection(connection)?;
+                self.connections.push(connection.clone());
+            }
+            Edit::Disconnect(connection) => {
+                self.check_cut(connection)?;
+                self.connections.retain(|one| one != connection);
+            }
+            Edit::Choose(id, values) => {
+                if let Some(id) = id.as_ref().filter(|id| self.part(id).is_none() || !self.is_in_run(id)) {
+                    return Err(format!("Connect {} first.", id.name));
+                }
+                for (name, value) in values {
+                    let setting = Setting::named(name)?;
+                    changes.chosen.push((setting, setting.canonical(value)?));
+                }
+                changes.chosen_for.clone_from(id);
+            }
+        }
+        Ok(changes)
+    }
+
+    fn check_name(&self, name: &str) -> Result<(), String> {
+        let is_legal = Setting::named("topic")?
+            .canonical(name)
+            .is_ok_and(|legal| legal == name);
+        if !is_legal || name.len() > LONGEST_NAME {
+            return Err(format!(
+                "A name has 1 to {LONGEST_NAME} letters, digits, dots, underscores or hyphens."
+            ));
+        }
+        if self.parts.iter().any(|part| part.id.name == name) {
+            return Err(format!("Another part is called {name}."));
+        }
+        Ok(())
+    }
+
+    /// Says why a part that is the person's own has to stay, if it has to.
+    ///
+    /// # Errors
+    /// That sentence.
+    pub fn check_removal(&self, id: &PartId) -> Result<(), String> {
+        let topics = self.parts.iter().filter(|part| part.id.kind == PartKind::Topic);
+        if id.kind == PartKind::Topic && topics.count() == 1 {
+            return Err("A run needs a topic. Add another one first.".to_owned());
+        }
+        let mut own = self.connections.iter().filter(|connection| connection.to == *id);
+        own.try_for_each(|connection| self.check_cut(connection))
+    }
+
+    /// Says why a connection has to stay, if it has to.
+    ///
+    /// # Errors
+    /// That sentence.
+    pub fn check_cut(&self, Connection { from, .. }: &Connection) -> Result<(), String> {
+        let is_given = from.is_source() && self.part(from).is_some_and(|part| part.is_given);
+        if is_given || from.kind == PartKind::Service {
+            return Err(format!("{} must write a topic. Connect it to another one.", from.name));
+        }
+        Ok(())
+    }
+}
+
+/// Whether the scenario has events or commands for the topic or the group of a part.
+fn is_scripted(id: &PartId, home: usize, setup: &Setup) -> bool {
+    let has_commands = |scope: Scope| {
+        let mut commands = setup.commands.iter().map(|(_, command)| command.split());
+        commands.any(|(name, command)| command.fact().scope() == scope && setup.addressee(scope, name) == Some(home))
+    };
+    match id.kind {
+        PartKind::Topic | PartKind::Producers | PartKind::Service => {
+            let workload = &setup.topics[home].workload;
+            has_commands(Scope::Topic) || !workload.listed.is_empty() || !workload.rate.bursts.is_empty()
+        }
+        PartKind::Consumers | PartKind::StreamStep => has_commands(Scope::Group),
+        PartKind::Database => false,
+    }
+}

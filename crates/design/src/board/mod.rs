@@ -1,0 +1,301 @@
+//! The board: a plan as parts and connections, which a person can change in the map.
+//!
+//! A [`Board`] is read from a setup. An [`Edit`] changes it, and the result becomes settings again
+//! ([`Edit::applied_to`]). So links, undo and files need to know nothing of it.
+//!
+//! **Invariant:** the engine's own checks decide what can be played. The board only adds what a kind of part is for.
+
+mod choice;
+mod choices;
+mod connection;
+mod edit;
+mod notes;
+mod settings;
+#[cfg(test)]
+mod tests;
+
+pub use choice::{Choice, ChoiceControl, ChoiceOption};
+pub use connection::{Connection, Direction, Offer};
+pub use edit::{ChosenValues, Edit, plan_with_design};
+pub use partitura_engine::setup::PartKind;
+
+use partitura_engine::apps::application::Operation;
+use partitura_engine::setup::{GroupSetup, Setup};
+use partitura_lesson::challenge::Challenge;
+use partitura_run::{Plan, Run};
+
+/// Identifies a part. A topic and a group may have the same name.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct PartId {
+    /// What it is.
+    pub kind: PartKind,
+    /// The name of its topic or group, its `client.id` or its `sink.name`.
+    pub name: String,
+}
+
+impl PartId {
+    /// The part of that kind and name.
+    #[must_use]
+    pub fn new(kind: PartKind, name: impl Into<String>) -> Self {
+        Self {
+            kind,
+            name: name.into(),
+        }
+    }
+
+    /// Whether it is a consumer group.
+    #[must_use]
+    pub fn is_group(&self) -> bool {
+        matches!(self.kind, PartKind::Consumers | PartKind::StreamStep)
+    }
+
+    /// Whether records begin there.
+    #[must_use]
+    pub fn is_source(&self) -> bool {
+        matches!(self.kind, PartKind::Producers | PartKind::Service)
+    }
+
+    /// Its kind, as the page names it.
+    #[must_use]
+    pub fn kind_words(&self) -> &'static str {
+        match self.kind {
+            PartKind::StreamStep => "stream step",
+            kind => kind.name(),
+        }
+    }
+}
+
+/// A part on the board.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct BoardPart {
+    /// Its kind and its name.
+    pub id: PartId,
+    /// Whether the challenge gives it. It cannot be renamed or removed then.
+    pub is_given: bool,
+    /// The index of the topic or the group that has its settings. `None` for a part that is not in the run.
+    pub home: Option<usize>,
+}
+
+/// The parts of a design, and their connections.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Board {
+    /// Those in the run come first, in the order of the setup.
+    pub parts: Vec<BoardPart>,
+    /// Each in the direction of its records.
+    pub connections: Vec<Connection>,
+    is_challenge: bool,
+}
+
+impl Board {
+    /// The board of a setup. The databases of a challenge are on it, also if nothing writes them.
+    #[must_use]
+    pub fn new(setup: &Setup, challenge: Option<&Challenge>) -> Self {
+        let mut board = Self {
+            is_challenge: challenge.is_some(),
+            ..Self::default()
+        };
+        let topic_id = |index: usize| PartId::new(PartKind::Topic, &setup.topics[index].name);
+        for index in 0..setup.topics.len() {
+            board.add(topic_id(index), Some(index));
+            if let Some(source) = board.source_of(setup, index) {
+                board.add(source.clone(), Some(index)).is_given = challenge.is_some();
+                board.connect(source, topic_id(index));
+            }
+        }
+        for (index, group) in setup.groups.iter().enumerate().filter(|(_, group)| !is_spare(group)) {
+            let is_step = group.application.stream.operation != Operation::None;
+            let kind = if is_step {
+                PartKind::StreamStep
+            } else {
+                PartKind::Consumers
+            };
+            let id = PartId::new(kind, group.name());
+            board.add(id.clone(), Some(index));
+            for topic in setup.topics_of(index) {
+                board.connect(topic_id(topic), id.clone());
+            }
+            for output in group.application.output_topics() {
+                board.connect(id.clone(), PartId::new(PartKind::Topic, output));
+            }
+            if let Some(database) = sink_of(group) {
+                board.add(database.clone(), Some(index));
+                board.connect(id, database);
+            }
+        }
+        board.add_loose(setup, challenge);
+        board
+    }
+
+    /// The board of a run.
+    #[must_use]
+    pub fn from_run(run: &Run) -> Self {
+        Self::new(run.setup(), run.scenario().challenge.as_deref())
+    }
+
+    /// The board of a plan. The errors are those of [`Plan::setup`].
+    fn from_plan(plan: &Plan) -> Result<Self, String> {
+        Ok(Self::new(&plan.setup()?, plan.scenario.challenge.as_deref()))
+    }
+
+    /// What writes a topic from outside. Producers that only wait beside an application are no part.
+    fn source_of(&self, setup: &Setup, index: usize) -> Option<PartId> {
+        let topic = &setup.topics[index];
+        let name = |usual: &str| match &*topic.producer.client_id {
+            own if !own.is_empty() && self.parts.iter().all(|part| part.id.name != own) => own.to_owned(),
+            _ => self.free_name(usual),
+        };
+        if setup.systems.service_topic == topic.name {
+            return Some(PartId::new(PartKind::Service, name("service")));
+        }
+        let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
+        let is_derived = written.any(|name| name == topic.name) || setup.systems.regions.is_copy(&topic.name);
+        let has_records = topic.workload.rate.per_second > 0 || !topic.producer.client_id.is_empty();
+        (topic.producers > 0 && (has_records || !is_derived))
+            .then(|| PartId::new(PartKind::Producers, name("producers")))
+    }
+
+    fn add_loose(&mut self, setup: &Setup, challenge: Option<&Challenge>) {
+        let given = challenge.iter().flat_map(|challenge| &challenge.databases);
+        for id in given.map(|database| PartId::new(PartKind::Database, &database.name)) {
+            self.add(id, None).is_given = true;
+        }
+        // A link may name a part twice. The one in the run counts.
+        let is_new = |part: &&_| {
+            let partitura_engine::setup::LoosePart { name, .. } = part;
+            self.parts.iter().all(|known| known.id.name != *name)
+        };
+        let loose: Vec<_> = setup.loose_parts.iter().filter(is_new).collect();
+        for part in &loose {
+            self.add(PartId::new(part.kind, &part.name), None);
+        }
+        for part in loose {
+            for name in &part.writes {
+                let is_free = |id: &PartId| id.kind == PartKind::Topic || self.inputs(id).next().is_none();
+                let targets = [PartKind::Database, PartKind::Topic].map(|kind| PartId::new(kind, name));
+                if let Some(target) = targets.into_iter().find(|id| self.part(id).is_some() && is_free(id)) {
+                    self.connect(PartId::new(part.kind, &part.name), target);
+                }
+            }
+        }
+    }
+
+    /// The part with that id, which is added if it is new.
+    fn add(&mut self, id: PartId, home: Option<usize>) -> &mut BoardPart {
+        let place = self.parts.iter().position(|part| part.id == id).unwrap_or_else(|| {
+            self.parts.push(BoardPart {
+                id,
+                is_given: false,
+                home,
+            });
+            self.parts.len() - 1
+        });
+        &mut self.parts[place]
+    }
+
+    fn connect(&mut self, from: PartId, to: PartId) {
+        let connection = Connection { from, to };
+        if !self.connections.contains(&connection) {
+            self.connections.push(connection);
+        }
+    }
+
+    /// The part with that id.
+    #[must_use]
+    pub fn part(&self, id: &PartId) -> Option<&BoardPart> {
+        self.parts.iter().find(|part| part.id == *id)
+    }
+
+    /// The part of that kind whose settings the topic or the group with that index has.
+    #[must_use]
+    pub fn at_home(&self, kind: PartKind, index: usize) -> Option<&PartId> {
+        let mut ids = self.parts.iter().filter(|part| part.home == Some(index));
+        ids.find(|part| part.id.kind == kind).map(|part| &part.id)
+    }
+
+    /// The parts that feed a part.
+    pub fn inputs<'b>(&'b self, id: &'b PartId) -> impl Iterator<Item = &'b PartId> {
+        let own = self.connections.iter().filter(move |connection| connection.to == *id);
+        own.map(|connection| &connection.from)
+    }
+
+    /// The parts that a part feeds.
+    pub fn outputs<'b>(&'b self, id: &'b PartId) -> impl Iterator<Item = &'b PartId> {
+        let own = self.connections.iter().filter(move |connection| connection.from == *id);
+        own.map(|connection| &connection.to)
+    }
+
+    /// Whether the records of one part reach another one. A part reaches itself.
+    #[must_use]
+    pub fn leads(&self, from: &PartId, to: &PartId) -> bool {
+        let (mut reached, mut next) = (vec![from], 0);
+        while let Some(id) = reached.get(next).copied() {
+            let new: Vec<&PartId> = self.outputs(id).filter(|id| !reached.contains(id)).collect();
+            reached.extend(new);
+            next += 1;
+        }
+        reached.contains(&to)
+    }
+
+    /// Whether a part has the connection that it needs to be in the run.
+    #[must_use]
+    pub fn is_in_run(&self, id: &PartId) -> bool {
+        match id.kind {
+            PartKind::Topic => true,
+            PartKind::Producers | PartKind::Service => self.outputs(id).next().is_some(),
+            PartKind::Consumers | PartKind::StreamStep => self.inputs(id).next().is_some(),
+            PartKind::Database => self.inputs(id).any(|group| self.is_in_run(group)),
+        }
+    }
+
+    /// What a part that is not in the run needs, without a full stop. `None` if all parts are in the run.
+    #[must_use]
+    pub fn next_step(&self) -> Option<String> {
+        let loose = self.parts.iter().map(|part| &part.id).filter(|id| !self.is_in_run(id));
+        let PartId { kind, name } = loose.min_by_key(|id| id.kind)?;
+        let has_consumers = self.parts.iter().any(|part| part.id.kind == PartKind::Consumers);
+        Some(match kind {
+            PartKind::Database if has_consumers => {
+                format!("Nothing writes {name} yet: click it, and connect consumers")
+            }
+            PartKind::Database => format!("Nothing writes {name} yet: add consumers below"),
+            _ => format!("{name} has no topic yet: click it, and connect one"),
+        })
+    }
+
+    /// An id for one more part of that kind.
+    #[must_use]
+    pub fn spare_id(&self, kind: PartKind) -> PartId {
+        let usual = match kind {
+            PartKind::Topic => "results",
+            PartKind::Consumers => "workers",
+            PartKind::StreamStep => "step",
+            kind => kind.name(),
+        };
+        PartId::new(kind, self.free_name(usual))
+    }
+
+    /// That name, or the first one with a number behind it that no part has.
+    fn free_name(&self, usual: &str) -> String {
+        let (mut name, mut number) = (usual.to_owned(), 1);
+        while self.parts.iter().any(|part| part.id.name == name) {
+            number += 1;
+            name = format!("{usual}-{number}");
+        }
+        name
+    }
+}
+
+/// A setup needs a group. One that is only there for that reason is no part.
+fn is_spare(group: &GroupSetup) -> bool {
+    let does_nothing = group.application.output_topics().next().is_none() && sink_of(group).is_none();
+    group.consumers == 0 && group.name().ends_with("-readers") && does_nothing
+}
+
+fn sink_of(group: &GroupSetup) -> Option<PartId> {
+    let name = match &group.downstream {
+        sink if !sink.name.is_empty() => sink.name.clone(),
+        sink if sink.dedup => format!("{}-sink", group.name()),
+        _ => return None,
+    };
+    Some(PartId::new(PartKind::Database, name))
+}

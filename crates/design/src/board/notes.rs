@@ -1,0 +1,78 @@
+//! What follows from a choice, so that a designer need not test to find it out.
+
+use super::choice::Chooser;
+use partitura_engine::base::Micros;
+use partitura_run::format::{counted, delay, grouped};
+
+impl Chooser<'_> {
+    /// The note on the present value of a setting; empty for most.
+    pub(super) fn note(&self, setting: &str) -> String {
+        let note = match setting {
+            "key" => Some(self.on_key()),
+            "consumers" => Some(self.on_consumers()),
+            "sink.dedup" => self.on_dedup(),
+            "retry.delays.ms" => self.on_waits(),
+            _ => None,
+        };
+        note.unwrap_or_default()
+    }
+
+    fn on_key(&self) -> String {
+        let subject = self.challenge.map_or("subject", |challenge| &challenge.subject);
+        match self.value("key").as_str() {
+            "subject" => format!("One {subject} stays in one partition, and in order."),
+            "none" => "Producers fill one partition after the other, so there is no order. A record still says \
+                             what it is about, but a stream step counts only by key."
+                .to_owned(),
+            _ => format!("One {subject} spreads over several keys, and loses its order. Its counts need a merge."),
+        }
+    }
+
+    fn on_consumers(&self) -> String {
+        let group = &self.setup.groups[self.home];
+        let inputs = self.setup.topics_of(self.home).into_iter();
+        let partitions: u64 = inputs.map(|topic| u64::from(self.setup.topics[topic].partitions)).sum();
+        let pace = pace(group.application.processing_us).map(|pace| format!("Each handles {pace}. "));
+        let idle = match u64::from(group.consumers).saturating_sub(partitions) {
+            0 => ".".to_owned(),
+            1 => ", so one has no work.".to_owned(),
+            idle => format!(", so {idle} have no work."),
+        };
+        format!(
+            "{}They share {}{idle}",
+            pace.unwrap_or_default(),
+            counted(partitions, "partition")
+        )
+    }
+
+    fn on_dedup(&self) -> Option<String> {
+        let database = self
+            .challenge?
+            .database(&self.setup.groups[self.home].downstream.name)?;
+        let (plain, careful) = (pace(database.write_us)?, pace(database.write_us + database.dedup_us)?);
+        (plain != careful)
+            .then(|| format!("To recognise it takes time: a consumer then handles {careful}, not {plain}."))
+    }
+
+    fn on_waits(&self) -> Option<String> {
+        let application = &self.setup.groups[self.home].application;
+        let waits = (1..=application.delays.count()).filter_map(|attempt| application.delay_after(attempt.into()));
+        let all = delay(waits.sum());
+        let others = if application.policy.blocks_consumer() {
+            " Its consumer does nothing else meanwhile."
+        } else {
+            ""
+        };
+        application
+            .sends_on()
+            .then(|| format!("A record is given up after {all}.{others}"))
+    }
+}
+
+/// `330 a second`, `one in 2 s`. `None` for work that takes no time.
+fn pace(each_us: Micros) -> Option<String> {
+    Some(match 1_000_000_u64.checked_div(each_us)? {
+        0 | 1 => format!("one in {}", delay(each_us)),
+        per_s => format!("{} a second", grouped(per_s)),
+    })
+}

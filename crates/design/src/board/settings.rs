@@ -1,0 +1,278 @@
+//! Turns a board into the settings of a plan. Each part takes its values with it, wherever it stands in the lists.
+
+use super::{Board, BoardPart, PartId, PartKind};
+use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, Setup, check_nodes};
+use partitura_lesson::challenge::Challenge;
+use partitura_run::plan::{configured, with_script};
+use partitura_run::{Action, Plan};
+
+/// Settings whose value is the name of a topic, and that are no connection.
+const OF_TOPICS: [&str; 4] = [
+    "join.table",
+    "errors.dead.letter.queue.topic.name",
+    "mirror.topic",
+    "queue.topic",
+];
+
+/// What an edit changes beside the parts and their connections.
+#[derive(Default)]
+pub(super) struct Changes {
+    pub(super) renamed: Option<(PartId, PartId)>,
+    pub(super) chosen: Vec<(&'static Setting, String)>,
+    /// The part that has chosen them; `None` for the cluster.
+    pub(super) chosen_for: Option<PartId>,
+}
+
+/// A topic or a group of the new setup.
+struct Slot<'b> {
+    name: String,
+    /// `None` for the group of a setup that has no other one.
+    part: Option<&'b BoardPart>,
+    /// The source of a topic, or the database of a group.
+    attached: Option<&'b BoardPart>,
+    /// The values that follow from the board.
+    drawn: Vec<(&'static str, String)>,
+}
+
+impl Slot<'_> {
+    fn has(&self, id: Option<&PartId>) -> bool {
+        [self.part, self.attached]
+            .into_iter()
+            .flatten()
+            .any(|part| Some(&part.id) == id)
+    }
+
+    /// The value of a setting. `old` is the setup that the board was read from.
+    fn value(&self, setting: &'static Setting, old: &Setup, changes: &Changes) -> String {
+        let chosen = changes
+            .value_of(setting)
+            .filter(|_| self.has(changes.chosen_for.as_ref()));
+        let drawn = self.drawn.iter().find(|(name, _)| *name == setting.name);
+        if let Some(value) = chosen.or(drawn.map(|(_, value)| value)) {
+            return value.clone();
+        }
+        let is_attached = match setting.scope() {
+            Scope::Topic => matches!(setting.area, Area::Producers | Area::Workload | Area::Transactions),
+            _ => setting.name == "sink.dedup",
+        };
+        let owner = self.attached.filter(|_| is_attached).or(self.part);
+        changes.with_new_name(
+            setting,
+            match owner.and_then(|owner| owner.home) {
+                Some(home) => setting.read_of(Some(home), old),
+                None if setting.is_inherited() => setting.read(old),
+                None => setting.default(),
+            },
+        )
+    }
+}
+
+impl Changes {
+    fn value_of(&self, setting: &Setting) -> Option<&String> {
+        let chosen = self.chosen.iter().find(|(chosen, _)| *chosen == setting);
+        chosen.map(|(_, value)| value)
+    }
+
+    fn with_new_name(&self, setting: &Setting, value: String) -> String {
+        match &self.renamed {
+            Some((old, new))
+                if old.kind == PartKind::Topic && old.name == value && OF_TOPICS.contains(&setting.name) =>
+            {
+                new.name.clone()
+            }
+            _ => value,
+        }
+    }
+}
+
+impl Board {
+    /// The plan of this board. `old` is the setup that it was read from, and `before` the plan to begin with.
+    pub(super) fn plan(&self, before: &Plan, old: &Setup, changes: &Changes) -> Result<Plan, String> {
+        let mut plan = if self.is_challenge {
+            before.only_settings()
+        } else {
+            before.clone()
+        };
+        let is_free = |setting: &&Setting| !self.is_challenge || Challenge::lets_choose(setting);
+        if self.is_challenge {
+            (changes.chosen.iter()).try_for_each(|(setting, _)| Challenge::check_choice(setting))?;
+        }
+        let topics = self.topic_slots(changes);
+        let groups = self.group_slots(&topics[0].name);
+        let is_shared = |ScopedSetting { setting, of }: &ScopedSetting| of.is_none() && setting.is_inherited();
+        plan.settings.retain(|(scoped, _)| is_shared(scoped));
+
+        let lists = self.lists(&topics, &groups, old, changes);
+        let shared = configured(&plan.scenario, &plan.settings, plan.seed)?;
+        for setting in Setting::all().filter(|setting| setting.scope() == Scope::Run || setting.is_name()) {
+            let listed = lists.iter().find(|(name, _)| *name == setting.name);
+            let value = listed.map(|(_, value)| value).or(changes.value_of(setting)).cloned();
+            let value = value.unwrap_or_else(|| changes.with_new_name(setting, setting.read(old)));
+            if is_free(&setting) && (listed.is_some() || value != setting.read(&shared)) {
+                plan.settings.retain(|(other, _)| other.setting != setting);
+                let is_other = value != setting.read(&plan.scenario.setup);
+                plan.settings.extend(is_other.then(|| (setting.into(), value)));
+            }
+        }
+
+        // A challenge imposes its values last. Before that, they must not hide a difference.
+        let mut setup = plan.scenario.setup.clone();
+        partitura_engine::setup::apply_all(&plan.settings, &mut setup).map_err(|(_, message)| message)?;
+        for (scope, slots) in [(Scope::Topic, &topics), (Scope::Group, &groups)] {
+            let own = || Setting::all().filter(|setting| setting.scope() == scope && !setting.is_name());
+            for (index, slot) in slots.iter().enumerate() {
+                for setting in own().filter(is_free) {
+                    let (value, of) = (slot.value(setting, old, changes), Some(slot.name.clone()));
+                    if value != setting.read_of(Some(index), &setup) {
+                        let scoped = ScopedSetting { setting, of };
+                        scoped.apply(&value, &mut setup)?;
+                        plan.settings.push((scoped, value));
+                    }
+                }
+            }
+        }
+        plan.settings.sort_by_key(|(scoped, _)| scoped.order());
+        let setup = plan.configured()?;
+        plan.settings.retain(|(scoped, _)| scoped.check_effect(&setup).is_ok());
+        plan.actions = carried(&plan.actions, [&topics, &groups], [old, &setup], changes);
+        plan.setup()?;
+        Ok(plan)
+    }
+
+    fn topic_slots(&self, changes: &Changes) -> Vec<Slot<'_>> {
+        let slot = |topic: &'_ BoardPart| {
+            let source = self
+                .inputs(&topic.id)
+                .find(|id| id.is_source())
+                .and_then(|id| self.part(id));
+            let mut drawn = Vec::new();
+            match source {
+                Some(source) if source.id.kind == PartKind::Producers => {
+                    let is_renamed = changes.renamed.as_ref().is_some_and(|(_, new)| *new == source.id);
+                    if source.home != topic.home || source.home.is_none() || is_renamed {
+                        drawn.push(("client.id", source.id.name.clone()));
+                    }
+                    if source.home.is_none() {
+                        drawn.extend([("producers", "1".to_owned()), ("rate", "20".to_owned())]);
+                    }
+                }
+                _ => drawn.extend([("producers", "0".to_owned()), ("rate", "0".to_owned())]),
+            }
+            (drawn, source)
+        };
+        let topics = self.parts.iter().filter(|part| part.id.kind == PartKind::Topic);
+        let slots = topics.map(|topic| {
+            let (drawn, attached) = slot(topic);
+            Slot {
+                name: topic.id.name.clone(),
+                part: Some(topic),
+                attached,
+                drawn,
+            }
+        });
+        slots.collect()
+    }
+
+    fn group_slots(&self, first_topic: &str) -> Vec<Slot<'_>> {
+        let groups = self
+            .parts
+            .iter()
+            .filter(|part| part.id.is_group() && self.is_in_run(&part.id));
+        let slots = groups.map(|group| {
+            let written = |kind| self.outputs(&group.id).filter(move |id| id.kind == kind);
+            let database = written(PartKind::Database).next().and_then(|id| self.part(id));
+            let inputs = Some(joined(self.inputs(&group.id))).filter(|inputs| inputs != first_topic);
+            let mut drawn = vec![
+                ("group.topics", inputs.unwrap_or_default()),
+                ("output.topic", joined(written(PartKind::Topic))),
+                ("sink.name", joined(written(PartKind::Database))),
+            ];
+            drawn.extend(database.is_none().then(|| ("sink.dedup", "off".to_owned())));
+            if group.home.is_none() {
+                let is_step = group.id.kind == PartKind::StreamStep;
+                drawn.push(("consumers", "1".to_owned()));
+                drawn.extend(is_step.then(|| ("stream.operation", "count".to_owned())));
+            }
+            Slot {
+                name: group.id.name.clone(),
+                part: Some(group),
+                attached: database,
+                drawn,
+            }
+        });
+        let mut slots: Vec<Slot> = slots.collect();
+        if slots.is_empty() {
+            slots.push(Slot {
+                name: format!("{first_topic}-readers"),
+                part: None,
+                attached: None,
+                drawn: vec![("consumers", "0".to_owned()), ("sink.dedup", "off".to_owned())],
+            });
+        }
+        slots
+    }
+
+    /// The settings that list the parts.
+    fn lists(&self, topics: &[Slot], groups: &[Slot], old: &Setup, changes: &Changes) -> Vec<(&'static str, String)> {
+        let consumers = Setting::find("consumers");
+        let more_groups = groups[1..].iter().filter_map(|slot| {
+            let consumers = slot.value(consumers?, old, changes);
+            Some(format!("{}:{consumers}", slot.name))
+        });
+        let loose = self
+            .parts
+            .iter()
+            .filter(|part| !part.is_given && !self.is_in_run(&part.id));
+        let loose = loose.map(|BoardPart { id, .. }| {
+            let writes: String = self.outputs(id).flat_map(|output| [":", &output.name]).collect();
+            format!("{}:{}{writes}", id.kind.name(), id.name)
+        });
+        let service = self.connections.iter().filter(|one| one.from.kind == PartKind::Service);
+        let list = |entries: Vec<String>| entries.join(",");
+        vec![
+            ("topic", topics[0].name.clone()),
+            (
+                "more.topics",
+                list(topics[1..].iter().map(|slot| slot.name.clone()).collect()),
+            ),
+            ("group.id", groups[0].name.clone()),
+            ("more.groups", list(more_groups.collect())),
+            ("unconnected.parts", list(loose.collect())),
+            ("service.topic", joined(service.map(|connection| &connection.to))),
+        ]
+    }
+}
+
+fn joined<'b>(ids: impl Iterator<Item = &'b PartId>) -> String {
+    ids.map(|id| id.name.as_str()).collect::<Vec<_>>().join(",")
+}
+
+/// The actions that are still possible, each for the new place of its topic or group. A choice holds for the whole run,
+/// so the actions that change it go.
+fn carried(actions: &[Action], slots: [&[Slot]; 2], [old, new]: [&Setup; 2], changes: &Changes) -> Vec<Action> {
+    let known = with_script(new, actions);
+    let moved = |action: &Action| {
+        let (name, command) = action.command.split();
+        let scope = command.fact().scope();
+        let is_chosen = (changes.chosen.iter()).any(|(setting, _)| setting.value_of(command).is_some());
+        // A topic or a group that the run has created is not on the board.
+        let Some(home) = old.addressee(scope, name).filter(|_| scope != Scope::Run) else {
+            return (!is_chosen || scope != Scope::Run).then(|| action.clone());
+        };
+        let mut slots = slots[usize::from(scope == Scope::Group)].iter().enumerate();
+        // Most commands for a topic are for its producers.
+        let is_of_source = Setting::of_command(command).is_some_and(|(setting, _)| setting.area == Area::Workload);
+        let (index, slot) = slots.find(|(_, slot)| {
+            let owner = if is_of_source { slot.attached } else { slot.part };
+            owner.is_some_and(|owner| owner.home == Some(home))
+        })?;
+        (!is_chosen || !slot.has(changes.chosen_for.as_ref())).then(|| Action {
+            at_us: action.at_us,
+            command: new.addressed(command.clone(), index),
+        })
+    };
+    let moved = actions.iter().filter_map(moved);
+    moved
+        .filter(|action| check_nodes(&action.command, &known).is_ok())
+        .collect()
+}

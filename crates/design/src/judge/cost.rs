@@ -1,0 +1,69 @@
+//! What a design costs.
+
+use super::Design;
+use partitura_engine::apps::application::Role;
+use partitura_engine::base::System;
+use partitura_run::format::{counted, grouped};
+
+/// The parts that have a price.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Cost {
+    /// Number of brokers.
+    pub brokers: u64,
+    /// The processes of all applications, those of retry topics, and the worker of Kafka Connect.
+    pub consumers: u64,
+    /// The copies of all partitions, also of retry topics and dead-letter topics.
+    pub replicas: u64,
+    /// Dollars in a month.
+    pub total: u64,
+}
+
+impl Cost {
+    /// `3 brokers, 7 consumers and 18 copies of partitions`
+    #[must_use]
+    pub fn parts(&self) -> String {
+        let (brokers, consumers) = (counted(self.brokers, "broker"), counted(self.consumers, "consumer"));
+        let copies = if self.replicas == 1 {
+            "copy of a partition"
+        } else {
+            "copies of partitions"
+        };
+        format!("{brokers}, {consumers} and {} {copies}", grouped(self.replicas))
+    }
+}
+
+/// `$1 200`
+#[must_use]
+pub fn dollars(amount: u64) -> String {
+    format!("${}", grouped(amount))
+}
+
+impl Design {
+    /// What it costs, at the prices of its challenge.
+    #[must_use]
+    pub fn cost(&self) -> Cost {
+        let (setup, prices) = (&self.setup, self.challenge.prices);
+        let copies = |topic: usize| {
+            u64::from(setup.topics[topic].partitions) * u64::from(setup.topics[topic].replication_factor)
+        };
+        let mut replicas: u64 = (0..setup.topics.len()).map(copies).sum();
+        let mut consumers = u64::from(setup.has_system(System::Connect));
+        for (index, group) in setup.groups.iter().enumerate() {
+            let roles = group.side_roles();
+            replicas += roles.len() as u64 * copies(setup.topics_of(index)[0]);
+            // The reader of the dead letters stands for a person who looks at them.
+            let working = roles
+                .into_iter()
+                .chain([Role::Main])
+                .filter(|role| *role != Role::DeadLetter);
+            consumers += working.map(|role| u64::from(group.consumers_for(role))).sum::<u64>();
+        }
+        let brokers = u64::from(setup.brokers);
+        Cost {
+            brokers,
+            consumers,
+            replicas,
+            total: brokers * prices.broker + consumers * prices.consumer + replicas * prices.replica,
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! Why records never reach a database. The figures at the end of the run say where they were lost, and the settings of
+//! that place give the words.
+
+use super::arrivals::Arrivals;
+use super::playing::Playing;
+use super::way::{Way, has_broken_record, read, the_group, the_topic};
+use super::words::retry_waits;
+use partitura_engine::apps::application::{CommitStrategy, Operation};
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::sim::Focus;
+use partitura_engine::wire::Acks;
+use partitura_lesson::challenge::DatabaseNeed;
+use partitura_run::format::{counted, delay};
+
+/// The cause, without a capital or a full stop. `None` if the records only wait.
+pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<String> {
+    (of_shape(way, arrivals))
+        .or_else(|| of_service(*way.topics.first()?))
+        .or_else(|| way.topics.iter().find_map(|topic| of_copies(way, *topic)))
+        .or_else(|| way.topics.iter().find_map(|topic| of_refusals(*topic)))
+        .or_else(|| way.groups.iter().find_map(|group| of_failures(*group)))
+        .or_else(|| way.groups.iter().find_map(|group| of_reading(way, *group, end)))
+        .or_else(|| way.groups.iter().find_map(|group| of_counts(way, *group)))
+}
+
+/// The parts cannot give the database what it needs.
+fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<String> {
+    let (design, database) = (way.design, way.database);
+    let (name, needs) = (&database.name, database.needs.words(&design.challenge));
+    let (record, subject) = (&design.challenge.record, &design.challenge.subject);
+    let operation = |group: &Focus| group.group().application.stream.operation;
+    let counts = || way.groups.iter().filter(|group| operation(group) == Operation::Count);
+    // A merge that writes the database itself writes what it reads.
+    let merges =
+        |group: &Focus| operation(group) == Operation::Merge && Some(group.group) != design.writer_of(database);
+    let is_merged = way.groups.iter().any(merges);
+    let is_salted = design.setup.topics[design.source()].workload.key.spreads();
+    if design.writer_of(database).is_none() {
+        return Some(format!("no consumers write {name}"));
+    }
+    if way.groups.is_empty() {
+        return Some(format!("no {record} reaches the topic that {name} is written from"));
+    }
+    if let Some(group) = way.groups.iter().find(|group| group.group().consumers == 0) {
+        return Some(format!("{} has no consumers", the_group(*group)));
+    }
+    match (database.needs, design.gets_counts(database)) {
+        (DatabaseNeed::Records, true) => return Some(format!("{name} gets counts, and it needs {needs}")),
+        (DatabaseNeed::FinalCounts(_), false) => return Some(format!("{name} gets {record}s, and it needs {needs}")),
+        _ => {}
+    }
+    if let Some(step) = way.groups.iter().find(|group| group.stream().incomplete > 0) {
+        let step = the_group(*step);
+        Some(format!(
+            "they have no key, and Kafka Streams drops such records in {step}"
+        ))
+    } else if let Some(step) = counts().find(|step| design.has_counts(step.topic)) {
+        Some(format!("{} counts counts, and no {record}s", the_group(*step)))
+    } else if is_merged {
+        None
+    } else if arrivals.has_other_rows && is_salted {
+        Some(format!(
+            "each {subject} has several keys, and no step merges their counts"
+        ))
+    } else {
+        let step = the_group(*counts().find(|step| read(**step, "keys_spread") > 0)?);
+        Some(format!(
+            "{step} counts one {subject} in several partitions, and no step merges these counts"
+        ))
+    }
+}
+
+fn of_service(source: Focus) -> Option<String> {
+    let is_direct = source.service().is_some() && source.connect().is_none();
+    let is_available = read(source, "offline") + read(source, "under_min_isr") == 0;
+    (is_direct && is_available && read(source, "only_in_database") > read(source, "lost"))
+        .then(|| "the service has written the row, and the event has never followed".to_owned())
+}
+
+/// A topic has lost records with a broker, or takes none since then.
+fn of_copies(way: &Way, focus: Focus) -> Option<String> {
+    let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
+    let offline = view.partitions.iter().find(|row| row.offline);
+    let (least, acks) = (way.design.least_copies(focus.topic), way.design.acks(focus.topic));
+    let has_lost = read(focus, "lost") > 0;
+    if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
+        Some(format!("{topic} has one copy, and its broker is gone"))
+    } else if let Some(row) = offline.filter(|row| !row.replicas.iter().any(|id| focus.is_running((*id).into()))) {
+        Some(format!("each broker with a copy of P{} of {topic} is gone", row.index))
+    } else if offline.is_some() || has_lost && acks == Acks::All {
+        Some(format!(
+            "with min.insync.replicas={least}, {topic} took writes that are on none of the brokers that are left"
+        ))
+    } else if has_lost && acks == Acks::Leader {
+        Some("with acks=1, the leader had acknowledged what its followers did not have".to_owned())
+    } else if has_lost {
+        Some("with acks=0, the producers do not learn that a write has failed".to_owned())
+    } else {
+        let left = view.partitions.iter().find(|row| row.under_min_isr)?.isr.len();
+        Some(format!(
+            "{topic} takes no writes, because they need {least} copies (min.insync.replicas), and it has {left} left"
+        ))
+    }
+}
+
+fn of_refusals(focus: Focus) -> Option<String> {
+    let (refused, setup) = (read(focus, "refused"), focus.topic());
+    let is_keyless = setup.log.cleanup.compact && setup.workload.key == KeyRule::None;
+    (refused > 0).then(|| match is_keyless {
+        true => format!("{} is compacted, and refuses records without a key", the_topic(focus)),
+        false => format!("the producers have given up on {}", counted(refused, "write")),
+    })
+}
+
+/// A group has given up on records that have failed.
+fn of_failures(focus: Focus) -> Option<String> {
+    let (group, broken) = (the_group(focus), u64::from(has_broken_record(focus.world())));
+    let waits_us: u64 = retry_waits(&focus.group().application).iter().sum();
+    let gives_up = format!("{group} gives up after {} of retries", delay(waits_us));
+    let mut ended = focus.fatal_errors().iter().map(|errors| errors.node);
+    if ended.any(|node| focus.application_of(node) == Some(focus.group)) {
+        Some(match read(focus, "processed") + read(focus, "failed_attempts") {
+            0 => format!("{group} ends with an error before it has read anything"),
+            _ if broken > 0 => format!("{group} ends at a record that it cannot process"),
+            _ => format!("{group} ends with an error"),
+        })
+    } else if read(focus, "dead_letters") > broken {
+        Some(format!("{gives_up}, and they end as dead letters"))
+    } else if read(focus, "skipped") <= broken {
+        None
+    } else if waits_us > 0 {
+        Some(format!("{gives_up}, and skips them"))
+    } else {
+        Some(format!("{group} skips each record that fails"))
+    }
+}
+
+/// A group has never got the records, or has never finished them.
+fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<String> {
+    let (group, topic, setup) = (the_group(focus), the_topic(focus), focus.group());
+    let is_compacted = focus.topic().log.cleanup.compact && !way.design.has_counts(focus.topic);
+    if read(focus, "deleted_unread") + read(focus, "skipped_by_reset") > 0 {
+        let has_deleted = (0..focus.topic().partitions).any(|index| {
+            let leader = focus.leader_of(index);
+            leader.is_some_and(|leader| leader.log().start() > 0)
+        });
+        Some(match has_deleted {
+            true => format!("the retention of {topic} has deleted them before {group} read them"),
+            false => format!("{group} had no committed offset, and has started behind them (auto.offset.reset)"),
+        })
+    } else if is_compacted && read(focus, "stored") < read(focus, "sent") + read(focus, "written_by_applications") {
+        let challenge = &way.design.challenge;
+        let (record, subject) = (&challenge.record, &challenge.subject);
+        Some(format!(
+            "{topic} is compacted, and keeps only the last {record} of each {subject}"
+        ))
+    } else if setup.application.commit == CommitStrategy::BeforeProcessing && end.has_restarted(focus.group) {
+        Some(format!("{group} commits before the work, and has crashed in it"))
+    } else {
+        (read(focus, "lost_by_group") > 0)
+            .then(|| format!("{group} has committed past records that it had not processed"))
+    }
+}
+
+/// A step has got the records, and they are not in its counts.
+fn of_counts(way: &Way, focus: Focus) -> Option<String> {
+    let (group, stream) = (the_group(focus), &focus.group().application.stream);
+    let workload = &way.design.setup.topics[way.design.source()].workload;
+    let (late, grace) = (delay(workload.late_us), delay(stream.grace_us));
+    if read(focus, "late_records") == 0 {
+        let is_wrong = stream.has_counts() && read(focus, "miscounted") > 0;
+        is_wrong.then(|| format!("{group} has not got its counts back after a rebalance (state.restore)"))
+    } else if workload.late_percent > 0 && workload.late_us > stream.grace_us {
+        Some(format!(
+            "some come {late} late, and the windows of {group} wait only {grace}"
+        ))
+    } else {
+        Some(format!(
+            "newer {} have overtaken them on the way, and the windows of {group} wait only {grace}",
+            way.records()
+        ))
+    }
+}

@@ -1,0 +1,164 @@
+//! The judge of a challenge. It plays a design in each trouble and on each seed, and compares what the source has sent
+//! with what has reached the databases.
+//!
+//! An [`Examination`] hands out [`TroubleRun`]s, and collects their outcomes. An [`Examiner`] plays them: one in each
+//! worker of the page, or on each core of the command line.
+//!
+//! **Invariant:** only the run decides. The settings of a design are read to explain a flaw, and to price it.
+
+mod arrivals;
+mod cast;
+mod causes;
+mod cost;
+mod examination;
+mod examiner;
+mod losses;
+mod overload;
+mod playing;
+mod sentences;
+mod tally;
+mod terms;
+#[cfg(test)]
+mod tests;
+mod verdict;
+mod waits;
+mod way;
+mod words;
+
+pub use cost::{Cost, dollars};
+pub use examination::Examination;
+pub use examiner::{Examiner, Finding, FlawReport, TroubleOutcome, TroubleRun};
+pub use terms::{demand_terms, given_terms};
+pub use verdict::{DemandState, DemandVerdict, Replay, flaw_figure};
+
+use crate::board::{Board, PartId, PartKind};
+use partitura_engine::apps::systems::ServiceWrites;
+use partitura_engine::setup::Setup;
+use partitura_engine::wire::Acks;
+use partitura_lesson::challenge::{Challenge, ChallengeDatabase};
+use partitura_run::Plan;
+use std::sync::Arc;
+
+/// A design with its challenge. It can be played, and sent to another thread.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Design {
+    /// The task.
+    pub challenge: Arc<Challenge>,
+    /// The design, with all that the challenge gives.
+    pub setup: Setup,
+    board: Board,
+}
+
+impl Design {
+    /// The design of a plan. Its seed and its actions are no part of it.
+    ///
+    /// # Errors
+    /// A message if the plan's scenario is no challenge, or if it cannot be played.
+    pub fn new(plan: &Plan) -> Result<Self, String> {
+        let challenge = plan.scenario.challenge.clone();
+        let challenge = challenge.ok_or_else(|| format!("{} is no challenge", plan.scenario.id))?;
+        let setup = plan.only_settings().setup()?;
+        Ok(Self {
+            board: Board::new(&setup, Some(&challenge)),
+            challenge,
+            setup,
+        })
+    }
+
+    /// Its setup without the times that the challenge has shortened.
+    #[must_use]
+    pub fn for_real_kafka(&self) -> Setup {
+        let mut setup = self.setup.clone();
+        Challenge::restore_real_times(&mut setup);
+        setup
+    }
+
+    /// The index of the topic that the workload goes to.
+    fn source(&self) -> usize {
+        Challenge::source_topic(&self.setup)
+    }
+
+    /// The index of the group that writes a database.
+    fn writer_of(&self, database: &ChallengeDatabase) -> Option<usize> {
+        (self.setup.groups.iter()).position(|group| group.downstream.name == database.name)
+    }
+
+    /// The indexes of the topics or the groups between the source and a database. None if nothing leads there.
+    fn way_to(&self, database: &ChallengeDatabase, is_wanted: fn(&PartId) -> bool) -> Vec<usize> {
+        let source = PartId::new(PartKind::Topic, &self.setup.topics[self.source()].name);
+        let goal = PartId::new(PartKind::Database, &database.name);
+        let parts = self.board.parts.iter().filter(|part| is_wanted(&part.id));
+        let mut parts: Vec<_> = parts
+            .filter(|part| self.board.leads(&source, &part.id) && self.board.leads(&part.id, &goal))
+            .collect();
+        // In the order in which a record passes them.
+        let before = |id| (self.board.parts.iter()).filter(move |other| self.board.leads(&other.id, id));
+        parts.sort_by_key(|part| before(&part.id).count());
+        parts.iter().filter_map(|part| part.home).collect()
+    }
+
+    fn groups_to(&self, database: &ChallengeDatabase) -> Vec<usize> {
+        self.way_to(database, PartId::is_group)
+    }
+
+    fn topics_to(&self, database: &ChallengeDatabase) -> Vec<usize> {
+        self.way_to(database, |id| id.kind == PartKind::Topic)
+    }
+
+    /// The parts on the way to any database, each once, in the order of [`Design::way_to`].
+    fn on_all_ways(&self, parts_to: fn(&Self, &ChallengeDatabase) -> Vec<usize>) -> Vec<usize> {
+        let mut all = Vec::new();
+        for part in (self.challenge.databases.iter()).flat_map(|database| parts_to(self, database)) {
+            all.extend((!all.contains(&part)).then_some(part));
+        }
+        all
+    }
+
+    /// Whether a topic is written with the settings of its producers. Connect and applications have their own.
+    fn has_own_producers(&self, topic: usize) -> bool {
+        let systems = &self.setup.systems;
+        topic == self.source() && (systems.service_topic.is_empty() || systems.service_writes != ServiceWrites::Outbox)
+    }
+
+    fn acks(&self, topic: usize) -> Acks {
+        match self.has_own_producers(topic) {
+            true => self.setup.topics[topic].producer.acks,
+            false => Acks::All,
+        }
+    }
+
+    /// How many copies in sync a write to a topic needs with `acks=all`.
+    fn least_copies(&self, topic: usize) -> u8 {
+        let topic = &self.setup.topics[topic];
+        let least = (topic.min_insync_replicas).unwrap_or(self.setup.broker.min_insync_replicas);
+        least.min(topic.replication_factor)
+    }
+
+    /// The topic on the way to a database that survives the least. Among equals it is the first.
+    fn weakest_topic(&self) -> usize {
+        let strength = |index: &usize| {
+            let (copies, waits_for_all) = (
+                self.setup.topics[*index].replication_factor,
+                self.acks(*index) == Acks::All,
+            );
+            (copies > 1, waits_for_all, self.least_copies(*index).min(2), copies)
+        };
+        let topics = self.on_all_ways(Self::topics_to).into_iter();
+        topics.min_by_key(strength).unwrap_or_else(|| self.source())
+    }
+
+    /// Whether the records of a topic are counts.
+    fn has_counts(&self, topic: usize) -> bool {
+        self.setup.writers_of(topic).any(|group| {
+            let inputs = self.setup.topics_of(group);
+            self.setup.groups[group].application.stream.has_counts()
+                || inputs.iter().any(|input| self.has_counts(*input))
+        })
+    }
+
+    /// Whether the group that writes a database reads counts.
+    fn gets_counts(&self, database: &ChallengeDatabase) -> bool {
+        let inputs = self.writer_of(database).map(|group| self.setup.topics_of(group));
+        inputs.into_iter().flatten().any(|topic| self.has_counts(topic))
+    }
+}

@@ -1,0 +1,239 @@
+//! What has been too slow for the traffic of a trouble: a group, or a broker.
+
+use super::Design;
+use super::way::{Way, the_group};
+use super::words::{listed, per_second};
+use partitura_engine::apps::application::{CommitStrategy, Operation};
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::server::coordinator::is_internal_topic;
+use partitura_engine::sim::{Focus, World};
+use partitura_lesson::challenge::ChallengeDatabase;
+use partitura_run::format::{counted, delay, grouped};
+use partitura_run::trouble::{Bottleneck, BottleneckCause};
+use std::collections::BTreeMap;
+
+/// What the load of a broker calls the records of Kafka's own topics.
+const COMMITS: &str = "commits";
+
+/// Looks at the moments of a run, and keeps the worst. Each cause is without a capital or a full stop.
+#[derive(Default)]
+pub(super) struct Overload {
+    /// The largest backlog of a group that gets more than it can handle, as microseconds of work, and its cause.
+    of_group: Option<(Micros, String)>,
+    /// The same for a backlog with any other cause.
+    of_backlog: Option<(Micros, String)>,
+    /// The most records of the design that a broker at its limit has stored in a second, and that cause.
+    of_broker: Option<(u64, String)>,
+    /// By the index of a topic: the first moment, and the records of each partition until then.
+    first_ends: BTreeMap<usize, (Micros, Vec<u64>)>,
+    /// The last moment, and the records of each broker until then.
+    stored: Option<(Micros, StoredRecords)>,
+}
+
+/// By broker and topic: the records that it has got, as leader and as follower.
+type StoredRecords = BTreeMap<(BrokerId, String), u64>;
+
+impl Overload {
+    /// Takes in a moment that is later than the last one.
+    pub(super) fn look(&mut self, design: &Design, database: &ChallengeDatabase, world: &World) {
+        let way = Way::new(design, database, world);
+        for &focus in &way.groups {
+            let rates = self.rates_of(focus);
+            let backlogs = focus.view().partitions.into_iter().map(|row| row.unprocessed);
+            let work_us = backlogs.max().unwrap_or(0) * focus.group().application.processing_us.max(1);
+            match of_group(&way, focus, &rates) {
+                Some((true, cause)) => keep_worst(&mut self.of_group, work_us, cause),
+                Some((false, cause)) => keep_worst(&mut self.of_backlog, work_us, cause),
+                None => {}
+            }
+        }
+        self.look_at_brokers(design, world);
+    }
+
+    /// The cause, if a part has got more than it can handle. A record may wait for `allowed_us`.
+    pub(super) fn cause(&self, design: &Design, allowed_us: Micros) -> Option<String> {
+        // Consumers commit less often when commits are slow. So a broker that is full of them holds up little.
+        let is_full = |(records, _): &&(u64, String)| 5 * records >= 4 * design.challenge.broker_records_per_s;
+        let (group, broker) = (self.of_group.as_ref(), self.of_broker.as_ref());
+        let worst = group.filter(|(work_us, _)| *work_us >= 2 * allowed_us);
+        let worst = worst.or(broker.filter(is_full)).or(group).or(broker);
+        worst.map(|(_, cause)| cause.clone())
+    }
+
+    /// The records per second that each partition of a topic has got since the first look, from any writer.
+    fn rates_of(&mut self, focus: Focus) -> Vec<f64> {
+        let end = |index| focus.leader_of(index).map_or(0, |leader| leader.log().end());
+        let (now, ends) = (focus.now(), (0..focus.topic().partitions).map(end));
+        let first = self.first_ends.entry(focus.topic);
+        let (first_us, first) = first.or_insert_with(|| (now, ends.clone().collect()));
+        let seconds = (now - *first_us).max(1) as f64 / 1e6;
+        let added = ends.zip(first.iter()).map(|(end, first)| end.saturating_sub(*first));
+        added.map(|records| records as f64 / seconds).collect()
+    }
+
+    /// The largest backlog of a group that could handle its traffic.
+    pub(super) fn backlog(self) -> Option<String> {
+        self.of_backlog.map(|(_, cause)| cause)
+    }
+
+    fn look_at_brokers(&mut self, design: &Design, world: &World) {
+        let (limit, stored) = (design.challenge.broker_records_per_s, stored_records(world));
+        let last = self.stored.replace((world.now(), stored.clone()));
+        let Some((last_us, before)) = last.filter(|(last_us, _)| limit > 0 && *last_us < world.now()) else {
+            return;
+        };
+        let mut loads: BTreeMap<BrokerId, Vec<(u64, &str)>> = BTreeMap::new();
+        for (key, records) in &stored {
+            let added = records.saturating_sub(before.get(key).copied().unwrap_or(0));
+            let per_s = added * 1_000_000 / (world.now() - last_us);
+            loads.entry(key.0).or_default().push((per_s, &key.1));
+        }
+        for (broker, load) in loads {
+            let all: u64 = load.iter().map(|(per_s, _)| per_s).sum();
+            if 20 * all < 19 * limit {
+                continue;
+            }
+            let own = load.iter().filter(|(_, topic)| *topic != COMMITS);
+            let parts = load.iter().filter(|(per_s, _)| 10 * per_s >= all);
+            let parts = parts.map(|(per_s, topic)| format!("{} % for {topic}", 100 * per_s / all));
+            let parts = match parts.collect::<Vec<_>>() {
+                parts if parts.len() > 1 => format!(", with {}", listed(parts)),
+                _ => String::new(),
+            };
+            let (id, limit) = (design.setup.broker_ids.of(broker), grouped(limit));
+            let cause = format!("broker {id} is at its limit of {limit} records a second{parts}");
+            keep_worst(&mut self.of_broker, own.map(|(per_s, _)| per_s).sum(), cause);
+        }
+    }
+}
+
+fn keep_worst(worst: &mut Option<(u64, String)>, amount: u64, cause: String) {
+    if worst.as_ref().is_none_or(|(most, _)| amount > *most) {
+        *worst = Some((amount, cause));
+    }
+}
+
+fn stored_records(world: &World) -> StoredRecords {
+    let mut stored = BTreeMap::new();
+    for broker in world.brokers() {
+        for (partition, replica) in broker.replicas() {
+            let topic = world.names().topics.get(usize::from(partition.topic.0));
+            let topic = topic.map_or("", |topic| &**topic);
+            let topic = if is_internal_topic(topic) { COMMITS } else { topic };
+            *stored.entry((broker.id(), topic.to_owned())).or_default() += replica.log().end();
+        }
+    }
+    stored
+}
+
+/// Whether a group gets more than it can handle, and why records pile up in front of it.
+fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, String)> {
+    let (setup, rows) = (focus.group(), focus.view().partitions);
+    let each_us = setup.application.processing_us.max(1);
+    let row = rows.iter().max_by_key(|row| row.unprocessed)?;
+    let bottleneck = Bottleneck::from_focus(focus).filter(|bottleneck| bottleneck.cause != BottleneckCause::Brokers);
+    // A few records are a backlog, too, if each takes long.
+    if bottleneck.is_none() && row.unprocessed * each_us < 500_000 {
+        return None;
+    }
+    let load = Load {
+        focus,
+        rates,
+        capacity: 1e6 / each_us as f64,
+    };
+    let excess = load.excess(row.index, bottleneck);
+    let is_overloaded = excess.is_some();
+    let cause = excess.unwrap_or_else(|| {
+        let (records, each) = (counted(row.unprocessed, &way.design.challenge.record), delay(each_us));
+        format!("P{} has {records} for one consumer, and each takes {each}", row.index)
+    });
+    let remark = remark(way.design, focus, load.of_group() <= 1.0).unwrap_or_default();
+    Some((is_overloaded, format!("in {}, {cause}{remark}", the_group(focus))))
+}
+
+/// What a group has got since the trouble began. The rates of a [`Bottleneck`] are those of the last seconds, which
+/// chance can double, and they lack what Connect and other applications write.
+struct Load<'a> {
+    focus: Focus<'a>,
+    /// Records per second, by partition.
+    rates: &'a [f64],
+    /// Records per second that one consumer can process.
+    capacity: f64,
+}
+
+impl Load<'_> {
+    /// All records over what all consumers can handle.
+    fn of_group(&self) -> f64 {
+        self.rates.iter().sum::<f64>() / (self.capacity * f64::from(self.focus.group().consumers))
+    }
+
+    fn rate_of(&self, partition: u16) -> f64 {
+        self.rates.get(usize::from(partition)).copied().unwrap_or(0.0)
+    }
+
+    /// Why the consumer of a partition gets more than it can handle, if it does.
+    fn excess(&self, partition: u16, bottleneck: Option<Bottleneck>) -> Option<String> {
+        let (view, consumers) = (self.focus.view(), self.focus.group().consumers);
+        let (partitions, handles) = (self.focus.topic().partitions, per_second(self.capacity));
+        let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
+        let owner = members.find(|one| one.owned.iter().any(|own| own.partition == partition))?;
+        let of_owner: f64 = owner.owned.iter().map(|own| self.rate_of(own.partition)).sum();
+        let hot_key = bottleneck.filter(|one| one.cause == BottleneckCause::HotKey);
+        let is_usual = of_owner <= 1.25 * self.capacity * self.of_group();
+        if of_owner <= self.capacity {
+            None
+        } else if u16::from(consumers) > partitions && self.of_group() > f64::from(partitions) / f64::from(consumers) {
+            let rate = per_second(of_owner);
+            Some(format!(
+                "P{partition} gets {rate} a second, a consumer handles {handles}, and only {partitions} of {consumers} \
+                 consumers can have a partition"
+            ))
+        } else if self.of_group() > 1.5 || self.of_group() > 1.0 && is_usual {
+            let (arriving, all) = (self.rates.iter().sum(), self.capacity * f64::from(consumers));
+            let (arriving, all) = (per_second(arriving), per_second(all));
+            let consumers = counted(consumers.into(), "consumer");
+            Some(format!("{arriving} a second arrive, and {consumers} can handle {all}"))
+        } else if let Some(hot_key) = hot_key {
+            Some(hot_key.sentence)
+        } else if let [_] = owner.owned[..] {
+            let rate = per_second(of_owner);
+            Some(format!(
+                "P{partition} gets {rate} a second, and a consumer handles {handles}"
+            ))
+        } else {
+            let (rate, owned) = (per_second(of_owner), owner.owned.len());
+            Some(format!(
+                "one consumer gets {rate} a second from {owned} partitions, and handles {handles}"
+            ))
+        }
+    }
+}
+
+/// What in the design makes a backlog worse. `is_uneven`: all consumers together would be fast enough.
+fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<String> {
+    let (application, topic) = (&focus.group().application, focus.topic());
+    let is_keyless = focus.topic == design.source() && topic.workload.key == KeyRule::None && topic.partitions > 1;
+    if let Some(writer) = narrow_writer(design, focus.topic).filter(|_| is_uneven) {
+        Some(format!(
+            "; the group {writer} writes only as many partitions as it reads"
+        ))
+    } else if is_keyless && is_uneven && focus.group().consumers > 1 {
+        Some("; without a key, a producer stays with one partition until it has sent a full batch".to_owned())
+    } else {
+        let waits = application.commit == CommitStrategy::EachRecord && !application.stream.is_kafka_streams();
+        waits.then(|| "; it also waits for a commit after each record".to_owned())
+    }
+}
+
+/// A group that leaves partitions of a topic empty: plain consumers keep the number of a record's partition.
+fn narrow_writer(design: &Design, topic: usize) -> Option<&str> {
+    let setup = &design.setup;
+    let is_narrow = |group: &usize| {
+        let is_smaller = |input: &usize| setup.topics[*input].partitions < setup.topics[topic].partitions;
+        setup.groups[*group].application.stream.operation == Operation::None
+            && setup.topics_of(*group).iter().all(is_smaller)
+    };
+    let writer = setup.writers_of(topic).find(is_narrow)?;
+    Some(setup.groups[writer].name())
+}

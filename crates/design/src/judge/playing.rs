@@ -1,0 +1,195 @@
+//! One run of a design: its healthy beginning, a trouble, and the wait for the last records.
+
+use super::Design;
+use super::arrivals::Arrivals;
+use super::cast::Cast;
+use super::tally::Tally;
+use super::way::{members_and_consumers, read};
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::setup::check_nodes;
+use partitura_engine::sim::{Command, ProcessState, World};
+use partitura_engine::trace::ProcessFault;
+use partitura_lesson::challenge::{ChallengeTrouble, Flaw};
+use partitura_run::{Action, Plan};
+
+/// How often the run looks for consumers that have crashed, and the time between two points of a course.
+pub(super) const TICK_US: Micros = 250_000;
+/// A consumer that has crashed starts again after this time, as its supervisor would see to.
+const RESTART_US: Micros = 2_000_000;
+/// A record that has not arrived this long after the trouble counts as lost. It is more than `delivery.timeout.ms`.
+pub(super) const PATIENCE_US: Micros = 130_000_000;
+/// The run continues for this long and one write after the last record has arrived, because a repeat may follow it.
+const AFTERMATH_US: Micros = 2_000_000;
+/// Inputs between two looks at the events, of which the trace keeps only the last.
+const SLICE: u32 = 256;
+
+/// A run in progress.
+#[derive(Clone)]
+pub(super) struct Playing {
+    pub(super) world: World,
+    pub(super) tally: Tally,
+    pub(super) actions: Vec<Action>,
+    /// The consumers that have crashed, each with the time of its next start.
+    restarts: Vec<(u8, Micros)>,
+}
+
+impl Playing {
+    /// The run up to the moment at which the troubles begin.
+    pub(super) fn healthy(design: &Design, seed: u64) -> Self {
+        let mut setup = design.setup.clone();
+        setup.seed = seed;
+        let mut playing = Self {
+            world: World::new(&setup),
+            tally: Tally::new(design),
+            actions: Vec::new(),
+            restarts: Vec::new(),
+        };
+        playing.run_until(design.challenge.healthy_until_us);
+        playing.world = playing.world.keyframe();
+        playing
+    }
+
+    /// Plays the actions of a later run from here, and shows the world at each of these moments, which ascend. Returns
+    /// the world at the last one.
+    pub(super) fn replay(&self, later: &Self, moments: &[Micros], mut look: impl FnMut(&World)) -> World {
+        let (mut world, mut actions) = (
+            self.world.clone(),
+            later.actions[self.actions.len()..].iter().peekable(),
+        );
+        for &moment in moments {
+            while let Some(action) = actions.next_if(|action| action.at_us <= moment) {
+                world.run_until(action.at_us);
+                world.command(&action.command);
+            }
+            world.run_until(moment);
+            look(&world);
+        }
+        world
+    }
+
+    /// Whether a consumer of that group has crashed, and has started again.
+    pub(super) fn has_restarted(&self, group: usize) -> bool {
+        self.actions.iter().any(|action| match action.command {
+            Command::Process {
+                node,
+                fault: ProcessFault::Start,
+            } => self.world.application_of(node) == Some(group),
+            _ => false,
+        })
+    }
+
+    /// Plays the trouble, and then waits for its records. Returns what has reached each database.
+    pub(super) fn play_trouble(
+        &mut self,
+        design: &Design,
+        trouble: &ChallengeTrouble,
+    ) -> Result<Vec<Arrivals>, String> {
+        let start_us = self.world.now();
+        let cast = Cast::new(design, &self.world, &self.tally);
+        for step in &trouble.steps {
+            self.advance(start_us + step.at_us);
+            for command in cast.commands_of(step, design)? {
+                match (check_nodes(&command, &design.setup), &command) {
+                    (Ok(()), _) => self.act(command),
+                    // A design without Connect is spared its crash.
+                    (
+                        Err(_),
+                        Command::Process {
+                            node: NodeId::System(_),
+                            ..
+                        },
+                    ) => {}
+                    (Err(problem), _) => return Err(problem.message),
+                }
+            }
+        }
+        let end_us = start_us + trouble.lasts_us;
+        self.advance(end_us);
+        let workload = &design.setup.topics[design.source()].workload;
+        if design.challenge.window_us() > 0 {
+            // Only later records close a window, and late ones are still to come.
+            self.advance(end_us + if workload.late_percent > 0 { workload.late_us } else { 0 });
+        } else if design.setup.systems.service_topic.is_empty() {
+            self.act(design.setup.addressed(Command::Rate(0), design.source()));
+        } else {
+            self.act(Command::ServiceRate(0));
+        }
+        self.wait_for_records(design, end_us);
+        Ok(self.arrivals(design, end_us))
+    }
+
+    fn wait_for_records(&mut self, design: &Design, end_us: Micros) {
+        let (mut pause_us, give_up_us) = (2 * TICK_US, self.world.now() + PATIENCE_US);
+        let is_complete = |arrivals: &Arrivals| arrivals.amount(Flaw::Lost) == 0;
+        while self.world.now() < give_up_us {
+            if self.has_recovered(design) && self.arrivals(design, end_us).iter().all(is_complete) {
+                break;
+            }
+            self.advance(give_up_us.min(self.world.now() + pause_us));
+            pause_us += pause_us / 2;
+        }
+        let writes = design.challenge.databases.iter().map(|one| one.write_us + one.dedup_us);
+        self.advance(self.world.now() + AFTERMATH_US + writes.max().unwrap_or(0));
+    }
+
+    /// Whether the groups have got over their crashes. Until then, a repeat can come although no record is missing.
+    fn has_recovered(&self, design: &Design) -> bool {
+        let groups = (0..design.setup.groups.len()).filter(|group| self.has_restarted(*group));
+        let mut groups = groups.map(|group| self.world.on(design.setup.topics_of(group)[0], group));
+        self.restarts.is_empty()
+            && groups.all(|focus| {
+                let (members, consumers) = members_and_consumers(focus);
+                members == consumers && read(focus, "group_stable") > 0
+            })
+    }
+
+    fn arrivals(&self, design: &Design, end_us: Micros) -> Vec<Arrivals> {
+        let databases = design.challenge.databases.iter().enumerate();
+        let arrivals = databases.map(|(place, database)| {
+            let dedup = (design.writer_of(database)).is_some_and(|group| design.setup.groups[group].downstream.dedup);
+            Arrivals::new(&self.tally, place, database.needs, dedup, end_us)
+        });
+        arrivals.collect()
+    }
+
+    fn act(&mut self, command: Command) {
+        self.world.command(&command);
+        self.tally.absorb(&self.world);
+        let at_us = self.world.now();
+        self.actions.push(Action { at_us, command });
+    }
+
+    /// Plays up to a moment, and starts the consumers again that crash on the way.
+    fn advance(&mut self, until_us: Micros) {
+        while self.world.now() < until_us {
+            let now = until_us.min((self.world.now() / TICK_US + 1) * TICK_US);
+            self.run_until(now);
+            for number in (1..=u8::MAX).take(self.world.consumer_count()) {
+                let node = NodeId::Consumer(number);
+                // A link has room for only this many actions.
+                let has_room = self.actions.len() < Plan::MOST_ACTIONS / 2;
+                let is_known = self.restarts.iter().any(|(other, _)| *other == number);
+                if self.world.process_of(node) == Some(ProcessState::Crashed) && has_room && !is_known {
+                    self.restarts.push((number, now + RESTART_US));
+                }
+            }
+            let due: Vec<_> = self.restarts.extract_if(.., |(_, at_us)| *at_us <= now).collect();
+            for (number, _) in due {
+                self.act(Command::Process {
+                    node: NodeId::Consumer(number),
+                    fault: ProcessFault::Start,
+                });
+            }
+        }
+    }
+
+    fn run_until(&mut self, moment: Micros) {
+        loop {
+            let is_there = self.world.run_some(moment, SLICE);
+            self.tally.absorb(&self.world);
+            if is_there {
+                return;
+            }
+        }
+    }
+}

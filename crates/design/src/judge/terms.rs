@@ -1,0 +1,59 @@
+//! The terms of a challenge in words, before anything is played.
+
+use super::dollars;
+use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw};
+use partitura_run::format::{capitalised, delay, grouped};
+
+/// What a demand is tested in, and its limits: `One ad goes viral: none lost, at most 3 s late.`
+#[must_use]
+pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
+    let DemandTest::Played { troubles, limits, .. } = &demand.test else {
+        let prices = challenge.prices;
+        let [broker, consumer, replica] = [prices.broker, prices.consumer, prices.replica].map(dollars);
+        return format!("A broker costs {broker}, a consumer {consumer}, and a copy of a partition {replica}.");
+    };
+    let limit = |(flaw, limit): (&Flaw, &u64)| {
+        let word = match flaw {
+            Flaw::Late => return Some(format!("at most {} late", delay(*limit))),
+            Flaw::Invented => return None,
+            Flaw::Lost => "lost",
+            Flaw::Twice => "twice",
+            Flaw::OutOfOrder => "out of order",
+            Flaw::Discarded => "thrown away",
+        };
+        Some(match limit {
+            0 => format!("none {word}"),
+            _ => format!("at most {} {word}", grouped(*limit)),
+        })
+    };
+    let troubles: Vec<&str> = troubles
+        .iter()
+        .map(|place| &*challenge.troubles[*place].title)
+        .collect();
+    let limits: Vec<String> = limits.iter().filter_map(limit).collect();
+    format!("{}. {}.", troubles.join(". "), capitalised(&limits.join(", ")))
+}
+
+/// What no design can change: the time for the work, the limit of a broker, and the restart of a consumer.
+#[must_use]
+pub fn given_terms(challenge: &Challenge) -> Vec<String> {
+    let databases = challenge.databases.iter().map(|database| {
+        let (name, needs, write) = (
+            &database.name,
+            database.needs.words(challenge),
+            delay(database.write_us),
+        );
+        let dedup = match database.dedup_us {
+            0 => String::new(),
+            dedup_us => format!(", and {} more if it looks for repeats", delay(dedup_us)),
+        };
+        format!("{name} needs {needs}. A write takes a consumer {write}{dedup}.")
+    });
+    let step = format!("Any other step takes {} for each record.", delay(challenge.step_us));
+    let restart = "A consumer that crashes starts again after 2 s.".to_owned();
+    let broker = (challenge.broker_records_per_s > 0).then(|| {
+        let limit = grouped(challenge.broker_records_per_s);
+        format!("A broker stores up to {limit} records a second. Each copy counts, and each commit.")
+    });
+    databases.chain([step]).chain(broker).chain([restart]).collect()
+}

@@ -1,0 +1,167 @@
+use super::*;
+use partitura_engine::setup::ScopedSetting;
+use partitura_lesson::challenge::Flaw;
+use partitura_run::Run;
+use partitura_run::link::Link;
+
+/// One consumer that is fast enough, on one copy, and a database that does not recognise repeats.
+const PLAIN: &str = "notifications;group.id=senders;consumers=2;partitions=2;sink.name=provider";
+
+fn plan(link: &str) -> Plan {
+    let (link, problems) = Link::parse(&format!("v1;scenario={link}"));
+    assert_eq!(problems, []);
+    link.plan(link.lesson())
+}
+
+fn run_of(plan: &Plan, id: &str) -> TroubleRun {
+    let challenge = plan.scenario.challenge.as_ref().unwrap();
+    TroubleRun {
+        seed: challenge.seeds[1],
+        trouble: challenge.troubles.iter().position(|trouble| trouble.id == id).unwrap(),
+    }
+}
+
+#[test]
+fn the_run_that_is_watched_has_the_flaw_of_the_verdict() {
+    let plan = plan(PLAIN);
+    let mut examination = Examination::new(Design::new(&plan).unwrap());
+    examination.add(
+        Examiner::new(examination.design.clone())
+            .play(run_of(&plan, "crash"))
+            .unwrap(),
+    );
+    let replay = examination
+        .verdicts()
+        .into_iter()
+        .find_map(|verdict| verdict.replay)
+        .unwrap();
+    assert_eq!((replay.report.flaw, replay.amount_at(replay.from_us)), (Flaw::Twice, 0));
+    let mut run = Run::open(replay.plan(&plan).unwrap()).unwrap();
+    run.advance_to(90_000_000, || true);
+    assert_eq!(run.focus().sink().repeated, replay.report.amount);
+    assert_eq!(replay.amount_at(run.now()), replay.report.amount);
+}
+
+#[test]
+fn two_examiners_get_each_run_once_and_seldom_change_their_seed() {
+    let mut examination = Examination::new(Design::new(&plan(PLAIN)).unwrap());
+    let (mut seeds, mut runs, mut changes) = ([None; 2], Vec::new(), 0);
+    while let Some(run) = examination.next_run(seeds[runs.len() % 2]) {
+        changes += usize::from(seeds[runs.len() % 2].replace(run.seed) != Some(run.seed));
+        runs.push(run);
+    }
+    let troubles = examination.runs() / 5;
+    let mut first: Vec<usize> = runs[..=troubles].iter().map(|run| run.trouble).collect();
+    first.sort_unstable();
+    first.dedup();
+    assert_eq!(first.len(), troubles, "each trouble is tried early");
+    runs.sort_unstable();
+    runs.dedup();
+    assert_eq!((runs.len(), changes), (examination.runs(), 6));
+}
+
+#[test]
+fn the_actions_and_the_seed_of_a_link_are_no_part_of_its_design() {
+    let helped = plan(&format!("{PLAIN};seed=1;@1=consumers:30;@2=rate:0"));
+    assert_eq!(Design::new(&helped), Design::new(&plan(PLAIN)));
+    let handed_out = plan(&format!("{PLAIN};@1=consumers:30;@2=rate:0;title=Mine;task="));
+    assert_eq!(Design::new(&handed_out).unwrap().setup.commands, []);
+}
+
+#[test]
+fn retry_topics_and_their_consumers_have_a_price() {
+    let cost = Design::new(&plan(&format!("{PLAIN};failure.policy=retry-topics")))
+        .unwrap()
+        .cost();
+    assert_eq!(
+        (cost.brokers, cost.consumers, cost.replicas, cost.total),
+        (3, 5, 10, 410)
+    );
+}
+
+/// The flaw that a run of a trouble has, and its cause.
+fn failure_in(plan: &Plan, run: TroubleRun) -> Option<(Flaw, String)> {
+    let outcome = Examiner::new(Design::new(plan).unwrap()).play(run).unwrap();
+    let mut failures = outcome.findings.into_iter().filter_map(|finding| finding.failure);
+    failures.next().map(|report| (report.flaw, report.cause))
+}
+
+#[test]
+fn a_repeat_is_found_also_if_it_comes_long_after_the_last_record() {
+    // A consumer of 16 seldom gets a second video, so none is missing while the group waits for it.
+    let plan = plan("transcoding;key=salt:16;partitions=16;group.id=workers;consumers=16;sink.name=library");
+    let mut examiner = Examiner::new(Design::new(&plan).unwrap());
+    let mut crashes = 0;
+    for seed in 0..5 {
+        let outcome = examiner
+            .play(TroubleRun {
+                seed,
+                ..run_of(&plan, "crash")
+            })
+            .unwrap();
+        let has_crashed = outcome.actions.iter().any(|(_, action)| action.starts_with("start:"));
+        assert_eq!(outcome.findings[0].failure.is_some(), has_crashed, "seed {seed}");
+        crashes += usize::from(has_crashed);
+    }
+    assert!(crashes > 0);
+}
+
+#[test]
+fn a_broken_record_meets_other_records_with_any_number_of_partitions() {
+    // The key of the broken record has a partition for itself here.
+    let plan = plan("ticket-sale;partitions=11;group.id=sellers;consumers=5;sink.name=seats");
+    let (flaw, cause) = failure_in(&plan, run_of(&plan, "broken")).unwrap();
+    assert_eq!(flaw, Flaw::Lost);
+    assert!(cause.contains("tries the broken request again for ever"), "{cause}");
+}
+
+#[test]
+fn a_follow_up_question_has_the_limits_of_each_database() {
+    let plan = plan(
+        "comments;partitions=2;replication.factor=3;group.id=pushers;consumers=2;sink.name=viewers;\
+         more.groups=archivers:2;archivers/sink.name=archive",
+    );
+    // The archive may be a minute late, and the viewers may not.
+    let (flaw, cause) = failure_in(&plan, run_of(&plan, "final")).unwrap();
+    assert_eq!(flaw, Flaw::Late);
+    assert!(cause.starts_with("in the group pushers, stream-1 sends"), "{cause}");
+}
+
+#[test]
+fn the_sentences_follow_the_design() {
+    let say = |link: &str| Examination::new(Design::new(&plan(link)).unwrap()).sentences();
+    assert_eq!(
+        say(&format!(
+            "{PLAIN};replication.factor=3;min.insync.replicas=2;sink.dedup=on;failure.policy=retry-topics"
+        )),
+        [
+            "The key is the user, so the notifications of one user stay in one of the 2 partitions of the topic \
+             notifications.",
+            "The cluster has 3 brokers, the topic notifications has 3 copies, and with acks=all a write counts when \
+             all copies in sync have it, at least 2.",
+            "The group senders with 2 consumers writes provider.",
+            "When a consumer crashes, some notifications come again, and are recognised and ignored by provider.",
+            "A record that fails in senders is tried again after 1 s, 5 s and 30 s from 3 retry topics while the \
+             others continue, and then becomes a dead letter.",
+        ]
+    );
+    let [key, .., repeats, _] = say(&format!(
+        "{PLAIN};partitioner.class=round-robin;commit=before-processing"
+    ));
+    assert!(key.starts_with("The producers ignore the key"), "{key}");
+    assert!(repeats.contains("can be missing in provider"), "{repeats}");
+}
+
+#[test]
+fn a_real_kafka_does_not_get_the_short_times_of_a_challenge() {
+    let plan = plan("payments;more.topics=booked");
+    let design = Design::new(&plan).unwrap();
+    let values = |setup: &Setup| {
+        let names = ["payments/segment.ms", "booked/segment.ms", "replica.lag.time.max.ms"];
+        names.map(|name| ScopedSetting::named(name).unwrap().read(setup))
+    };
+    assert_eq!(values(&design.setup), ["1000", "1000", "4000"]);
+    for real in [design.for_real_kafka(), Run::open(plan).unwrap().design()] {
+        assert_eq!(values(&real), ["604800000", "604800000", "30000"]);
+    }
+}

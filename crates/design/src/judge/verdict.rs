@@ -1,0 +1,262 @@
+//! The verdict on each demand, in words and figures.
+
+use super::playing::{PATIENCE_US, TICK_US};
+use super::{Examination, Finding, FlawReport, TroubleOutcome, dollars};
+use partitura_engine::base::Micros;
+use partitura_lesson::challenge::{Challenge, DemandTest, Flaw, FlawLimits};
+use partitura_run::format::{counted, delay, grouped, lasted};
+use partitura_run::link::read_action;
+use partitura_run::{Action, Plan};
+use std::cmp::Reverse;
+
+/// A replay begins this long before its trouble.
+const LEAD_US: Micros = 1_000_000;
+
+/// Whether a demand is met.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DemandState {
+    /// Runs are still to come, and none has failed.
+    Open,
+    /// It holds in all its runs.
+    Met,
+    /// It fails in at least one.
+    Failed,
+}
+
+/// What the runs say about one demand, or about a follow-up question.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DemandVerdict {
+    /// Whether it is met.
+    pub state: DemandState,
+    /// The start of the sentence of a failed demand, with its figure: `14 s late`. Otherwise it is empty.
+    pub figure: String,
+    /// The rest of the sentence.
+    pub rest: String,
+    /// Its runs so far.
+    pub runs: usize,
+    /// Those in which it fails.
+    pub failed_runs: usize,
+    /// The largest amount of each flaw that it limits.
+    pub amounts: FlawLimits,
+    /// The worst run, if it fails in one.
+    pub replay: Option<Replay>,
+}
+
+impl DemandVerdict {
+    /// The whole sentence.
+    #[must_use]
+    pub fn sentence(&self) -> String {
+        format!("{}{}", self.figure, self.rest)
+    }
+}
+
+/// A run that shows a flaw.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Replay {
+    /// What happens in it.
+    pub title: String,
+    /// Where to begin to watch.
+    pub from_us: Micros,
+    /// What goes wrong.
+    pub report: FlawReport,
+    seed: u64,
+    actions: Vec<(Micros, String)>,
+}
+
+impl Replay {
+    /// The plan that plays it. `design` is the plan that was tested.
+    ///
+    /// # Errors
+    /// A message if an action cannot be read.
+    pub fn plan(&self, design: &Plan) -> Result<Plan, String> {
+        let (mut plan, ids) = (design.only_settings(), design.setup()?.broker_ids);
+        plan.seed = self.seed;
+        for (at_us, text) in &self.actions {
+            let command = read_action(text, &ids)?;
+            plan.insert(plan.actions.len(), Action { at_us: *at_us, command })?;
+        }
+        Ok(plan)
+    }
+
+    /// The amount of the flaw at a moment of the run.
+    #[must_use]
+    pub fn amount_at(&self, now: Micros) -> u64 {
+        let course = &self.report.course;
+        course
+            .get((now / TICK_US) as usize)
+            .or(course.last())
+            .copied()
+            .unwrap_or(0)
+    }
+}
+
+/// The name of a flaw as a label, and an amount of it: `Late by` and `14 s`.
+#[must_use]
+pub fn flaw_figure(flaw: Flaw, amount: u64) -> (&'static str, String) {
+    let label = match flaw {
+        Flaw::Late => return ("Late by", lasted(amount)),
+        Flaw::Lost => "Will never arrive",
+        Flaw::Invented => "Without a row",
+        Flaw::Twice => "Written twice",
+        Flaw::OutOfOrder => "Out of order",
+        Flaw::Discarded => "Thrown away",
+    };
+    (label, grouped(amount))
+}
+
+impl Examination {
+    /// The verdict on each demand, as far as its runs are played.
+    #[must_use]
+    pub fn verdicts(&self) -> Vec<DemandVerdict> {
+        let demands = self.design.challenge.demands.iter().enumerate();
+        let verdicts = demands.map(|(place, demand)| match &demand.test {
+            DemandTest::Cost(most) => self.on_cost(*most),
+            DemandTest::Played { troubles, .. } => {
+                let is_own = |(_, finding): &(_, &Finding)| finding.demand == Some(place);
+                let findings: Vec<_> = self.findings().filter(is_own).collect();
+                on_runs(&self.design.challenge, &findings, troubles.len() * self.seeds.len())
+            }
+        });
+        verdicts.collect()
+    }
+
+    /// Whether all demands are met.
+    #[must_use]
+    pub fn has_passed(&self) -> bool {
+        self.played() == self.runs() && self.verdicts().iter().all(|one| one.state == DemandState::Met)
+    }
+
+    /// The follow-up questions that are played, each with its title. They are judged by the laxest limits that
+    /// the demands have for each database.
+    #[must_use]
+    pub fn follow_ups(&self) -> Vec<(&str, DemandVerdict)> {
+        let challenge = &self.design.challenge;
+        let findings = self.findings().filter(|(_, finding)| finding.demand.is_none());
+        let verdicts = findings.map(|own| {
+            let title = challenge.troubles[own.0.run.trouble].title.as_str();
+            (title, on_runs(challenge, &[own], 1))
+        });
+        verdicts.collect()
+    }
+
+    fn findings(&self) -> impl Iterator<Item = (&TroubleOutcome, &Finding)> {
+        let outcomes = self.outcomes.iter();
+        outcomes.flat_map(|outcome| outcome.findings.iter().map(move |finding| (outcome, finding)))
+    }
+
+    fn on_cost(&self, most: u64) -> DemandVerdict {
+        let cost = self.design.cost();
+        let (total, parts) = (dollars(cost.total), cost.parts());
+        let (state, figure, rest) = match cost.total <= most {
+            true => (DemandState::Met, String::new(), format!("{total} for {parts}.")),
+            false => (
+                DemandState::Failed,
+                total,
+                format!(", {} allowed: it has {parts}.", dollars(most)),
+            ),
+        };
+        DemandVerdict {
+            state,
+            figure,
+            rest,
+            runs: 0,
+            failed_runs: 0,
+            amounts: FlawLimits::new(),
+            replay: None,
+        }
+    }
+}
+
+fn on_runs(challenge: &Challenge, findings: &[(&TroubleOutcome, &Finding)], wanted: usize) -> DemandVerdict {
+    let mut amounts = FlawLimits::new();
+    for (flaw, amount) in findings.iter().flat_map(|(_, finding)| &finding.amounts) {
+        let most = amounts.entry(*flaw).or_default();
+        *most = (*most).max(*amount);
+    }
+    let failures = findings
+        .iter()
+        .filter_map(|(outcome, finding)| Some((*outcome, finding.failure.as_ref()?)));
+    let worst = (failures.clone()).min_by_key(|(_, report)| (report.flaw, Reverse(report.amount)));
+    let (runs, failed_runs) = (findings.len(), failures.count());
+    let (state, figure, rest) = match worst {
+        Some((_, report)) => {
+            let share = match (failed_runs, wanted) {
+                (_, 1) => String::new(),
+                (failed, _) => format!(" (in {failed} of {})", counted(runs as u64, "run")),
+            };
+            let rest = format!("{}{share}: {}.", allowed(report), report.cause);
+            (DemandState::Failed, figure(challenge, report), rest)
+        }
+        None if runs < wanted => (
+            DemandState::Open,
+            String::new(),
+            format!("{runs} of {wanted} runs are played."),
+        ),
+        None => (DemandState::Met, String::new(), met(challenge, &amounts, runs)),
+    };
+    let replay = worst.map(|(outcome, report)| Replay {
+        title: challenge.troubles[outcome.run.trouble].title.clone(),
+        from_us: challenge.healthy_until_us - LEAD_US,
+        report: report.clone(),
+        seed: outcome.run.seed,
+        actions: outcome.actions.clone(),
+    });
+    DemandVerdict {
+        state,
+        figure,
+        rest,
+        runs,
+        failed_runs,
+        amounts,
+        replay,
+    }
+}
+
+fn figure(challenge: &Challenge, report: &FlawReport) -> String {
+    let records = counted(report.amount, &challenge.record);
+    match report.flaw {
+        Flaw::Lost if report.still_waits => format!("{records} still missing after {}", delay(PATIENCE_US)),
+        Flaw::Lost => format!("{records} lost"),
+        Flaw::Invented => format!("{records} without a row"),
+        Flaw::Twice if challenge.window_us() > 0 => format!("{} written again", counted(report.amount, "count")),
+        Flaw::Twice => format!("{records} twice"),
+        Flaw::OutOfOrder => format!("{records} out of order"),
+        Flaw::Discarded => format!(
+            "{} thrown away",
+            counted(report.amount, &format!("broken {}", challenge.record))
+        ),
+        Flaw::Late => format!("{} late", lasted(report.amount)),
+    }
+}
+
+fn allowed(report: &FlawReport) -> String {
+    match (report.flaw, report.limit) {
+        (Flaw::Late, limit_us) => format!(", {} allowed", delay(limit_us)),
+        (_, 0) => String::new(),
+        (_, limit) => format!(", {} allowed", grouped(limit)),
+    }
+}
+
+/// The figures of a demand that is met.
+fn met(challenge: &Challenge, amounts: &FlawLimits, runs: usize) -> String {
+    let amount = |flaw| amounts.get(&flaw).copied().unwrap_or(0);
+    let counts = [
+        (Flaw::Twice, "twice"),
+        (Flaw::OutOfOrder, "out of order"),
+        (Flaw::Discarded, "thrown away"),
+    ];
+    let counts = counts.into_iter().filter(|(flaw, _)| amounts.contains_key(flaw));
+    let counts = [(Flaw::Lost, "lost")].into_iter().chain(counts);
+    let counts: Vec<String> = counts
+        .map(|(flaw, word)| format!("{} {word}", grouped(amount(flaw))))
+        .collect();
+    let mut sentence = format!("{} in {}", counts.join(", "), counted(runs as u64, "run"));
+    if amounts.contains_key(&Flaw::Late) {
+        sentence += &format!(
+            ", and the slowest {} took {}",
+            challenge.record,
+            lasted(amount(Flaw::Late))
+        );
+    }
+    sentence + "."
+}

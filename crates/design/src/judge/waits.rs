@@ -1,0 +1,177 @@
+//! Why records wait. The end of a run no longer shows that, so the run is played again up to the wait.
+
+use super::overload::Overload;
+use super::way::{Way, has_broken_record, members_and_consumers, read, the_group, the_topic};
+use super::words::{retry_waits, retry_waits_in_words};
+use partitura_engine::apps::application::{Emit, FailurePolicy};
+use partitura_engine::base::{Micros, NodeId, System};
+use partitura_engine::client::consumer::Protocol;
+use partitura_engine::sim::Focus;
+use partitura_run::format::{counted, delay};
+
+/// A wait that the design has chosen: about how long it is, and it in words.
+type Hold = (Micros, String);
+
+/// The main reason, without a capital or a full stop. `way` is in the middle of the wait.
+///
+/// A part that stands still comes first, and then a chosen wait that alone is longer than `allowed_us`.
+pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crashed: bool) -> Option<String> {
+    let holds = way.groups.iter().flat_map(|group| {
+        let holds = [of_retries(way, *group), of_counts(*group), of_fetches(*group)];
+        holds.into_iter().flatten()
+    });
+    let holds = holds.chain(way.topics.first().and_then(|source| of_linger(*source)));
+    let (long, short) = match holds.max_by_key(|(hold_us, _)| *hold_us) {
+        Some((hold_us, cause)) if hold_us >= allowed_us => (Some(cause), None),
+        Some((hold_us, cause)) if hold_us >= allowed_us / 4 => (None, Some(cause)),
+        _ => (None, None),
+    };
+    (way.topics.iter().copied().chain(way.outputs()).find_map(of_writes))
+        .or_else(|| way.groups.iter().find_map(|group| of_commits(*group)))
+        .or_else(|| way.groups.iter().find_map(|group| of_members(*group, has_crashed)))
+        .or(long)
+        .or_else(|| overload.cause(way.design, allowed_us))
+        .or(short)
+        .or_else(|| overload.backlog())
+        .or_else(|| way.groups.iter().find_map(|group| of_transactions(*group)))
+}
+
+/// A topic does not get its records.
+fn of_writes(focus: Focus) -> Option<String> {
+    let (topic, view) = (the_topic(focus), focus.view());
+    let is_gone = |id| !focus.is_running(NodeId::from(id));
+    if let Some(row) = view.partitions.iter().find(|row| row.leader.is_none_or(is_gone)) {
+        let reason = match row.isr.len() + row.elr.len() {
+            0 | 1 => "has no other copy in sync, and waits for its broker",
+            _ => "waits until the controller notices that its leader is gone",
+        };
+        return Some(format!("P{} of {topic} {reason}", row.index));
+    }
+    if view.partitions.iter().any(|row| row.under_min_isr) {
+        return Some(format!(
+            "{topic} takes no writes while it has fewer copies than min.insync.replicas"
+        ));
+    }
+    if view.partitions.iter().any(|row| row.isr.iter().copied().any(is_gone)) {
+        return Some(format!(
+            "{topic} waits until the controller notices that a follower is gone"
+        ));
+    }
+    if focus.connect().is_some() && !focus.is_running(NodeId::System(System::Connect)) {
+        return Some("the events wait in the outbox while Connect is down".to_owned());
+    }
+    let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
+    let is_lingering = of_linger(focus).is_some();
+    (has_dead_broker && !is_lingering && read(focus, "waiting") > u64::from(focus.rate()) / 2 + 1).then(|| {
+        let timeout = delay(focus.topic().producer.request_timeout_us);
+        format!("the producers wait {timeout} for a broker that is silent (request.timeout.ms)")
+    })
+}
+
+/// Kafka's own topics take no writes, because too few brokers are left.
+fn of_commits(focus: Focus) -> Option<String> {
+    let (group, broker, left) = (the_group(focus), &focus.setup().broker, read(focus, "live_brokers"));
+    let transactions = broker.groups.transactions.min_insync_replicas;
+    let offsets = broker.min_insync_replicas.min(focus.setup().brokers);
+    let (what, least) = match focus.group().application.has_transactions() {
+        true => ("transactions", transactions.max(offsets)),
+        false => ("offsets", offsets),
+    };
+    let brokers = counted(left, "broker");
+    (left < u64::from(least))
+        .then(|| format!("{group} cannot commit its {what} with {brokers}: their log needs {least}"))
+}
+
+/// A group lacks a consumer.
+fn of_members(focus: Focus, has_crashed: bool) -> Option<String> {
+    let (group, consumer) = (the_group(focus), &focus.group().consumer);
+    let (members, consumers) = members_and_consumers(focus);
+    let poll_us = focus.group().application.processing_us * u64::from(consumer.max_poll_records);
+    let is_stable = read(focus, "group_stable") > 0;
+    if read(focus, "unprocessed") == 0 {
+        None
+    } else if poll_us > consumer.max_poll_interval_us
+        && (members < consumers || !has_crashed && read(focus, "redelivered") > 0)
+    {
+        let interval = delay(consumer.max_poll_interval_us);
+        Some(format!(
+            "one poll takes longer than {interval} (max.poll.interval.ms), so {group} throws its consumers out"
+        ))
+    } else if has_crashed && (members > consumers || members > 0 && !is_stable) {
+        let timeout = delay(match consumer.protocol {
+            Protocol::Classic => consumer.session_timeout_us,
+            _ => focus.setup().broker.groups.consumer_session_timeout_us,
+        });
+        Some(format!(
+            "{group} waits {timeout} for a consumer that has crashed (session.timeout.ms)"
+        ))
+    } else {
+        (members == 0).then(|| format!("no consumer has joined {group}"))
+    }
+}
+
+fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
+    let (group, application) = (the_group(focus), &focus.group().application);
+    let (waits, words) = (retry_waits(application), retry_waits_in_words(application));
+    let (failures, all_us) = (read(focus, "failed_attempts"), waits.iter().sum::<Micros>());
+    let behind = format!("the {} behind it wait", way.records());
+    match application.policy {
+        FailurePolicy::RetryTopics => (read(focus, "in_retry") > 0 && !has_broken_record(focus.world()))
+            .then(|| (all_us, format!("they wait in the retry topics of {group}, for {words}"))),
+        _ if failures == 0 || waits.is_empty() => None,
+        FailurePolicy::Stop if has_broken_record(focus.world()) => {
+            let record = &way.design.challenge.record;
+            Some((
+                Micros::MAX,
+                format!("{group} tries the broken {record} again for ever, and {behind}"),
+            ))
+        }
+        _ => {
+            let cause = format!("{group} tries a record that fails again in place, after {words}, and {behind}");
+            Some((all_us.max(failures * waits[0]), cause))
+        }
+    }
+}
+
+/// A step holds its counts back.
+fn of_counts(focus: Focus) -> Option<Hold> {
+    let (group, stream) = (the_group(focus), focus.setup().stream_of(focus.group));
+    if !stream.has_counts() || !stream.is_kafka_streams() {
+        return None;
+    }
+    let interval_us = stream.commit_interval(focus.group().application.guarantee);
+    let (grace_us, window_us) = match stream.emit {
+        Emit::Updates => (0, 0),
+        _ => (stream.grace_us, stream.window_us),
+    };
+    let (interval, grace) = (delay(interval_us), delay(grace_us));
+    let cause = match (window_us, interval_us) {
+        (0, _) => format!("{group} writes its counts only every {interval} (commit.interval.ms)"),
+        (_, 0..=1_000_000) => format!("{group} holds each count until {grace} after the end of its window"),
+        _ => format!("{group} holds each count until {grace} after its window, and commits only every {interval}"),
+    };
+    Some((window_us + grace_us + interval_us, cause))
+}
+
+fn of_fetches(focus: Focus) -> Option<Hold> {
+    let consumer = &focus.group().consumer;
+    let (group, wait_us) = (the_group(focus), consumer.fetch_max_wait_us);
+    let cause = format!(
+        "{group} waits up to {} for more records (fetch.min.bytes)",
+        delay(wait_us)
+    );
+    (consumer.fetch_min_bytes > 1).then_some((wait_us, cause))
+}
+
+fn of_linger(source: Focus) -> Option<Hold> {
+    let linger_us = source.topic().producer.linger_us;
+    let cause = format!(
+        "the producers wait {} for a batch to fill (linger.ms)",
+        delay(linger_us)
+    );
+    (linger_us >= 500_000).then_some((linger_us, cause))
+}
+
+fn of_transactions(focus: Focus) -> Option<String> {
+    (read(focus, "unstable") > 0).then(|| format!("{} waits for a transaction that is still open", the_group(focus)))
+}

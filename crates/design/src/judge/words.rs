@@ -1,0 +1,43 @@
+//! Lists, rates and waits in words.
+
+use partitura_engine::apps::application::{ApplicationConfig, FailurePolicy};
+use partitura_engine::base::Micros;
+use partitura_run::format::delay;
+use partitura_run::trouble;
+
+/// `a`, `a and b`, `a, b and c`
+pub(super) fn listed(items: impl IntoIterator<Item = String>) -> String {
+    let mut items: Vec<String> = items.into_iter().collect();
+    match items.pop() {
+        Some(last) if !items.is_empty() => format!("{} and {last}", items.join(", ")),
+        last => last.unwrap_or_default(),
+    }
+}
+
+/// `1.6`, `83`, `6 000`. Small rates that differ must not look the same.
+pub(super) fn per_second(rate: f64) -> String {
+    match rate {
+        ..9.95 => format!("{rate:.1}"),
+        _ => trouble::per_second(rate),
+    }
+}
+
+/// The waits between the attempts at one record.
+pub(super) fn retry_waits(application: &ApplicationConfig) -> Vec<Micros> {
+    let count = match application.policy {
+        FailurePolicy::Skip | FailurePolicy::SpringDefault => 0,
+        FailurePolicy::RetryTopics => application.tiers(),
+        FailurePolicy::Stop | FailurePolicy::InPlace | FailurePolicy::SeekBack => application.delays.count(),
+    };
+    let waits = (1..=count).filter_map(|attempt| application.delay_after(attempt.into()));
+    waits.collect()
+}
+
+/// `1 s, 5 s and 30 s`, or `6 waits of 31.5 s in all`
+pub(super) fn retry_waits_in_words(application: &ApplicationConfig) -> String {
+    match retry_waits(application).as_slice() {
+        [] => "no wait".to_owned(),
+        waits if waits.len() > 3 => format!("{} waits of {} in all", waits.len(), delay(waits.iter().sum())),
+        waits => listed(waits.iter().copied().map(delay)),
+    }
+}

@@ -1,0 +1,340 @@
+//! Runs without a picture. The page sends these jobs to its Web Worker, which has no lesson files of its own.
+
+use partitura_design::judge::{Design, Examiner, TroubleOutcome, TroubleRun};
+use partitura_engine::base::Micros;
+use partitura_engine::sim::World;
+use partitura_lesson::challenge::CHALLENGES;
+use partitura_lesson::{Scenario, ScenarioErrors, Solution};
+use partitura_run::export::{Export, ExportFormat};
+use partitura_run::link::{Link, Origin};
+use partitura_run::measure_change::MeasureChange;
+use partitura_run::trial::{Reading, Trial};
+use partitura_run::{Plan, Run};
+use serde::{Deserialize, Serialize};
+use std::rc::Rc;
+
+/// A browser may fail with a larger file.
+const MOST_EXPORT_BYTES: usize = 1_000_000_000;
+/// Pieces of an export in one reply: few enough that the progress moves, and that a reply stays small.
+const PIECES_IN_A_REPLY: usize = 50;
+
+/// What the worker can do. Each job gets one reply.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Job {
+    /// Makes the checks of `partitura check` on a lesson's file. The reply is [`JobReply::Mistakes`].
+    CheckLesson(String),
+    /// Finds the number that the first step of a lesson's file asks for. The reply is [`JobReply::Number`].
+    AnswerQuestion(String),
+    /// Finds what changes in the first step of a lesson's file. The reply is [`JobReply::Changes`].
+    FindChanges(String),
+    /// Starts to write a run as a file. The reply is the first [`JobReply::Piece`].
+    StartExport(ExportJob),
+    /// The reply is the next [`JobReply::Piece`], or [`JobReply::ExportEnd`].
+    ContinueExport,
+    /// Plays a trial. The reply is [`JobReply::Readings`].
+    Trial(Trial),
+    /// Plays a design in one trouble of its challenge. The reply is [`JobReply::Outcome`].
+    Examine(SentDesign, TroubleRun),
+}
+
+/// The result of a [`Job`].
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub enum JobReply {
+    /// Line, column and message of each mistake. Lines and columns count from 1.
+    Mistakes(Vec<(usize, usize, String)>),
+    /// The right answer.
+    Number(u64),
+    /// The most notable changes first.
+    Changes(Vec<MeasureChange>),
+    /// The next lines of the file, which may be none.
+    Piece {
+        /// Whole lines.
+        text: String,
+        /// How much of the run is written, from 0 to 1.
+        progress: f64,
+    },
+    /// The file is complete.
+    ExportEnd,
+    /// A reading for each moment of a trial.
+    Readings(Vec<Reading>),
+    /// What came of a trouble.
+    Outcome(TroubleOutcome),
+}
+
+/// A design with its challenge, in a form that can be sent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SentDesign(String);
+
+impl SentDesign {
+    /// `origin` is that of the page. Without a file in it, the plan is of a built-in challenge.
+    #[must_use]
+    pub fn new(plan: &Plan, origin: Option<&Origin>) -> Self {
+        let built_in = CHALLENGES.iter().find(|(id, _)| *id == plan.scenario.id);
+        let file = origin.and_then(|origin| origin.file.as_deref());
+        let file = file.or(built_in.map(|(_, file)| *file)).unwrap_or_default();
+        Self(link_with_file(&plan.only_settings(), origin, file).to_unpacked())
+    }
+
+    fn examiner(&self) -> Result<Examiner, String> {
+        let link = Link::from_unpacked(&self.0).map_err(|problem| problem.to_string())?;
+        Ok(Examiner::new(Design::new(&link.plan(link.lesson()))?))
+    }
+}
+
+/// The link of a plan that needs no built-in scenario.
+fn link_with_file(plan: &Plan, origin: Option<&Origin>, file: &str) -> Link {
+    let mut origin = origin
+        .cloned()
+        .unwrap_or_else(|| Origin::from_scenario(plan.scenario.clone()));
+    origin.file = Some(file.into());
+    Link {
+        origin: Some(Rc::new(origin)),
+        ..Link::from_plan(plan, None, None)
+    }
+}
+
+/// A run to export, in a form that can be sent.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ExportJob {
+    /// The link to the run, with the lesson's file in it.
+    link: String,
+    furthest_us: Micros,
+    format: ExportFormat,
+}
+
+impl ExportJob {
+    /// `origin` is that of the page. `file` is the text of the run's lesson, also if that is a built-in one.
+    #[must_use]
+    pub fn new(run: &Run, origin: Option<&Origin>, file: &str, furthest_us: Micros, format: ExportFormat) -> Self {
+        let link = Link {
+            selection: run.selection().clone(),
+            at_us: Some(run.now()),
+            ..link_with_file(run.plan(), origin, file)
+        };
+        Self {
+            link: link.to_unpacked(),
+            furthest_us,
+            format,
+        }
+    }
+
+    fn start(&self) -> Result<Export, String> {
+        let link = Link::from_unpacked(&self.link).map_err(|problem| problem.to_string())?;
+        let (plan, shown_us) = (link.plan(link.lesson()), link.at_us.unwrap_or(0));
+        Export::new(plan, link.selection, shown_us, self.furthest_us, self.format)
+    }
+}
+
+/// Does jobs, one after the other.
+#[derive(Default)]
+pub struct JobRunner {
+    export: Option<Export>,
+    exported_bytes: usize,
+    /// It keeps the healthy beginning of its last seed.
+    examiner: Option<(SentDesign, Examiner)>,
+}
+
+impl JobRunner {
+    /// Does a job.
+    ///
+    /// # Errors
+    ///
+    /// A message for the page: why the run cannot be played, or that its file is too large.
+    pub fn run(&mut self, job: &Job) -> Result<JobReply, String> {
+        match job {
+            Job::CheckLesson(file) => Ok(JobReply::Mistakes(check_lesson(file))),
+            Job::AnswerQuestion(file) => answer_question(file).map(JobReply::Number),
+            Job::FindChanges(file) => find_changes(file).map(JobReply::Changes),
+            Job::StartExport(job) => {
+                (self.export, self.exported_bytes) = (Some(job.start()?), 0);
+                self.continue_export()
+            }
+            Job::ContinueExport => self.continue_export(),
+            Job::Trial(trial) => trial.play().map(JobReply::Readings),
+            Job::Examine(design, run) => {
+                let examiner = match self.examiner.take().filter(|(known, _)| known == design) {
+                    Some((_, examiner)) => examiner,
+                    None => design.examiner()?,
+                };
+                let (_, examiner) = self.examiner.insert((design.clone(), examiner));
+                examiner.play(*run).map(JobReply::Outcome)
+            }
+        }
+    }
+
+    fn continue_export(&mut self) -> Result<JobReply, String> {
+        let export = self.export.as_mut().ok_or("No export was started.")?;
+        let pieces: Vec<String> = std::iter::from_fn(|| export.piece()).take(PIECES_IN_A_REPLY).collect();
+        if pieces.is_empty() {
+            return Ok(JobReply::ExportEnd);
+        }
+        let (text, progress) = (pieces.concat(), export.progress());
+        self.exported_bytes += text.len();
+        if self.exported_bytes > MOST_EXPORT_BYTES {
+            let cure = "The command line can write it: partitura run --trace.";
+            return Err(format!("This file would be larger than 1 GB. {cure}"));
+        }
+        Ok(JobReply::Piece { text, progress })
+    }
+}
+
+fn check_lesson(file: &str) -> Vec<(usize, usize, String)> {
+    match Scenario::parse(file) {
+        Err(errors) => errors.iter().map(|e| (e.line, e.column, e.message.clone())).collect(),
+        Ok(mut scenario) => {
+            // Nothing is checked after the last clip.
+            scenario.until_us = 0;
+            let failures = scenario.verify().err().unwrap_or_default().into_iter();
+            failures
+                .map(|f| (f.place.line, f.place.column, f.wrong.to_string()))
+                .collect()
+        }
+    }
+}
+
+/// The author never sees this file, so the lines of its mistakes would not help.
+fn parse_clip(file: &str) -> Result<Scenario, String> {
+    let messages = |errors: ScenarioErrors| errors.iter().map(|e| e.message.as_str()).collect::<Vec<_>>().join("\n");
+    Scenario::parse(file).map_err(messages)
+}
+
+fn find_changes(file: &str) -> Result<Vec<MeasureChange>, String> {
+    let scenario = parse_clip(file)?;
+    let step = scenario.steps.first().ok_or("The lesson has no step.")?;
+    Ok(MeasureChange::in_step(&scenario.setup, step))
+}
+
+fn answer_question(file: &str) -> Result<u64, String> {
+    let scenario = parse_clip(file)?;
+    let question = scenario.steps.first().and_then(|step| Some((step, step.ask.as_ref()?)));
+    let (step, ask) = question.ok_or("The first step has no question.")?;
+    let mut world = World::new(&scenario.setup);
+    world.run_until(step.at_us);
+    let before = ask.counts(&world);
+    world.run_until(step.until_us());
+    match ask.solution(&before, &world) {
+        Solution::Number(number) => Ok(number),
+        Solution::Choice(_) | Solution::Nothing => Err("The first step does not ask for a number.".to_owned()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use partitura_lesson::{BUILT_IN, Counted, Draft, DraftMistake};
+
+    fn file_of(id: &str) -> &'static str {
+        BUILT_IN.iter().find(|(known, _)| *known == id).unwrap().1
+    }
+
+    fn opened(fragment: &str) -> (Run, Link) {
+        let (link, problems) = Link::parse(fragment);
+        assert_eq!(problems, []);
+        let mut run = Run::open(link.plan(link.lesson())).unwrap();
+        run.advance_to(7_250_000, || true);
+        (run, link)
+    }
+
+    fn exported(job: ExportJob) -> String {
+        let (mut runner, mut file) = (JobRunner::default(), String::new());
+        let (mut job, mut before) = (Job::StartExport(job), 0.0);
+        while let JobReply::Piece { text, progress } = runner.run(&job).unwrap() {
+            assert!((before..=1.0).contains(&progress));
+            file += &text;
+            (job, before) = (Job::ContinueExport, progress);
+        }
+        file
+    }
+
+    #[test]
+    fn an_export_has_the_run_of_the_page() {
+        let fragments = [
+            "v1;scenario=empty-cluster;seed=9;broker.ids=4,5,6;rate=3;@4=crash:b5;@5=send:Hi%3B%25",
+            "v1;scenario=empty-cluster;rate=2;@4=send-to:1:Given;title=A;task=B;acks=1;@6=crash:b1",
+        ];
+        for fragment in fragments {
+            let (run, link) = opened(fragment);
+            let (file, format) = (file_of("empty-cluster"), ExportFormat::Trace);
+            let job = ExportJob::new(&run, link.origin.as_deref(), file, 0, format);
+            let mut direct = Export::new(run.plan().clone(), run.selection().clone(), run.now(), 0, format).unwrap();
+            assert!(exported(job) == std::iter::from_fn(|| direct.piece()).collect::<String>());
+        }
+    }
+
+    #[test]
+    fn the_plan_of_each_lesson_arrives_also_with_a_file_that_fits_in_no_link() {
+        for (id, file) in BUILT_IN {
+            let run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
+            let large = format!("{file}# {}", ";%".repeat(Link::MOST_CHARS));
+            let job = ExportJob::new(&run, None, &large, 0, ExportFormat::Figures);
+            let link = Link::from_unpacked(&job.link).unwrap();
+            assert!(link.plan(link.lesson()).setup() == run.plan().setup(), "{id}");
+            assert_eq!(link.selection, *run.selection());
+        }
+    }
+
+    #[test]
+    fn an_export_ends_at_the_size_limit() {
+        let (run, _) = opened("v1;scenario=broker-dies");
+        let job = ExportJob::new(&run, None, file_of("broker-dies"), 0, ExportFormat::Trace);
+        let mut runner = JobRunner::default();
+        runner.run(&Job::StartExport(job)).unwrap();
+        runner.exported_bytes = MOST_EXPORT_BYTES;
+        assert!(
+            runner
+                .run(&Job::ContinueExport)
+                .unwrap_err()
+                .contains("larger than 1 GB")
+        );
+    }
+
+    #[test]
+    fn an_export_with_a_damaged_lesson_is_an_error() {
+        let (run, _) = opened("v1;scenario=empty-cluster");
+        let job = ExportJob::new(&run, None, "<!doctype html>", 0, ExportFormat::Trace);
+        let message = JobRunner::default().run(&Job::StartExport(job)).unwrap_err();
+        assert!(message.contains("line 1"), "{message}");
+    }
+
+    #[test]
+    fn an_outcome_depends_neither_on_the_runs_before_it_nor_on_the_worker() {
+        let (run, _) = opened("v1;scenario=notifications;group.id=senders;consumers=2;partitions=2;sink.name=provider");
+        let design = Design::new(run.plan()).unwrap();
+        let [crash, broker] = ["crash", "broker"].map(|id| TroubleRun {
+            seed: design.challenge.seeds[1],
+            trouble: design.challenge.troubles.iter().position(|one| one.id == id).unwrap(),
+        });
+        let alone = Examiner::new(design).play(broker).unwrap();
+        let (mut worker, sent) = (JobRunner::default(), SentDesign::new(run.plan(), None));
+        worker.run(&Job::Examine(sent.clone(), crash)).unwrap();
+        assert_eq!(worker.run(&Job::Examine(sent, broker)), Ok(JobReply::Outcome(alone)));
+    }
+
+    #[test]
+    fn a_check_finds_what_only_the_run_shows() {
+        let mut draft = Draft::open(file_of("broker-dies")).unwrap();
+        assert_eq!(check_lesson(&draft.file()), []);
+        draft.set_bound(&draft.conditions(1)[0], "at_most", "99000");
+        assert_eq!(draft.mistakes(), []);
+        let mistakes = DraftMistake::locate(&draft.file(), check_lesson(&draft.file()));
+        let messages: Vec<String> = mistakes.iter().map(ToString::to_string).collect();
+        assert_eq!(
+            messages,
+            ["step 2, question: 2 of its choices are right when the clip is over"]
+        );
+    }
+
+    #[test]
+    fn the_number_of_a_question_comes_from_the_clip_of_its_step() {
+        let draft = Draft::open(file_of("broker-dies")).unwrap();
+        let answer = |step, counted: &Counted| answer_question(&draft.file_asking_for(step, counted));
+        let brokers = Counted::default().with_measure("live_brokers");
+        assert_eq!((answer(0, &brokers), answer(3, &brokers)), (Ok(2), Ok(3)));
+        let mut sent = brokers.with_measure("sent");
+        let in_all = answer(3, &sent).unwrap();
+        sent.since = "4".to_owned();
+        assert!((1..in_all / 10).contains(&answer(3, &sent).unwrap()));
+        sent.partition = "99".to_owned();
+        assert!(answer(3, &sent).unwrap_err().starts_with("partition must be"));
+    }
+}

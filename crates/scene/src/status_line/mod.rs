@@ -1,0 +1,167 @@
+//! The line above the picture: the worst [trouble](partitura_run::trouble) while there is one, and else the last
+//! [event](partitura_run::headline) worth a line.
+
+use partitura_design::board::Board;
+use partitura_engine::base::Micros;
+use partitura_lesson::Symptom;
+use partitura_run::Side;
+use partitura_run::headline::{Headline, HeadlineTone};
+use partitura_run::playback::Playback;
+use partitura_run::trouble::{BottleneckCause, Trouble, TroubleArea, TroubleKind, Troubles};
+
+/// A lasting event of an earlier step is shown for this long.
+const LASTING_US: Micros = 15_000_000;
+/// Bad news comes before a warning for this long.
+const FRESH_US: Micros = 3_000_000;
+/// Other news stands beside a trouble for this long.
+const BESIDE_US: Micros = 10_000_000;
+
+/// What the page says about one run at one moment.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct StatusLine {
+    /// Its colour. It is never good while there is a fault.
+    pub tone: HeadlineTone,
+    /// One sentence without a full stop.
+    pub text: String,
+    /// The time of its event; `None` for a trouble, which is about now.
+    pub at_us: Option<Micros>,
+    /// An event that a trouble has taken the place of: `Broker 2 now leads P1`.
+    pub beside: Option<String>,
+    /// The same for a screen reader. It has no number that changes all the time.
+    pub announcement: String,
+}
+
+impl StatusLine {
+    /// `troubles` are those of that side. `None` if there is nothing to report, and while a question is open: the line
+    /// could be its answer.
+    pub fn from_playback(playback: &Playback, side: Side, troubles: &Troubles) -> Option<Self> {
+        if playback.is_asking() {
+            return None;
+        }
+        if let Some(line) = Self::from_design(playback, side, troubles) {
+            return Some(line);
+        }
+        let run = playback.runs().or_left(side);
+        let begun_us = playback.step().map_or(0, |step| step.at_us);
+        let begun_us = playback.control_use().map_or(begun_us, |used| used.at_us);
+        let is_within = |news: &Headline, us: Micros| run.now() <= news.at_us + us;
+        let is_news = |news: &&Headline| news.at_us >= begun_us || news.is_lasting() && is_within(news, LASTING_US);
+        let news = run.account().headline().filter(is_news);
+        let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
+        let news = news.as_ref();
+        let Some(trouble) = troubles.worst() else {
+            let loose = (!playback.is_lesson())
+                .then(|| Board::from_run(run).next_step())
+                .flatten();
+            // The rate and the keys of a challenge are given, and so are no news.
+            let is_calm =
+                run.scenario().challenge.is_some() && news.is_none_or(|news| news.tone == HeadlineTone::Plain);
+            let text = loose.or(is_calm.then(|| "Your design at work".to_owned()));
+            return text.map(|text| Self::plain(&text)).or(news.map(Self::from_news));
+        };
+        let is_story = playback.is_lesson() && !playback.is_off_the_story();
+        let wins = |news: &&Headline| {
+            is_story && news.is_of_the_step() && news.at_us >= begun_us
+                || !trouble.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US)
+        };
+        if let Some(news) = news.filter(wins) {
+            let mut line = Self::from_news(news);
+            if line.tone == HeadlineTone::Good && trouble.is_fault() {
+                line.tone = HeadlineTone::Plain;
+            }
+            return Some(line);
+        }
+        // Bad news would say the same as the trouble.
+        let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
+        // A group that was ready a moment ago would contradict a trouble of its consumers.
+        let beside = beside.filter(|_| trouble.kind.area() != TroubleArea::Reading);
+        Some(Self::from_trouble(trouble, troubles, beside))
+    }
+
+    /// The headline of a slide. In a lesson that is the title of the step, with what happens beside it. Only an event
+    /// that the step shows takes its place, and a title that would give an answer away is left out.
+    pub fn for_slide(playback: &Playback, troubles: &Troubles) -> Self {
+        let line = Self::from_playback(playback, Side::Left, troubles).map(|line| Self { beside: None, ..line });
+        let is_story = playback.is_lesson() && !playback.is_off_the_story() && playback.control_use().is_none();
+        let title = playback.title_of(playback.step_number());
+        let begun_us = playback.step().map_or(0, |step| step.at_us);
+        let shown = playback.run().account().headline();
+        let has_caption = shown.is_some_and(|news| news.is_of_the_step() && news.at_us >= begun_us);
+        match (line, title) {
+            (Some(line), Some(title)) if is_story && !has_caption => Self {
+                beside: Some(line.text),
+                announcement: line.announcement,
+                ..Self::plain(title)
+            },
+            (Some(line), _) => Self { at_us: None, ..line },
+            (None, title) if playback.is_lesson() => Self::plain(title.unwrap_or("Watch the picture")),
+            (None, _) => Self::plain(&playback.run().scenario().title),
+        }
+    }
+
+    /// A line that is neither good nor bad news.
+    pub fn plain(text: &str) -> Self {
+        Self {
+            tone: HeadlineTone::Plain,
+            text: text.to_owned(),
+            at_us: None,
+            beside: None,
+            announcement: text.to_owned(),
+        }
+    }
+
+    /// Says that the design falls behind, and why. A lesson has its own words for that, and a worse fault comes first.
+    fn from_design(playback: &Playback, side: Side, troubles: &Troubles) -> Option<Self> {
+        if playback.is_lesson() {
+            return None;
+        }
+        let run = playback.runs().or_left(side);
+        let bottleneck = run.bottleneck()?;
+        let of_brokers = bottleneck.cause == BottleneckCause::Brokers;
+        let symptom = if of_brokers {
+            Symptom::Backpressure
+        } else {
+            Symptom::Lag
+        };
+        let is_explained = |trouble: &Trouble| of_brokers && trouble.kind.symptom() == Some(symptom);
+        let is_worse = |trouble: &Trouble| trouble.is_fault() && trouble.kind < TroubleKind::LagGrows;
+        let has_worse = troubles
+            .iter()
+            .any(|trouble| is_worse(trouble) && !is_explained(trouble));
+        (!has_worse && !playback.intended().has(symptom)).then(|| Self {
+            tone: HeadlineTone::Bad,
+            announcement: "Trouble: this design falls behind.".to_owned(),
+            ..Self::plain(&bottleneck.headline(run))
+        })
+    }
+
+    fn from_news(news: &Headline) -> Self {
+        Self {
+            tone: news.tone,
+            at_us: Some(news.at_us),
+            ..Self::plain(&news.text)
+        }
+    }
+
+    fn from_trouble(trouble: &Trouble, troubles: &Troubles, beside: Option<&Headline>) -> Self {
+        let beside = beside.map(|news| news.text.clone());
+        let news = beside.iter().map(|text| format!(" {text}."));
+        Self {
+            tone: if trouble.is_fault() {
+                HeadlineTone::Bad
+            } else {
+                HeadlineTone::Warn
+            },
+            text: troubles.summed_up(trouble),
+            at_us: None,
+            announcement: [format!("Trouble: {}.", trouble.kind.label())]
+                .into_iter()
+                .chain(news)
+                .collect(),
+            beside,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,106 @@
+use super::*;
+use partitura_engine::setup::parse_action;
+use partitura_run::Run;
+use partitura_run::guess::Given;
+use partitura_run::intent::Intent;
+use partitura_run::link::Link;
+
+const SECOND: Micros = 1_000_000;
+
+fn open(link: &str, step: Option<usize>, at_us: Option<Micros>) -> Playback {
+    let (link, problems) = Link::parse(link);
+    assert_eq!(problems, []);
+    let mut playback = Playback::at(Run::open(link.plan(link.lesson())).unwrap(), step, at_us);
+    playback.set_lesson(step.is_some());
+    arrive(&mut playback);
+    playback
+}
+
+fn arrive(playback: &mut Playback) {
+    let mut frames = 0..;
+    while playback.seek().is_some() {
+        playback.frame(frames.next().unwrap() * SECOND, || true);
+    }
+}
+
+fn line(playback: &Playback) -> Option<StatusLine> {
+    StatusLine::from_playback(playback, Side::Left, &Troubles::from_run(playback.run()))
+}
+
+fn free(parts: &str, seconds: u64) -> StatusLine {
+    let link = format!("v1;scenario=empty-cluster;{parts}");
+    line(&open(&link, None, Some(seconds * SECOND))).unwrap()
+}
+
+#[test]
+fn a_new_leader_is_no_good_news_while_its_partition_stores_nothing() {
+    let line = free("rate=20;@18=cut:b1:all", 32);
+    assert_eq!(line.tone, HeadlineTone::Bad);
+    assert!(line.text.ends_with(" records wait for broker 1"), "{line:?}");
+    assert_eq!(line.beside.as_deref(), Some("Broker 2 now leads P1"));
+    assert_eq!(line.announcement, "Trouble: writes wait. Broker 2 now leads P1.");
+}
+
+#[test]
+fn it_says_that_the_cluster_is_down_or_that_a_design_falls_behind() {
+    let down = free("rate=20;@10=crash:b1;@10=crash:b2;@10=crash:b3", 40);
+    assert!(down.text.starts_with("The cluster is down"), "{down:?}");
+    let behind = free("rate=90;processing.ms=50", 15);
+    assert!(behind.text.starts_with("This design falls behind: P"), "{behind:?}");
+    assert_eq!((down.tone, behind.tone), (HeadlineTone::Bad, HeadlineTone::Bad));
+}
+
+#[test]
+fn it_names_the_hot_key_of_a_click_counter() {
+    let design = "topic=clicks;more.topics=counts;partitions=6;processing.ms=1;stream.operation=count;\
+                  window.size.ms=60000;app/output.topic=counts;@3=rate:10000;@3=keys:hot:60";
+    let line = free(design, 6);
+    assert_eq!(line.tone, HeadlineTone::Bad);
+    let (sent, handled) = (
+        partitura_run::format::grouped(6_000),
+        partitura_run::format::grouped(1_000),
+    );
+    let cause = format!("anna sends {sent} a second to a consumer that handles {handled}");
+    assert_eq!(line.text, format!("This design falls behind: {cause}"));
+}
+
+#[test]
+fn it_speaks_of_a_group_that_is_not_shown_and_of_brokers_at_their_limit() {
+    let line = free("rate=30;more.groups=billing:1:100", 12);
+    assert!(
+        line.text.starts_with("This design falls behind at billing: "),
+        "{line:?}"
+    );
+    let line = free("rate=200;broker.records.per.second=100", 12);
+    assert!(line.text.starts_with("This design falls behind: broker "), "{line:?}");
+}
+
+#[test]
+fn it_is_amber_for_a_warning_and_green_in_a_healthy_run() {
+    assert_eq!(free("rate=20;@5=stop:b1", 12).tone, HeadlineTone::Warn);
+    assert_eq!(free("rate=20", 12).tone, HeadlineTone::Good);
+}
+
+#[test]
+fn a_step_keeps_its_own_caption_until_the_run_is_changed() {
+    let mut playback = open("v1;scenario=broker-dies", Some(2), None);
+    playback.execute(Intent::Answer(Given::Pass));
+    arrive(&mut playback);
+    let step = playback.step().unwrap();
+    let (end_us, own) = (
+        step.until_us(),
+        step.shows.iter().rev().find_map(|shown| shown.caption.clone()),
+    );
+    let mut playback = open("v1;scenario=broker-dies", Some(2), Some(end_us));
+    assert!(Troubles::from_run(playback.run()).worst().unwrap().is_fault());
+    assert_eq!(line(&playback).map(|line| line.text), Some(own.unwrap()));
+    playback.execute(Intent::Act(parse_action("heal").unwrap()));
+    assert_eq!(line(&playback).unwrap().tone, HeadlineTone::Bad);
+}
+
+#[test]
+fn it_gives_nothing_away_while_a_question_is_open() {
+    let playback = open("v1;scenario=broker-dies", Some(1), None);
+    assert!(playback.is_asking() && !Troubles::from_run(playback.run()).is_empty());
+    assert_eq!(line(&playback), None);
+}
