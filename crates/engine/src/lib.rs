@@ -9,6 +9,7 @@ pub mod apps;
 pub mod assignor;
 pub mod base;
 pub mod client;
+pub mod handover;
 pub mod log;
 pub mod node;
 pub mod observe;

@@ -130,6 +130,7 @@ mod tests {
         "base",
         "log",
         "wire",
+        "handover",
         "apps::application",
         "apps::workload",
         "trace",

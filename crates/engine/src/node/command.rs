@@ -1,8 +1,9 @@
 //! The commands that the world passes to nodes.
 
-use crate::apps::application::{CallName, ProducerCall};
+use crate::apps::application::CallName;
 use crate::apps::workload::{Interval, KeySampler, Keying};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId, TopicId, ValueId};
+use crate::handover::ProducerCall;
 use crate::server::share::ShareCall;
 use crate::wire::{AdminRequest, NewTopic, SeekTo};
 use std::sync::Arc;

@@ -1,8 +1,8 @@
 //! The context of a node: everything that it may do while it handles one input.
 
 use super::{Bug, Timer};
-use crate::apps::application::Handover;
 use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
+use crate::handover::Handover;
 use crate::log::Batch;
 use crate::server::share::ShareStates;
 use crate::trace::{Fact, FatalError, Sent, Trace};

@@ -23,8 +23,8 @@ pub use timer::{AppTimer, BrokerTimer, ClientTimer, ControllerTimer, Coordinator
 
 pub use crate::wire::NewTopic;
 
-use crate::apps::application::Handover;
 use crate::base::NodeId;
+use crate::handover::Handover;
 use crate::wire::Message;
 
 /// An input for a node.

@@ -37,9 +37,10 @@ pub use processes::ProcessState;
 
 pub use crate::trace::Command;
 
-use crate::apps::application::{Downstream, Handover};
+use crate::apps::application::Downstream;
 use crate::apps::workload::Subjects;
 use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, System, TopicId, grown};
+use crate::handover::Handover;
 use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::share::ShareStates;
 use crate::setup::Setup;

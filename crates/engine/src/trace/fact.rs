@@ -6,11 +6,11 @@ use super::reason::{
 };
 use super::text::{Field, FieldValue};
 use super::{CommandFact, Sent, ShareFact, WorkFact};
-use crate::apps::application::Destination;
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ProducerEpoch,
     ProducerId, QuorumEpoch, TopicId,
 };
+use crate::handover::Destination;
 use crate::log::{Breach, FailureWhy, TransactionState};
 use crate::wire::{Api, QuorumRole, QuotaType};
 use std::hash::{Hash, Hasher};

@@ -1,8 +1,8 @@
 //! The journeys of records whose first processing attempt failed: the places where they were, and the results there.
 
 use super::{Event, Fact};
-use crate::apps::application::Destination;
 use crate::base::{ErrorCode, EventId, KeyId, Micros, NodeId, Offset, PartitionId};
+use crate::handover::Destination;
 use crate::log::FailureWhy;
 use std::collections::{BTreeMap, VecDeque};
 

@@ -5,8 +5,8 @@ use super::merge::Merge;
 use super::partials::Partials;
 use super::recent::Recent;
 use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeFigures};
-use crate::apps::application::Destination;
 use crate::base::{KeyId, Micros, PartitionId, TopicId, grown};
+use crate::handover::Destination;
 
 /// Sums over a group's work on a topic, including its retry topics.
 #[derive(Debug, Clone, Default)]

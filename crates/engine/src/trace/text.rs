@@ -3,11 +3,12 @@
 use super::readable::{Names, readable_time};
 use super::reason::Reason;
 use super::{CommandFact, FenceProducerWhy, Region, Sent, ShareFact, WorkFact};
-use crate::apps::application::{CallName, Destination, MigrationStep};
+use crate::apps::application::{CallName, MigrationStep};
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, RestartOrder, ServiceWrites,
     TopicId,
 };
+use crate::handover::Destination;
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, TransactionState};
 use crate::wire::{Acks, Api, QuorumRole, QuotaType, Schema};
 

@@ -1,12 +1,11 @@
 //! The Java programs that ran beside the recorded commands.
 
 use crate::cluster::{Cluster, SECOND};
-use partitura_engine::apps::application::{
-    ApplicationConfig, Destination, Handover, Partitioning, ProducerCall, RelayedRecord,
-};
+use partitura_engine::apps::application::{ApplicationConfig, Destination};
 use partitura_engine::client::consumer::ConsumerConfig;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::client::share_consumer::ShareConsumerConfig;
+use partitura_engine::handover::{Handover, Partitioning, ProducerCall, RelayedRecord};
 use partitura_engine::log::Record;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::server::share::{AcknowledgementMode, ShareCall};

@@ -6,12 +6,10 @@
 //!
 //! **Invariant:** this module knows records and settings, but no brokers.
 
-mod call;
 mod config;
 mod copy_config;
 mod downstream;
 mod handled;
-mod handover;
 mod keys_in_retry;
 mod migration;
 mod outbox;
@@ -19,7 +17,7 @@ mod role;
 mod sink;
 mod stream;
 
-pub use call::{Exception, ProducerCall, Thrown};
+pub use crate::handover::Destination;
 pub(crate) use config::application_settings;
 pub use config::{ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
 pub use config::{CallName, Guarantee};
@@ -28,8 +26,6 @@ pub use copy_config::{CopyConfig, CopyLimit, ProducerOverrides};
 pub(crate) use downstream::downstream_settings;
 pub use downstream::{AttemptOutcome, Downstream, DownstreamConfig};
 pub use handled::{Handled, NeverRead};
-pub use handover::Partitioning;
-pub use handover::{Destination, Handover, RelayedRecord};
 pub use keys_in_retry::{KeysInRetry, RecordId};
 pub use migration::{MigratedMessage, Migration, MigrationOutcome, MigrationSide, MigrationStep};
 pub use outbox::OutboxTable;

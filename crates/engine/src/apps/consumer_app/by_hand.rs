@@ -2,8 +2,8 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
-use crate::apps::application::{Exception, Handover, ProducerCall, Thrown};
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
+use crate::handover::{Exception, Handover, ProducerCall, Thrown};
 use crate::log::{Record, Timestamp};
 use crate::node::{AppCtx, ConsumerCall};
 use crate::wire::OffsetFetchResponse;

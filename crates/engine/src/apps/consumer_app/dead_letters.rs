@@ -6,8 +6,9 @@
 use super::ConsumerApp;
 use super::poll::Phase;
 use super::processing::InHand;
-use crate::apps::application::{Destination, Role};
+use crate::apps::application::Role;
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
+use crate::handover::Destination;
 use crate::log::RetryHeaders;
 use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};

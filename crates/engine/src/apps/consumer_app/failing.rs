@@ -2,8 +2,9 @@
 
 use super::ConsumerApp;
 use super::processing::InHand;
-use crate::apps::application::{Destination, FailurePolicy, Role};
+use crate::apps::application::{FailurePolicy, Role};
 use crate::base::Micros;
+use crate::handover::Destination;
 use crate::log::FailureWhy;
 use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};

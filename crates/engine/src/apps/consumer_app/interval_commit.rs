@@ -2,8 +2,8 @@
 //! flushes the caches, waits for the producer, and then commits the offsets of all tasks.
 
 use super::ConsumerApp;
-use crate::apps::application::ProducerCall;
 use crate::base::{Micros, Offset, PartitionId};
+use crate::handover::ProducerCall;
 use crate::node::{Alarm, AppCtx, AppTimer};
 
 /// The time of the next commit.

@@ -38,10 +38,11 @@ pub use printer::{PrintedRecords, Printer, Printing};
 pub use results::Output;
 pub use store::{Store, Windows};
 
-use crate::apps::application::{Handover, ProducerCall, Role};
+use crate::apps::application::Role;
 use crate::base::{BrokerId, NodeId};
 use crate::client::common::Reader;
 use crate::client::consumer::{Consumer, ConsumerEvent};
+use crate::handover::{Handover, ProducerCall};
 use crate::node::{AppCtx, AppTimer, Input, NodeCommand, Timer};
 use crate::wire::{Message, WorkMessage};
 use poll::{AppState, Phase};

@@ -1,9 +1,9 @@
 //! The way of a result to each topic of `output.topic`: its partition there, and the name of its source.
 
 use super::ConsumerApp;
-use crate::apps::application::{Destination, Handover, Partitioning, RelayedRecord};
 use crate::base::murmur2::to_positive;
 use crate::base::{Dictionary, NodeId, PartitionId};
+use crate::handover::{Destination, Handover, Partitioning, RelayedRecord};
 use crate::log::{Record, Timestamp};
 use crate::node::AppCtx;
 use std::sync::Arc;

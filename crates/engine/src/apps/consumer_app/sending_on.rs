@@ -8,8 +8,8 @@
 use super::poll::Phase;
 use super::processing::InHand;
 use super::{ConsumerApp, FailedCopy};
-use crate::apps::application::{Destination, Exception, Handover, Partitioning, RelayedRecord};
 use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
+use crate::handover::{Destination, Exception, Handover, Partitioning, RelayedRecord};
 use crate::log::size::estimate_upper_bound;
 use crate::log::{FailureWhy, RetryHeaders};
 use crate::node::{AppCtx, Bug};

@@ -3,9 +3,10 @@
 use super::ConsumerApp;
 use super::emit::Update;
 use super::store::Windows;
-use crate::apps::application::{Emit, MigrationSide, Operation, Partitioning};
+use crate::apps::application::{Emit, MigrationSide, Operation};
 use crate::base::{KeyId, PartitionId};
 use crate::client::consumer::RecordRange;
+use crate::handover::Partitioning;
 use crate::log::{Record, Timestamp};
 use crate::node::AppCtx;
 use crate::trace::Fact;

@@ -3,7 +3,7 @@
 
 use super::ConsumerApp;
 use super::processing::InHand;
-use crate::apps::application::Partitioning;
+use crate::handover::Partitioning;
 use crate::node::AppCtx;
 use crate::trace::FatalError;
 

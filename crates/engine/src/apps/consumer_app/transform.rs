@@ -7,8 +7,9 @@
 
 use super::ConsumerApp;
 use super::poll::Phase;
-use crate::apps::application::{CallName, Exception, Guarantee, Handover, Partitioning, ProducerCall, Thrown};
+use crate::apps::application::{CallName, Guarantee};
 use crate::base::{ErrorCode, NodeId, OffsetAndMetadata, PartitionId};
+use crate::handover::{Exception, Handover, Partitioning, ProducerCall, Thrown};
 use crate::log::Record;
 use crate::node::{AppCtx, AppTimer};
 use crate::trace::{Fact, FatalError};

@@ -2,7 +2,7 @@
 
 use super::perf_test::{PerfLoad, PerfTest};
 use super::writer::{SystemClient, Writer};
-use crate::apps::application::{Destination, Exception, Handover, Partitioning, ProducerCall};
+use crate::handover::{Destination, Exception, Handover, Partitioning, ProducerCall};
 use crate::log::Record;
 use crate::node::{Ctx, Input};
 

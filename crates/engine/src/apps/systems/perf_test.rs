@@ -1,9 +1,9 @@
 //! The application of `kafka-producer-perf-test` (`ProducerPerformance`): one thread that sends at a given rate, and
 //! measures the time from each `send()` to its callback.
 
-use crate::apps::application::{Exception, Handover, ProducerCall};
 use crate::base::{ErrorCode, KeyId, Micros, ValueId};
 use crate::client::producer::{Callback, Producer};
+use crate::handover::{Exception, Handover, ProducerCall};
 use crate::log::{Batch, Record};
 use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
 use std::collections::BTreeMap;

@@ -1,8 +1,8 @@
 //! The producer inside a system.
 
-use crate::apps::application::{Destination, Exception, Handover, Partitioning, RelayedRecord};
 use crate::base::{BrokerId, KeyId, Micros, Offset, PartitionId};
 use crate::client::producer::{Producer, ProducerConfig};
+use crate::handover::{Destination, Exception, Handover, Partitioning, RelayedRecord};
 use crate::log::{Record, Timestamp};
 use crate::node::{Alarm, AppTimer, Ctx, Input};
 use std::sync::Arc;

@@ -3,9 +3,9 @@
 
 use super::Producer;
 use super::source::SourceLimits;
-use crate::apps::application::Exception;
 use crate::apps::workload::{Interval, KeySampler, Keying, SourceKind, Subjects, TimestampRule};
 use crate::base::{ErrorCode, EventId, KeyId, Micros, NodeId, ValueId};
+use crate::handover::Exception;
 use crate::log::Timestamp;
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};

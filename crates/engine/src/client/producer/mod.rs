@@ -34,10 +34,10 @@ mod unreachable;
 pub use config::ProducerConfig;
 pub(crate) use config::producer_settings;
 
-use crate::apps::application::{Handover, ProducerCall};
 use crate::apps::workload::Subjects;
 use crate::base::{BrokerId, Micros, NodeId};
 use crate::client::common::NetworkClient;
+use crate::handover::{Handover, ProducerCall};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::wire::{Credentials, Message, Response, ResponseBody};
 use accumulator::Accumulator;

@@ -1,10 +1,10 @@
 //! Manual control of clients and topics, for programs that replay what was done to a real cluster.
 
-use crate::apps::application::Handover;
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId, Random};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::client::producer::{Producer, ProducerConfig};
+use crate::handover::Handover;
 use crate::node::{ConsumerCall, Input, NodeCommand};
 use crate::server::broker::Replica;
 use crate::sim::start::bootstrap;
@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 impl World {
     /// Starts a process with a consumer and a producer that do nothing until they are called. The producer can write to
-    /// `topics`, as [`Destination::Output`](crate::apps::application::Destination::Output) of their place; its own
+    /// `topics`, as [`Destination::Output`](crate::handover::Destination::Output) of their place; its own
     /// topic must exist. Returns the consumer's number, or `None` if there is no room.
     pub fn open_client(
         &mut self,

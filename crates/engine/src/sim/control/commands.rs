@@ -1,8 +1,9 @@
 //! Executes commands, as an administrator at a terminal would.
 
-use crate::apps::application::{ProducerCall, Role};
+use crate::apps::application::Role;
 use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId, System};
 use crate::client::admin::Work;
+use crate::handover::ProducerCall;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Scope};
 use crate::sim::network::Impairment;

@@ -2,8 +2,8 @@
 
 use super::Player;
 use crate::program::{MS, Needs, Outgoing, Refusal, SECOND, Sent, Settings, class_name, items, text, thrown_names};
-use partitura_engine::apps::application::{Exception, ProducerCall};
 use partitura_engine::apps::consumer_app::PolledRecord;
+use partitura_engine::handover::{Exception, ProducerCall};
 use partitura_engine::log::Content;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::wire::SeekTo;

@@ -1,9 +1,9 @@
 //! The calls of a consumer.
 
 use super::{MS, Program, SECOND};
-use partitura_engine::apps::application::Exception;
 use partitura_engine::apps::consumer_app::PolledRecord;
 use partitura_engine::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::handover::Exception;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::trace::{Fact, ProcessFault};
 use std::sync::Arc;

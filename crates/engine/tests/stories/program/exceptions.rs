@@ -1,8 +1,8 @@
 //! The names of exceptions. Their classes are compared, and their messages are not.
 
 use super::{items, text};
-use partitura_engine::apps::application::{Exception, Thrown};
 use partitura_engine::base::ErrorCode;
+use partitura_engine::handover::{Exception, Thrown};
 use serde_json::Value;
 
 /// Kafka's table of errors. The last column has the class.

@@ -1,8 +1,9 @@
 //! The calls of a producer.
 
 use super::{Needs, Program, SECOND};
-use partitura_engine::apps::application::{Destination, Exception, Handover, ProducerCall, RelayedRecord, Thrown};
+use partitura_engine::apps::application::Destination;
 use partitura_engine::base::Offset;
+use partitura_engine::handover::{Exception, Handover, ProducerCall, RelayedRecord, Thrown};
 use partitura_engine::log::{Record, Timestamp};
 
 /// Longer than `delivery.timeout.ms`.
@@ -53,7 +54,7 @@ impl Program {
         let relayed = RelayedRecord {
             ticket: self.last_ticket,
             to: Destination::Output(topic as u8),
-            partition: partitura_engine::apps::application::Partitioning::Index(outgoing.partition as u16),
+            partition: partitura_engine::handover::Partitioning::Index(outgoing.partition as u16),
             record,
             headers: None,
             timestamp: outgoing.timestamp,

@@ -3,9 +3,10 @@
 use super::Player;
 use super::topology::{BAD, INPUT};
 use crate::program::{Needs, SECOND, fields, items, text};
-use partitura_engine::apps::application::{Destination, Exception, Handover, Partitioning, RelayedRecord};
+use partitura_engine::apps::application::Destination;
 use partitura_engine::base::Micros;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_engine::handover::{Exception, Handover, Partitioning, RelayedRecord};
 use partitura_engine::log::{Record, Timestamp};
 use serde_json::Value;
 

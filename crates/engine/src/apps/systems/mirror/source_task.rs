@@ -2,11 +2,12 @@
 
 use super::call::Period;
 use super::offset_syncs::{OffsetSyncStore, OffsetSyncWriter};
-use crate::apps::application::{Destination, Partitioning, Sink};
+use crate::apps::application::Sink;
 use crate::apps::systems::RegionsConfig;
 use crate::apps::systems::writer::{SystemClient, Writer};
 use crate::base::{BrokerId, KeyId, Micros, Offset, TopicId};
 use crate::client::common::Reader;
+use crate::handover::{Destination, Partitioning};
 use crate::node::{Ctx, Input};
 use crate::trace::{Fact, FatalError};
 use crate::wire::Message;

@@ -8,9 +8,9 @@ pub(super) use source::TransactionalSource;
 
 use super::Producer;
 use super::idempotence::Idempotence;
-use crate::apps::application::{Exception, Handover, ProducerCall, Thrown};
 use crate::base::{ErrorCode, Micros, NodeId, ProducerEpoch, ProducerId, named};
 use crate::client::common::CoordinatorLookup;
+use crate::handover::{Exception, Handover, ProducerCall, Thrown};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{OffsetCommitRequest, TransactionalId};

@@ -1,10 +1,10 @@
 //! The sender's requests for a transaction, one at a time (`Sender.maybeSendAndPollTransactionalRequest`).
 
 use super::{State, Transactions};
-use crate::apps::application::Exception;
 use crate::base::ErrorCode;
 use crate::client::producer::Producer;
 use crate::client::producer::idempotence::Identity;
+use crate::handover::Exception;
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{

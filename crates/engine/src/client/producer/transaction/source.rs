@@ -2,8 +2,8 @@
 //! begins the next one at once. Without that time, a person makes the calls.
 
 use super::State;
-use crate::apps::application::{ProducerCall, Thrown};
 use crate::client::producer::Producer;
+use crate::handover::{ProducerCall, Thrown};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};
 use crate::wire::TransactionalId;
 

@@ -1,6 +1,9 @@
-//! Calls between a consumer and the producer in its own process, without a network.
+//! Calls between an application and the producer in its own process, without a network.
 
-use super::{Exception, ProducerCall, Thrown};
+mod call;
+
+pub use call::{Exception, ProducerCall, Thrown};
+
 use crate::base::{KeyId, Offset, PartitionId};
 use crate::log::{Record, RetryHeaders, Timestamp};
 use std::sync::Arc;
