@@ -147,6 +147,7 @@ mod tests {
         "server::quorum",
         "server::controller",
         "server::broker",
+        "apps::producer_app",
         "apps::consumer_app",
         "apps::work_queue",
         "apps::systems",
@@ -160,6 +161,18 @@ mod tests {
         crate::run::enter_project().unwrap();
         let modules = Modules::read("crates/engine/src").unwrap();
         assert_eq!(modules.upward(ENGINE), Vec::<String>::new());
+    }
+
+    /// The layers allow more: commands and facts name the settings of applications, so those lie low.
+    #[test]
+    fn of_all_clients_and_servers_only_the_share_consumer_knows_an_application() {
+        crate::run::enter_project().unwrap();
+        let mut uses = Modules::read("crates/engine/src").unwrap().uses;
+        uses.retain(|module, used| {
+            let is_kafka = module.starts_with("client::") || module.starts_with("server::");
+            is_kafka && used.iter().any(|used| used.starts_with("apps::"))
+        });
+        assert_eq!(Vec::from_iter(uses.keys()), ["client::share_consumer"]);
     }
 
     /// The modules of the app, in the same way.

@@ -2,6 +2,7 @@
 
 pub mod application;
 pub mod consumer_app;
+pub(crate) mod producer_app;
 pub mod systems;
 pub mod work_queue;
 pub mod workload;

@@ -49,6 +49,13 @@ impl World {
         self.nodes.producers.get(place).map(|(producer, _)| producer)
     }
 
+    /// Number of records that wait in front of the `send()` of that producer, from 1.
+    #[must_use]
+    pub fn producer_backlog(&self, number: u8) -> u64 {
+        let backlog = |producer| self.nodes.producer_apps[usize::from(number) - 1].backlog(producer);
+        self.producer(number).map_or(0, backlog)
+    }
+
     /// The authoritative metadata image.
     #[must_use]
     pub fn authoritative_image(&self) -> &MetadataImage {

@@ -234,8 +234,8 @@ impl World {
                 NodeId::Producer(arrival.producer),
                 arrival.cause,
                 |node, outside, ctx| {
-                    if let Node::Producer(producer) = node {
-                        next = producer.send_next(arrival.schedule, outside.subjects, ctx);
+                    if let Node::Producer(application, producer) = node {
+                        next = application.send_next(arrival.schedule, producer, outside.subjects, ctx);
                     }
                 },
             );
@@ -290,7 +290,8 @@ impl World {
             Node::Admin(node) => node.on(input, ctx),
             Node::Controller(node) => node.on(input, ctx),
             Node::Broker(node) => node.on(input, ctx),
-            Node::Producer(node) => node.on_with_source(input, outside.subjects, ctx),
+            Node::Producer(application, producer) => application.on(input, producer, outside.subjects, ctx),
+            Node::Relay(node) => node.on(input, ctx),
             Node::Consumer(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
             Node::ShareConsumer(node) => node.on(input, &mut AppCtx::new(ctx, outside.downstream)),
             Node::Queue(node) => node.on(input, ctx),

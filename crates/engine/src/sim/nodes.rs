@@ -2,6 +2,7 @@
 
 use super::apps::work_queue::WorkNodes;
 use crate::apps::consumer_app::ConsumerApp;
+use crate::apps::producer_app::ProducerApp;
 use crate::apps::systems::SystemNode;
 use crate::apps::work_queue::{WorkQueue, Worker};
 use crate::base::{NodeId, Random, System};
@@ -18,6 +19,8 @@ pub(crate) struct Nodes {
     pub(super) controllers: Vec<(Controller, Random)>,
     pub(crate) brokers: Vec<(Broker, Random)>,
     pub(crate) producers: Vec<(Producer, Random)>,
+    /// By producer: the application in its process.
+    pub(crate) producer_apps: Vec<ProducerApp>,
     /// Every consumer that ever started. A closed consumer keeps its number.
     pub(crate) consumers: Vec<(ConsumerApp, Random)>,
     /// By consumer: the producer in its process, if its application sends records to retry topics.
@@ -35,7 +38,8 @@ pub(super) enum Node<'a> {
     Admin(&'a mut AdminClient),
     Controller(&'a mut Controller),
     Broker(&'a mut Broker),
-    Producer(&'a mut Producer),
+    Producer(&'a mut ProducerApp, &'a mut Producer),
+    Relay(&'a mut Producer),
     Consumer(&'a mut ConsumerApp),
     ShareConsumer(&'a mut ShareConsumer),
     Queue(&'a mut WorkQueue),
@@ -57,11 +61,14 @@ impl Nodes {
                 nth(&mut self.controllers, n).map(|(node, random)| (Node::Controller(node), random))
             }
             NodeId::Broker(n) => nth(&mut self.brokers, n).map(|(node, random)| (Node::Broker(node), random)),
-            NodeId::Producer(n) => nth(&mut self.producers, n).map(|(node, random)| (Node::Producer(node), random)),
+            NodeId::Producer(n) => {
+                let application = self.producer_apps.get_mut(usize::from(n).checked_sub(1)?)?;
+                nth(&mut self.producers, n).map(|(node, random)| (Node::Producer(application, node), random))
+            }
             NodeId::Consumer(n) => nth(&mut self.consumers, n).map(|(node, random)| (Node::Consumer(node), random)),
             NodeId::Relay(n) => {
                 let relay = self.relays.get_mut(usize::from(n).checked_sub(1)?)?.as_mut()?;
-                Some((Node::Producer(&mut relay.0), &mut relay.1))
+                Some((Node::Relay(&mut relay.0), &mut relay.1))
             }
             NodeId::ShareConsumer(n) => {
                 nth(&mut self.share_consumers, n).map(|(node, random)| (Node::ShareConsumer(node), random))

@@ -10,6 +10,7 @@ use super::processes::Processes;
 use super::queue::{Due, Queue};
 use super::{Nodes, World};
 use crate::apps::application::Role;
+use crate::apps::producer_app::ProducerApp;
 use crate::base::{BrokerId, Dictionary, Micros, NodeId, NodeSet, Random};
 use crate::client::admin::AdminClient;
 use crate::client::consumer::ConsumerConfig;
@@ -154,13 +155,14 @@ fn nodes(setup: &Setup) -> Nodes {
     });
     let config = Arc::new(setup.broker.clone());
     let brokers = (1..=setup.brokers).map(|number| new_broker(setup, BrokerId(number), config.clone()));
-    let producers = (0..setup.topics.len())
+    let producers: Vec<_> = (0..setup.topics.len())
         .flat_map(|topic| producers_of(setup, topic))
         .collect();
     Nodes {
         admin: (AdminClient::new(bootstrap(setup)), stream(NodeId::User)),
         controllers: controllers.collect(),
         brokers: brokers.collect(),
+        producer_apps: vec![ProducerApp::default(); producers.len()],
         producers,
         consumers: Vec::new(),
         relays: Vec::new(),

@@ -2,15 +2,26 @@
 
 use super::Producer;
 use super::accumulator::Appended;
-use super::application::{Attempt, LastSent, Pending};
+use super::blocking::{Attempt, Caller, Pending};
 use super::partitioner::{Choice, Unplaced};
-use crate::apps::workload::Subjects;
-use crate::base::{EventId, KeyId};
+use crate::base::{EventId, KeyId, Micros};
 use crate::log::size::MAX_OVERHEAD;
 use crate::log::{Record, Timestamp};
 use crate::node::Ctx;
 use crate::trace::Fact;
-use crate::wire::{WorkItem, WorkMessage};
+
+/// The last record that was sent, and its partition.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct LastSent {
+    /// Time of `send()`.
+    pub at_us: Micros,
+    /// Key of the record, if it has one.
+    pub key: Option<KeyId>,
+    /// Subject of the record.
+    pub subject: KeyId,
+    /// Partition that was chosen.
+    pub partition: u32,
+}
 
 /// Partition of an appended record, and the effect on its queue.
 #[derive(Debug, Clone, Copy)]
@@ -19,23 +30,20 @@ pub(super) struct Placed {
     pub(super) appended: Appended,
 }
 
-impl Pending {
-    fn record(&self) -> Record {
-        Record {
-            key: self.key,
-            subject: self.subject,
-            sequence: self.sequence,
-            value: self.value,
-            value_bytes: self.value_bytes,
-            timestamp_delta_us: 0,
-        }
-    }
-}
-
 impl Producer {
+    /// Some clients never send a key.
+    pub(crate) fn drops_keys(&self) -> bool {
+        self.partitioner.drops_keys()
+    }
+
+    /// Some clients reject a record that has neither a key nor a partition.
+    pub(crate) fn needs_keys(&self) -> bool {
+        self.partitioner.needs_keys()
+    }
+
     /// Chooses the partition and appends the record. While there is no memory, `pending` keeps the chosen partition:
     /// Kafka's `send()` blocks after it has called the partitioner, which is called only once.
-    pub(super) fn try_send(&mut self, pending: &mut Pending, ctx: &mut Ctx) -> Attempt {
+    pub(super) fn try_send(&mut self, pending: &mut Pending, caller: &mut dyn Caller, ctx: &mut Ctx) -> Attempt {
         if let Some(ticket) = pending.ticket {
             return self.try_relay(ticket, ctx);
         }
@@ -49,7 +57,7 @@ impl Producer {
             self.metadata.request_update();
             return Attempt::NoMetadata;
         }
-        let record = pending.record();
+        let record = pending.record;
         let choice = match pending.chosen.or(given) {
             Some(partition) => Some(Choice::Partition(partition)),
             None => self.choose(pending, ctx),
@@ -65,6 +73,7 @@ impl Producer {
             return Attempt::NoMemory;
         };
         let sent = self.note_appended(placed, record, ctx);
+        caller.on_sent(record, sent, ctx);
         if self.transactions.is_some() {
             // The application does not look at an exception here: its commit will throw, too.
             _ = self.add_to_transaction(placed.partition, ctx);
@@ -80,15 +89,11 @@ impl Producer {
     /// Fast path for most records: the key decides the partition, and the last batch there has room. Returns whether
     /// the record was appended; if not, the caller must still send it.
     #[inline(always)]
-    pub(super) fn append_at_once(
-        &mut self,
-        key: KeyId,
-        subject: KeyId,
-        subjects: &mut Subjects,
-        ctx: &mut Ctx,
-    ) -> bool {
-        let value_bytes = self.application.value_bytes;
-        let most_bytes = u64::from(value_bytes) + u64::from(ctx.dictionary.key_bytes(key)) + MAX_OVERHEAD;
+    pub(crate) fn append_at_once(&mut self, record: Record, caller: &mut impl Caller, ctx: &mut Ctx) -> bool {
+        let Some(key) = record.key.filter(|_| self.transactions.is_none()) else {
+            return false;
+        };
+        let most_bytes = u64::from(record.value_bytes) + u64::from(ctx.dictionary.key_bytes(key)) + MAX_OVERHEAD;
         if most_bytes > self.config.buffer_memory.min(self.config.max_request_size.into()) {
             return false;
         }
@@ -96,22 +101,14 @@ impl Producer {
             .partitioner
             .by_key(Some(key), self.metadata.partitions(), ctx.dictionary);
         let Some(partition) = by_key else { return false };
-        let last_sequence = subjects.last(subject);
-        let record = Record {
-            key: Some(key),
-            subject,
-            sequence: *last_sequence + 1,
-            value: None,
-            value_bytes,
-            timestamp_delta_us: 0,
-        };
         let to_tail = self
             .accumulator
             .append_to_tail(partition, record, ctx.now, ctx.dictionary);
         let Some(appended) = to_tail else { return false };
-        *last_sequence += 1;
         let sent = self.note_inlined(Placed { partition, appended }, record, ctx);
+        caller.on_sent(record, sent, ctx);
         self.wake_sender(appended, sent, ctx);
+        self.accumulator.take_released();
         true
     }
 
@@ -130,8 +127,8 @@ impl Producer {
     fn choose(&mut self, pending: &Pending, ctx: &mut Ctx) -> Option<Choice> {
         let topic = self.metadata.reachable();
         let record = Unplaced {
-            key: pending.key,
-            value_bytes: pending.value_bytes,
+            key: pending.record.key,
+            value_bytes: pending.record.value_bytes,
         };
         let is_connected = |partition| {
             let leader = self.metadata.leader(partition);
@@ -295,35 +292,15 @@ impl Producer {
             subject,
             sequence,
         });
-        self.application.last_sent = Some(LastSent {
+        self.last_sent = Some(LastSent {
             at_us: ctx.now(),
             key,
             subject,
             partition,
         });
-        if !self.application.destinations.is_empty() {
-            self.send_elsewhere(subject, sequence, record.value_bytes, sent, ctx);
-        }
         if appended.new_batch {
             self.accumulator.set_tail_cause(partition, sent);
         }
         sent
-    }
-
-    /// Sends the record to the work queue and to the other brokers, at the moment at which `send()` returns.
-    #[cold]
-    pub(super) fn send_elsewhere(&self, subject: KeyId, sequence: u32, value_bytes: u32, sent: EventId, ctx: &mut Ctx) {
-        let item = WorkItem {
-            subject,
-            sequence,
-            sent_us: ctx.now(),
-            value_bytes,
-        };
-        let cause = ctx.cause();
-        ctx.set_cause(sent);
-        for to in &self.application.destinations {
-            ctx.work(*to, WorkMessage::Put(item));
-        }
-        ctx.set_cause(cause);
     }
 }

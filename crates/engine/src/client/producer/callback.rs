@@ -1,7 +1,7 @@
 //! `send()` with a callback, for an application that measures its own records.
 
 use super::Producer;
-use super::application::Pending;
+use super::blocking::Pending;
 use super::queued_batch::{BatchState, QueuedBatch};
 use crate::base::ErrorCode;
 use crate::log::{Batch, Record};
@@ -25,19 +25,7 @@ impl Producer {
             ctx.never_sent(record.subject, record.sequence);
             return self.call_back_failed(1, ErrorCode::MessageTooLarge);
         }
-        let pending = Pending {
-            key: record.key,
-            subject: record.subject,
-            sequence: record.sequence,
-            value: record.value,
-            value_bytes: record.value_bytes,
-            partition: None,
-            timestamp: None,
-            chosen: None,
-            ticket: None,
-            cause: ctx.cause(),
-        };
-        self.hand_over(pending, ctx);
+        self.send(Pending::new(record, ctx.cause()), &mut (), ctx);
     }
 
     /// The results since the last call, in their order.

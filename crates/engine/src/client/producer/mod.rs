@@ -1,10 +1,11 @@
-//! A producer: the application that calls `send()`, the accumulator that builds batches, and the sender that transmits
-//! them.
+//! A producer: `send()`, the accumulator that builds batches, and the sender that transmits them.
+//!
+//! **Invariant:** the producer knows no application, only a [`Caller`].
 
 mod accumulator;
 mod append;
-mod application;
 mod availability;
+mod blocking;
 pub mod built_in_partitioner;
 mod callback;
 pub mod clients;
@@ -25,7 +26,6 @@ mod queued_batch;
 mod relay;
 mod requests;
 mod sender;
-mod source;
 #[cfg(test)]
 mod tests;
 mod transaction;
@@ -34,14 +34,13 @@ mod unreachable;
 pub use config::ProducerConfig;
 pub(crate) use config::producer_settings;
 
-use crate::apps::workload::Subjects;
 use crate::base::{BrokerId, Micros, NodeId};
 use crate::client::common::NetworkClient;
 use crate::handover::{Handover, ProducerCall};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::wire::{Credentials, Message, Response, ResponseBody};
 use accumulator::Accumulator;
-use application::Application;
+use blocking::BlockedSends;
 use idempotence::Idempotence;
 use metadata::ProducerMetadata;
 use partitioner::Partitioner;
@@ -50,15 +49,17 @@ use sender::Sender;
 use std::sync::Arc;
 use transaction::{Calling, TransactionalSource, Transactions};
 
-pub use application::{LastSent, ListedRecord};
+pub use append::LastSent;
+pub(crate) use blocking::{Caller, Pending};
 pub(crate) use callback::Callback;
 pub use transaction::ProducerTransactionState;
 
-/// A simulated Kafka producer, including the application that uses it.
+/// A simulated Kafka producer.
 #[derive(Debug, Clone)]
 pub struct Producer {
     config: Arc<ProducerConfig>,
-    application: Application,
+    blocked: BlockedSends,
+    last_sent: Option<LastSent>,
     metadata: ProducerMetadata,
     partitioner: Partitioner,
     accumulator: Accumulator,
@@ -81,7 +82,8 @@ impl Producer {
     pub fn new(number: u8, config: Arc<ProducerConfig>, bootstrap: Arc<[BrokerId]>) -> Self {
         let id = &config.transactional_id;
         Self {
-            application: Application::default(),
+            blocked: BlockedSends::default(),
+            last_sent: None,
             metadata: ProducerMetadata::new(bootstrap, config.metadata_max_age_us),
             partitioner: Partitioner::new(&config, config.partitioner_of(number)),
             accumulator: Accumulator::new(config.format()),
@@ -98,34 +100,13 @@ impl Producer {
         }
     }
 
-    /// Makes a new producer take the place of another, whose scheduled records it must not send.
-    #[must_use]
-    pub(crate) fn after(mut self, old: &Self) -> Self {
-        self.application.schedule = old.application.schedule + 1;
-        self
-    }
-
-    /// Handles one input of a producer whose application makes the records of the workload. `subjects` numbers them.
-    pub fn on_with_source(&mut self, input: Input, subjects: &mut Subjects, ctx: &mut Ctx) {
-        match input {
-            Input::Timer(Timer::App(AppTimer::Arrival(schedule))) => {
-                if let Some((at, schedule)) = self.send_next(schedule, subjects, ctx) {
-                    ctx.timer(at, AppTimer::Arrival(schedule));
-                }
-            }
-            Input::Timer(Timer::App(AppTimer::Listed)) => self.on_listed(subjects, ctx),
-            Input::Command(NodeCommand::Send {
-                key,
-                subject,
-                value,
-                partition,
-            }) => self.send_text(key, subject, value, (partition, None), subjects, ctx),
-            input => self.on(input, ctx),
-        }
-    }
-
     /// Handles one input.
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
+        self.on_for(input, &mut (), ctx);
+    }
+
+    /// Handles one input, and tells `caller` of the calls of `send()` that return.
+    pub(crate) fn on_for(&mut self, input: Input, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match input {
             Input::Start if self.transactions.is_some() && matches!(ctx.me(), NodeId::Producer(_)) => {
                 self.call_for_source(ProducerCall::Init, ctx);
@@ -134,19 +115,11 @@ impl Producer {
             Input::Message {
                 from: NodeId::Broker(from),
                 message,
-            } => self.on_message(BrokerId(from), message, ctx),
+            } => self.on_message(BrokerId(from), message, caller, ctx),
             Input::Message { .. } => {}
-            Input::Timer(Timer::Client(timer)) => self.on_timer(timer, ctx),
-            Input::Timer(Timer::App(AppTimer::SourceLimit)) => self.on_source_limit(ctx),
+            Input::Timer(Timer::Client(timer)) => self.on_timer(timer, caller, ctx),
             Input::Timer(Timer::App(AppTimer::Reopen)) => self.call(ProducerCall::Reopen, ctx),
             Input::Timer(_) => {}
-            Input::Command(NodeCommand::SetSource(source)) => self.set_source(source, ctx),
-            Input::Command(NodeCommand::SetKeying(keying)) => self.application.keying = keying,
-            Input::Command(NodeCommand::SetLimits(limits)) => self.set_limits(&limits, ctx),
-            Input::Command(NodeCommand::SetDestinations(others, skips_kafka)) => {
-                (self.application.destinations, self.application.skips_kafka) = (others.to_vec(), skips_kafka);
-            }
-            Input::Command(NodeCommand::Stop) => self.stop(ctx),
             // Only a relay gets this command: it ends together with its consumer.
             Input::Command(NodeCommand::ShutDown) => ctx.exit(),
             Input::Handover(Handover::Send(relayed)) => self.send_on(*relayed, ctx),
@@ -154,16 +127,16 @@ impl Producer {
             Input::Command(NodeCommand::SetTransactionalId(id)) => self.change_transactional_id(id, ctx),
             Input::Command(NodeCommand::FixCredentials) => self.requests.set_credentials(Credentials::Valid),
             Input::Handover(Handover::Call(call)) => self.call(call, ctx),
-            Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, ctx),
+            Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, caller, ctx),
             Input::Command(_) | Input::Handover(_) => {}
         }
-        self.wake_blocked(ctx);
+        self.wake_blocked(caller, ctx);
         self.check_flush(ctx);
     }
 
-    fn on_timer(&mut self, timer: ClientTimer, ctx: &mut Ctx) {
+    fn on_timer(&mut self, timer: ClientTimer, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match timer {
-            ClientTimer::MaxBlock(block) => self.on_max_block(block, ctx),
+            ClientTimer::MaxBlock(block) => self.on_max_block(block, caller, ctx),
             ClientTimer::Metadata => self.on_metadata_timer(ctx),
             ClientTimer::Sender => self.on_sender_timer(ctx),
             ClientTimer::RequestTimeout => self.on_request_timeout(ctx),
@@ -177,34 +150,29 @@ impl Producer {
         }
     }
 
-    fn on_message(&mut self, from: BrokerId, message: Message, ctx: &mut Ctx) {
+    fn on_message(&mut self, from: BrokerId, message: Message, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match message {
-            Message::Response(response) => self.on_response(response, ctx),
+            Message::Response(response) => self.on_response(response, caller, ctx),
             Message::Disconnect(channel) => self.on_disconnect(from, channel, ctx),
             Message::Request(_) | Message::Work(_) => {}
         }
     }
 
-    fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
+    fn on_response(&mut self, response: Response, caller: &mut dyn Caller, ctx: &mut Ctx) {
         let Some(asked) = self.requests.take(response.correlation) else {
             return; // The request has already been given up.
         };
         match response.body {
-            ResponseBody::Metadata(image) => self.on_metadata(&image, ctx),
+            ResponseBody::Metadata(image) => self.on_metadata(&image, caller, ctx),
             ResponseBody::Produce(produced) => self.on_produced(asked, &produced, ctx),
             ResponseBody::InitProducerId(answer) => self.on_producer_id(answer, ctx),
-            ResponseBody::SaslAuthenticate(credentials) => self.on_unauthenticated(credentials, ctx),
+            ResponseBody::SaslAuthenticate(credentials) => self.on_unauthenticated(credentials, caller, ctx),
             body if self.transactions.is_some() => {
                 self.on_transaction_response(asked.correlation, Some(body), ctx);
                 self.run_sender(ctx);
             }
             _ => {}
         }
-    }
-
-    /// Sets the records that the scenario lists for this producer, in ascending order of time.
-    pub fn set_listed(&mut self, listed: Vec<(Micros, ListedRecord)>) {
-        self.application.set_listed(listed);
     }
 
     /// What it shows to a broker now.
@@ -237,33 +205,15 @@ impl Producer {
         self.requests.last_throttled_until(now)
     }
 
-    /// Total time for which `send()` has been blocked, over all calls.
-    #[must_use]
-    pub fn blocked_us(&self, now: Micros) -> Micros {
-        self.application.blocked_us(now)
-    }
-
     /// Number of Produce requests without a response yet.
     #[must_use]
     pub fn in_flight(&self) -> u32 {
         self.sender.in_flight()
     }
 
-    /// Returns whether `send()` is blocked now.
-    #[must_use]
-    pub fn is_blocked(&self) -> bool {
-        self.application.is_blocked()
-    }
-
-    /// Number of records that wait in front of `send()`.
-    #[must_use]
-    pub fn backlog(&self) -> u64 {
-        self.application.backlog()
-    }
-
     /// The last record that was sent.
     #[must_use]
     pub fn last_sent(&self) -> Option<LastSent> {
-        self.application.last_sent
+        self.last_sent
     }
 }

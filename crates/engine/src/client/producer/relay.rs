@@ -3,7 +3,7 @@
 
 use super::Producer;
 use super::append::Placed;
-use super::application::{Attempt, Pending};
+use super::blocking::{Attempt, Pending};
 use super::queued_batch::QueuedBatch;
 use crate::base::murmur2::to_positive;
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
@@ -59,18 +59,10 @@ impl Producer {
         }
         self.relay.waiting.push(relayed);
         let pending = Pending {
-            key: record.key,
-            subject: record.subject,
-            sequence: record.sequence,
-            value: record.value,
-            value_bytes: record.value_bytes,
-            partition: None,
-            timestamp: None,
-            chosen: None,
             ticket: Some(ticket),
-            cause: ctx.cause(),
+            ..Pending::new(record, ctx.cause())
         };
-        self.hand_over(pending, ctx);
+        self.send(pending, &mut (), ctx);
     }
 
     /// Appends a relayed record to a batch.

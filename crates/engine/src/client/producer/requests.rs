@@ -1,7 +1,7 @@
 //! Requests that any broker can answer, for metadata and the producer id, and the handling of lost connections.
 
-use super::Producer;
 use super::idempotence::Identity;
+use super::{Caller, Producer};
 use crate::base::{BrokerId, ErrorCode};
 use crate::client::common::InFlightRequest;
 use crate::node::{ClientTimer, Ctx};
@@ -47,14 +47,14 @@ impl Producer {
         }
     }
 
-    pub(super) fn on_metadata(&mut self, image: &MetadataImage, ctx: &mut Ctx) {
+    pub(super) fn on_metadata(&mut self, image: &MetadataImage, caller: &mut dyn Caller, ctx: &mut Ctx) {
         let same_again = self.metadata.update(image, &self.config.topic, ctx.now());
         if let Some(before) = same_again.checked_sub(1) {
             self.metadata.refresh.back_off(before, &self.requests, ctx);
         }
         if self.metadata.partitions() > 0 {
             self.accumulator.resize(self.metadata.partitions());
-            self.send_blocked(ctx);
+            self.send_blocked(caller, ctx);
         }
         self.run_sender(ctx);
     }

@@ -177,7 +177,7 @@ impl Producer {
     #[inline(always)]
     pub(super) fn readiness(&self, partition: u32, now: Micros) -> Readiness {
         let leader_epoch = self.metadata.leader_epoch(partition);
-        let hurry = if self.application.waits_for_memory() {
+        let hurry = if self.waits_for_memory() {
             Some(BatchWhy::MemoryExhausted)
         } else {
             self.is_flushing().then_some(BatchWhy::Flush)

@@ -22,7 +22,7 @@ impl Focus<'_> {
             waiting: producer.waiting(),
             in_flight: producer.in_flight(),
             blocked: producer.is_blocked(),
-            backlog: producer.backlog(),
+            backlog: self.producer_backlog(number),
             last: producer.last_sent().map(|last| LastSentView {
                 at_us: last.at_us,
                 key: last.key,

@@ -1,8 +1,8 @@
 //! The source of a topic's records: its rate, subjects and keys, and the commands that change them.
 
+use crate::apps::producer_app::ListedRecord;
 use crate::apps::workload::{Burst, KeyDistribution, KeyRule, KeySampler, Keying, Rate, SendLimit, Subjects};
 use crate::base::{Dictionary, EventId, KeyId, Micros, NodeId};
-use crate::client::producer::ListedRecord;
 use crate::log::timestamp_from_millis;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Scope, TopicSetup};
@@ -135,12 +135,9 @@ impl World {
         self.make_keys(topic, &workload.key);
         let limits = self.resolve_limits(&workload.limits);
         for (place, (number, mut listed)) in setup.producers_of(topic).zip(dealt).enumerate() {
-            let (producer, _) = &mut self.nodes.producers[usize::from(number) - 1];
+            let application = &mut self.nodes.producer_apps[usize::from(number) - 1];
             listed.sort_by_key(|(at, _)| *at);
-            producer.set_listed(listed);
-            producer.set_timestamp_rule(workload.timestamp_rule(place));
-            producer.configure(self.sources[topic].keying.clone(), workload.value_bytes);
-            producer.set_source_kind(workload.source, &limits);
+            application.configure((workload, place), self.sources[topic].keying.clone(), &limits, listed);
         }
     }
 

@@ -118,13 +118,15 @@ impl World {
             (self.sources[topic].subjects, self.audits[topic]) = (old.subjects, Audit::default());
             self.trace.accounts.restart_topic(topic);
             for (number, producer) in setup.producers_of(topic).zip(producers) {
-                let old = &mut self.nodes.producers[usize::from(number) - 1].0;
-                *old = producer.0.after(old);
+                let place = usize::from(number) - 1;
+                self.nodes.producers[place].0 = producer.0;
+                self.nodes.producer_apps[place] = self.nodes.producer_apps[place].successor();
             }
         } else {
             self.sources.push(source);
             self.audits.push(Audit::default());
             self.nodes.producers.extend(producers);
+            (self.nodes.producer_apps).resize_with(self.nodes.producers.len(), Default::default);
             self.trace.accounts.add_topic(1);
             self.open_group();
             self.start_group(setup.groups.len() - 1);

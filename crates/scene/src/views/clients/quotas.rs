@@ -211,7 +211,10 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
 /// Returns whether a broker throttles the client now.
 fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> bool {
     let (waiting, is_throttled) = match (client, sheet.world.producer(client.number())) {
-        (NodeId::Producer(_), Some(own)) => (own.waiting() + own.backlog(), own.throttled_until(sheet.now).is_some()),
+        (NodeId::Producer(number), Some(own)) => (
+            own.waiting() + sheet.world.producer_backlog(number),
+            own.throttled_until(sheet.now).is_some(),
+        ),
         _ => (unread(sheet, client.number()), false),
     };
     let (ink, line, (x, width)) = (topic_ink(sheet, client), sheet.font + 4.0, columns.client);

@@ -3,6 +3,7 @@
 //! The brokers share one log per partition, like replicas that are always in sync. They handle the requests of a
 //! connection one at a time, in order.
 
+use crate::apps::producer_app::ProducerApp;
 use crate::apps::workload::Subjects;
 use crate::base::{BrokerId, Dictionary, ErrorCode, LeaderEpoch, Micros, NodeId, PartitionId, Random, TopicId};
 use crate::client::producer::{Producer, ProducerConfig};
@@ -89,6 +90,7 @@ pub(super) struct LittleBrokers {
     ids: u64,
     random: Random,
     dictionary: Dictionary,
+    application: ProducerApp,
     subjects: Subjects,
     outbox: Outbox,
 }
@@ -123,6 +125,7 @@ impl LittleBrokers {
             ids: 40,
             random: Random::named(7, "little brokers"),
             dictionary: Dictionary::default(),
+            application: ProducerApp::default(),
             subjects: Subjects::default(),
             outbox: Outbox::default(),
         };
@@ -141,9 +144,6 @@ impl LittleBrokers {
         let (topic, name) = (TOPIC, "orders".into());
         brokers.image.apply(&MetadataRecord::Topic { topic, name });
         brokers.set_partitions(partitions);
-        brokers
-            .producer
-            .configure(crate::apps::workload::Keying::default(), 100);
         brokers
     }
 
@@ -391,7 +391,8 @@ impl LittleBrokers {
             record_limit: u64::MAX,
             bug: None,
         };
-        self.producer.on_with_source(input, &mut self.subjects, &mut ctx);
+        self.application
+            .on(input, &mut self.producer, &mut self.subjects, &mut ctx);
         for (to, message, ..) in std::mem::take(&mut self.outbox.messages) {
             let NodeId::Broker(broker) = to else { continue };
             let open = self.open.entry(BrokerId(broker)).or_default();

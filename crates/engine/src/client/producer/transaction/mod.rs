@@ -260,7 +260,7 @@ impl Producer {
             .calling
             .as_ref()
             .is_some_and(|calling| calling.call == ProducerCall::Flush);
-        if flushes && !self.has_incomplete() && !self.application.is_blocked() {
+        if flushes && !self.has_incomplete() && !self.is_blocked() {
             self.finish_call(Ok(()), ctx);
         }
     }

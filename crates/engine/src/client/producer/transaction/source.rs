@@ -2,7 +2,7 @@
 //! begins the next one at once. Without that time, a person makes the calls.
 
 use super::State;
-use crate::client::producer::Producer;
+use crate::client::producer::{Caller, Producer};
 use crate::handover::{ProducerCall, Thrown};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};
 use crate::wire::TransactionalId;
@@ -74,6 +74,7 @@ impl Producer {
         &mut self,
         call: ProducerCall,
         result: Result<(), Thrown>,
+        caller: &mut dyn Caller,
         ctx: &mut Ctx,
     ) {
         self.source.is_calling = false;
@@ -93,7 +94,7 @@ impl Producer {
                 ctx.timer_in(self.config.retry_backoff_max_us, AppTimer::Reopen);
             }
             Some(next) => self.call_for_source(next, ctx),
-            None => self.send_blocked(ctx),
+            None => self.send_blocked(caller, ctx),
         }
     }
 }

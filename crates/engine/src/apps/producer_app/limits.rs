@@ -1,20 +1,19 @@
-//! The source in front of `send()`: the application's own rate limits for some subjects, and the records that wait for
+//! The application's own rate limits for some subjects, and the records that wait for
 //! them.
 //!
 //! This is independent of Kafka: a record that waits here does not exist for the producer yet. Its delay still counts.
 
-use super::Producer;
-use super::application::Pending;
+use super::ProducerApp;
 use crate::apps::workload::SourceKind;
 use crate::base::{KeyId, Micros};
+use crate::client::producer::{Pending, Producer};
 use crate::node::{Alarm, AppTimer, Ctx};
 use crate::trace::Fact;
 use std::collections::VecDeque;
-use std::sync::Arc;
 
 /// Maximum number of records in front of one producer's `send()`. Further records are dropped, and the trace reports
 /// them.
-pub(super) const MOST_WAITING: u64 = 100_000;
+const MOST_WAITING: u64 = 100_000;
 
 /// The rate limits, each with the records that wait for it.
 #[derive(Debug, Clone, Default)]
@@ -97,7 +96,7 @@ impl SourceLimits {
     }
 
     /// Replaces the limits. Returns the records that waited for removed limits, in order.
-    fn set(&mut self, limits: &[(KeyId, u32)], now: Micros) -> Vec<Pending> {
+    pub(super) fn set(&mut self, limits: &[(KeyId, u32)], now: Micros) -> Vec<Pending> {
         let mut old = std::mem::take(&mut self.limits);
         for (subject, per_second) in limits {
             let apart_ns = 1_000_000_000 / u64::from((*per_second).max(1));
@@ -121,35 +120,30 @@ impl SourceLimits {
     }
 }
 
-impl Producer {
-    /// Sets the source's behaviour while `send()` blocks, and its limits in records per second.
-    pub fn set_source_kind(&mut self, kind: SourceKind, limits: &Arc<[(KeyId, u32)]>) {
-        self.application.kind = kind;
-        self.application.limits.set(limits, 0);
-    }
-
-    pub(super) fn set_limits(&mut self, limits: &[(KeyId, u32)], ctx: &mut Ctx) {
+impl ProducerApp {
+    pub(super) fn set_limits(&mut self, limits: &[(KeyId, u32)], producer: &mut Producer, ctx: &mut Ctx) {
         let cause = ctx.cause();
-        for pending in self.application.limits.set(limits, ctx.now()) {
+        for pending in self.limits.set(limits, ctx.now()) {
             ctx.set_cause(pending.cause);
-            self.hand_over(pending, ctx);
+            producer.send(pending, self, ctx);
         }
         ctx.set_cause(cause);
-        self.release_limited(ctx);
+        self.release_limited(producer, ctx);
     }
 
     /// Handles a new record of the source: passes it to `send()`, queues it for its limit, or drops it.
-    pub(super) fn offer(&mut self, pending: Pending, ctx: &mut Ctx) {
+    pub(super) fn offer(&mut self, pending: Pending, producer: &mut Producer, ctx: &mut Ctx) {
         let now = ctx.now();
-        let (blocked, full) = (self.application.piles_up(), self.application.backlog() >= MOST_WAITING);
-        let limit = self.application.limits.of(pending.subject);
+        let piles_up = self.kind == SourceKind::Queues && producer.is_blocked();
+        let full = self.backlog(producer) >= MOST_WAITING;
+        let limit = self.limits.of(pending.record.subject);
         let held = limit
             .as_ref()
             .is_some_and(|limit| !limit.queue.is_empty() || !limit.allows(now));
-        if full && (held || blocked) {
+        if full && (held || piles_up) {
             ctx.record(Fact::SourceDropped {
-                subject: pending.subject,
-                sequence: pending.sequence,
+                subject: pending.record.subject,
+                sequence: pending.record.sequence,
             });
             return;
         }
@@ -157,46 +151,46 @@ impl Producer {
             Some(limit) if held => {
                 if limit.queue.is_empty() {
                     ctx.record(Fact::SourceQueued {
-                        subject: pending.subject,
+                        subject: pending.record.subject,
                     });
                 }
                 limit.queue.push_back(pending);
                 let due = limit.due_us();
-                self.application.limits.waiting += 1;
-                if !self.application.is_blocked() {
-                    self.application.limits.alarm.arm(due, AppTimer::SourceLimit, ctx);
+                self.limits.waiting += 1;
+                if !producer.is_blocked() {
+                    self.limits.alarm.arm(due, AppTimer::SourceLimit, ctx);
                 }
             }
             limit => {
                 if let Some(limit) = limit {
                     limit.take(now);
                 }
-                self.hand_over(pending, ctx);
+                producer.send(pending, self, ctx);
             }
         }
     }
 
-    pub(super) fn on_source_limit(&mut self, ctx: &mut Ctx) {
-        if self.application.limits.alarm.rang(ctx.now()) {
-            self.release_limited(ctx);
+    pub(super) fn on_source_limit(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
+        if self.limits.alarm.rang(ctx.now()) {
+            self.release_limited(producer, ctx);
         }
     }
 
     /// Sends the records that the limits allow now. While `send()` blocks they wait too, because there is only one
     /// thread.
-    pub(super) fn release_limited(&mut self, ctx: &mut Ctx) {
+    pub(super) fn release_limited(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
         let cause = ctx.cause();
-        while !self.application.is_blocked()
-            && let Some(pending) = self.application.limits.pop(ctx.now())
+        while !producer.is_blocked()
+            && let Some(pending) = self.limits.pop(ctx.now())
         {
             ctx.set_cause(pending.cause);
-            self.hand_over(pending, ctx);
+            producer.send(pending, self, ctx);
         }
         ctx.set_cause(cause);
-        if !self.application.is_blocked()
-            && let Some(due) = self.application.limits.next_due()
+        if !producer.is_blocked()
+            && let Some(due) = self.limits.next_due()
         {
-            self.application.limits.alarm.arm(due, AppTimer::SourceLimit, ctx);
+            self.limits.alarm.arm(due, AppTimer::SourceLimit, ctx);
         }
     }
 }

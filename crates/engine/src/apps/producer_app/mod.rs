@@ -1,0 +1,158 @@
+//! The application of a producer: a single thread that makes the records of the workload, and calls `send()` for one
+//! after the other.
+
+mod limits;
+mod records;
+
+use crate::apps::workload::{Interval, KeySampler, Keying, SourceKind, Subjects, TimestampRule, Workload};
+use crate::base::{EventId, KeyId, Micros, NodeId, ValueId};
+use crate::client::producer::{Caller, Producer};
+use crate::log::{Record, Timestamp};
+use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
+use crate::wire::{WorkItem, WorkMessage};
+use limits::SourceLimits;
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+/// A record that a scenario lists, its texts resolved.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct ListedRecord {
+    /// Subject of the record. The keying rule derives the key from it.
+    pub(crate) subject: KeyId,
+    /// Text of the record.
+    pub(crate) value: ValueId,
+    /// Its timestamp, if it is not that of the application's clock.
+    pub(crate) timestamp: Option<Timestamp>,
+}
+
+/// The application. While `send()` blocks, a source of kind `Waits` makes nothing, so only listed records and records
+/// sent by hand are added. A source of kind `Queues` has a limit.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ProducerApp {
+    source: Option<(Arc<KeySampler>, Interval)>,
+    keying: Keying,
+    /// Set if the application gives its records their timestamps.
+    timestamps: Option<TimestampRule>,
+    kind: SourceKind,
+    limits: SourceLimits,
+    /// The size of a value without a text.
+    value_bytes: u32,
+    /// Time of the next record, in nanoseconds, so that high rates are exact.
+    next_ns: u64,
+    /// Number of the current schedule. Arrival timers of older schedules are ignored.
+    schedule: u32,
+    listed: VecDeque<(Micros, ListedRecord)>,
+    listed_alarm: Alarm,
+    stopped: bool,
+    /// The work queue and the other brokers that get each record, too.
+    destinations: Vec<NodeId>,
+    /// Whether only those get it.
+    skips_kafka: bool,
+}
+
+impl ProducerApp {
+    /// The application that takes the place of this one. It must not send the records that this one has scheduled.
+    pub(crate) fn successor(&self) -> Self {
+        Self {
+            schedule: self.schedule + 1,
+            ..Self::default()
+        }
+    }
+
+    /// Sets what the application makes. `place` is that among the producers of its topic, from 0. `limits` are in
+    /// records per second, and `listed` ascends in time.
+    pub(crate) fn configure(
+        &mut self,
+        (workload, place): (&Workload, usize),
+        keying: Keying,
+        limits: &[(KeyId, u32)],
+        listed: Vec<(Micros, ListedRecord)>,
+    ) {
+        (self.kind, self.value_bytes) = (workload.source, workload.value_bytes);
+        (self.keying, self.timestamps) = (keying, workload.timestamp_rule(place));
+        self.listed = listed.into();
+        self.limits.set(limits, 0);
+    }
+
+    /// Handles one input of the process. `subjects` numbers the records.
+    pub(crate) fn on(&mut self, input: Input, producer: &mut Producer, subjects: &mut Subjects, ctx: &mut Ctx) {
+        match &input {
+            Input::Timer(Timer::App(AppTimer::Arrival(schedule))) => {
+                if let Some((at, schedule)) = self.send_next(*schedule, producer, subjects, ctx) {
+                    ctx.timer(at, AppTimer::Arrival(schedule));
+                }
+                return;
+            }
+            Input::Timer(Timer::App(AppTimer::Listed)) => return self.on_listed(producer, subjects, ctx),
+            &Input::Command(NodeCommand::Send {
+                key,
+                subject,
+                value,
+                partition,
+            }) => {
+                let mut pending = records::with_text(key, subject, value, ctx);
+                pending.partition = partition;
+                return self.send(pending, producer, subjects, ctx);
+            }
+            Input::Timer(Timer::App(AppTimer::SourceLimit)) => self.on_source_limit(producer, ctx),
+            Input::Command(NodeCommand::SetSource(source)) => self.set_source(source.clone(), producer, ctx),
+            Input::Command(NodeCommand::SetKeying(keying)) => self.keying = keying.clone(),
+            Input::Command(NodeCommand::SetLimits(limits)) => self.set_limits(limits, producer, ctx),
+            Input::Command(NodeCommand::SetDestinations(others, skips_kafka)) => {
+                (self.destinations, self.skips_kafka) = (others.to_vec(), *skips_kafka);
+            }
+            Input::Command(NodeCommand::Stop) => self.stop(producer, ctx),
+            _ => {}
+        }
+        // Also after an input that is not for the producer, a blocked `send()` or `flush()` may go on.
+        producer.on_for(input, self, ctx);
+    }
+
+    /// Number of records in front of `send()`, including the one that blocks.
+    pub(crate) fn backlog(&self, producer: &Producer) -> u64 {
+        producer.blocked_records() + self.limits.waiting()
+    }
+
+    /// Stops the application. Records that wait for `send()` are dropped.
+    fn stop(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
+        self.stopped = true;
+        self.schedule += 1;
+        self.listed.clear();
+        for pending in producer.take_blocked(ctx.now()).into_iter().chain(self.limits.clear()) {
+            ctx.never_sent(pending.record.subject, pending.record.sequence);
+        }
+    }
+
+    /// Sends the record to the work queue and to the other brokers, at the moment at which `send()` returns.
+    #[cold]
+    fn send_elsewhere(&self, record: Record, sent: EventId, ctx: &mut Ctx) {
+        let item = WorkItem {
+            subject: record.subject,
+            sequence: record.sequence,
+            sent_us: ctx.now(),
+            value_bytes: record.value_bytes,
+        };
+        let cause = ctx.cause();
+        ctx.set_cause(sent);
+        for to in &self.destinations {
+            ctx.work(*to, WorkMessage::Put(item));
+        }
+        ctx.set_cause(cause);
+    }
+}
+
+impl Caller for ProducerApp {
+    #[inline(always)]
+    fn on_sent(&mut self, record: Record, event: EventId, ctx: &mut Ctx) {
+        if !self.destinations.is_empty() {
+            self.send_elsewhere(record, event, ctx);
+        }
+    }
+
+    fn on_unblocked(&mut self, producer: &mut Producer, ctx: &mut Ctx) {
+        if self.kind == SourceKind::Waits {
+            self.schedule_arrivals(ctx);
+        }
+        self.release_limited(producer, ctx);
+    }
+}

@@ -1,0 +1,153 @@
+//! When the application makes a record, and what is in it.
+
+use super::ProducerApp;
+use crate::apps::workload::{Interval, KeySampler, SourceKind, Subjects};
+use crate::base::{KeyId, Micros, ValueId};
+use crate::client::producer::{Pending, Producer};
+use crate::log::Record;
+use crate::node::{AppTimer, Ctx};
+use crate::trace::Fact;
+use std::sync::Arc;
+
+impl ProducerApp {
+    pub(super) fn set_source(
+        &mut self,
+        source: Option<(Arc<KeySampler>, Interval)>,
+        producer: &Producer,
+        ctx: &mut Ctx,
+    ) {
+        self.source = source;
+        if !self.stands_still(producer) {
+            self.schedule_arrivals(ctx);
+        }
+        self.schedule_listed(ctx);
+    }
+
+    /// Returns whether the source is paused because `send()` blocks.
+    fn stands_still(&self, producer: &Producer) -> bool {
+        self.kind == SourceKind::Waits && producer.is_blocked()
+    }
+
+    /// Restarts the schedule of arrivals at the current time.
+    pub(super) fn schedule_arrivals(&mut self, ctx: &mut Ctx) {
+        self.next_ns = ctx.now() * 1000;
+        self.schedule_next_arrival(ctx);
+    }
+
+    fn schedule_next_arrival(&mut self, ctx: &mut Ctx) {
+        if let Some((at, schedule)) = self.draw_arrival(ctx) {
+            ctx.timer(at, AppTimer::Arrival(schedule));
+        }
+    }
+
+    /// The time of the next record, and the number of its schedule.
+    #[inline(always)]
+    fn draw_arrival(&mut self, ctx: &mut Ctx) -> Option<(Micros, u32)> {
+        self.schedule += 1;
+        let (_, interval) = self.source.as_ref().filter(|_| !self.stopped)?;
+        self.next_ns += interval.draw_ns(ctx.random());
+        Some(((self.next_ns / 1000).max(ctx.now()), self.schedule))
+    }
+
+    fn schedule_listed(&mut self, ctx: &mut Ctx) {
+        if let Some((at, _)) = self.listed.front() {
+            self.listed_alarm.arm(*at, AppTimer::Listed, ctx);
+        }
+    }
+
+    /// Sends the application's next record when its arrival timer expires. This is the hot path. Most records need
+    /// nothing from the world but the next such timer, so its time and schedule are returned instead of being set.
+    #[inline(always)]
+    pub(crate) fn send_next(
+        &mut self,
+        schedule: u32,
+        producer: &mut Producer,
+        subjects: &mut Subjects,
+        ctx: &mut Ctx,
+    ) -> Option<(Micros, u32)> {
+        let (sampler, _) = self.source.as_ref().filter(|_| schedule == self.schedule)?;
+        let subject = sampler.draw(ctx.random());
+        let last_sequence = subjects.last(subject);
+        let record = Record {
+            key: self.keying.key(subject, ctx.random()),
+            subject,
+            sequence: *last_sequence + 1,
+            value: None,
+            value_bytes: self.value_bytes,
+            timestamp_delta_us: 0,
+        };
+        let is_plain = self.limits.is_empty() && !self.skips_kafka && self.timestamps.is_none();
+        let may_send = !producer.is_blocked() && !self.stopped && !ctx.is_record_limit_reached();
+        if is_plain && may_send && producer.append_at_once(record, self, ctx) {
+            *last_sequence += 1;
+            return self.draw_arrival(ctx);
+        }
+        self.send(Pending::new(record, ctx.cause()), producer, subjects, ctx);
+        if !self.stands_still(producer) {
+            self.schedule_next_arrival(ctx);
+        }
+        producer.wake_blocked(self, ctx);
+        None
+    }
+
+    pub(super) fn on_listed(&mut self, producer: &mut Producer, subjects: &mut Subjects, ctx: &mut Ctx) {
+        if !self.listed_alarm.rang(ctx.now()) {
+            return;
+        }
+        while let Some((_, listed)) = self.listed.pop_front_if(|(at, _)| *at <= ctx.now()) {
+            let key = self.keying.key(listed.subject, ctx.random());
+            let mut pending = with_text(key, listed.subject, Some(listed.value), ctx);
+            pending.timestamp = listed.timestamp;
+            self.send(pending, producer, subjects, ctx);
+        }
+        self.schedule_listed(ctx);
+    }
+
+    /// Gives a record its number and its timestamp, and offers it to the producer. A record that `send()` would refuse
+    /// at once gets no number.
+    #[inline(never)]
+    pub(super) fn send(
+        &mut self,
+        mut pending: Pending,
+        producer: &mut Producer,
+        subjects: &mut Subjects,
+        ctx: &mut Ctx,
+    ) {
+        if self.stopped || ctx.is_record_limit_reached() {
+            return;
+        }
+        let record = &mut pending.record;
+        record.key = record.key.filter(|_| !producer.drops_keys());
+        if record.key.is_none() && pending.partition.is_none() && producer.needs_keys() {
+            ctx.record(Fact::KeyRequired {
+                subject: record.subject,
+            });
+            return;
+        }
+        if producer.is_too_large(record.key, record.value_bytes, ctx) {
+            return;
+        }
+        record.sequence = subjects.next(record.subject);
+        let by_rule = || self.timestamps.map(|rule| rule.draw(ctx.now(), ctx.random()));
+        pending.timestamp = pending.timestamp.or_else(by_rule);
+        if self.skips_kafka {
+            return self.send_elsewhere(pending.record, pending.cause, ctx);
+        }
+        self.offer(pending, producer, ctx);
+    }
+}
+
+/// A record whose value is a text. It has no number yet.
+pub(super) fn with_text(key: Option<KeyId>, subject: KeyId, value: Option<ValueId>, ctx: &Ctx) -> Pending {
+    let text = value.filter(|value| *value != ValueId::NULL);
+    let bytes = text.map_or(0, |value| ctx.dictionary().value_text(value).len());
+    let record = Record {
+        key,
+        subject,
+        sequence: 0,
+        value,
+        value_bytes: u32::try_from(bytes).unwrap_or(u32::MAX),
+        timestamp_delta_us: 0,
+    };
+    Pending::new(record, ctx.cause())
+}

@@ -1,0 +1,251 @@
+//! `send()`, as its caller sees it: it blocks while there is no metadata or no memory, and later records wait behind
+//! it.
+
+use super::Producer;
+use crate::base::{ErrorCode, EventId, KeyId, Micros};
+use crate::handover::Exception;
+use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
+use crate::log::{Record, Timestamp};
+use crate::node::{ClientTimer, Ctx};
+use crate::trace::Fact;
+use crate::wire::Credentials;
+use std::collections::VecDeque;
+
+/// The application whose thread calls `send()`. No call really blocks here, so the producer says when one returns.
+pub(crate) trait Caller {
+    /// The record is in a batch. `event` is its `RecordSent`.
+    fn on_sent(&mut self, _record: Record, _event: EventId, _ctx: &mut Ctx) {}
+
+    /// `send()` has stopped blocking, and no record waits for it.
+    fn on_unblocked(&mut self, _producer: &mut Producer, _ctx: &mut Ctx) {}
+}
+
+/// An application that waits for neither.
+impl Caller for () {}
+
+/// A record that the application is about to send.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Pending {
+    pub(crate) record: Record,
+    /// Set if the application does not leave the timestamp to the producer.
+    pub(crate) timestamp: Option<Timestamp>,
+    /// Partition that the application has chosen itself.
+    pub(crate) partition: Option<u16>,
+    /// Partition that was chosen before `send()` blocked for memory.
+    pub(super) chosen: Option<u32>,
+    /// Ticket of a record that is relayed for the consumer in the same process.
+    pub(super) ticket: Option<u32>,
+    pub(crate) cause: EventId,
+}
+
+impl Pending {
+    /// A record whose partition and timestamp are left to the producer.
+    pub(crate) fn new(record: Record, cause: EventId) -> Self {
+        Self {
+            record: Record {
+                timestamp_delta_us: 0,
+                ..record
+            },
+            timestamp: None,
+            partition: None,
+            chosen: None,
+            ticket: None,
+            cause,
+        }
+    }
+}
+
+/// The records that wait for `send()`. The application bounds them.
+#[derive(Debug, Clone, Default)]
+pub(super) struct BlockedSends {
+    records: VecDeque<Pending>,
+    /// Whether the head of the queue waits for memory rather than for metadata.
+    starved: bool,
+    /// Number of records that have been the head of the queue, so that each has its own `max.block.ms`.
+    blocks: u32,
+    /// The `SendBlocked` event of the record that is blocked now.
+    by: EventId,
+    /// Start of the current block of `send()`, and the total time of earlier blocks.
+    since: Option<Micros>,
+    before_us: Micros,
+}
+
+impl BlockedSends {
+    /// Ends the current block: `send()` has returned, or will not be called again.
+    fn end(&mut self, now: Micros) {
+        if let Some(since) = self.since.take() {
+            self.before_us += now.saturating_sub(since);
+        }
+    }
+}
+
+/// Result of a `send()`.
+pub(super) enum Attempt {
+    /// `send()` returned or threw.
+    Done,
+    /// `send()` blocks: the topic or the partition is not in the metadata yet.
+    NoMetadata,
+    /// `send()` blocks: `buffer.memory` is exhausted.
+    NoMemory,
+}
+
+impl Producer {
+    /// Returns whether `send()` is blocked now.
+    #[must_use]
+    pub fn is_blocked(&self) -> bool {
+        !self.blocked.records.is_empty()
+    }
+
+    /// Number of records that wait for `send()`, including the one that blocks.
+    pub(crate) fn blocked_records(&self) -> u64 {
+        self.blocked.records.len() as u64
+    }
+
+    /// Total time for which `send()` has been blocked, over all calls.
+    #[must_use]
+    pub fn blocked_us(&self, now: Micros) -> Micros {
+        let since = self.blocked.since.filter(|_| self.is_blocked());
+        self.blocked.before_us + since.map_or(0, |since| now.saturating_sub(since))
+    }
+
+    /// Returns whether `send()` waits for memory (`BufferPool.queued`).
+    pub(super) fn waits_for_memory(&self) -> bool {
+        self.blocked.starved && self.is_blocked()
+    }
+
+    /// Gives the records that wait for `send()` back to an application that stops.
+    pub(crate) fn take_blocked(&mut self, now: Micros) -> VecDeque<Pending> {
+        self.blocked.end(now);
+        std::mem::take(&mut self.blocked.records)
+    }
+
+    /// Calls `send()`, or queues the record if `send()` is blocked.
+    pub(crate) fn send(&mut self, mut pending: Pending, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        if self.is_blocked() || self.source.is_calling {
+            self.source.has_queued |= !self.is_blocked();
+            self.blocked.records.push_back(pending);
+        } else if self.blocks(&mut pending, caller, ctx) {
+            self.blocked.records.push_back(pending);
+            self.start_block(ctx);
+            // While a thread waits for memory, every batch is ready (`RecordAccumulator.batchReady`).
+            self.run_sender(ctx);
+            self.wake_blocked(caller, ctx);
+        }
+    }
+
+    /// Tries to send. Returns whether `send()` blocks, and notes whether memory was the reason.
+    fn blocks(&mut self, pending: &mut Pending, caller: &mut dyn Caller, ctx: &mut Ctx) -> bool {
+        let attempt = self.try_send(pending, caller, ctx);
+        self.blocked.starved = matches!(attempt, Attempt::NoMemory);
+        !matches!(attempt, Attempt::Done)
+    }
+
+    /// Returns whether the record exceeds `max.request.size` or `buffer.memory`
+    /// (`KafkaProducer.ensureValidRecordSize`).
+    pub(crate) fn is_too_large(&mut self, key: Option<KeyId>, value_bytes: u32, ctx: &mut Ctx) -> bool {
+        let key_bytes = key.map(|key| ctx.dictionary().key_bytes(key));
+        let bytes = estimate_upper_bound(key_bytes, Some(value_bytes), NO_HEADER_BYTES);
+        let too_large = bytes > self.config.max_request_size || u64::from(bytes) > self.config.buffer_memory;
+        if too_large {
+            ctx.record(Fact::RecordTooLarge { key, bytes });
+            self.fail_transaction(ErrorCode::MessageTooLarge, ctx);
+        }
+        too_large
+    }
+
+    /// Starts the `max.block.ms` timer for the head of the queue.
+    fn start_block(&mut self, ctx: &mut Ctx) {
+        let cause = ctx.cause();
+        self.blocked.since.get_or_insert(ctx.now());
+        self.blocked.blocks += 1;
+        self.blocked.by = ctx.record_as_cause(Fact::SendBlocked);
+        ctx.timer_in(self.config.max_block_us, ClientTimer::MaxBlock(self.blocked.blocks));
+        ctx.set_cause(cause);
+    }
+
+    /// Retries blocked records after memory was released, for as long as each round releases more.
+    pub(crate) fn wake_blocked(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        while self.accumulator.take_released() && self.is_blocked() {
+            self.send_blocked(caller, ctx);
+            if self.is_blocked() {
+                self.run_sender(ctx);
+            }
+        }
+    }
+
+    /// Sends the blocked records in order until one of them blocks again.
+    pub(super) fn send_blocked(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        if self.source.is_calling {
+            return;
+        }
+        let first = self.blocked.blocks;
+        let cause = ctx.cause();
+        let mut went = std::mem::take(&mut self.source.has_queued);
+        while let Some(mut pending) = self.blocked.records.pop_front() {
+            ctx.set_cause(pending.cause);
+            if self.blocks(&mut pending, caller, ctx) {
+                self.blocked.records.push_front(pending);
+                if went && self.blocked.blocks == first {
+                    self.start_block(ctx);
+                }
+                break;
+            }
+            went = true;
+        }
+        ctx.set_cause(cause);
+        if went && !self.is_blocked() {
+            self.blocked.blocks += 1; // invalidates the last `max.block.ms` timer
+            self.go_on(caller, ctx);
+        }
+    }
+
+    /// Handles the end of `max.block.ms` for the head of the queue: the application gets a TimeoutException and
+    /// continues.
+    pub(super) fn on_max_block(&mut self, block: u32, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        if block != self.blocked.blocks {
+            return;
+        }
+        let Some(pending) = self.blocked.records.pop_front() else {
+            return;
+        };
+        match pending.ticket {
+            Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(ErrorCode::RequestTimedOut)), ctx),
+            None => ctx.never_sent(pending.record.subject, pending.record.sequence),
+        }
+        self.call_back_failed(1, ErrorCode::RequestTimedOut);
+        ctx.set_cause(self.blocked.by);
+        ctx.record_as_cause(Fact::SendTimedOut);
+        if self.is_blocked() {
+            self.start_block(ctx);
+            self.send_blocked(caller, ctx);
+        } else {
+            self.go_on(caller, ctx);
+        }
+    }
+
+    /// The broker has refused the credentials. `send()` does not wait any longer (`Metadata.fatalError`).
+    pub(super) fn on_unauthenticated(&mut self, credentials: Credentials, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
+        self.metadata.request_update();
+        self.blocked.blocks += 1;
+        let blocked = std::mem::take(&mut self.blocked.records);
+        for pending in &blocked {
+            ctx.record(Fact::AuthenticationFailed {
+                exception: credentials.exception(),
+            });
+            match pending.ticket {
+                Some(ticket) => self.tell_relayed(ticket, Err(Exception::Kafka), ctx),
+                None => ctx.never_sent(pending.record.subject, pending.record.sequence),
+            }
+        }
+        if !blocked.is_empty() {
+            self.call_back_failed(blocked.len() as u32, ErrorCode::UnknownServerError);
+            self.go_on(caller, ctx);
+        }
+    }
+
+    fn go_on(&mut self, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        self.blocked.end(ctx.now());
+        caller.on_unblocked(self, ctx);
+    }
+}
