@@ -1,0 +1,91 @@
+//! The facts of what applications do with records.
+//!
+//! `offset` is that of the record, `sequence` its number within the subject.
+
+macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
+    /// Consumer: the application processed a record, `latency_us` after its `send()`.
+    66 RecordProcessed { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, latency_us: Micros } =>
+        trace "processed {partition}@{offset} {subject}#{sequence} after {latency_us} µs",
+        page "processed record {sequence} about {subject} ({partition}, offset {offset}), {latency_us:ms} ms after \
+              send()",
+        event "record processed" "an application has processed a record",
+    /// Consumer: the application could not process a record. `attempt` counts from 1.
+    83 AttemptFailed {
+        partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, attempt: u32, why: FailureWhy,
+    } =>
+        trace "failed at {partition}@{offset} {subject}#{sequence}, attempt {attempt}: {exception}",
+        page "could not process record {sequence} about {subject} ({partition}, offset {offset}): {why}",
+        event "attempt failed" "an application could not process a record",
+    /// Consumer: the application sends a record on, by the producer in its process. `partition` and `offset` are those
+    /// that the record comes from; it is not tried again before `due_us`.
+    84 RecordSentOn {
+        partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, to: Destination, due_us: Micros,
+        why: FailureWhy,
+    } =>
+        trace match to {
+            Destination::Main | Destination::Output(_) => "redrives {partition}@{offset} {subject}#{sequence} to the topic",
+            Destination::DeadLetters => "sends {partition}@{offset} {subject}#{sequence} to the dead letters: \
+                                         {exception}",
+            Destination::Tier(_) => "sends {partition}@{offset} {subject}#{sequence} to retry {to}, due at \
+                                     {due_us:s}: {exception}",
+        },
+        page match to {
+            Destination::Main | Destination::Output(_) => "sent record {sequence} about {subject} ({partition}, offset {offset}) back to the topic, on request",
+            Destination::DeadLetters => "sent record {sequence} about {subject} ({partition}, offset {offset}) to the \
+                                         dead letters after its last attempt: {why}",
+            Destination::Tier(_) => "sent record {sequence} about {subject} ({partition}, offset {offset}) to a retry \
+                                     topic: {why}",
+        },
+        event "record sent on" "an application sends a record to a retry or dead-letter topic",
+    /// Consumer: a record that the application sent on is stored, in `partition` at `offset`.
+    85 RecordStoredOn { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
+        trace "stored {partition}@{offset} {subject}#{sequence}",
+        page "learned that record {sequence} about {subject} is stored in {partition} at offset {offset}: now it may \
+              commit",
+    /// Consumer: the copy of the record at `partition` and `offset` is not stored. The application sends the copy
+    /// again if `is_resent`. Otherwise the record is unfinished again.
+    214 CopyFailed {
+        partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32, to: Destination, error: ErrorCode,
+        is_resent: bool,
+    } =>
+        trace match to {
+            Destination::Main | Destination::Output(_) => "cannot redrive {partition}@{offset} {subject}#{sequence}: {error}",
+            Destination::DeadLetters => "cannot send {partition}@{offset} {subject}#{sequence} to the dead letters: \
+                                         {error}",
+            Destination::Tier(_) => "cannot send {partition}@{offset} {subject}#{sequence} to retry {to}: {error}",
+        },
+        page match to {
+            Destination::Main | Destination::Output(_) => "could not send record {sequence} about {subject} back to the topic ({error}): it stays a dead letter",
+            Destination::DeadLetters => "could not write the dead letter of record {sequence} about {subject} \
+                                         ({error}): it may not commit offset {offset} of {partition}",
+            Destination::Tier(_) => "could not write record {sequence} about {subject} to a retry topic ({error}): it \
+                                     may not commit offset {offset} of {partition}",
+        },
+        settings &["retry.producer", "retry.max.message.bytes", "dead.letter.max.message.bytes"],
+        event "copy failed" "an application cannot write a record to a retry or dead-letter topic",
+    /// Consumer: after a failure, the application reads the rest of its poll again, from `offset` on (`seek()`).
+    224 SoughtBack { partition: PartitionId, offset: Offset } =>
+        trace "seeks back to {partition}@{offset}",
+        page "went back to offset {offset} of {partition} after a failure: the next poll() reads from there",
+        event "sought back" "an application reads the rest of its poll again after a failure",
+    /// Consumer: the application skipped a record.
+    86 RecordSkipped { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
+        trace "skipped {partition}@{offset} {subject}#{sequence}",
+        page "skipped record {sequence} about {subject} ({partition}, offset {offset}): it is lost for the group",
+        event "record skipped" "an application passes a record over",
+    /// Consumer: the application paused a partition (`pause()`), and polls the others.
+    87 PartitionPaused { partition: PartitionId, until_us: Micros, why: PauseWhy } =>
+        trace "pauses {partition} until {until_us:s}: {why}",
+        page "paused {partition} until {until_us:ms} ms: {why}",
+        event "partition paused" "an application pauses a partition",
+    /// Consumer: the application took a dead letter from its topic.
+    88 DeadLetterTaken { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
+        trace "has dead letter {partition}@{offset} {subject}#{sequence}",
+        page "took record {sequence} about {subject} from the dead letters ({partition}, offset {offset})",
+        event "dead letter taken" "a person takes a dead letter from its topic",
+    /// Consumer: a record crashed its process.
+    89 ApplicationCrashed { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
+        trace "killed by {partition}@{offset} {subject}#{sequence}",
+        page "was killed by record {sequence} about {subject} ({partition}, offset {offset})",
+        event "application crashed" "a record has killed a consumer's process",
+}}}

@@ -1,0 +1,59 @@
+//! The facts of segments, retention and compaction, and what their readers notice.
+
+macro_rules! logs { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! { [$($later)*] $($before)*
+    /// Broker as leader: a new segment began.
+    110 SegmentRolled { partition: PartitionId, base_offset: Offset } =>
+        trace "new segment {partition}@{base_offset}",
+        page "began a new segment of {partition} at offset {base_offset}",
+        settings &["segment.bytes", "segment.ms"],
+        event "new segment" "the leader closes a segment, and begins the next one",
+    /// Broker: retention deleted the oldest segments of a replica.
+    111 SegmentsDeleted { partition: PartitionId, segments: u32, records: u32, start: Offset, breach: Breach, as_leader: bool } is MILESTONE =>
+        trace "deleted {segments} segments of {partition} by {breach}: {records}, starts at {start}",
+        page "deleted the oldest {records} of {partition} because of {breach}: its log now starts at {start}",
+        settings &["retention.ms", "retention.bytes", "segment.ms", "log.retention.check.interval.ms"],
+        event "segments deleted" "retention deletes old segments at the leader" if as_leader,
+    /// Broker: the cleaner compacted a replica.
+    112 LogCleaned { partition: PartitionId, records: u32, to: Offset, as_leader: bool } is MILESTONE =>
+        trace "compacted {partition} up to {to}: removed {records}",
+        page "compacted {partition} up to offset {to}, which removed {records}",
+        settings &["cleanup.policy", "min.cleanable.dirty.ratio", "min.compaction.lag.ms", "delete.retention.ms"],
+        event "log compacted" "the cleaner compacts the leader's log" if as_leader,
+    /// Broker as leader: DeleteRecords moved the log start offset.
+    113 LogStartMoved { partition: PartitionId, to: Offset } is MILESTONE =>
+        trace "{partition} starts at {to}",
+        page "made the records of {partition} before offset {to} unreadable",
+    /// Broker as follower: the leader no longer has the next record that this replica needs.
+    114 LogRestarted { partition: PartitionId, from: Offset, to: Offset } is MILESTONE =>
+        trace "dropped {partition}, which ended at {from}; starts at {to}",
+        page "dropped its copy of {partition}, which ended at {from}: the leader's log starts only at {to}",
+        settings &["retention.ms", "retention.bytes"],
+    /// Consumer: the leader has named a follower in its rack, its preferred read replica (KIP-392).
+    167 ReadsFromFollower { partition: PartitionId, broker: BrokerId } is MILESTONE =>
+        trace "reads {partition} from follower {broker}",
+        page "reads {partition} from the follower on {broker}, which is in the rack that it has named",
+        settings &["client.rack", "replica.selector.class"],
+        event "reads from follower" "a leader sends a consumer to a follower in its rack",
+    /// Consumer: it has dropped its preferred read replica, and asks the leader.
+    177 LeftFollower { partition: PartitionId, broker: BrokerId } is MILESTONE =>
+        trace "no longer reads {partition} from follower {broker}",
+        page "no longer reads {partition} from the follower on {broker}, and asks the leader",
+        settings &["metadata.max.age.ms"],
+        event "back to leader" "a consumer stops reading from a follower",
+    /// Consumer: the next record to read was deleted.
+    115 PositionDeleted { partition: PartitionId, offset: Offset, start: Offset } is MILESTONE =>
+        trace "{partition}@{offset} is out of range: starts at {start}",
+        page "asked for offset {offset} of {partition}, which is deleted: the log starts at {start}",
+        settings &["retention.ms", "retention.bytes", "auto.offset.reset"],
+        mark Trouble "{node} is too late for {partition}",
+        event "position deleted" "a consumer asks for a record that is deleted",
+    /// Consumer: offsets had no record for the application.
+    116 OffsetsSkipped { partition: PartitionId, from: Offset, to: Offset } =>
+        trace "skipped {partition}@{from} to {to}",
+        page "moved from offset {from} to {to} of {partition}: between them are only markers, aborted records or gaps",
+    /// Coordinator: a committed offset of a group without members expired.
+    117 OffsetExpired { group: Option<KeyId>, partition: PartitionId } is MILESTONE =>
+        trace "offset of {group} for {partition} expired",
+        page "deleted the committed offset of {group} for {partition}: the group was without members for too long",
+        settings &["offsets.retention.minutes"],
+}}}
