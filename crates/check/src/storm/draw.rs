@@ -13,6 +13,8 @@ use partitura_engine::assignor::Strategy;
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::setup::{Setting, Setup};
 use partitura_engine::wire::Acks;
+use rand::RngExt;
+use rand::seq::IndexedRandom;
 
 /// The kind of trouble that a storm prefers, so that rare faults meet often enough.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -68,13 +70,14 @@ impl Draw {
         Self(Random::named(seed, name))
     }
 
+    /// A number below `bound`; 0 if `bound` is 0.
     pub(super) fn below(&mut self, bound: u32) -> u32 {
-        self.0.below(bound)
+        self.0.random_range(0..bound.max(1))
     }
 
     /// A number from `least` to `most`, both included.
     pub(super) fn between(&mut self, least: u64, most: u64) -> u64 {
-        least + self.0.below_u64(most - least + 1)
+        self.0.random_range(least..=most)
     }
 
     pub(super) fn small(&mut self, least: u8, most: u8) -> u8 {
@@ -87,7 +90,7 @@ impl Draw {
     }
 
     pub(super) fn one_of<T: Clone>(&mut self, choices: &[T]) -> T {
-        choices[self.below(u32::try_from(choices.len()).unwrap_or(1)) as usize].clone()
+        choices.choose(&mut self.0).expect("there is a choice").clone()
     }
 
     /// A time in µs, from `least` to `most` milliseconds.
@@ -325,6 +328,18 @@ mod tests {
             assert_eq!(validate(&storm.setup()), Ok(()), "seed {seed}");
             assert!(storm.faults.is_sorted_by_key(|(at, _)| *at));
             assert!(storm.faults.iter().all(|(at, _)| *at < storm.calm_us), "seed {seed}");
+        }
+    }
+
+    /// Tests and findings name storms by their seeds. If another version of `rand` fails here, those are other storms.
+    #[test]
+    fn a_seed_keeps_its_storm() {
+        let (mut draw, mut known) = (Draw::named(7, "storm"), Random::named(7, "storm"));
+        for bound in 0..1_000 {
+            assert_eq!(draw.below(bound), known.below(bound));
+            let most = u64::from(bound) * 100_000;
+            assert_eq!(draw.between(5, 5 + most), 5 + known.below_u64(most + 1));
+            assert_eq!(draw.one_of(&[0, 1, 2]), known.below(3));
         }
     }
 }

@@ -1,11 +1,15 @@
 //! Random numbers of a node.
 
 use rand_pcg::Pcg64Mcg;
-use rand_pcg::rand_core::Rng;
+use rand_pcg::rand_core::{Rng, TryRng};
+use std::convert::Infallible;
 use xxhash_rust::xxh3::xxh3_128_with_seed;
 
 /// A random stream that depends only on the run's seed and the node's name, so that another node does not change it.
 /// The generator (PCG XSL 128/64) gives the same numbers on every machine.
+///
+/// The engine draws only with the methods here, because digests and links must outlive any version of `rand`. Code
+/// outside of a run uses the stream as a seeded generator for `rand`.
 #[derive(Debug, Clone)]
 pub struct Random(Pcg64Mcg, #[cfg(test)] std::collections::VecDeque<i32>);
 
@@ -56,6 +60,22 @@ impl Random {
             return given;
         }
         self.0.next_u32().cast_signed()
+    }
+}
+
+impl TryRng for Random {
+    type Error = Infallible;
+
+    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
+        self.0.try_next_u32()
+    }
+
+    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
+        self.0.try_next_u64()
+    }
+
+    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
+        self.0.try_fill_bytes(bytes)
     }
 }
 

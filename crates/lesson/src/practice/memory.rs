@@ -1,7 +1,8 @@
 //! What a person has practised, and which questions the next round gets. `round` has the order within a round.
 
 use super::{QuestionBank, Round, RoundOptions};
-use partitura_engine::base::Random;
+use rand::Rng;
+use rand::seq::SliceRandom;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -128,21 +129,22 @@ impl PracticeMemory {
 
     /// Starts a round with the chosen options. It takes missed questions first, then new ones, then known ones, and
     /// asks them in a random order.
-    pub fn start_round(&mut self, bank: &QuestionBank, random: &mut Random) {
+    pub fn start_round(&mut self, bank: &QuestionBank, random: &mut impl Rng) {
         let mut ids: Vec<String> = self.options.matching(bank).map(|one| one.id.clone()).collect();
-        ids.sort_by_cached_key(|id| (self.status(id), random.bits()));
+        ids.shuffle(random);
+        ids.sort_by_key(|id| self.status(id));
         ids.truncate(self.options.round_size(bank));
         self.start_round_of(ids, random);
     }
 
     /// Starts a round with one question on each of those lessons, whatever the options are. It takes a missed question
     /// first, then a new one, and of these one of the lowest level.
-    pub fn start_round_on(&mut self, lessons: &[&str], bank: &QuestionBank, random: &mut Random) {
+    pub fn start_round_on(&mut self, lessons: &[&str], bank: &QuestionBank, random: &mut impl Rng) {
         let on_lesson = |lesson: &&str| {
             let open = bank
                 .questions()
                 .filter(|one| one.is_true.is_none() && one.lesson() == Some(*lesson));
-            let chosen = open.min_by_key(|one| (self.status(&one.id), one.level, random.bits()))?;
+            let chosen = open.min_by_key(|one| (self.status(&one.id), one.level, random.next_u64()))?;
             Some(chosen.id.clone())
         };
         let ids = lessons.iter().filter_map(on_lesson).collect();
@@ -150,12 +152,12 @@ impl PracticeMemory {
     }
 
     /// Starts a round of all missed questions, whatever the options are.
-    pub fn repeat_missed(&mut self, random: &mut Random) {
+    pub fn repeat_missed(&mut self, random: &mut impl Rng) {
         self.start_round_of(self.missed().map(str::to_owned).collect(), random);
     }
 
-    fn start_round_of(&mut self, mut waiting: Vec<String>, random: &mut Random) {
-        waiting.sort_by_cached_key(|_| random.bits());
+    fn start_round_of(&mut self, mut waiting: Vec<String>, random: &mut impl Rng) {
+        waiting.shuffle(random);
         self.round = Some(Round {
             waiting,
             ..Round::default()

@@ -4,6 +4,7 @@ use partitura_engine::base::Random;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Selection;
 use partitura_lesson::{BUILT_IN, Scenario};
+use rand::seq::IndexedRandom;
 
 struct Typist {
     run: ConsoleRun,
@@ -373,11 +374,11 @@ fn random_commands_break_nothing() {
     let storms = std::env::var("CONSOLE_STORMS").map_or(12, |count| count.parse().unwrap());
     for seed in 0..storms {
         let mut random = Random::named(seed, "console");
-        let lesson = BUILT_IN[random.below(BUILT_IN.len() as u32) as usize].0;
+        let lesson = BUILT_IN.choose(&mut random).unwrap().0;
         println!("storm {seed} in {lesson}");
         let mut typist = Typist::at(&format!("scenario={lesson};records.max=3000;at=3"));
         for _ in 0..16 {
-            let mut pick = |all: &[String]| all[random.below(all.len() as u32) as usize].clone();
+            let mut pick = |all: &[String]| all.choose(&mut random).unwrap().clone();
             let (world, words) = (typist.run.world(), |text: &str| {
                 text.split(' ').map(str::to_owned).collect::<Vec<_>>()
             });

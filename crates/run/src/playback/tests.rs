@@ -14,6 +14,7 @@ use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::{Event, Fact};
 use partitura_lesson::{Scenario, Solution, Step};
+use rand::RngExt;
 use std::rc::Rc;
 
 const SECOND: Micros = 1_000_000;
@@ -95,7 +96,7 @@ fn moments(plan: &Plan, until: Micros, wanted: impl Fn(&Event) -> bool) -> Vec<M
 fn each_jump_gives_the_state_of_the_first_time() {
     let mut playback = open(&format!("{BUSY};@9=crash:c1;@20=start:c1;vs.rate=100"));
     let mut random = Random::named(1, "jumps");
-    let mut jumps: Vec<Micros> = (0..100).map(|_| random.below_u64(40 * SECOND)).collect();
+    let mut jumps: Vec<Micros> = (0..100).map(|_| random.random_range(0..40 * SECOND)).collect();
     let mut found = Vec::new();
     for (number, to) in jumps.iter().enumerate() {
         does(&mut playback, Intent::GoTo(*to));

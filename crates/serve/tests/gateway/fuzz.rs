@@ -3,10 +3,11 @@
 
 use crate::client::Cluster;
 use crate::samples::{Known, sample};
-use fastrand::Rng;
 use kafka_protocol::messages::{ApiKey, InitProducerIdResponse, JoinGroupResponse, ResponseHeader};
 use kafka_protocol::protocol::Decodable;
+use partitura_engine::base::Random;
 use partitura_serve::{Outgoing, offered_versions};
+use rand::RngExt;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
@@ -23,14 +24,14 @@ const FAULTS: [&str; 10] = [
     "elect:unclean",
 ];
 
-fn damage(frame: &mut Vec<u8>, random: &mut Rng) {
+fn damage(frame: &mut Vec<u8>, random: &mut Random) {
     // The batch of a write keeps a right checksum, so that its other fields are looked at.
     let batch = frame
         .windows(5)
         .position(|bytes| bytes == [0, 0, 0, 0, 2])
         .filter(|_| frame[1] == 0 && frame.len() > 90);
-    for _ in 0..random.usize(1..4) {
-        let place = random.usize(..frame.len());
+    for _ in 0..random.random_range(1..4) {
+        let place = random.random_range(0..frame.len());
         let extremes: [&[u8]; 6] = [
             &[0; 8],
             &[0xff; 8],
@@ -39,13 +40,13 @@ fn damage(frame: &mut Vec<u8>, random: &mut Rng) {
             &[0x7f, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff],
             &[1],
         ];
-        match random.u8(..10) {
+        match random.random_range(0..10) {
             0 => frame.truncate(place + 1),
-            1 => frame.insert(place, random.u8(..)),
-            2..6 => frame[place] = random.u8(..),
+            1 => frame.insert(place, random.random()),
+            2..6 => frame[place] = random.random(),
             _ => frame[place..]
                 .iter_mut()
-                .zip(extremes[random.usize(..6)])
+                .zip(extremes[random.random_range(0..6)])
                 .for_each(|(byte, new)| *byte = *new),
         }
     }
@@ -80,7 +81,7 @@ fn learn((key, version): (ApiKey, i16), mut response: bytes::Bytes, known: &mut 
 }
 
 fn play(seed: u64) {
-    let (mut random, mut known, offered) = (Rng::with_seed(seed), Known::default(), offered_versions());
+    let (mut random, mut known, offered) = (Random::named(seed, "fuzz"), Known::default(), offered_versions());
     let mut cluster = Cluster::new(&[
         ("log.retention.check.interval.ms", "3000"),
         ("segment.ms", "2000"),
@@ -88,14 +89,14 @@ fn play(seed: u64) {
     ]);
     let mut awaited = BTreeMap::new();
     for _ in 0..600 {
-        let (key, versions) = &offered[if random.u8(..5) == 0 {
+        let (key, versions) = &offered[if random.random_range(0..5) == 0 {
             0
         } else {
-            random.usize(..offered.len())
+            random.random_range(0..offered.len())
         }];
-        let version = random.i16(versions.clone());
-        known.sequence = random.i32(0..3);
-        let (frame, is_damaged) = (sample(*key, version, &known), random.u8(..3) == 0);
+        let version = random.random_range(versions.clone());
+        known.sequence = random.random_range(0..3);
+        let (frame, is_damaged) = (sample(*key, version, &known), random.random_range(0..3) == 0);
         for broker in 1..=3 {
             let (socket, mut frame) = (cluster.connect(broker), frame.clone());
             if is_damaged {
@@ -105,11 +106,11 @@ fn play(seed: u64) {
             }
             cluster.gateway.receive(socket, frame.into());
         }
-        match random.u8(..100) {
-            0 => _ = cluster.gateway.act(FAULTS[random.usize(..FAULTS.len())]),
+        match random.random_range(0..100) {
+            0 => _ = cluster.gateway.act(FAULTS[random.random_range(0..FAULTS.len())]),
             1..5 => _ = cluster.gateway.act("recover"),
             5..8 => cluster.wait_ms(5_000),
-            _ => cluster.wait_ms(random.u64(..20)),
+            _ => cluster.wait_ms(random.random_range(0..20)),
         }
         for (socket, outgoing) in cluster.gateway.take_outgoing() {
             match (outgoing, awaited.remove(&socket)) {

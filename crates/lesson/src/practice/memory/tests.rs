@@ -1,5 +1,6 @@
 use super::super::{Level, sample};
 use super::*;
+use partitura_engine::base::Random;
 
 fn read_memory(text: &str) -> PracticeMemory {
     PracticeMemory::from_json(text, &sample::bank())
