@@ -1,4 +1,4 @@
-//! Reads a world: snapshots as plain data, the ledger, and the catalogue of measures.
+//! Reads a world: snapshots as plain data, and the catalogue of measures.
 //!
 //! **Invariant:** observing changes nothing. A run is the same whether or not it is watched.
 
@@ -8,7 +8,6 @@ mod flights;
 mod group_reads;
 mod health;
 mod heat;
-mod ledger;
 mod measure;
 mod merge;
 mod never_read;

@@ -2,9 +2,9 @@
 //!
 //! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`].
 
-pub(crate) mod accounts;
 mod apps;
 mod authority;
+mod availability;
 mod control;
 mod doctor;
 mod external;
@@ -12,6 +12,7 @@ mod faults;
 mod focus;
 mod inspect;
 mod keyframe;
+mod ledger;
 mod network;
 mod nodes;
 mod power;
@@ -20,11 +21,11 @@ pub(crate) mod queue;
 mod start;
 mod zones;
 
-pub use accounts::availability::Outage;
 pub use apps::monitor::{Alert, Metric};
 pub use apps::operator::{Rolled, Rolling};
 pub use apps::regions::Mirrored;
 pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
+pub use availability::Outage;
 pub use control::not_done::NotDone;
 pub use control::share_by_hand::ShareGroupDescription;
 pub use external::{
@@ -46,12 +47,12 @@ use crate::server::share::ShareStates;
 use crate::setup::Setup;
 use crate::trace::{Fact, Names, ProcessFault, Trace};
 use crate::wire::MetadataImage;
-use accounts::audit::Audit;
-use accounts::availability::Availability;
 use apps::regions::Crossing;
 use apps::source::Source;
+use availability::Availability;
 use control::not_done::NotDoneSoFar;
 use external::Externals;
+use ledger::Audit;
 use network::link::Parcel;
 use network::{Network, Way};
 use nodes::{Node, Nodes};
@@ -94,7 +95,7 @@ pub struct World {
     /// Whether the producers have stopped at the record limit.
     is_stopped: bool,
     /// By topic.
-    pub(crate) audits: Vec<Audit>,
+    audits: Vec<Audit>,
     touched: NodeSet,
     availability: Availability,
     /// Metadata image of a controller that has died or was paused.

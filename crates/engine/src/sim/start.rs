@@ -1,10 +1,10 @@
 //! Creates a world from its setup.
 
-use super::accounts::audit::Audit;
-use super::accounts::availability::Availability;
 use super::apps::source::Source;
 use super::apps::work_queue::WorkNodes;
+use super::availability::Availability;
 use super::control::not_done::NotDoneSoFar;
+use super::ledger::Audit;
 use super::network::Network;
 use super::processes::Processes;
 use super::queue::{Due, Queue};

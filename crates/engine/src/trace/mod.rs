@@ -11,7 +11,6 @@ mod fact;
 mod fatal_errors;
 mod group_history;
 mod groups;
-mod identities;
 mod journeys;
 mod latency;
 mod latest;

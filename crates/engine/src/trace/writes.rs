@@ -1,6 +1,6 @@
 //! Sums over the records that were written to one topic.
 
-use super::identities::Identities;
+use super::ledger::Identities;
 use super::recent::Recent;
 use super::{Event, Fact, Ledger, ShareCounters};
 use crate::base::{ErrorCode, KeyId, Limits, Micros, ProducerEpoch, grown};

@@ -3,15 +3,14 @@
 //!
 //! **Invariant:** the world knows of a real client only what it has sent, and what has reached it.
 
+mod accounting;
 mod adoption;
 mod delivery;
 mod faults;
 mod late_answers;
-mod ledger;
 mod members;
 mod names;
 mod places;
-mod repeats;
 mod report;
 mod stalls;
 mod vacancies;
@@ -20,6 +19,7 @@ pub use members::RealMember;
 pub use places::RealRecordPlace;
 pub use report::{ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport};
 
+use super::ledger::{PartitionLedger, RecentRecords};
 use super::network::Network;
 use super::network::link::Parcel;
 use super::{Focus, World};
@@ -31,9 +31,7 @@ use crate::wire::{
     ProduceRequest, Request, RequestBody, SocketId,
 };
 use late_answers::LateAnswer;
-use ledger::PartitionLedger;
 use names::RecordNames;
-use repeats::RecentRecords;
 use stalls::Stalls;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;

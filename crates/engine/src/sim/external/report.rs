@@ -1,10 +1,10 @@
 //! The verdict on real clients: what the brokers know, and the applications cannot.
 
 use super::RealRecordPlace;
-use super::ledger::PartitionLedger;
 use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
 use crate::log::{Batch, LogEntry};
 use crate::sim::World;
+use crate::sim::ledger::PartitionLedger;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::ops::AddAssign;

@@ -4,7 +4,7 @@
 
 use crate::setup::Limits;
 use crate::sim::World;
-use crate::sim::accounts::audit::Audit;
+use crate::sim::ledger::Audit;
 use std::sync::Arc;
 
 /// The places in the setup that real clients have filled.

@@ -36,7 +36,7 @@ impl Place {
 
 /// The records that a new one is compared with.
 #[derive(Debug, Clone, Default)]
-pub(super) struct RecentRecords {
+pub(in crate::sim) struct RecentRecords {
     /// The last committed records.
     stored: Generations<Place>,
     /// The last records whose write has failed, or has had no response for long. Each has its place once it is known
@@ -66,7 +66,7 @@ impl<V> Generations<V> {
 
 impl RecentRecords {
     /// Notes a batch whose client has not learned whether it is stored.
-    pub(super) fn unconfirmed(&mut self, topic: TopicId, batch: &Batch) {
+    pub(in crate::sim) fn unconfirmed(&mut self, topic: TopicId, batch: &Batch) {
         for (_, content) in contents(topic, batch) {
             let known = self.unconfirmed.get(&content).copied().flatten();
             let place = known.or(self.stored.get(&content).copied());
@@ -75,7 +75,7 @@ impl RecentRecords {
     }
 
     /// Notes that a client has learned where its batch is stored, also if an earlier answer was lost.
-    pub(super) fn confirm(&mut self, partition: PartitionId, base_offset: Offset, batch: &Batch) {
+    pub(in crate::sim) fn confirm(&mut self, partition: PartitionId, base_offset: Offset, batch: &Batch) {
         let is_here = |there: Place| (there.partition, there.base_offset) == (partition.index, base_offset);
         for map in self.unconfirmed.0.iter_mut().filter(|map| !map.is_empty()) {
             for (_, last @ (fingerprint, topic, _)) in contents(partition.topic, batch) {
@@ -88,7 +88,7 @@ impl RecentRecords {
     }
 
     /// Notes a committed batch. Returns the offsets of the records in it that an earlier batch has.
-    pub(super) fn store(&mut self, partition: PartitionId, entry: &LogEntry) -> Vec<Offset> {
+    pub(in crate::sim) fn store(&mut self, partition: PartitionId, entry: &LogEntry) -> Vec<Offset> {
         let here = Place {
             partition: partition.index,
             base_offset: entry.base_offset,
@@ -112,7 +112,7 @@ impl RecentRecords {
     }
 
     /// Whether the topic has key and value of each of the batch's records, with the same timestamp or a later one.
-    pub(super) fn has_retry_of(&self, topic: TopicId, batch: &Batch) -> bool {
+    pub(in crate::sim) fn has_retry_of(&self, topic: TopicId, batch: &Batch) -> bool {
         contents(topic, batch).all(|(_, first @ (fingerprint, ..))| {
             let later = || first..=(fingerprint, topic, Timestamp::MAX);
             self.stored.0.iter().any(|map| map.range(later()).next().is_some())
@@ -132,7 +132,7 @@ impl RecentRecords {
     }
 
     /// Forgets the records of a partition from an offset on, because its new leader does not have them.
-    pub(super) fn truncate(&mut self, partition: PartitionId, to: Offset) {
+    pub(in crate::sim) fn truncate(&mut self, partition: PartitionId, to: Offset) {
         let is_gone = |content: &Content, there: Place| {
             content.1.partition_at(there.partition) == partition && there.base_offset >= to
         };

@@ -2,19 +2,17 @@
 //!
 //! The ledger follows the events, and not the calls of a reader. So it is the same however a run is played.
 
-use super::repeats::RecentRecords;
-use super::report::ExternalFigures;
+use super::real_repeats::RecentRecords;
 use crate::base::{EventId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::log::{Batch, Log};
-use crate::sim::World;
-use crate::trace::Fact;
-use std::collections::{BTreeMap, BTreeSet};
+use crate::sim::ExternalFigures;
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
 /// The real records of one partition.
 #[derive(Debug, Clone, Default)]
-pub(super) struct PartitionLedger {
+pub(in crate::sim) struct PartitionLedger {
     /// By base offset and digest, because two leaders can acknowledge the same offset. A batch leaves when retention
     /// or compaction has removed it.
     acknowledged: BTreeMap<(Offset, u64), Acknowledged>,
@@ -34,10 +32,10 @@ pub(super) struct PartitionLedger {
 
 /// A batch that a client was told to be stored.
 #[derive(Debug, Clone)]
-pub(super) struct Acknowledged {
-    pub(super) batch: Rc<Batch>,
+pub(in crate::sim) struct Acknowledged {
+    pub(in crate::sim) batch: Rc<Batch>,
     /// The event after which the authoritative log has lacked it; `None` while it is there.
-    pub(super) lost_by: Option<EventId>,
+    pub(in crate::sim) lost_by: Option<EventId>,
 }
 
 /// Whether a log has a batch.
@@ -70,16 +68,22 @@ fn narrow(offsets: Range<Offset>) -> Range<u32> {
 }
 
 impl PartitionLedger {
-    pub(super) fn sent_unacknowledged(&mut self, batch: &Batch) {
+    pub(in crate::sim) fn sent_unacknowledged(&mut self, batch: &Batch) {
         self.figures.sent_without_acks += u64::from(batch.len());
     }
 
-    pub(super) fn fetched(&mut self, offsets: Range<Offset>) {
+    pub(in crate::sim) fn fetched(&mut self, offsets: Range<Offset>) {
         self.fetched.add(narrow(offsets));
     }
 
     /// Notes an acknowledgement. Returns `false` if the batch had one before.
-    pub(super) fn acknowledge(&mut self, offset: Offset, batch: &Rc<Batch>, event: EventId, log: Option<&Log>) -> bool {
+    pub(in crate::sim) fn acknowledge(
+        &mut self,
+        offset: Offset,
+        batch: &Rc<Batch>,
+        event: EventId,
+        log: Option<&Log>,
+    ) -> bool {
         let key = (offset, digest_of(batch).unwrap_or(0));
         if self.acknowledged.contains_key(&key) {
             return false;
@@ -94,20 +98,20 @@ impl PartitionLedger {
         true
     }
 
-    pub(super) fn is_lost(&self, base_offset: Offset, batch: &Batch) -> bool {
+    pub(in crate::sim) fn is_lost(&self, base_offset: Offset, batch: &Batch) -> bool {
         let own = self.acknowledged.get(&(base_offset, digest_of(batch).unwrap_or(0)));
         own.is_some_and(|own| own.lost_by.is_some())
     }
 
     /// Forgets the acknowledgement of a lost batch.
-    pub(super) fn withdraw(&mut self, base_offset: Offset, batch: &Batch) {
+    pub(in crate::sim) fn withdraw(&mut self, base_offset: Offset, batch: &Batch) {
         self.acknowledged.remove(&(base_offset, digest_of(batch).unwrap_or(0)));
         self.figures.acknowledged -= u64::from(batch.len());
         self.figures.lost -= u64::from(batch.len());
     }
 
     /// Looks for each acknowledged batch in the log, after an event that may have changed which log counts.
-    fn compare(&mut self, log: &Log, event: EventId) {
+    pub(in crate::sim) fn compare(&mut self, log: &Log, event: EventId) {
         self.acknowledged.retain(|key, own| {
             match presence(log, *key) {
                 // After compaction the log has a smaller copy, so the original can go.
@@ -121,7 +125,12 @@ impl PartitionLedger {
     }
 
     /// Reads the leader's log up to its last stable offset.
-    fn read(&mut self, partition: PartitionId, (log, high_watermark): (&Log, Offset), recent: &mut RecentRecords) {
+    pub(in crate::sim) fn read(
+        &mut self,
+        partition: PartitionId,
+        (log, high_watermark): (&Log, Offset),
+        recent: &mut RecentRecords,
+    ) {
         let (from, epoch) = self.read_to;
         let shared = epoch.and_then(|epoch| log.end_offset_for(epoch));
         let shared = shared.map_or(log.end(), |end| end.end_offset.max(log.start()).min(log.end()));
@@ -158,7 +167,7 @@ impl PartitionLedger {
         self.read_to = (to, epoch);
     }
 
-    pub(super) fn figures(&self) -> ExternalFigures {
+    pub(in crate::sim) fn figures(&self) -> ExternalFigures {
         let never_fetched = self.stored.without(&self.fetched);
         ExternalFigures {
             stored_again: self.again.len() as u64,
@@ -170,117 +179,22 @@ impl PartitionLedger {
         }
     }
 
+    /// Lets go of all records but the lost ones, because their topic is deleted.
+    pub(in crate::sim) fn keep_only_lost(&mut self) {
+        self.acknowledged.retain(|_, own| own.lost_by.is_some());
+    }
+
     /// The lost batches, each with its base offset.
-    pub(super) fn lost(&self) -> impl Iterator<Item = (Offset, &Acknowledged)> {
+    pub(in crate::sim) fn lost(&self) -> impl Iterator<Item = (Offset, &Acknowledged)> {
         let all = self.acknowledged.iter().map(|((offset, _), own)| (*offset, own));
         all.filter(|(_, own)| own.lost_by.is_some())
     }
 
-    pub(super) fn again(&self) -> impl Iterator<Item = (Offset, NodeId)> {
+    pub(in crate::sim) fn again(&self) -> impl Iterator<Item = (Offset, NodeId)> {
         self.again.iter().map(|(offset, client)| (*offset, *client))
     }
 
-    pub(super) fn is_acknowledged(&self, base_offset: Offset, batch: &Batch) -> bool {
+    pub(in crate::sim) fn is_acknowledged(&self, base_offset: Offset, batch: &Batch) -> bool {
         digest_of(batch).is_some_and(|digest| self.acknowledged.contains_key(&(base_offset, digest)))
-    }
-}
-
-impl World {
-    /// Calls `act` with the ledger of a partition and its authoritative log. The log has a high watermark if it is that
-    /// of a leader.
-    pub(super) fn with_ledger<T>(
-        &mut self,
-        partition: PartitionId,
-        act: impl FnOnce(&mut PartitionLedger, &mut RecentRecords, Option<(&Log, Option<Offset>)>) -> T,
-    ) -> T {
-        let mut ledger = std::mem::take(self.externals.ledgers.entry(partition).or_default());
-        let mut recent = std::mem::take(&mut self.externals.recent);
-        let empty;
-        let log = match self
-            .image()
-            .partitions
-            .get(&partition)
-            .map(|state| self.speaker(partition, state))
-        {
-            Some(Some((speaker, log))) => {
-                let leader = self.leader_replica(partition).filter(|_| speaker.leads);
-                Some((log, leader.map(|replica| replica.high_watermark)))
-            }
-            // All its disks are lost.
-            Some(None) => {
-                empty = Log::default();
-                Some((&empty, None))
-            }
-            None => None,
-        };
-        let result = act(&mut ledger, &mut recent, log);
-        self.externals.ledgers.insert(partition, ledger);
-        self.externals.recent = recent;
-        result
-    }
-
-    /// Brings the ledgers up to date with the events since the last call.
-    pub(in crate::sim) fn account_for_externals(&mut self) {
-        let (mut grown, mut changed) = (BTreeSet::new(), BTreeMap::new());
-        let (mut assigned, mut committed) = (BTreeSet::new(), BTreeSet::new());
-        for event in self.trace.since(self.externals.absorbed) {
-            match event.fact {
-                Fact::GroupState { group, .. } | Fact::TargetAssignmentComputed { group, .. } => assigned.extend(group),
-                Fact::OffsetCommitted { group, partition, .. } => committed.extend(group.zip(Some(partition.topic))),
-                Fact::HighWatermarkMoved { partition, .. } => _ = grown.insert(partition),
-                Fact::BecameLeader { partition, .. }
-                | Fact::LeaderLost { partition, .. }
-                | Fact::UnflushedLost { partition, .. }
-                | Fact::SegmentsDeleted {
-                    partition,
-                    as_leader: true,
-                    ..
-                }
-                | Fact::LogCleaned {
-                    partition,
-                    as_leader: true,
-                    ..
-                } => _ = changed.insert(partition, event.id),
-                Fact::DiskLost => changed.extend(self.externals.ledgers.keys().map(|id| (*id, event.id))),
-                _ => {}
-            }
-        }
-        self.externals.absorbed = self.trace.count();
-        assigned.into_iter().for_each(|group| self.adopt_assigned_group(group));
-        for (group, topic) in committed {
-            self.adopt_real_group(group, topic);
-        }
-        let deleted = usize::from(self.image().next_topic_id) - self.image().topics.len();
-        if std::mem::replace(&mut self.externals.deleted_topics, deleted) != deleted {
-            self.forget_deleted_topics();
-        }
-        grown.extend(changed.keys());
-        grown.retain(|partition| self.externals.ledgers.contains_key(partition));
-        for &partition in &grown {
-            self.with_ledger(partition, |ledger, recent, log| {
-                let Some((log, high_watermark)) = log else { return };
-                if let Some(event) = changed.get(&partition) {
-                    ledger.compare(log, *event);
-                }
-                if let Some(high_watermark) = high_watermark {
-                    ledger.read(partition, (log, high_watermark), recent);
-                }
-            });
-        }
-        if !grown.is_empty() {
-            self.withdraw_late_answers();
-        }
-    }
-
-    /// Lets go of the records of deleted topics. What was lost before stays in the report.
-    fn forget_deleted_topics(&mut self) {
-        let mut ledgers = std::mem::take(&mut self.externals.ledgers);
-        let mut positions = std::mem::take(&mut self.externals.fetched_to);
-        let image = self.image();
-        for (_, ledger) in ledgers.iter_mut().filter(|(id, _)| image.is_deleted(id.topic)) {
-            ledger.acknowledged.retain(|_, own| own.lost_by.is_some());
-        }
-        positions.retain(|(.., partition), _| !image.is_deleted(partition.topic));
-        (self.externals.ledgers, self.externals.fetched_to) = (ledgers, positions);
     }
 }

@@ -1,8 +1,12 @@
 //! The ledger: the outcome of each record that an application sent.
 //!
 //! A record is identified by its producer, its partition, and its ordinal: its sequence number, from 0, among the
-//! records of this producer for this partition. The ledger takes acknowledgements and errors from the events. The
-//! world's audit finds duplicated and lost records in the logs.
+//! records of this producer for this partition. The ledger takes acknowledgements and errors from the events. `sim::ledger`
+//! compares them with the logs.
+
+mod identities;
+
+pub(crate) use identities::Identities;
 
 use super::{Event, Fact};
 use crate::base::{Chunked, EventId, Intervals, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId};

@@ -1,7 +1,25 @@
-//! The ledger of the world: acknowledgements to the applications, compared with the leaders' logs.
+//! What became of the records: the acknowledgements that `trace::ledger` has noted, compared with the leaders' logs.
+//!
+//! Three kinds of writer know a record in three ways:
+//!
+//! | records of | are known by | lost | stored twice |
+//! | --- | --- | --- | --- |
+//! | simulated producers | their ordinal | `audit` | `audit` |
+//! | applications and systems | subject and number | `audit` | `application_repeats` |
+//! | real clients | offset and digest | `real_clients` | `real_repeats` |
+//!
+//! This file adds them up.
+
+mod application_repeats;
+mod audit;
+mod real_clients;
+mod real_repeats;
+
+pub(super) use audit::Audit;
+pub(super) use real_clients::PartitionLedger;
+pub(super) use real_repeats::RecentRecords;
 
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
-use crate::sim::accounts::audit::Audit;
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};
 use crate::trace::{LedgerColumn, LedgerFigures, LedgerLine};

@@ -1,7 +1,7 @@
 //! The audit: which records are in the leaders' logs, and which are there twice. Reads each log once, and then only new
 //! records.
 
-use super::repeats::Repeats;
+use super::application_repeats::Repeats;
 use crate::base::{BrokerId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId, RecordSet};
 use crate::log::Log;
 use crate::server::broker::Replica;

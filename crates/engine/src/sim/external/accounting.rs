@@ -1,0 +1,108 @@
+//! Brings the ledgers and the adopted groups up to date with the events of the brokers.
+
+use crate::base::{Offset, PartitionId};
+use crate::log::Log;
+use crate::sim::World;
+use crate::sim::ledger::{PartitionLedger, RecentRecords};
+use crate::trace::Fact;
+use std::collections::{BTreeMap, BTreeSet};
+
+impl World {
+    /// Calls `act` with the ledger of a partition and its authoritative log. The log has a high watermark if it is that
+    /// of a leader.
+    pub(super) fn with_ledger<T>(
+        &mut self,
+        partition: PartitionId,
+        act: impl FnOnce(&mut PartitionLedger, &mut RecentRecords, Option<(&Log, Option<Offset>)>) -> T,
+    ) -> T {
+        let mut ledger = std::mem::take(self.externals.ledgers.entry(partition).or_default());
+        let mut recent = std::mem::take(&mut self.externals.recent);
+        let empty;
+        let log = match self
+            .image()
+            .partitions
+            .get(&partition)
+            .map(|state| self.speaker(partition, state))
+        {
+            Some(Some((speaker, log))) => {
+                let leader = self.leader_replica(partition).filter(|_| speaker.leads);
+                Some((log, leader.map(|replica| replica.high_watermark)))
+            }
+            // All its disks are lost.
+            Some(None) => {
+                empty = Log::default();
+                Some((&empty, None))
+            }
+            None => None,
+        };
+        let result = act(&mut ledger, &mut recent, log);
+        self.externals.ledgers.insert(partition, ledger);
+        self.externals.recent = recent;
+        result
+    }
+
+    /// Brings the ledgers up to date with the events since the last call.
+    pub(in crate::sim) fn account_for_externals(&mut self) {
+        let (mut grown, mut changed) = (BTreeSet::new(), BTreeMap::new());
+        let (mut assigned, mut committed) = (BTreeSet::new(), BTreeSet::new());
+        for event in self.trace.since(self.externals.absorbed) {
+            match event.fact {
+                Fact::GroupState { group, .. } | Fact::TargetAssignmentComputed { group, .. } => assigned.extend(group),
+                Fact::OffsetCommitted { group, partition, .. } => committed.extend(group.zip(Some(partition.topic))),
+                Fact::HighWatermarkMoved { partition, .. } => _ = grown.insert(partition),
+                Fact::BecameLeader { partition, .. }
+                | Fact::LeaderLost { partition, .. }
+                | Fact::UnflushedLost { partition, .. }
+                | Fact::SegmentsDeleted {
+                    partition,
+                    as_leader: true,
+                    ..
+                }
+                | Fact::LogCleaned {
+                    partition,
+                    as_leader: true,
+                    ..
+                } => _ = changed.insert(partition, event.id),
+                Fact::DiskLost => changed.extend(self.externals.ledgers.keys().map(|id| (*id, event.id))),
+                _ => {}
+            }
+        }
+        self.externals.absorbed = self.trace.count();
+        assigned.into_iter().for_each(|group| self.adopt_assigned_group(group));
+        for (group, topic) in committed {
+            self.adopt_real_group(group, topic);
+        }
+        let deleted = usize::from(self.image().next_topic_id) - self.image().topics.len();
+        if std::mem::replace(&mut self.externals.deleted_topics, deleted) != deleted {
+            self.forget_deleted_topics();
+        }
+        grown.extend(changed.keys());
+        grown.retain(|partition| self.externals.ledgers.contains_key(partition));
+        for &partition in &grown {
+            self.with_ledger(partition, |ledger, recent, log| {
+                let Some((log, high_watermark)) = log else { return };
+                if let Some(event) = changed.get(&partition) {
+                    ledger.compare(log, *event);
+                }
+                if let Some(high_watermark) = high_watermark {
+                    ledger.read(partition, (log, high_watermark), recent);
+                }
+            });
+        }
+        if !grown.is_empty() {
+            self.withdraw_late_answers();
+        }
+    }
+
+    /// Lets go of the records of deleted topics. What was lost before stays in the report.
+    fn forget_deleted_topics(&mut self) {
+        let mut ledgers = std::mem::take(&mut self.externals.ledgers);
+        let mut positions = std::mem::take(&mut self.externals.fetched_to);
+        let image = self.image();
+        for (_, ledger) in ledgers.iter_mut().filter(|(id, _)| image.is_deleted(id.topic)) {
+            ledger.keep_only_lost();
+        }
+        positions.retain(|(.., partition), _| !image.is_deleted(partition.topic));
+        (self.externals.ledgers, self.externals.fetched_to) = (ledgers, positions);
+    }
+}
