@@ -67,5 +67,5 @@ while (Date.now() < end) {
 }
 server.kill("SIGINT");
 const { acknowledged, lost, stored_again } = JSON.parse((await lines.next()).value);
-console.log(`${faults} faults: ${acknowledged} records acknowledged, ${lost} lost, ${stored_again} stored again`);
+console.log(`${faults} faults: ${acknowledged} records acknowledged, ${lost} lost, ${stored_again} stored twice`);
 process.exit(server.exitCode ?? (await once(server, "exit"))[0]);

@@ -6,6 +6,7 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_engine::sim::ExternalTopicReport;
+use partitura_engine::trace::RecordFate;
 use partitura_run::format::counted;
 use partitura_scene::panel::verdict::{Verdict, VerdictLine, VerdictRecord};
 use yew::prelude::*;
@@ -54,12 +55,13 @@ fn topics(topics: &[ExternalTopicReport]) -> Html {
         };
         TableRow::new([
             TableCell::heading(own.topic.clone()),
-            fault(own.figures.lost),
-            fault(own.figures.stored_again),
+            fault(own.figures.fates.lost),
+            fault(own.figures.fates.stored_twice),
         ])
     };
     let rows: Vec<_> = topics.iter().map(row).collect();
-    html! { <DataTable ruled=true class="verdict-topics" head={headings(["Topic", "lost", "again"])} {rows} /> }
+    let head = headings(["Topic", RecordFate::Lost.words(), RecordFate::StoredTwice.words()]);
+    html! { <DataTable ruled=true class="verdict-topics" {head} {rows} /> }
 }
 
 fn list(context: &RunContext, line: &VerdictLine) -> Html {

@@ -22,7 +22,10 @@ pub fn Slide() -> Html {
     let state = use_store_value::<SlidesState>();
     let (page, shown, contrast) = (context.read(), context.shown(Side::Left), context.contrast());
     let (playback, on) = (&page.playback, context.callback(update));
-    let chosen = |run: &Run| parts::number(number::chosen(run, state.turns), false, &on);
+    let chosen = |run: &Run| {
+        let (name, value) = number::chosen(run, state.turns);
+        parts::number((&name, value), false, &on)
+    };
     let lag_matters = shown.details.has(Detail::Lag);
     let one_run = |(side, run): (Side, &Run)| {
         let head = match &contrast {

@@ -98,7 +98,7 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
   for (const run of await page.locator(".slide-run").all())
     await expect(run.locator(".consumer .of-lag")).toHaveCount(6);
   await page.keyboard.press("n");
-  await expect(id(page, "figure")).toHaveText(["Lost0", "Lost0"]);
+  await expect(id(page, "figure")).toHaveText(["Acknowledged and lost0", "Acknowledged and lost0"]);
   for (const [step, picture] of [
     ["twelve-instead-of-six;step=3", '[data-layer="gate"]'],
     ["stop-the-world;step=3", '[data-layer="links"]'],

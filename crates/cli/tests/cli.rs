@@ -207,13 +207,13 @@ fn a_run_ends_with_the_main_results_and_marks_problems() {
     let text = stdout(&output);
     let answers: Vec<&str> = text.rsplit("\n\n").next().unwrap().lines().collect();
     let expected = [
-        "  lost after acknowledgement",
+        "  acknowledged and lost",
         "  stored twice",
         "  refused",
         "! never read",
-        "  processed again",
+        "  processed twice",
         "! could not be written",
-        "  dead letters",
+        "  in the dead letters",
         "! refused requests",
         "    at 12 s  reassign:7:1,2  UNKNOWN_TOPIC_OR_PARTITION (3): there is no such partition",
         "! without effect",

@@ -17,7 +17,7 @@ fn each_incident_has_its_line() {
     for (incident, line) in [
         (
             "outbox-events-lost",
-            "! lost after acknowledgement 13 records 13 in partition 0",
+            "! acknowledged and lost 13 records 13 in partition 0",
         ),
         ("outbox-events-lost", "! only in the database 13 rows"),
         (
@@ -48,7 +48,7 @@ fn events_on_their_way_are_no_problem() {
 fn the_records_of_a_deleted_topic_are_not_lost() {
     let options = ["--until", "12s", "--do", "10=delete-topic:o"];
     let text = report("crates/lesson/tests/incidents/outbox-events-lost", &options);
-    assert!(text.contains("lost after acknowledgement 0 records"), "{text}");
+    assert!(text.contains("acknowledged and lost 0 records"), "{text}");
     assert!(text.contains("! deleted the topic"), "{text}");
 }
 

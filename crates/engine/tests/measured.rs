@@ -24,7 +24,11 @@ fn is_near(told: &Told, run: &str, within_s: f64) {
 }
 
 fn nothing_is_lost(told: &Told) {
-    let figures = (told.ledger.lost, told.ledger.duplicated, told.ledger.refused);
+    let figures = (
+        told.ledger.fates.lost,
+        told.ledger.fates.stored_twice,
+        told.ledger.fates.refused,
+    );
     assert_eq!(figures, (0, 0, 0), "lost, duplicated, refused");
     assert_eq!(told.ledger.acknowledged, told.ledger.sent);
 }
@@ -78,7 +82,10 @@ fn with_acks_1_replacing_a_killed_leader_takes_as_long() {
     cluster.at(3.0, leader, ProcessFault::Crash);
     let told = cluster.run(30.0);
     is_near(&told, "leader killed (SIGKILL), acks=1", CHANCE_S);
-    assert_eq!(told.ledger.lost, 0, "at 20 records a second the followers had them all");
+    assert_eq!(
+        told.ledger.fates.lost, 0,
+        "at 20 records a second the followers had them all"
+    );
 }
 
 #[test]

@@ -226,11 +226,11 @@ fn fates_add_up(story: &str, world: &World) -> [u64; 6] {
         world.first().reads().retries.skipped,
         effects.lost,
         waiting,
-        ledger.lost,
+        ledger.fates.lost,
     ];
     let counted = (counters.sent, world.first().writes().acknowledged);
     assert_eq!(counted, (ledger.sent, ledger.acknowledged), "{story}");
-    assert_eq!(ledger.refused, 0, "{story}: what is refused may be stored");
+    assert_eq!(ledger.fates.refused, 0, "{story}: what is refused may be stored");
     assert_eq!(fates.iter().sum::<u64>(), ledger.acknowledged, "{story}: {fates:?}");
     fates
 }

@@ -105,7 +105,17 @@ fn tell(scenario: &Scenario) -> String {
     }
     story.close();
     let ledger = world.first().ledger();
-    let _ = writeln!(story.text, "----\n{ledger:#?}");
+    let figures = [
+        ("sent", ledger.sent),
+        ("acknowledged", ledger.acknowledged),
+        ("refused", ledger.fates.refused),
+        ("retried", ledger.retried),
+        ("duplicated", ledger.fates.stored_twice),
+        ("lost", ledger.fates.lost),
+        ("lost_relayed", ledger.lost_relayed),
+    ];
+    let figures = figures.map(|(name, count)| format!("    {name}: {count},\n")).concat();
+    let _ = writeln!(story.text, "----\nLedgerFigures {{\n{figures}}}");
     story.text
 }
 

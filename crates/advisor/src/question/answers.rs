@@ -275,7 +275,7 @@ impl Ends<'_> {
         let lag = |end: &Reading| rounded(end.figure("lag") as f64 * traffic.factor + traffic.lag_left_out());
         let again = self.more("redelivered");
         let again = if again > 0.0 {
-            format!(" Records that are processed again: {}.", rounded(again))
+            format!(" Records that are processed twice: {}.", rounded(again))
         } else {
             String::new()
         };

@@ -6,6 +6,7 @@ use super::summary::Partition;
 use anstyle::{AnsiColor, Style};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
+use partitura_engine::trace::RecordFate;
 
 /// The largest number of partitions named in one result. `--json` has all of them.
 const NAMED: usize = 3;
@@ -44,20 +45,11 @@ impl Answer {
 
 pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer> {
     let by_partition = |of: fn(&Partition) -> u64| in_partitions(partitions.iter().map(|p| (p.partition, of(p))));
+    let with_fate = |fate: RecordFate, about| Answer::count(fate.words(), outcome.fates[fate], "record", about);
     let mut answers = vec![
-        Answer::count(
-            "lost after acknowledgement",
-            outcome.lost,
-            "record",
-            by_partition(|p| p.lost),
-        ),
-        Answer::count(
-            "stored twice",
-            outcome.stored_twice,
-            "record",
-            by_partition(|p| p.stored_twice),
-        ),
-        Answer::count("refused", outcome.refused, "record", reasons(&outcome.refused_because)),
+        with_fate(RecordFate::Lost, by_partition(|p| p.lost)),
+        with_fate(RecordFate::StoredTwice, by_partition(|p| p.stored_twice)),
+        with_fate(RecordFate::Refused, reasons(&outcome.refused_because)),
     ];
     // A group without any records is shown only if there is no other group.
     let is_idle = |group: &&Group| group.processed == 0 && group.never_read == 0;
@@ -80,17 +72,12 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
         ));
     }
     for group in &groups {
-        let name = named("processed again", group);
+        let name = named(RecordFate::ProcessedTwice.words(), group);
         answers.push(Answer::count(&name, group.processed_again, "time", String::new()));
     }
     answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
-    answers.push(Answer::count(
-        "dead letters",
-        outcome.dead_letters,
-        "record",
-        String::new(),
-    ));
+    answers.push(with_fate(RecordFate::InDeadLetters, String::new()));
     answers.push(Answer {
         each: first(&outcome.refused_requests, |request| {
             let (at, asked) = (format_seconds(request.at_us), &request.asked);

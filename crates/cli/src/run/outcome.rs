@@ -8,24 +8,23 @@ use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
 use partitura_engine::observe::{GroupReads, Readings};
 use partitura_engine::setup::{Scope, write_action_for};
 use partitura_engine::sim::{Command, Focus, NotDone, Selection, World};
+use partitura_engine::trace::FateCounts;
 use serde::Serialize;
 
 /// The results, in the order of the output. `docs/reference/run.md` explains each of them.
 #[derive(Debug, Serialize)]
 pub(super) struct Outcome {
-    pub(super) lost: u64,
-    pub(super) stored_twice: u64,
-    pub(super) refused: u64,
+    /// Here the refused records include those that `send()` itself has refused.
+    #[serde(flatten)]
+    pub(super) fates: FateCounts,
     pub(super) refused_because: Vec<Refused>,
     pub(super) never_read: u64,
     pub(super) skipped_by_reset: u64,
-    pub(super) processed_again: u64,
     /// For the topic that MirrorMaker copies, and for the copy of the other region's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) regions: Option<Regions>,
     pub(super) longest_unwritable: Option<Unwritable>,
     pub(super) slowest_acknowledgement: Option<Slowest>,
-    pub(super) dead_letters: u64,
     /// The first thousand requests.
     pub(super) refused_requests: Vec<Request>,
     /// Skipped here, because the JSON has it in `observables` under the name `refused_requests`.
@@ -211,13 +210,15 @@ impl Outcome {
         };
         let has_service = world.setup().systems.service_topic == world.topic().name;
         Self {
-            lost: read("lost"),
-            stored_twice: read("duplicated"),
-            refused: read("failed"),
+            fates: FateCounts {
+                refused: origin.writes().failed,
+                dead_letters: world.groups().map(|group| group.retries().dead).sum(),
+                processed_twice: sum(|group| group.processed_again),
+                ..origin.ledger().fates
+            },
             refused_because: refused_because(origin),
             never_read: sum(|group| group.never_read),
             skipped_by_reset: sum(|group| group.skipped_by_reset),
-            processed_again: sum(|group| group.processed_again),
             regions: world.in_both_regions().map(|(region, records)| {
                 let copy = world.ledger_of_copy(region).unwrap_or_default();
                 Regions {
@@ -225,9 +226,9 @@ impl Outcome {
                     processed_in_both: records.processed_twice,
                     not_mirrored: records.not_copied,
                     never_mirrored: records.never_copied,
-                    mirrored_lost: copy.lost,
+                    mirrored_lost: copy.fates.lost,
                     aborted_mirrored: records.aborted_copied,
-                    mirrored_twice: copy.duplicated,
+                    mirrored_twice: copy.fates.stored_twice,
                 }
             }),
             longest_unwritable: longest,
@@ -236,7 +237,6 @@ impl Outcome {
                 waited_us: ack.waited_us(),
                 sent_us: ack.sent_us,
             }),
-            dead_letters: world.groups().map(|group| group.retries().dead).sum(),
             all_refused_requests: refused(&mut not_done()) + if is_first { unlisted } else { 0 },
             refused_requests: not_done().filter_map(|one| Request::of(one, ids)).collect(),
             actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),

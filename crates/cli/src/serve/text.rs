@@ -1,43 +1,50 @@
 //! The verdict of a server, for a person.
 
 use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
+use partitura_engine::trace::RecordFate;
 use partitura_run::real_client;
 use partitura_serve::ServeVerdict;
+use std::fmt::Display;
 
 /// The most records that are named in a line of their own.
 const NAMED: usize = 5;
 
 pub(super) fn of(verdict: &ServeVerdict) -> String {
     let (report, figures) = (&verdict.report, verdict.report.figures);
-    let mut lines = vec![
-        format!("acknowledged   {}", figures.acknowledged),
-        format!("lost           {}", figures.lost),
-    ];
-    lines.extend(named(&report.lost_records, figures.lost));
-    lines.push(format!("stored again   {}", figures.stored_again));
-    lines.extend(named(&report.records_stored_again, figures.stored_again));
-    lines.push(format!("never fetched  {}", figures.never_fetched));
+    let mut lines = vec![line("acknowledged", figures.acknowledged)];
+    for (fate, records) in [
+        (RecordFate::Lost, &report.lost_records),
+        (RecordFate::StoredTwice, &report.records_stored_twice),
+    ] {
+        lines.push(line(fate.words(), figures.fates[fate]));
+        lines.extend(named(records, figures.fates[fate]));
+    }
+    lines.push(line("never fetched", figures.never_fetched));
     if figures.sent_without_acks > 0 {
-        lines.push(format!(
-            "with acks=0    {} sent, {} of them not stored",
-            figures.sent_without_acks, figures.missing_without_acks
+        let (sent, missing) = (figures.sent_without_acks, figures.missing_without_acks);
+        lines.push(line(
+            "with acks=0",
+            format!("{sent} sent, {missing} of them not stored"),
         ));
     }
     if verdict.refused_at_limit > 0 {
-        lines.push(format!(
-            "refused        {} at a limit of the server",
-            verdict.refused_at_limit
-        ));
+        let refused = format!("{} at a limit of the server", verdict.refused_at_limit);
+        lines.push(line(RecordFate::Refused.words(), refused));
     }
     lines.extend(report.clients.iter().map(client));
-    if verdict.actions_played < verdict.actions_in_script {
-        lines.push(format!(
-            "note           the run ended after {} of the script's {} actions",
-            verdict.actions_played, verdict.actions_in_script
+    let (played, actions) = (verdict.actions_played, verdict.actions_in_script);
+    if played < actions {
+        lines.push(line(
+            "note",
+            format!("the run ended after {played} of the script's {actions} actions"),
         ));
     }
-    lines.push(format!("digest         {}", verdict.digest));
+    lines.push(line("digest", &verdict.digest));
     lines.join("\n")
+}
+
+fn line(name: &str, value: impl Display) -> String {
+    format!("{name:<21}  {value}")
 }
 
 fn named(records: &[ExternalRecordReport], all: u64) -> impl Iterator<Item = String> {
@@ -63,5 +70,5 @@ fn client(client: &ExternalClientReport) -> String {
     } else {
         &client.client_id
     };
-    format!("client         {id}: {}", real_client::summary(client))
+    line("client", format!("{id}: {}", real_client::summary(client)))
 }

@@ -42,7 +42,7 @@ pub use group_history::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, Span
 pub use groups::Groups;
 pub use journeys::{JourneyStep, JourneyWhat};
 pub use latency::LatencyHistogram;
-pub use ledger::{Ledger, LedgerColumn, LedgerFigures, LedgerLine, SlowestAck};
+pub use ledger::{FateCounts, Ledger, LedgerColumn, LedgerFigures, LedgerLine, RecordFate, SlowestAck};
 pub use merge::MergeFigures;
 pub use partials::PartialCount;
 pub use readable::{Names, readable, readable_time};

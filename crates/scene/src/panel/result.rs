@@ -7,6 +7,7 @@ use partitura_engine::observe::{MergedSubject, Readings};
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::LedgerColumn;
+use partitura_engine::trace::RecordFate::{InDeadLetters, Lost, ProcessedTwice, Refused, StoredTwice};
 use partitura_lesson::{Span, Symptom, Symptoms, Text};
 use partitura_run::Run;
 use partitura_run::format::{grouped, lasted};
@@ -29,7 +30,7 @@ pub struct ResultLine {
 }
 
 macro_rules! lines {
-    ($($id:ident $name:literal $about:literal $column:expr, $is_bad:literal;)*) => {
+    ($($id:ident $name:tt $about:tt $column:expr, $is_bad:literal;)*) => {
         /// The lines in display order: the outcome of the records, then records that the shown group
         /// processed twice or never, then those of two regions, then rare ones.
         pub const LINES: &[ResultLine] = &[$(ResultLine {
@@ -45,17 +46,18 @@ macro_rules! lines {
 lines! {
     sent "sent" "accepted by send()" Some(LedgerColumn::Sent), false;
     acknowledged "acknowledged" "the producer counts them as stored" Some(LedgerColumn::Acknowledged), false;
-    refused "refused" "send() reported an error" Some(LedgerColumn::Refused), true;
+    refused (Refused.words()) (Refused.about()) Some(LedgerColumn::Refused), true;
     retried_records "retried by producers" "sent more than once, not counting consumers’ retries"
         Some(LedgerColumn::Retried), false;
-    duplicated "duplicated" "stored more than once" Some(LedgerColumn::Duplicated), true;
-    lost "lost after acknowledgement" "not in the leader’s log" Some(LedgerColumn::Lost), true;
+    duplicated (StoredTwice.words()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;
+    lost (Lost.words()) (Lost.about()) Some(LedgerColumn::Lost), true;
     unprocessed "lag" "stored, and not processed yet" None, false;
     p99_us "delay" "99 of 100 are processed this soon after send()" None, false;
     effects "took effect" "each counted once" None, false;
-    redelivered "processed again" "more often than needed" None, true;
+    redelivered (ProcessedTwice.words()) (ProcessedTwice.about()) None, true;
     effects_repeated "took effect twice" "sink.dedup prevents this" None, true;
     lost_by_group "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
+    dead_letters (InDeadLetters.words()) (InDeadLetters.about()) None, false;
     processed_in_both "processed in both regions" "repeated after a failover" None, true;
     not_mirrored "only in east" "MirrorMaker has not copied them yet" None, false;
     aborted_mirrored "aborted, but copied" "plain records in the other region" None, true;

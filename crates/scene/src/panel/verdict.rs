@@ -5,6 +5,7 @@ use crate::real_clients::client_name;
 use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{ExternalFigures, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
+use partitura_engine::trace::RecordFate;
 use partitura_run::real_client;
 
 /// The verdict of `partitura serve`, at the moment of the picture.
@@ -35,7 +36,7 @@ pub struct VerdictLine {
     pub records: Vec<VerdictRecord>,
 }
 
-/// A record that was lost or stored again.
+/// A record that was lost or stored twice.
 #[derive(Debug, Clone, PartialEq)]
 pub struct VerdictRecord {
     /// The letters and the colour of its key.
@@ -62,7 +63,7 @@ impl Verdict {
             lines: lines(
                 report.figures,
                 listed(&report.lost_records),
-                listed(&report.records_stored_again),
+                listed(&report.records_stored_twice),
             ),
             clients: clients.collect(),
             topics: Some(report.topics)
@@ -72,7 +73,7 @@ impl Verdict {
     }
 }
 
-fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, again: Vec<VerdictRecord>) -> Vec<VerdictLine> {
+fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, twice: Vec<VerdictRecord>) -> Vec<VerdictLine> {
     let line = |id, name, about, count| VerdictLine {
         id,
         name,
@@ -81,10 +82,10 @@ fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, again: Vec<VerdictR
         is_fault: false,
         records: Vec::new(),
     };
-    let fault = |line: VerdictLine, records| VerdictLine {
-        is_fault: line.count > 0,
+    let fault = |id, fate: RecordFate, records| VerdictLine {
+        is_fault: figures.fates[fate] > 0,
         records,
-        ..line
+        ..line(id, fate.words(), fate.about(), figures.fates[fate])
     };
     let mut lines = vec![
         line(
@@ -93,16 +94,8 @@ fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, again: Vec<VerdictR
             "the answer has reached the client",
             figures.acknowledged,
         ),
-        fault(line("lost", "lost", "acknowledged, and gone", figures.lost), lost),
-        fault(
-            line(
-                "stored_again",
-                "stored again",
-                "the log had them already",
-                figures.stored_again,
-            ),
-            again,
-        ),
+        fault("lost", RecordFate::Lost, lost),
+        fault("stored_again", RecordFate::StoredTwice, twice),
         line(
             "never_fetched",
             "not fetched",

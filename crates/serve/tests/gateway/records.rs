@@ -43,7 +43,7 @@ fn compaction_keeps_the_last_record_of_each_key_also_beyond_the_keys_of_the_pict
         (left[5_999].key.as_deref(), left[5_999].value.as_deref()),
         (Some(&b"11999"[..]), Some(&b"old"[..]))
     );
-    assert_eq!(cluster.finish().report.figures.lost, 0);
+    assert_eq!(cluster.finish().report.figures.fates.lost, 0);
 }
 
 #[test]
@@ -59,7 +59,10 @@ fn retention_removes_old_records_and_they_are_not_lost() {
         1
     );
     let figures = cluster.finish().report.figures;
-    assert_eq!((figures.acknowledged, figures.lost, figures.never_fetched), (2, 0, 2));
+    assert_eq!(
+        (figures.acknowledged, figures.fates.lost, figures.never_fetched),
+        (2, 0, 2)
+    );
 }
 
 #[test]

@@ -16,7 +16,7 @@ fn what_an_isolated_leader_acknowledges_alone_is_lost() {
     assert!(cluster.write(1, -1, &[record(b"never acknowledged", "v", 0)]).is_none());
     assert!(cluster.write(1, 0, &[record(b"without acks", "v", 0)]).is_none());
     assert_eq!(
-        cluster.gateway.verdict().report.figures.lost,
+        cluster.gateway.verdict().report.figures.fates.lost,
         0,
         "there is no other leader yet"
     );
@@ -24,7 +24,7 @@ fn what_an_isolated_leader_acknowledges_alone_is_lost() {
     assert_eq!(
         (
             report.figures.acknowledged,
-            report.figures.lost,
+            report.figures.fates.lost,
             report.figures.missing_without_acks
         ),
         (2, 1, 1)
@@ -58,7 +58,7 @@ fn a_retry_after_a_lost_answer_is_stored_again_unless_it_is_idempotent() {
         assert_eq!(cluster.write(1, -1, &attempt(retry_ms)).unwrap().error_code, 0);
         let figures = cluster.finish().report.figures;
         assert_eq!(
-            (figures.acknowledged, figures.stored_again, figures.lost),
+            (figures.acknowledged, figures.fates.stored_twice, figures.fates.lost),
             (1, again, 0)
         );
     }
@@ -71,7 +71,7 @@ fn the_same_value_at_another_time_or_in_the_same_batch_is_no_repeat() {
     cluster.write(1, -1, &[record(b"k", "v", 1)]);
     assert_eq!(cluster.read(1).len(), 3);
     let figures = cluster.finish().report.figures;
-    assert_eq!((figures.stored_again, figures.never_fetched), (0, 0));
+    assert_eq!((figures.fates.stored_twice, figures.never_fetched), (0, 0));
 }
 
 #[test]
@@ -84,7 +84,10 @@ fn a_stall_lasts_from_the_unanswered_write_to_the_next_acknowledgement() {
     cluster.gateway.act("recover").unwrap();
     let report = cluster.finish().report;
     assert_eq!(
-        (report.clients[0].longest_stall_ms / 1_000, report.figures.stored_again),
+        (
+            report.clients[0].longest_stall_ms / 1_000,
+            report.figures.fates.stored_twice
+        ),
         (20, 0)
     );
 }
@@ -98,7 +101,7 @@ fn the_only_disk_takes_its_records_with_it() {
     ]);
     cluster.write(1, -1, &[record(b"k", "v", 0)]);
     cluster.gateway.act("leader:lose-disk").unwrap();
-    assert_eq!(cluster.finish().report.figures.lost, 1);
+    assert_eq!(cluster.finish().report.figures.fates.lost, 1);
 }
 
 #[test]
@@ -145,7 +148,7 @@ fn equal_records_are_a_repeat_only_in_two_transactions() {
         });
         assert_eq!(cluster.call(coordinator, &end, 5).unwrap().error_code, 0);
         cluster.wait_ms(1_000);
-        cluster.gateway.verdict().report.figures.stored_again
+        cluster.gateway.verdict().report.figures.fates.stored_twice
     });
     assert_eq!(again, [0, 2]);
 }
@@ -172,10 +175,13 @@ fn the_late_answer_of_a_former_leader_loses_only_what_was_not_sent_again() {
         cluster.gateway.act(action).unwrap();
     }
     cluster.wait_ms(1_000);
-    assert_eq!(cluster.gateway.verdict().report.figures.lost, 2);
+    assert_eq!(cluster.gateway.verdict().report.figures.fates.lost, 2);
     cluster.write(2, -1, &[record(b"k", "sent again later", 16_000)]);
     let figures = cluster.finish().report.figures;
-    assert_eq!((figures.acknowledged, figures.lost, figures.stored_again), (3, 1, 0));
+    assert_eq!(
+        (figures.acknowledged, figures.fates.lost, figures.fates.stored_twice),
+        (3, 1, 0)
+    );
 }
 
 #[test]
@@ -193,5 +199,5 @@ fn an_idempotent_producer_may_write_the_same_value_after_a_lost_answer() {
         assert_eq!(cluster.write(1, -1, &[record]).unwrap().error_code, 0);
     }
     let figures = cluster.finish().report.figures;
-    assert_eq!((figures.acknowledged, figures.stored_again), (3, 0));
+    assert_eq!((figures.acknowledged, figures.fates.stored_twice), (3, 0));
 }

@@ -9,12 +9,13 @@ use crate::apps::systems::{OtherBroker, OtherBrokerFigures as Figures, Service};
 use crate::base::{NodeId, System};
 use crate::observe::Drains;
 use crate::sim::{Metric, Rolled, World};
+use crate::trace::RecordFate::{Lost, ProcessedTwice, Refused, StoredTwice};
 use crate::trace::{GroupHistory, Region, SlowestAck};
 
 macro_rules! measures {
     (|$s:ident| $(
         $name:ident ($of:ident $(, $unit:ident)?) $about:literal
-        $([$section:ident $label:literal $better:ident])? = $read:expr;
+        $([$section:ident $label:tt $better:ident])? = $read:expr;
     )*) => {
         pub(super) static MEASURES: &[Measure] = &[$(Measure::new(
             stringify!($name),
@@ -106,17 +107,17 @@ measures! { |s|
     failed (Run) "records that failed, as the application was told; also those that send() itself refused"
         = s.writes().failed;
     refused (RunOrPartition) "records that failed, as the application was told"
-        [RECORDS "refused" Less] = s.ledger().refused;
+        [RECORDS (Refused.words()) Less] = s.ledger().fates.refused;
     lost (RunOrPartition) "acknowledged records that are missing in the leader’s log, also those of applications and \
         systems"
-        [RECORDS "lost" Less] = s.ledger().lost;
+        [RECORDS (Lost.words()) Less] = s.ledger().fates.lost;
     duplicated (RunOrPartition) "records that are in the leader’s log more than once, also those of applications and \
                                  systems"
-        [RECORDS "duplicated" Less] = s.ledger().duplicated;
+        [RECORDS (StoredTwice.words()) Less] = s.ledger().fates.stored_twice;
     retried_records (RunOrPartition) "records that producers sent more than once. Retries of an application do not \
         count" [RECORDS "retried by producers" Less] = s.ledger().retried;
     redelivered (Run) "how often the group processed a record again, for example one that was not committed before a \
-        crash" [RECORDS "processed again" Less] = s.effects().repeated + s.effects().ignored;
+        crash" [RECORDS (ProcessedTwice.words()) Less] = s.effects().repeated + s.effects().ignored;
     lost_by_group (RunOrPartition) "records that the group will never read: auto.offset.reset skipped them, or the \
         group committed past them" [RECORDS "never read" Less] = s.never_read().records;
     skipped_by_reset (RunOrPartition) "records of lost_by_group that auto.offset.reset skipped"
@@ -343,7 +344,7 @@ measures! { |s|
     never_mirrored (Run) "records that were deleted before MirrorMaker copied them, in both regions"
         = s.mirrored(|from| from.never_copied);
     mirrored_lost (Run) "records that were acknowledged to MirrorMaker and are missing in the copy, in both regions"
-        = Region::ALL.map(|region| Some(s.world.ledger_of_copy(region)?.lost)).into_iter().sum::<Option<u64>>();
+        = Region::ALL.map(|region| Some(s.world.ledger_of_copy(region)?.fates.lost)).into_iter().sum::<Option<u64>>();
     aborted_mirrored (Run) "aborted records that MirrorMaker has copied. They are plain records in the other region"
         = s.mirrored(|from| from.aborted_copied);
     processed_in_both (Run) "records that the group has processed in both regions"

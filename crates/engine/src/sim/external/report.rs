@@ -5,7 +5,8 @@ use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
 use crate::log::{Batch, LogEntry};
 use crate::sim::World;
 use crate::sim::ledger::PartitionLedger;
-use serde::Serialize;
+use crate::trace::FateCounts;
+use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::ops::AddAssign;
 
@@ -14,11 +15,9 @@ use std::ops::AddAssign;
 pub struct ExternalFigures {
     /// Their acknowledgement has reached the client.
     pub acknowledged: u64,
-    /// Acknowledged, and not in the leader's log. While there is no leader, the most advanced replica counts. What
-    /// retention, compaction or an administrator has removed is not lost.
-    pub lost: u64,
-    /// Committed, although an earlier batch has the same record.
-    pub stored_again: u64,
+    /// Those that are lost or stored twice. Only a committed record counts as stored twice.
+    #[serde(flatten, serialize_with = "with_keys_of_verdict")]
+    pub fates: FateCounts,
     /// Committed, and never sent to a real consumer. Aborted records do not count.
     pub never_fetched: u64,
     /// Sent with `acks=0`. The client takes them as stored.
@@ -27,11 +26,15 @@ pub struct ExternalFigures {
     pub missing_without_acks: u64,
 }
 
+/// The fates that a broker can know, with the keys that scripts read in the verdict's JSON.
+fn with_keys_of_verdict<S: Serializer>(fates: &FateCounts, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map([("lost", fates.lost), ("stored_again", fates.stored_twice)])
+}
+
 impl AddAssign for ExternalFigures {
     fn add_assign(&mut self, more: Self) {
         self.acknowledged += more.acknowledged;
-        self.lost += more.lost;
-        self.stored_again += more.stored_again;
+        self.fates += more.fates;
         self.never_fetched += more.never_fetched;
         self.sent_without_acks += more.sent_without_acks;
         self.missing_without_acks += more.missing_without_acks;
@@ -50,8 +53,9 @@ pub struct ExternalReport {
     pub clients: Vec<ExternalClientReport>,
     /// The first [`ExternalReport::LISTED`] lost records, by partition and offset.
     pub lost_records: Vec<ExternalRecordReport>,
-    /// The same for the records that were stored again.
-    pub records_stored_again: Vec<ExternalRecordReport>,
+    /// The same for the records that are stored twice.
+    #[serde(rename = "records_stored_again")]
+    pub records_stored_twice: Vec<ExternalRecordReport>,
 }
 
 impl ExternalReport {
@@ -82,9 +86,8 @@ pub struct ExternalClientReport {
     /// As in [`ExternalFigures`].
     pub acknowledged: u64,
     /// As in [`ExternalFigures`].
-    pub lost: u64,
-    /// As in [`ExternalFigures`].
-    pub stored_again: u64,
+    #[serde(flatten, serialize_with = "with_keys_of_verdict")]
+    pub fates: FateCounts,
     /// Records that brokers have sent to it. A record that it has fetched twice counts twice.
     pub fetched: u64,
     /// The longest time in which it could not write to a partition, until it could again, in ms.
@@ -145,7 +148,7 @@ impl World {
             let figures = ledger.figures();
             report.figures += figures;
             *topics.entry(self.names().topic(partition.topic)).or_default() += figures;
-            if figures.lost > 0 {
+            if figures.fates.lost > 0 {
                 self.add_lost(*partition, ledger, &mut report);
             }
             self.add_repeated(*partition, ledger, &mut report);
@@ -172,8 +175,7 @@ impl World {
             client_id: self.dictionary.client_id(number).to_string(),
             sent: client.sent,
             acknowledged: client.acknowledged,
-            lost: 0,
-            stored_again: 0,
+            fates: FateCounts::default(),
             fetched: client.fetched,
             longest_stall_ms: millis(client.stalls.longest_us()),
             unanswered_for_ms: client
@@ -187,7 +189,7 @@ impl World {
     fn add_lost(&self, partition: PartitionId, ledger: &PartitionLedger, report: &mut ExternalReport) {
         for (base_offset, own) in ledger.lost() {
             let (batch, client) = (&own.batch, own.batch.producer);
-            report.clients[usize::from(client.number()) - 1].lost += u64::from(batch.len());
+            report.clients[usize::from(client.number()) - 1].fates.lost += u64::from(batch.len());
             for place in (0..batch.records().len()).take(ExternalReport::LISTED - report.lost_records.len()) {
                 let offset = base_offset + u64::from(batch.offset_delta(place));
                 report.lost_records.push(ExternalRecordReport {
@@ -202,12 +204,12 @@ impl World {
         let state = self.image().partitions.get(&partition);
         let log = state.and_then(|state| self.speaker(partition, state));
         for (offset, client) in ledger.again() {
-            report.clients[usize::from(client.number()) - 1].stored_again += 1;
-            if report.records_stored_again.len() < ExternalReport::LISTED {
+            report.clients[usize::from(client.number()) - 1].fates.stored_twice += 1;
+            if report.records_stored_twice.len() < ExternalReport::LISTED {
                 let entry = log.and_then(|(_, log)| log.entries_from(offset).next());
                 let found = entry.and_then(|entry| Some((&*entry.batch, entry.record_at(offset)?.0)));
                 let record = self.record_report((partition, offset), client, found);
-                report.records_stored_again.push(record);
+                report.records_stored_twice.push(record);
             }
         }
     }

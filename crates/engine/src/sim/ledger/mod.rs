@@ -22,7 +22,7 @@ pub(super) use real_repeats::RecentRecords;
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};
-use crate::trace::{LedgerColumn, LedgerFigures, LedgerLine};
+use crate::trace::{FateCounts, LedgerColumn, LedgerFigures, LedgerLine};
 use crate::wire::{Acks, Message, RequestBody};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -47,10 +47,13 @@ impl Focus<'_> {
             let figures = LedgerFigures {
                 sent: lane.sent.into(),
                 acknowledged: lane.acknowledged.count(),
-                refused: lane.refused.count(),
                 retried: lane.retried.count(),
-                duplicated: audit.found(producer, partition).map_or(0, |found| found.twice.count()),
-                lost: self.lost(&audit, producer, partition).into_iter().map(length).sum(),
+                fates: FateCounts {
+                    refused: lane.refused.count(),
+                    lost: self.lost(&audit, producer, partition).into_iter().map(length).sum(),
+                    stored_twice: audit.found(producer, partition).map_or(0, |found| found.twice.count()),
+                    ..FateCounts::default()
+                },
                 lost_relayed: 0,
             };
             let index = usize::from(partition);
@@ -60,7 +63,7 @@ impl Focus<'_> {
             partitions[index] = [partitions[index], figures].into_iter().sum();
         }
         for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
-            grown(&mut partitions, index).duplicated += twice;
+            grown(&mut partitions, index).fates.stored_twice += twice;
         }
         if !self.writes().real_producers.is_empty() {
             self.add_real_figures(&mut partitions);
@@ -72,7 +75,7 @@ impl Focus<'_> {
         };
         for (index, lost) in lost_relayed.into_iter().enumerate().filter(|(_, lost)| *lost > 0) {
             let figures = grown(&mut partitions, index);
-            (figures.lost, figures.lost_relayed) = (figures.lost + lost, lost);
+            (figures.fates.lost, figures.lost_relayed) = (figures.fates.lost + lost, lost);
         }
         partitions
     }
@@ -83,12 +86,11 @@ impl Focus<'_> {
             let (real, figures) = (self.external_figures(id), grown(partitions, id.index.into()));
             figures.sent = written.sent;
             figures.acknowledged += real.acknowledged;
-            figures.lost += real.lost;
-            figures.duplicated += real.stored_again;
+            figures.fates += real.fates;
         }
     }
 
-    /// The first `most` records of a column, in the order in which they entered it; duplicated and lost records in the
+    /// The first `most` records of a column, in the order in which they entered it; repeated and lost records in the
     /// order of sending. Lists only the first [`Ledger::LINES`](crate::trace::Ledger::LINES) records of the run.
     #[must_use]
     pub fn ledger_lines(&self, column: LedgerColumn, most: usize) -> Vec<LedgerLine> {
@@ -107,7 +109,7 @@ impl Focus<'_> {
                 });
                 told.take(most).collect()
             }
-            LedgerColumn::Duplicated => {
+            LedgerColumn::StoredTwice => {
                 let ids = ledger.lanes().flat_map(|(producer, partition, _)| {
                     let twice = audit
                         .found(producer, partition)

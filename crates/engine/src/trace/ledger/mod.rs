@@ -4,8 +4,10 @@
 //! records of this producer for this partition. The ledger takes acknowledgements and errors from the events. `sim::ledger`
 //! compares them with the logs.
 
+mod fate;
 mod identities;
 
+pub use fate::{FateCounts, RecordFate};
 pub(crate) use identities::Identities;
 
 use super::{Event, Fact};
@@ -26,7 +28,7 @@ pub enum LedgerColumn {
     /// Records that the producer sent again.
     Retried,
     /// Records that are more than once in the leader's log.
-    Duplicated,
+    StoredTwice,
     /// Acknowledged records that are not in the leader's log any more.
     ///
     /// They count from the election of a leader that does not have them. While there is no leader, the log of the most
@@ -36,24 +38,24 @@ pub enum LedgerColumn {
 
 /// Number of records in each column. A record counts once per column, and can be in several columns.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-#[allow(missing_docs)] // See `LedgerColumn`.
 pub struct LedgerFigures {
+    /// See [`LedgerColumn::Sent`].
     pub sent: u64,
+    /// See [`LedgerColumn::Acknowledged`].
     pub acknowledged: u64,
-    pub refused: u64,
+    /// See [`LedgerColumn::Retried`].
     pub retried: u64,
-    pub duplicated: u64,
-    pub lost: u64,
-    /// The part of `lost` that applications and systems have written. These records are in no other column but
-    /// `duplicated`.
+    /// The records that are refused, lost or stored twice.
+    pub fates: FateCounts,
+    /// The part of the lost ones that applications and systems have written. These are not among the sent ones.
     pub lost_relayed: u64,
 }
 
 impl LedgerFigures {
-    /// The part of `lost` that the topic's own producers have written.
+    /// The part of the lost records that the topic's own producers have written.
     #[must_use]
     pub fn lost_of_producers(&self) -> u64 {
-        self.lost - self.lost_relayed
+        self.fates.lost - self.lost_relayed
     }
 }
 
@@ -62,10 +64,8 @@ impl Sum for LedgerFigures {
         all.fold(Self::default(), |sum, more| Self {
             sent: sum.sent + more.sent,
             acknowledged: sum.acknowledged + more.acknowledged,
-            refused: sum.refused + more.refused,
             retried: sum.retried + more.retried,
-            duplicated: sum.duplicated + more.duplicated,
-            lost: sum.lost + more.lost,
+            fates: [sum.fates, more.fates].into_iter().sum(),
             lost_relayed: sum.lost_relayed + more.lost_relayed,
         })
     }
@@ -330,7 +330,7 @@ impl Ledger {
             LedgerColumn::Acknowledged => Some(&self.acknowledged),
             LedgerColumn::Refused => Some(&self.refused),
             LedgerColumn::Retried => Some(&self.retried),
-            LedgerColumn::Sent | LedgerColumn::Duplicated | LedgerColumn::Lost => None,
+            LedgerColumn::Sent | LedgerColumn::StoredTwice | LedgerColumn::Lost => None,
         };
         told.into_iter().flat_map(Chunked::iter)
     }

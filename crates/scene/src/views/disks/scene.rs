@@ -152,7 +152,7 @@ impl DisksScene {
 
 impl Receipts {
     fn new(world: Focus, rect: Rect, each: u64) -> Self {
-        let (acknowledged, lost) = (world.writes().acknowledged, world.ledger().lost);
+        let (acknowledged, lost) = (world.writes().acknowledged, world.ledger().fates.lost);
         // They are those of all partitions, also the deleted ones, and may need larger blocks.
         let each = each.max(records_per_block(acknowledged, 150));
         let area = Rect::new(rect.x + 6.0, rect.y + LINE, rect.w - 12.0, rect.h - LINE - 4.0);

@@ -6,6 +6,7 @@ use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::TopicId;
 use partitura_engine::observe::{Readings, RetriesView};
 use partitura_engine::setup::Setting;
+use partitura_engine::trace::RecordFate;
 use partitura_run::Run;
 use partitura_run::format::{grouped, seconds};
 
@@ -60,7 +61,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
         )),
         Some((
             "repeated",
-            "processed again",
+            RecordFate::ProcessedTwice.words(),
             again_words(repeated, ignored),
             repeated + ignored,
         )),

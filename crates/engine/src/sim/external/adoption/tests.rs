@@ -180,7 +180,12 @@ fn the_first_topic_replaces_the_placeholder_and_gets_the_figures_of_its_records(
     );
     let ledger = topic.ledger();
     assert_eq!(
-        (ledger.sent, ledger.acknowledged, ledger.duplicated, ledger.lost),
+        (
+            ledger.sent,
+            ledger.acknowledged,
+            ledger.fates.stored_twice,
+            ledger.fates.lost
+        ),
         (3, 3, 1, 0)
     );
     let keys: Vec<_> = topic.real_keys().collect();

@@ -51,7 +51,7 @@ impl FailoverFacts {
         };
         let partitions = (0..world.health().partitions).map(|index| {
             let ledger = ledgers.get(usize::from(index)).copied().unwrap_or_default();
-            let on_their_way = ledger.sent.saturating_sub(ledger.acknowledged + ledger.refused);
+            let on_their_way = ledger.sent.saturating_sub(ledger.acknowledged + ledger.fates.refused);
             let wait = troubles
                 .all_of_partition(index)
                 .find(|trouble| trouble.kind == TroubleKind::RecordsWait);
@@ -67,7 +67,7 @@ impl FailoverFacts {
                     NodeId::Broker(id) => Some(BrokerId(*id)),
                     _ => None,
                 }),
-                lost: ledger.lost,
+                lost: ledger.fates.lost,
                 leader_change: run.account().leader_change(index),
             }
         });

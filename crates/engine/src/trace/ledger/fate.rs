@@ -1,0 +1,92 @@
+//! What can become of a record: one type of result, and one table of words, for lessons, challenges and real clients.
+
+use serde::{Deserialize, Serialize};
+use std::iter::Sum;
+use std::ops::{AddAssign, Index};
+
+/// A way in which a record does not arrive once. A record can have several.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum RecordFate {
+    /// Its application got an error. After a timeout it may be stored nevertheless.
+    Refused,
+    /// It is in a dead-letter topic, and was not sent back.
+    InDeadLetters,
+    /// It was acknowledged, and is not in the leader's log. While there is no leader, the most advanced replica counts.
+    /// What retention, compaction or an administrator has removed is not lost.
+    Lost,
+    /// It is more than once in the leader's log.
+    StoredTwice,
+    /// A group has processed it once more.
+    ProcessedTwice,
+}
+
+impl RecordFate {
+    /// Its name on the screen and in the terminal. It can follow a number: `3 records stored twice`.
+    #[must_use]
+    pub const fn words(self) -> &'static str {
+        self.row().0
+    }
+
+    /// What it means, in a few words that stand beside its name.
+    #[must_use]
+    pub const fn about(self) -> &'static str {
+        self.row().1
+    }
+
+    const fn row(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Refused => ("refused", "send() reported an error"),
+            Self::InDeadLetters => ("in the dead letters", "given up, and not sent back"),
+            Self::Lost => ("acknowledged and lost", "not in the leader’s log"),
+            Self::StoredTwice => ("stored twice", "more than once in the log"),
+            Self::ProcessedTwice => ("processed twice", "more often than needed"),
+        }
+    }
+}
+
+/// Number of records with each [`RecordFate`]. What a bookkeeper cannot know is 0: no broker knows what is processed.
+///
+/// Its keys in JSON are those of `partitura run --json`.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(missing_docs)] // See `RecordFate`.
+pub struct FateCounts {
+    pub refused: u64,
+    pub dead_letters: u64,
+    pub lost: u64,
+    pub stored_twice: u64,
+    /// Each repeat counts.
+    #[serde(rename = "processed_again")]
+    pub processed_twice: u64,
+}
+
+impl Index<RecordFate> for FateCounts {
+    type Output = u64;
+
+    fn index(&self, fate: RecordFate) -> &u64 {
+        match fate {
+            RecordFate::Refused => &self.refused,
+            RecordFate::InDeadLetters => &self.dead_letters,
+            RecordFate::Lost => &self.lost,
+            RecordFate::StoredTwice => &self.stored_twice,
+            RecordFate::ProcessedTwice => &self.processed_twice,
+        }
+    }
+}
+
+impl AddAssign for FateCounts {
+    fn add_assign(&mut self, more: Self) {
+        self.refused += more.refused;
+        self.dead_letters += more.dead_letters;
+        self.lost += more.lost;
+        self.stored_twice += more.stored_twice;
+        self.processed_twice += more.processed_twice;
+    }
+}
+
+impl Sum for FateCounts {
+    fn sum<I: Iterator<Item = Self>>(all: I) -> Self {
+        let mut sum = Self::default();
+        all.for_each(|more| sum += more);
+        sum
+    }
+}
