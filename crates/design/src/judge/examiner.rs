@@ -6,6 +6,7 @@ use super::playing::{PATIENCE_US, Playing, TICK_US};
 use super::way::Way;
 use super::{Design, causes, waits};
 use partitura_engine::base::Micros;
+use partitura_engine::trace::FateCounts;
 use partitura_lesson::challenge::{Flaw, FlawLimits};
 use partitura_run::Action;
 use partitura_run::link::write_action;
@@ -55,6 +56,8 @@ pub struct FlawReport {
     pub amount: u64,
     /// The most that was allowed.
     pub limit: u64,
+    /// What became of the records on the way to the database.
+    pub fates: FateCounts,
     /// Whether the lost records are still on their way when the run ends.
     pub still_waits: bool,
     /// Its cause, without a capital or a full stop.
@@ -157,6 +160,7 @@ impl PlayedTrouble<'_> {
             flaw,
             amount: arrivals.amount(flaw),
             limit,
+            fates: way.fates(),
             still_waits: flaw == Flaw::Lost && cause.is_none(),
             cause: cause.or_else(waited).unwrap_or_else(unknown),
             course: arrivals.course(flaw, (0..=now).step_by(TICK_US as usize)),

@@ -4,7 +4,7 @@ use super::dollars;
 use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw};
 use partitura_run::format::{capitalised, delay, grouped};
 
-/// What a demand is tested in, and its limits: `One ad goes viral: none lost, at most 3 s late.`
+/// What a demand is tested in, and its limits: `One ad goes viral: none missing, at most 3 s late.`
 #[must_use]
 pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     let DemandTest::Played { troubles, limits, .. } = &demand.test else {
@@ -16,7 +16,7 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
         let word = match flaw {
             Flaw::Late => return Some(format!("at most {} late", delay(*limit))),
             Flaw::Invented => return None,
-            Flaw::Lost => "lost",
+            Flaw::Lost => "missing",
             Flaw::Twice => "twice",
             Flaw::OutOfOrder => "out of order",
             Flaw::Discarded => "thrown away",

@@ -1,5 +1,6 @@
 use super::*;
 use partitura_engine::setup::ScopedSetting;
+use partitura_engine::trace::FateCounts;
 use partitura_lesson::challenge::Flaw;
 use partitura_run::Run;
 use partitura_run::link::Link;
@@ -40,6 +41,29 @@ fn the_run_that_is_watched_has_the_flaw_of_the_verdict() {
     run.advance_to(90_000_000, || true);
     assert_eq!(run.focus().sink().repeated, replay.report.amount);
     assert_eq!(replay.amount_at(run.now()), replay.report.amount);
+}
+
+#[test]
+fn missing_records_are_named_by_what_became_of_them() {
+    let words = |lost, refused, dead_letters| {
+        let fates = FateCounts {
+            refused,
+            dead_letters,
+            lost,
+            ..FateCounts::default()
+        };
+        verdict::how_missing(9, fates)
+    };
+    assert_eq!(words(9, 0, 0), "acknowledged and lost");
+    assert_eq!(
+        words(0, 12, 0),
+        "refused",
+        "a refused record may be stored all the same"
+    );
+    assert_eq!(words(0, 0, 9), "in the dead letters");
+    assert_eq!(words(0, 0, 0), "missing");
+    assert_eq!(words(0, 4, 0), "missing, with 4 refused");
+    assert_eq!(words(0, 7, 2), "missing, with 7 refused and 2 in the dead letters");
 }
 
 #[test]

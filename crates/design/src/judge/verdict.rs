@@ -1,8 +1,10 @@
 //! The verdict on each demand, in words and figures.
 
 use super::playing::{PATIENCE_US, TICK_US};
+use super::words::listed;
 use super::{Examination, Finding, FlawReport, TroubleOutcome, dollars};
 use partitura_engine::base::Micros;
+use partitura_engine::trace::{FateCounts, RecordFate};
 use partitura_lesson::challenge::{Challenge, DemandTest, Flaw, FlawLimits};
 use partitura_run::format::{counted, delay, grouped, lasted};
 use partitura_run::link::read_action;
@@ -216,16 +218,33 @@ fn figure(challenge: &Challenge, report: &FlawReport) -> String {
     let records = counted(report.amount, &challenge.record);
     match report.flaw {
         Flaw::Lost if report.still_waits => format!("{records} still missing after {}", delay(PATIENCE_US)),
-        Flaw::Lost => format!("{records} lost"),
+        Flaw::Lost => format!("{records} {}", how_missing(report.amount, report.fates)),
         Flaw::Invented => format!("{records} without a row"),
         Flaw::Twice if challenge.window_us() > 0 => format!("{} written again", counted(report.amount, "count")),
-        Flaw::Twice => format!("{records} twice"),
+        Flaw::Twice => {
+            let mut fates = [RecordFate::StoredTwice, RecordFate::ProcessedTwice].into_iter();
+            let fate = fates.find(|fate| report.fates[*fate] >= report.amount);
+            format!("{records} {}", fate.map_or("twice", RecordFate::words))
+        }
         Flaw::OutOfOrder => format!("{records} out of order"),
         Flaw::Discarded => format!(
             "{} thrown away",
             counted(report.amount, &format!("broken {}", challenge.record))
         ),
         Flaw::Late => format!("{} late", lasted(report.amount)),
+    }
+}
+
+/// What became of that many records that a database lacks: `refused`, or `missing, with 2 acknowledged and lost and 7
+/// refused`. Records that a group has skipped or never read are only `missing`.
+pub(super) fn how_missing(records: u64, counts: FateCounts) -> String {
+    let mut fates = vec![RecordFate::Lost, RecordFate::Refused, RecordFate::InDeadLetters];
+    fates.retain(|fate| counts[*fate] > 0);
+    let with_count = |fate: RecordFate| format!("{} {}", grouped(counts[fate]), fate.words());
+    match fates[..] {
+        [] => "missing".to_owned(),
+        [only] if counts[only] >= records => only.words().to_owned(),
+        _ => format!("missing, with {}", listed(fates.into_iter().map(with_count))),
     }
 }
 
@@ -246,7 +265,7 @@ fn met(challenge: &Challenge, amounts: &FlawLimits, runs: usize) -> String {
         (Flaw::Discarded, "thrown away"),
     ];
     let counts = counts.into_iter().filter(|(flaw, _)| amounts.contains_key(flaw));
-    let counts = [(Flaw::Lost, "lost")].into_iter().chain(counts);
+    let counts = [(Flaw::Lost, "missing")].into_iter().chain(counts);
     let counts: Vec<String> = counts
         .map(|(flaw, word)| format!("{} {word}", grouped(amount(flaw))))
         .collect();

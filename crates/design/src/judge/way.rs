@@ -3,6 +3,7 @@
 use super::Design;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::{Focus, World};
+use partitura_engine::trace::FateCounts;
 use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase};
 
 /// The way to one database. Its topics and groups are in the order in which a record passes them.
@@ -37,6 +38,20 @@ impl<'a> Way<'a> {
             let (world, names) = (group.world(), group.group().application.output_topics());
             names.filter_map(move |name| Some(world.on_topic(world.setup().find_topic(name)?)))
         })
+    }
+
+    /// What became of the records in its topics and groups. A broken record belongs in the dead letters, and does not
+    /// count.
+    pub(super) fn fates(&self) -> FateCounts {
+        let mut groups = self.groups.clone();
+        groups.dedup_by_key(|focus| focus.group);
+        let of_groups = groups.into_iter().map(|group| FateCounts {
+            dead_letters: (group.retries().dead).saturating_sub(has_broken_record(group.world()).into()),
+            processed_twice: group.sink().repeated + group.sink().ignored,
+            ..FateCounts::default()
+        });
+        let of_topics = self.topics.iter().map(|topic| topic.ledger().fates);
+        of_topics.chain(of_groups).sum()
     }
 
     /// What the challenge calls its records: `clicks`.
