@@ -2,8 +2,8 @@
 
 use super::{PageState, Problems, RunContext, address, files, shelf};
 use partitura_lesson::BEFORE_AN_INTERVIEW;
+use partitura_run::link::PagePlace;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::PagePlace;
 use partitura_scene::lesson::live;
 use yew::platform::spawn_local;
 

@@ -6,8 +6,8 @@ use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::setup::MAX_KEY_BYTES;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::{Control, ControlKind, ControlValue};
-use partitura_run::intent::Intent;
-use partitura_run::playback::{ControlInput, Playback};
+use partitura_run::intent::{ControlInput, Intent};
+use partitura_run::playback::Playback;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -13,6 +13,7 @@ pub mod streams;
 pub mod system;
 pub mod tally;
 pub mod traffic;
+pub(crate) mod watch;
 
 use crate::RecordName;
 use crate::format::counted;
@@ -20,7 +21,6 @@ use crate::headline::Headline;
 use crate::history::{History, Mark};
 use crate::lag::Lag;
 use crate::landmark::{Landmark, Landmarks};
-use crate::trouble::TroubleWatch;
 use crate::why::Words;
 use clients::ClientActivity;
 use fetches::Fetches;
@@ -40,6 +40,7 @@ use streams::StreamActivity;
 use system::SystemTraffic;
 use tally::Tally;
 use traffic::Traffic;
+use watch::TroubleWatch;
 
 /// A broker has stopped being the leader of a partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

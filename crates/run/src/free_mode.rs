@@ -51,8 +51,8 @@ impl Plan {
 mod tests {
     use super::*;
     use crate::Run;
+    use crate::link::PagePlace;
     use crate::trouble::Troubles;
-    use crate::view_id::PagePlace;
     use partitura_engine::observe::Readings;
     use partitura_engine::sim::Selection;
 

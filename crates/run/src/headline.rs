@@ -1,8 +1,7 @@
 //! What is happening, in one line above the picture: `Broker 3 crashed`.
 
-use crate::account::milestones::command_words_of;
 use crate::format::{capitalised, counted, shortened};
-use crate::why::{Words, node, sentence, subject};
+use crate::why::{Words, command_words_of, node, sentence, subject};
 use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};

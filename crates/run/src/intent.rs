@@ -2,7 +2,6 @@
 
 use crate::guess::Given;
 use crate::landmark::Landmark;
-use crate::playback::{ControlInput, UndoDirection};
 use crate::{On, Plan, Side};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Command, Selection};
@@ -90,4 +89,24 @@ pub enum Intent {
     Forget,
     /// Ends a fast run or a search, and pauses at the moment that it has reached.
     StopSeeking,
+}
+
+/// What the reader does with a control.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ControlInput {
+    /// Chooses a value of a slider or a choice, by its index.
+    Value(usize),
+    /// Presses the button.
+    Press,
+    /// Sends a record with that key.
+    Send(String),
+}
+
+/// One of the two lists of versions.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum UndoDirection {
+    /// To the version before the last change.
+    Undo,
+    /// To the version that was undone last.
+    Redo,
 }

@@ -56,9 +56,8 @@ pub use plan::{Action, Plan};
 pub use record_name::RecordName;
 pub use side::{On, Side, Sides};
 
-use crate::why::Words;
+use crate::why::{Words, command_words};
 use account::Account;
-use account::milestones::command_words;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};

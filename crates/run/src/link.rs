@@ -9,6 +9,7 @@ mod agree;
 mod moved;
 mod origin;
 mod packing;
+mod place;
 mod problem;
 mod read;
 mod versus;
@@ -16,12 +17,12 @@ mod write;
 
 pub use moved::MovedLink;
 pub use origin::{Origin, Task};
+pub use place::{ControlUse, PagePlace};
 pub use problem::{LinkProblem, LinkTooLong};
 pub use read::command as read_action;
 pub use versus::Versus;
 pub use write::action as write_action;
 
-use crate::playback::ControlUse;
 use crate::view_id::ViewId;
 use crate::{Action, Plan};
 use partitura_engine::base::{BrokerIds, Micros};

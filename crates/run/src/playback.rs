@@ -13,17 +13,15 @@ mod undo;
 mod verdict;
 
 pub use branch::BranchLane;
-pub use control::{ControlInput, ControlUse};
 pub use lesson::{DraftedStep, Later};
-pub use undo::UndoDirection;
 
 use crate::guess::Guess;
 use crate::headline::Headline;
 use crate::intent::Intent;
-use crate::link::Link;
+use crate::link::{Link, PagePlace};
 use crate::outlook::Outlook;
 use crate::player::Player;
-use crate::view_id::{PagePlace, ViewId};
+use crate::view_id::ViewId;
 use crate::{On, Run, RunChange, Sides, pair};
 use partitura_engine::base::Micros;
 use partitura_lesson::{Speed, Step};

@@ -1,9 +1,6 @@
 //! The views of the page.
 
-use crate::link::Origin;
 use partitura_engine::base::Micros;
-use partitura_keys::KeyEncoding;
-use std::rc::Rc;
 
 table! {
     /// A view, with its names in links and in the header.
@@ -47,23 +44,6 @@ table! {
         /// The checks that each producer must pass on its way to its topic.
         Security = ["security", "Security"],
     }
-}
-
-/// What a link says about the page.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct PagePlace {
-    /// The open view. `None` leaves it to the lesson.
-    pub view_id: Option<ViewId>,
-    /// The key, record or group that is shown; empty for none.
-    pub key: String,
-    /// The encoding of the key in the view of the keys.
-    pub encoding: KeyEncoding,
-    /// Whether the lesson is one of those before an interview.
-    pub before_interview: bool,
-    /// Whether the link names a moment of a run, and no step of a lesson.
-    pub is_moment: bool,
-    /// The file or the task that the run starts from.
-    pub origin: Option<Rc<Origin>>,
 }
 
 impl ViewId {

@@ -175,6 +175,56 @@ mod tests {
         assert_eq!(Vec::from_iter(uses.keys()), ["client::share_consumer"]);
     }
 
+    /// The modules of `run`, in the same way.
+    const RUN: &[&str] = &[
+        "table",
+        "format",
+        "heap",
+        "side",
+        "span",
+        "speed",
+        "turns",
+        "view_id",
+        "record_name",
+        "plan",
+        "design",
+        "scripted",
+        "topics",
+        "journal",
+        "live",
+        "real_client",
+        "export",
+        "guess",
+        "history",
+        "lag",
+        "landmark",
+        "measure_change",
+        "why",
+        "headline",
+        "outlook",
+        "link",
+        "trial",
+        "account",
+        "keyframes",
+        "travel",
+        "trouble",
+        "intent",
+        "pair",
+        "player",
+        "playback",
+        "console",
+        "free_mode",
+        "handout",
+        "tests",
+    ];
+
+    #[test]
+    fn no_module_of_run_uses_a_higher_layer() {
+        crate::run::enter_project().unwrap();
+        let modules = Modules::read("crates/run/src").unwrap();
+        assert_eq!(modules.upward(RUN), Vec::<String>::new());
+    }
+
     /// The modules of the app, in the same way.
     const APP: &[&str] = &[
         "bin",

@@ -6,9 +6,9 @@ use crate::context::address::{self, Opened};
 use crate::context::proof::ProofState;
 use crate::context::{PageLayout, PanelTab, Problems};
 use partitura_run::RecordName;
-use partitura_run::link::Origin;
+use partitura_run::link::{Origin, PagePlace};
 use partitura_run::playback::Playback;
-use partitura_run::view_id::{PagePlace, ViewId};
+use partitura_run::view_id::ViewId;
 use std::rc::Rc;
 
 /// In a narrower window, the text and the panel have no space beside the picture.

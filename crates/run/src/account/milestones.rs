@@ -1,9 +1,8 @@
 //! Keeps the important events apart, so that thousands of fetches do not displace them.
 
 use crate::history::Mark;
-use crate::why::Words;
+use crate::why::{Words, command_words_of};
 use partitura_engine::base::TopicId;
-use partitura_engine::sim::Command;
 use partitura_engine::trace::{CommandFact, Event, Fact, FieldValue, MarkKind, fill};
 use std::collections::VecDeque;
 
@@ -79,26 +78,12 @@ fn of_command(command: CommandFact, yours: bool, words: &Words) -> (MarkKind, St
     }
 }
 
-/// A short text for an executed command.
-#[must_use]
-pub fn command_words_of(command: CommandFact, words: &Words) -> String {
-    command.text(|texts| texts.mark, words)
-}
-
-/// A short text for a command that has not been executed yet.
-#[must_use]
-pub fn command_words(command: &Command, words: &Words) -> String {
-    match command {
-        // The names of another branch are not in this run's dictionary.
-        Command::Admin { resource, .. } => command_words_of(command.fact(), words).replace("null", &resource.0),
-        _ => command_words_of(command.split().1.fact(), words),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::why::command_words;
     use partitura_engine::base::{BrokerId, BrokerIds, Dictionary, NodeId, PartitionId};
+    use partitura_engine::sim::Command;
     use partitura_engine::trace::{Election, Names, ProcessFault};
 
     const TOPIC: Option<TopicId> = Some(TopicId(1));

@@ -7,28 +7,10 @@ mod change;
 
 use super::{Answer, Playback};
 use crate::Run;
+use crate::intent::ControlInput;
+use crate::link::ControlUse;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Control, ControlCounts, Outcome};
-
-/// What the reader does with a control.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ControlInput {
-    /// Chooses a value of a slider or a choice, by its index.
-    Value(usize),
-    /// Presses the button.
-    Press,
-    /// Sends a record with that key.
-    Send(String),
-}
-
-/// The last use of the open step's control. A link has it, too.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ControlUse {
-    /// The moment of its change.
-    pub at_us: Micros,
-    /// The index of the value that was chosen; `None` for a button and a key.
-    pub value: Option<usize>,
-}
 
 /// A use, with the counts at its moment once the run has been there.
 pub(super) type CountedUse = (ControlUse, Option<ControlCounts>);

@@ -1,12 +1,12 @@
 //! Jumps, searches, branches and undo. Each result is compared with the same plan, played straight from its start.
 
-use super::{Answer, Playback, UndoDirection};
+use super::{Answer, Playback};
 use crate::guess::Given;
-use crate::intent::Intent;
+use crate::intent::{Intent, UndoDirection};
 use crate::keyframes::Keyframes;
 use crate::landmark::Landmark;
-use crate::link::Link;
-use crate::view_id::{PagePlace, ViewId};
+use crate::link::{Link, PagePlace};
+use crate::view_id::ViewId;
 use crate::{Plan, Run, Side};
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::observe::Measure;

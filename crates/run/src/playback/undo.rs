@@ -5,7 +5,7 @@ use super::branch::Branch;
 use super::control::CountedUse;
 use super::{Answer, Playback};
 use crate::guess::Guess;
-use crate::intent::Intent;
+use crate::intent::{Intent, UndoDirection};
 use crate::{Plan, Sides};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
@@ -27,15 +27,6 @@ pub(super) struct Version {
     /// Whether the change is a use of the step's control.
     is_of_control: bool,
     branches: Vec<Branch>,
-}
-
-/// One of the two lists of versions.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum UndoDirection {
-    /// To the version before the last change.
-    Undo,
-    /// To the version that was undone last.
-    Redo,
 }
 
 impl Playback {

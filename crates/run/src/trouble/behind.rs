@@ -1,9 +1,9 @@
 //! Whether a design falls behind: any group of the whole system, and not only the one that is shown.
 
 use super::bottleneck::BROKER_LIMIT_PERMILLE;
-use super::watch::LagTrend;
 use super::{Bottleneck, BottleneckCause};
 use crate::Run;
+use crate::account::watch::LagTrend;
 use partitura_engine::sim::Focus;
 
 impl Run {

@@ -1,7 +1,7 @@
 //! Troubles on the way from the log to the application.
 
-use super::watch::LagTrend;
 use super::{Observed, Severity, Trouble, TroubleKind, partitions_with, process_trouble, records_wait};
+use crate::account::watch::LagTrend;
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ConsumerView, GroupView};

@@ -12,16 +12,15 @@ mod consumers;
 mod kind;
 mod producers;
 mod systems;
-mod watch;
 
 pub use bottleneck::per_second;
 pub use bottleneck::{Bottleneck, BottleneckCause};
 pub use cluster::is_cut_off;
 pub use kind::{Severity, TroubleArea, TroubleKind};
-pub use watch::TroubleWatch;
 
 use crate::Run;
 use crate::account::Account;
+use crate::account::watch::TroubleWatch;
 use crate::format::{capitalised, counted};
 use crate::why::Words;
 use partitura_engine::base::{BrokerId, NodeId};

@@ -2,10 +2,12 @@
 //!
 //! A sentence has no subject. Lists show the node in its own column, and full sentences start with it.
 
+mod command;
 mod links;
 mod silence;
 mod words;
 
+pub(crate) use command::{command_words, command_words_of};
 pub use links::{Cause, ChainEnd, ChainLink, Why};
 pub use silence::chain;
 pub use words::{Words, node};

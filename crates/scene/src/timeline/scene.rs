@@ -7,7 +7,8 @@ use partitura_engine::base::Micros;
 use partitura_engine::trace::MarkKind;
 use partitura_lesson::Symptom;
 use partitura_run::history::Mark;
-use partitura_run::playback::{BranchLane, Playback, UndoDirection};
+use partitura_run::intent::UndoDirection;
+use partitura_run::playback::{BranchLane, Playback};
 use partitura_run::{RecordName, Side};
 use std::rc::Rc;
 

@@ -1,7 +1,7 @@
 //! Reads the part `control`: the last use of the step's control.
 
 use super::moment;
-use crate::playback::ControlUse;
+use crate::link::ControlUse;
 
 /// Reads `12.350`, or `12.350,3` for the third value.
 pub(super) fn read(text: &str) -> Result<ControlUse, String> {

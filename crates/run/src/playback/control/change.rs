@@ -1,6 +1,7 @@
 //! Puts the change of a control into the run, or into the plan of a replay.
 
-use super::{ControlInput, ControlUse};
+use crate::intent::ControlInput;
+use crate::link::ControlUse;
 use crate::playback::Playback;
 use crate::{Action, Plan, Run};
 use partitura_engine::base::Micros;

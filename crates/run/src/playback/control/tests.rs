@@ -1,10 +1,10 @@
 //! Controls and verdicts, and every control of every built-in lesson.
 
-use super::{ControlInput, Playback};
+use super::Playback;
 use crate::guess::Given;
-use crate::intent::Intent;
+use crate::intent::{ControlInput, Intent, UndoDirection};
 use crate::link::Link;
-use crate::playback::{Answer, UndoDirection};
+use crate::playback::Answer;
 use crate::{Plan, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Measure;

@@ -6,8 +6,8 @@ mod backlog;
 mod sends;
 mod unacknowledged;
 
-pub(super) use backlog::LagTrend;
-pub(super) use unacknowledged::Unacknowledged;
+pub(crate) use backlog::LagTrend;
+pub(crate) use unacknowledged::Unacknowledged;
 
 use backlog::{Backlog, BacklogChange};
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, Offset, PartitionId, grown};
@@ -212,54 +212,54 @@ impl TroubleWatch {
     }
 
     /// The time of a few round trips: as many as a write or a change of the leader needs.
-    pub(super) fn round_trips_us(topic: Focus) -> Micros {
+    pub(crate) fn round_trips_us(topic: Focus) -> Micros {
         10 * topic.setup().network.client.latency_us
     }
 
     /// The longest time from `send()` to the acknowledgement that the settings explain.
-    pub(super) fn usual_ack_us(topic: Focus) -> Micros {
+    pub(crate) fn usual_ack_us(topic: Focus) -> Micros {
         topic.topic().producer.linger_us + Self::round_trips_us(topic)
     }
 
-    pub(super) fn unacknowledged(&self, partition: PartitionId) -> &[Unacknowledged] {
+    pub(crate) fn unacknowledged(&self, partition: PartitionId) -> &[Unacknowledged] {
         self.get(partition).map_or(&[], |watched| &watched.unacknowledged)
     }
 
     /// `None` while the group keeps up.
-    pub(super) fn lag_trend(&self, partition: PartitionId, group: usize) -> Option<LagTrend> {
+    pub(crate) fn lag_trend(&self, partition: PartitionId, group: usize) -> Option<LagTrend> {
         let mut backlogs = self.get(partition)?.backlogs.iter();
         backlogs.find(|backlog| backlog.group == group)?.trend()
     }
 
-    pub(super) fn sends(&self, producer: NodeId) -> Option<&Sends> {
+    pub(crate) fn sends(&self, producer: NodeId) -> Option<&Sends> {
         self.sends.get(usize::from(producer.number()))
     }
 
-    pub(super) fn is_throttled(&self, client: NodeId, now_us: Micros) -> bool {
+    pub(crate) fn is_throttled(&self, client: NodeId, now_us: Micros) -> bool {
         self.throttled_until_us
             .get(&client)
             .is_some_and(|until| now_us < *until)
     }
 
-    pub(super) fn has_served(&self, broker: BrokerId) -> bool {
+    pub(crate) fn has_served(&self, broker: BrokerId) -> bool {
         self.served.contains(broker.into())
     }
 
-    pub(super) fn has_had_controller(&self) -> bool {
+    pub(crate) fn has_had_controller(&self) -> bool {
         self.has_had_controller
     }
 
     /// The nodes at the ends of slow links.
-    pub(super) fn impaired(&self) -> Option<NodeSet> {
+    pub(crate) fn impaired(&self) -> Option<NodeSet> {
         self.impaired
     }
 
     /// The last event that may have lost acknowledged records.
-    pub(super) fn last_failure_us(&self) -> Option<Micros> {
+    pub(crate) fn last_failure_us(&self) -> Option<Micros> {
         self.last_failure_us
     }
 
-    pub(super) fn failed_processes(&self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn failed_processes(&self) -> impl Iterator<Item = NodeId> {
         self.failed_processes.iter().copied()
     }
 }

@@ -18,7 +18,7 @@ const START_US: Micros = 10_000_000;
 
 /// Which way a lag is going.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::trouble) enum LagTrend {
+pub(crate) enum LagTrend {
     Grows,
     Stays,
     Drains,

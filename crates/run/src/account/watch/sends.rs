@@ -10,7 +10,7 @@ const START_US: Micros = 5_000_000;
 
 /// The spells of blocked calls and of errors.
 #[derive(Debug, Clone, Default)]
-pub(in crate::trouble) struct Sends {
+pub(crate) struct Sends {
     /// Whether `send()` has accepted a record. Before that, it blocks because it has no metadata.
     has_sent: bool,
     /// When `send()` last blocked after that.
@@ -36,7 +36,7 @@ impl Sends {
     }
 
     /// Whether `send()` blocks again and again. `blocks` says whether it does in this microsecond.
-    pub(in crate::trouble) fn is_blocked(&self, now_us: Micros, blocks: bool) -> bool {
+    pub(crate) fn is_blocked(&self, now_us: Micros, blocks: bool) -> bool {
         match self.blocked_us {
             Some(at_us) => blocks || now_us < at_us + QUIET_US,
             None => blocks && now_us >= START_US && !self.has_sent,
@@ -44,7 +44,7 @@ impl Sends {
     }
 
     /// The records that have failed in the current spell of errors; `None` without one.
-    pub(in crate::trouble) fn failed(&self, now_us: Micros) -> Option<u64> {
+    pub(crate) fn failed(&self, now_us: Micros) -> Option<u64> {
         let lasts = self.failed.filter(|(at_us, _)| now_us < at_us + QUIET_US);
         lasts.map(|(_, records)| records)
     }

@@ -16,8 +16,8 @@ const MOST_BUCKETS: usize = 256;
 
 /// A queue of records with their ages.
 #[derive(Debug, Clone)]
-pub(in crate::trouble) struct Unacknowledged {
-    pub(in crate::trouble) producer: NodeId,
+pub(crate) struct Unacknowledged {
+    pub(crate) producer: NodeId,
     /// The time of the first `send()` and the number of records, the oldest bucket first.
     buckets: VecDeque<(Micros, u64)>,
     records: u64,
@@ -88,18 +88,18 @@ impl Unacknowledged {
             .map_or(0, |(since_us, _)| now_us.saturating_sub(*since_us))
     }
 
-    pub(in crate::trouble) fn records(&self) -> u64 {
+    pub(crate) fn records(&self) -> u64 {
         self.records
     }
 
     /// Whether its records wait too long. If the partition `is_out`, any time more than the usual one is too long.
-    pub(in crate::trouble) fn is_stuck(&self, now_us: Micros, usual_us: Micros, is_out: bool) -> bool {
+    pub(crate) fn is_stuck(&self, now_us: Micros, usual_us: Micros, is_out: bool) -> bool {
         let patience_us = if is_out { BUCKET_US } else { STUCK_US };
         self.records > 0 && (self.was_stuck || self.age_us(now_us) > usual_us + patience_us)
     }
 
     /// How long the last write took, if the last few were slow.
-    pub(in crate::trouble) fn slow_us(&self, now_us: Micros) -> Option<Micros> {
+    pub(crate) fn slow_us(&self, now_us: Micros) -> Option<Micros> {
         let (at_us, took_us) = self.last_ack_us;
         (self.slow_acks >= 3 && now_us < at_us + REMEMBERED_US).then_some(took_us)
     }
