@@ -4,7 +4,7 @@
 
 use libfuzzer_sys::fuzz_target;
 use partitura_advisor::question::{Experiment, Question};
-use partitura_advisor::risk::Verdict;
+use partitura_advisor::proof::{Verdict};
 use partitura_advisor::{Session, compose_file};
 
 /// A form feed parts the two texts. No sample has one, so each sample is a valid input.

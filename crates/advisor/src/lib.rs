@@ -2,7 +2,7 @@
 //!
 //! A [`Session`] [reads](read) texts into a [`cluster`]. Its [`Report`] fills in the [`state`] of that cluster, and has
 //! all answers that need no run: what is broken [`now`], the [`load`] of each group, what stops with each [`failure`],
-//! and each [`risk`] with its [`cure`]. A risk and a [`question`] hand out trials. The caller plays them where it
+//! and each [`risk`] with its [`cure`]. Its [`instructions`] are the commands of a cure. A [`proof`] of a risk and a [`question`] hand out trials. The caller plays them where it
 //! likes, and gives their outcomes back for a verdict or an answer.
 //!
 //! [`real_kafka`] goes the other way: it writes a design as files for a real cluster.
@@ -14,9 +14,12 @@ pub mod cluster;
 mod compose;
 pub mod cure;
 pub mod failure;
+pub mod instructions;
+mod json;
 pub mod load;
 pub mod now;
 mod partition_list;
+pub mod proof;
 pub mod question;
 pub mod read;
 pub mod real_kafka;
@@ -30,5 +33,5 @@ mod words;
 
 pub use compose::compose_file;
 pub use partition_list::PartitionList;
-pub use report::{KnownSetting, Report, SettingList};
-pub use session::{COMMANDS, Choices, Receipt, Session};
+pub use report::{Choices, KnownSetting, Receipt, Report, SettingList};
+pub use session::{COMMANDS, Session};

@@ -3,8 +3,8 @@
 mod text;
 
 use crate::end::Failure;
+use partitura_advisor::proof::Verdict;
 use partitura_advisor::read::MOST_BYTES;
-use partitura_advisor::risk::Verdict;
 use partitura_advisor::{Choices, Report, Session};
 use partitura_run::trial::Trial;
 use rayon::prelude::*;

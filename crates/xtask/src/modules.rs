@@ -225,6 +225,38 @@ mod tests {
         assert_eq!(modules.upward(RUN), Vec::<String>::new());
     }
 
+    /// The modules of `advisor`, in the same way.
+    const ADVISOR: &[&str] = &[
+        "cluster",
+        "words",
+        "client_check",
+        "partition_list",
+        "state",
+        "load",
+        "read",
+        "failure",
+        "now",
+        "stage",
+        "cure",
+        "risk",
+        "report",
+        "proof",
+        "json",
+        "instructions",
+        "question",
+        "session",
+        "compose",
+        "real_kafka",
+        "sizing",
+    ];
+
+    #[test]
+    fn no_module_of_advisor_uses_a_higher_layer() {
+        crate::run::enter_project().unwrap();
+        let modules = Modules::read("crates/advisor/src").unwrap();
+        assert_eq!(modules.upward(ADVISOR), Vec::<String>::new());
+    }
+
     /// The modules of the app, in the same way.
     const APP: &[&str] = &[
         "bin",

@@ -3,7 +3,7 @@
 use crate::browser::{copy_text, save};
 use crate::components::button::button;
 use partitura_advisor::PartitionList;
-use partitura_advisor::cure::{Block, Instructions};
+use partitura_advisor::instructions::{Block, Instructions};
 use web_sys::Element;
 use yew::platform::spawn_local;
 use yew::prelude::*;

@@ -6,7 +6,7 @@ use crate::browser::save;
 use crate::components::button::button;
 use crate::components::form::{checkbox, note, warning};
 use crate::worker::{JobWorker, spawn_until_dropped};
-use partitura_advisor::risk::{Proof, RUNS, Standing, Verdict};
+use partitura_advisor::proof::{Proof, RUNS, Standing, Verdict};
 use partitura_run::trial::Trial;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -1,6 +1,6 @@
 //! What the dialog keeps while the page is open, so that a person can come back from a run. Nothing is stored.
 
-use partitura_advisor::risk::Verdict;
+use partitura_advisor::proof::Verdict;
 use partitura_advisor::{Report, Session};
 use partitura_run::trial::Trial;
 use std::cell::RefCell;

@@ -1,14 +1,9 @@
 //! Cures. A cure is a list of steps in a safe order. Its commands and its run are both made from these steps, so they
 //! cannot differ.
 
-pub(crate) mod commands;
-mod instructions;
 mod planner;
 mod play;
-mod settings;
 
-pub(crate) use commands::{SERVER, describe_topic, shell};
-pub use instructions::{Block, Instructions};
 pub(crate) use planner::Planner;
 
 use crate::cluster::{Cluster, KafkaVersion, NodeNumber, Settings, ValueOrigin};

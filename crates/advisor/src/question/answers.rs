@@ -1,8 +1,8 @@
 //! Puts the readings of a question's two runs into sentences.
 
-use super::{Answer, Experiment, TopicRun, WhatIf, client};
+use super::{Answer, Experiment, TopicRun, WhatIf};
 use crate::cluster::{KafkaVersion, NodeNumber, Role};
-use crate::cure::{Block, Instructions, SERVER, describe_topic, shell};
+use crate::instructions::{Block, Instructions, SERVER, describe_topic, shell};
 use crate::stage::READY_MS;
 use crate::words::{and_list, count, for_count, rounded};
 use partitura_run::format::seconds;
@@ -139,7 +139,11 @@ impl Ends<'_> {
                 "{which} {} no write with acks=all {until}.",
                 for_count(number, "takes", "take")
             ));
-            let acks = client(self.run.report, Role::Producer).and_then(|client| client.settings.value("acks"));
+            let acks = self
+                .run
+                .report
+                .client(Role::Producer)
+                .and_then(|client| client.settings.value("acks"));
             if let Some(acks) = acks.filter(|acks| *acks != "all") {
                 sentences.push(format!(
                     "Your producer has acks={acks}, so it still writes. Consumers see none of that until then."
@@ -326,7 +330,9 @@ impl TopicRun<'_> {
             }
             WhatIf::Consumers(more) => {
                 let load = self.load?;
-                let threads = client(self.report, Role::Consumer)
+                let threads = self
+                    .report
+                    .client(Role::Consumer)
                     .and_then(|client| client.concurrency)
                     .unwrap_or(1)
                     .max(1);

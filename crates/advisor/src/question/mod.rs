@@ -3,10 +3,9 @@
 mod answers;
 mod keys;
 
-use crate::client_check::refusal;
-use crate::cluster::{Client, NodeNumber, Role};
-use crate::cure::Instructions;
+use crate::cluster::{NodeNumber, Role};
 use crate::failure::Elections;
+use crate::instructions::Instructions;
 use crate::load::GroupLoad;
 use crate::report::Report;
 use crate::risk::SLOW_MS;
@@ -212,7 +211,7 @@ impl<'r> TopicRun<'r> {
             quorum: state.brokers.quorum.as_ref(),
         };
         let stage = Stage::new(state, topic, &cast)?;
-        let threads = client(report, Role::Consumer).and_then(|client| client.concurrency);
+        let threads = report.client(Role::Consumer).and_then(|client| client.concurrency);
         Ok(Self {
             traffic: Traffic::new(&stage, load, threads),
             report,
@@ -232,10 +231,10 @@ impl<'r> TopicRun<'r> {
         set_all(&mut script, &self.report.cluster.brokers.settings, |name| {
             OF_FAILURES.contains(&name)
         });
-        if let Some(producer) = client(self.report, Role::Producer) {
+        if let Some(producer) = self.report.client(Role::Producer) {
             set_producer(&mut script, &producer.settings);
         }
-        if let Some(consumer) = client(self.report, Role::Consumer) {
+        if let Some(consumer) = self.report.client(Role::Consumer) {
             set_all(&mut script, &consumer.settings, |_| true);
             // The bounds of a session are settings of the brokers, and the real ones allow this consumer.
             script.set("group.min.session.timeout.ms", 1);
@@ -291,14 +290,4 @@ impl<'r> TopicRun<'r> {
             text: format!("{text}{scale}"),
         }
     }
-}
-
-/// The client whose settings the runs have: the first producer, which is made to fit, or the first consumer that
-/// starts.
-pub(crate) fn client(report: &Report, role: Role) -> Option<&Client> {
-    report
-        .cluster
-        .clients
-        .iter()
-        .find(|client| client.settings.role == role && (role == Role::Producer || refusal(client).is_none()))
 }

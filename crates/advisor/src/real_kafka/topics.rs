@@ -3,7 +3,7 @@
 use super::DesignFile;
 use super::lines::Lines;
 use super::values::Values;
-use crate::cure::commands::SERVER;
+use crate::instructions::SERVER;
 use crate::words::joined;
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::share::DEAD_LETTER_PREFIX;

@@ -1,20 +1,20 @@
 //! All answers that need no run. The page and the command line both show this.
 
-mod json;
+mod inputs;
 mod known;
 mod unchecked;
 
+pub use inputs::{Choices, Receipt};
 pub use known::{KnownSetting, SettingList};
 
-use crate::cluster::{Cluster, Role};
+use crate::client_check::refusal;
+use crate::cluster::{Client, Cluster, Role};
 use crate::failure::FailureTable;
 use crate::load::{GroupLoad, USUAL_SECONDS};
 use crate::now::Now;
-use crate::risk::{Proof, Risk, Verdict};
-use crate::session::{Choices, Receipt};
+use crate::risk::Risk;
 use crate::state::{ClusterState, TopicState};
 use crate::words::{self, count, rounded};
-use partitura_run::trial::{Trial, TrialOutcome};
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
@@ -138,7 +138,7 @@ impl Report {
         }
         let clients = [Role::Producer, Role::Consumer]
             .into_iter()
-            .filter_map(|role| crate::question::client(self, role));
+            .filter_map(|role| self.client(role));
         let clients = words::and_list(clients.map(words::client));
         sentences.extend((!clients.is_empty()).then(|| format!("They have the settings of {clients}.")));
 
@@ -170,38 +170,13 @@ impl Report {
         sentences
     }
 
-    /// Plays the runs of a risk with `play`, which returns their outcomes in their order.
-    pub fn prove(&self, risk: &Risk, play: impl FnOnce(Vec<&Trial>) -> Vec<TrialOutcome>) -> Verdict {
-        match Proof::new(self, risk) {
-            Ok(proof) => proof.verdict(&play(proof.trials().collect())),
-            Err(reason) => Verdict::not_played(&reason),
-        }
-    }
-
-    /// How many risks the runs have confirmed, as a sentence. `verdicts` has one for each risk.
-    pub fn about_verdicts(&self, verdicts: &[Verdict]) -> String {
-        if self.risks.is_empty() {
-            return format!(
-                "None of the {} rules finds a risk in what was read.",
-                crate::risk::Rule::all().len()
-            );
-        }
-        let confirmed = verdicts.iter().filter(|verdict| verdict.is_confirmed()).count();
-        let others = self
-            .risks
+    /// The client whose settings the runs have: the first producer, which is made to fit, or the first consumer that
+    /// starts.
+    pub(crate) fn client(&self, role: Role) -> Option<&Client> {
+        self.cluster
+            .clients
             .iter()
-            .zip(verdicts)
-            .filter(|(_, verdict)| !verdict.is_confirmed());
-        let others = words::joined(others.map(|(risk, _)| risk.rule.title), "; ");
-        let others = if others.is_empty() {
-            others
-        } else {
-            format!(" Not confirmed: {others}.")
-        };
-        format!(
-            "Runs have confirmed {confirmed} of {}.{others}",
-            count(self.risks.len(), "risk")
-        )
+            .find(|client| client.settings.role == role && (role == Role::Producer || refusal(client).is_none()))
     }
 }
 

@@ -3,12 +3,11 @@
 mod broker_rules;
 mod consumer_rules;
 mod producer_rules;
-mod proof;
 mod rule;
 mod topic_rules;
 
 pub(crate) use consumer_rules::SLOW_MS;
-pub use proof::{Proof, RUNS, Standing, Verdict};
+pub(crate) use rule::{Check, Moment};
 pub use rule::{Harm, Rule};
 
 use crate::cluster::{Cluster, Settings, ValueOrigin};
@@ -17,7 +16,6 @@ use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::{self, and_list};
 use broker_rules::OFFSETS_COPIES;
 use partitura_run::format::capitalised;
-use rule::Check;
 
 impl Rule {
     /// All rules. Those that lose records come first.
@@ -136,7 +134,7 @@ fn offsets_topic(state: &ClusterState) -> Option<(usize, &TopicState)> {
 }
 
 /// The settings of the brokers. Once the offsets topic exists, its own copies and minimum count instead of theirs.
-fn broker_settings(cluster: &Cluster, state: &ClusterState) -> Settings {
+pub(crate) fn broker_settings(cluster: &Cluster, state: &ClusterState) -> Settings {
     let mut settings = cluster.brokers.settings.clone();
     if let Some((_, topic)) = offsets_topic(state) {
         for (name, value) in [

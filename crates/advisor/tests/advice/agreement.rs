@@ -3,8 +3,8 @@
 use crate::{describe, report};
 use partitura_advisor::Report;
 use partitura_advisor::failure::Elections;
+use partitura_advisor::proof::Proof;
 use partitura_advisor::question::{Experiment, Question, WhatIf};
-use partitura_advisor::risk::Proof;
 use partitura_run::trial::Writes;
 use proptest::prelude::*;
 use proptest::sample::{Index, subsequence};
@@ -152,7 +152,7 @@ proptest! {
     #![proptest_config(config(60))]
 
     #[test]
-    fn a_cure_stops_no_write_and_ends_the_harm(texts in cluster(), pair in 0..partitura_advisor::risk::RUNS) {
+    fn a_cure_stops_no_write_and_ends_the_harm(texts in cluster(), pair in 0..partitura_advisor::proof::RUNS) {
         let report = report_on(&texts);
         for risk in &report.risks {
             let proof = Proof::new(&report, risk).unwrap();

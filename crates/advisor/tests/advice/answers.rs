@@ -2,7 +2,7 @@
 
 use crate::{assert_has, file, prove};
 use partitura_advisor::Session;
-use partitura_advisor::risk::{Standing, Verdict};
+use partitura_advisor::proof::{Standing, Verdict};
 use serde_json::Value;
 
 /// A format that is named and refused, because it lacks the ids of the replicas.

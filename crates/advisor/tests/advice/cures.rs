@@ -3,7 +3,7 @@
 use crate::{assert_has, cure, describe, file, prove, report, risk, sound};
 use partitura_advisor::Report;
 use partitura_advisor::cure::Step;
-use partitura_advisor::risk::Standing;
+use partitura_advisor::proof::Standing;
 
 const EVERY_COPY: &str = "min.insync.replicas needs every copy";
 const MINIMUM_OF_ONE: &str = "min.insync.replicas=1";
@@ -285,7 +285,7 @@ fn each_kind_of_cure_of_a_risk_is_played() {
         describe("three", "min.insync.replicas=3", &["1,2,3"]),
     );
     let report = report(&[&two, &three]);
-    let proof = partitura_advisor::risk::Proof::new(&report, risk(&report, EVERY_COPY)).unwrap();
+    let proof = partitura_advisor::proof::Proof::new(&report, risk(&report, EVERY_COPY)).unwrap();
     for topic in ["two", "three"] {
         assert_eq!(
             proof

@@ -9,8 +9,9 @@ mod real_kafka;
 mod rules;
 mod secrets;
 
+use partitura_advisor::proof::Verdict;
 use partitura_advisor::question::{Answer, Experiment, Question};
-use partitura_advisor::risk::{Risk, Verdict};
+use partitura_advisor::risk::Risk;
 use partitura_advisor::{Report, Session};
 use partitura_run::trial::Trial;
 

@@ -1,7 +1,8 @@
 //! Each rule fires on one paste, where its runs confirm it and its cure cures. On a paste beside it, it does not fire.
 
 use crate::{describe, prove, risk, session, sound};
-use partitura_advisor::risk::{Rule, Standing};
+use partitura_advisor::proof::Standing;
+use partitura_advisor::risk::Rule;
 use partitura_engine::sim::World;
 use partitura_run::link::Link;
 
@@ -91,7 +92,7 @@ fn check_fires(title: &str, input: &Input) {
         world.trace().digest()
     };
     let linked = [link.plan(link.lesson()), link.right_plan(link.lesson()).unwrap()];
-    let proof = partitura_advisor::risk::Proof::new(&report, risk).unwrap();
+    let proof = partitura_advisor::proof::Proof::new(&report, risk).unwrap();
     let mut played = proof
         .trials()
         .filter(|trial| trial.script.seed == link.lesson().setup.seed);

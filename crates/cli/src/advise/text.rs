@@ -1,11 +1,12 @@
 //! The report as text, with the sections and the sentences of the page.
 
 use crate::table;
-use partitura_advisor::cure::{Block, Instructions};
 use partitura_advisor::failure::{FAILURE_COLUMNS, FailureRow};
+use partitura_advisor::instructions::{Block, Instructions};
 use partitura_advisor::load::GroupLoad;
+use partitura_advisor::proof::Verdict;
 use partitura_advisor::question::{Experiment, Question};
-use partitura_advisor::risk::{Risk, Verdict};
+use partitura_advisor::risk::Risk;
 use partitura_advisor::state::TopicState;
 use partitura_advisor::{PartitionList, Receipt, Report};
 use partitura_run::trial::Trial;

@@ -1,8 +1,9 @@
 //! A changed setting as a command, or as lines of the file that was pasted.
 
+use super::Block;
 use super::commands::{Parts, SERVER, describe_topic, shell, text};
-use super::{Block, Step, Subject};
 use crate::cluster::{ClientLibrary, Role, SettingValue, Settings, Topic, ValueOrigin};
+use crate::cure::{Step, Subject};
 use crate::report::Report;
 use crate::state::TopicOrigin;
 use crate::words::{self, for_count, joined};

@@ -1,5 +1,10 @@
 //! What a person takes back to the real cluster: why, what to do, how to check it, and how to undo it.
 
+mod commands;
+mod settings;
+
+pub(crate) use commands::{SERVER, describe_topic, shell};
+
 use crate::cluster::CodeBlock;
 
 /// A change with its reason.

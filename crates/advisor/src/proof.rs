@@ -1,14 +1,13 @@
 //! The runs of a risk. Each pair begins in the state of the paste. One run of it gets the cure, step by step as its
 //! commands go. Then the same trouble comes to both.
 
-use super::rule::{Check, Moment};
-use super::{Case, Risk, Rule, broker_settings};
 use crate::cluster::{NodeNumber, Notation, Role, Settings};
 use crate::cure::Subject;
 use crate::report::Report;
+use crate::risk::{Case, Check, Moment, Risk, Rule, broker_settings};
 use crate::stage::{Cast, READY_MS, Stage, can_be_reached, leader_first, set_producer};
 use crate::state::{ClusterState, PartitionNow, TopicState};
-use crate::words::count;
+use crate::words::{self, count};
 use partitura_run::link::Task;
 use partitura_run::trial::{Reading, Trial, TrialOutcome};
 
@@ -56,6 +55,39 @@ pub enum Standing {
     NotConfirmed,
     /// The simulator cannot play it.
     NotPlayed,
+}
+
+impl Report {
+    /// Plays the runs of a risk with `play`, which returns their outcomes in their order.
+    pub fn prove(&self, risk: &Risk, play: impl FnOnce(Vec<&Trial>) -> Vec<TrialOutcome>) -> Verdict {
+        match Proof::new(self, risk) {
+            Ok(proof) => proof.verdict(&play(proof.trials().collect())),
+            Err(reason) => Verdict::not_played(&reason),
+        }
+    }
+
+    /// How many risks the runs have confirmed, as a sentence. `verdicts` has one for each risk.
+    pub fn about_verdicts(&self, verdicts: &[Verdict]) -> String {
+        if self.risks.is_empty() {
+            return format!("None of the {} rules finds a risk in what was read.", Rule::all().len());
+        }
+        let confirmed = verdicts.iter().filter(|verdict| verdict.is_confirmed()).count();
+        let others = self
+            .risks
+            .iter()
+            .zip(verdicts)
+            .filter(|(_, verdict)| !verdict.is_confirmed());
+        let others = words::joined(others.map(|(risk, _)| risk.rule.title), "; ");
+        let others = if others.is_empty() {
+            others
+        } else {
+            format!(" Not confirmed: {others}.")
+        };
+        format!(
+            "Runs have confirmed {confirmed} of {}.{others}",
+            count(self.risks.len(), "risk")
+        )
+    }
 }
 
 impl Proof {

@@ -1,12 +1,13 @@
 //! The report as JSON. `docs/guide/your-cluster.md` describes its fields.
 
-use super::Report;
 use crate::failure::{FAILURE_COLUMNS, FailureRow};
 use crate::load::GroupLoad;
 use crate::now::Finding;
 use crate::partition_list::PartitionList;
-use crate::risk::{Risk, Standing, Verdict};
-use crate::session::Receipt;
+use crate::proof::{Standing, Verdict};
+use crate::report::Receipt;
+use crate::report::Report;
+use crate::risk::Risk;
 use crate::state::{TopicOrigin, TopicState};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -162,7 +163,7 @@ impl Report {
             "of": subjects.collect::<Vec<_>>(),
             "is_confirmed": verdict.is_confirmed(),
             "is_cured": verdict.standing == Standing::Cured,
-            "runs": if verdict.standing == Standing::NotPlayed { 0 } else { crate::risk::RUNS },
+            "runs": if verdict.standing == Standing::NotPlayed { 0 } else { crate::proof::RUNS },
             "harmed": verdict.harmed,
             "harmed_with_cure": verdict.harmed_with_cure,
             "verdict": verdict.text,

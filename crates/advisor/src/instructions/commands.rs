@@ -1,9 +1,11 @@
 //! The steps of a cure as commands and as lines of the files that were pasted.
 
-use super::{Block, Instructions, Move, Step};
+use super::{Block, Instructions};
 use crate::cluster::{CodeBlock, KafkaVersion, Notation};
+use crate::cure::{Move, Step};
+use crate::proof::Verdict;
 use crate::report::Report;
-use crate::risk::{Risk, Verdict};
+use crate::risk::Risk;
 use crate::state::TopicState;
 use crate::words::{self, joined};
 
