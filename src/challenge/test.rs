@@ -3,7 +3,7 @@
 use crate::context::RunContext;
 use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped};
 use futures::future::try_join_all;
-use partitura_design::judge::{Design, Examination, Replay, TroubleOutcome};
+use partitura_design::judge::{Design, Examination, Replay, TestOutcome};
 use partitura_jobs::SentDesign;
 use partitura_run::Plan;
 use std::rc::Rc;
@@ -66,7 +66,7 @@ pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
 /// Plays runs until none is left.
 async fn work(store: &Dispatch<TestState>, design: &SentDesign) -> Result<(), String> {
     let mut worker = JobWorker::start().await?;
-    let mut outcome: Option<TroubleOutcome> = None;
+    let mut outcome: Option<TestOutcome> = None;
     loop {
         let mut next = None;
         store.reduce_mut(|state| {

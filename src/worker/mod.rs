@@ -13,7 +13,7 @@ use futures::future::{AbortHandle, Either, abortable, join, select};
 use gloo::file::{Blob, ObjectUrl};
 use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Spawnable, WorkerBridge};
-use partitura_design::judge::{TroubleOutcome, TroubleRun};
+use partitura_design::judge::{TestOutcome, TestRun};
 use partitura_jobs::{Job, JobReply, SentDesign};
 use partitura_run::measure_change::MeasureChange;
 use partitura_run::trial::{Trial, TrialOutcome};
@@ -78,7 +78,7 @@ impl JobWorker {
     }
 
     /// Plays a design in one trouble. `Err` has a sentence for the visitor.
-    pub async fn examine(&mut self, design: &SentDesign, run: TroubleRun) -> Result<TroubleOutcome, String> {
+    pub async fn examine(&mut self, design: &SentDesign, run: TestRun) -> Result<TestOutcome, String> {
         match self.run(Job::Examine(design.clone(), run)).await? {
             JobReply::Outcome(outcome) => Ok(outcome),
             _ => Err(STOPPED.to_owned()),

@@ -1,7 +1,7 @@
 //! Each challenge has designs that pass, and for each demand a plausible one that fails on it. They are in `designs/`.
 
 use partitura_design::board::plan_with_design;
-use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, TroubleRun};
+use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, TestRun};
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_run::Plan;
@@ -43,7 +43,7 @@ fn verdict_on(demand: usize, plan: &Plan) -> DemandVerdict {
     for &seed in &challenge.seeds {
         for &trouble in challenge.demands[demand].troubles() {
             if examination.verdicts()[demand].state == DemandState::Open {
-                examination.add(examiner.play(TroubleRun { seed, trouble }).unwrap());
+                examination.add(examiner.play(TestRun { seed, trouble }).unwrap());
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Runs without a picture. The page sends these jobs to its Web Worker, which has no lesson files of its own.
 
-use partitura_design::judge::{Design, Examiner, TroubleOutcome, TroubleRun};
+use partitura_design::judge::{Design, Examiner, TestOutcome, TestRun};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 use partitura_lesson::challenge::CHALLENGES;
@@ -34,7 +34,7 @@ pub enum Job {
     /// Plays a trial. The reply is [`JobReply::Readings`].
     Trial(Trial),
     /// Plays a design in one trouble of its challenge. The reply is [`JobReply::Outcome`].
-    Examine(SentDesign, TroubleRun),
+    Examine(SentDesign, TestRun),
 }
 
 /// The result of a [`Job`].
@@ -58,7 +58,7 @@ pub enum JobReply {
     /// A reading for each moment of a trial.
     Readings(Vec<Reading>),
     /// What came of a trouble.
-    Outcome(TroubleOutcome),
+    Outcome(TestOutcome),
 }
 
 /// A design with its challenge, in a form that can be sent.
@@ -300,7 +300,7 @@ mod tests {
     fn an_outcome_depends_neither_on_the_runs_before_it_nor_on_the_worker() {
         let (run, _) = opened("v1;scenario=notifications;group.id=senders;consumers=2;partitions=2;sink.name=provider");
         let design = Design::new(run.plan()).unwrap();
-        let [crash, broker] = ["crash", "broker"].map(|id| TroubleRun {
+        let [crash, broker] = ["crash", "broker"].map(|id| TestRun {
             seed: design.challenge.seeds[1],
             trouble: design.challenge.troubles.iter().position(|one| one.id == id).unwrap(),
         });

@@ -1,17 +1,17 @@
 //! What is kept of a run for the timeline, the panel and the views.
 
 pub mod clients;
+pub mod failed_records;
 mod fetches;
+mod lasting;
 pub mod milestones;
 pub mod other_brokers;
 pub mod reading;
 pub mod reason;
 pub mod requests;
 pub mod round_trips;
-mod spells;
 pub mod streams;
 pub mod system;
-pub mod tally;
 pub mod traffic;
 pub(crate) mod watch;
 
@@ -23,7 +23,9 @@ use crate::lag::Lag;
 use crate::landmark::{Landmark, Landmarks};
 use crate::why::Words;
 use clients::ClientActivity;
+use failed_records::FailedRecords;
 use fetches::Fetches;
+use lasting::LastingConditions;
 use milestones::{Milestones, mark_of};
 use other_brokers::OtherBrokerHistories;
 use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
@@ -34,11 +36,9 @@ use reading::ProcessedRecords;
 use reason::Reasons;
 use requests::Requests;
 use round_trips::RoundTrips;
-use spells::Spells;
 use std::collections::BTreeMap;
 use streams::StreamActivity;
 use system::SystemTraffic;
-use tally::Tally;
 use traffic::Traffic;
 use watch::TroubleWatch;
 
@@ -61,7 +61,7 @@ pub struct Account {
     /// The last important events, for the panel *Events*.
     pub milestones: Milestones,
     /// What happened to the failed records of the shown group, for the view *Retries*.
-    pub retries: Tally,
+    pub retries: FailedRecords,
     /// How records move from their keys to the consumers, for the view *Flow*.
     pub traffic: Traffic,
     /// What the clients of all topics have sent and read, for the view *Clients*.
@@ -90,7 +90,7 @@ pub struct Account {
     lost: u64,
     lag: Lag,
     fetches: Fetches,
-    spells: Spells,
+    lasting: LastingConditions,
     headline: Option<Headline>,
     absorbed: EventId,
     /// The group that `reading`, `retries` and `lag` are about.
@@ -190,7 +190,7 @@ impl Account {
             if let Some(mark) = mark_of(event, &words, yours) {
                 self.history.mark(mark);
             }
-            if let Some((kind, label)) = self.spells.begins(event) {
+            if let Some((kind, label)) = self.lasting.begins(event) {
                 self.mark(event, kind, label);
             }
             match event.fact {

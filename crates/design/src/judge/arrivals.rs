@@ -1,6 +1,6 @@
 //! Compares the records of the source with the writes to one database.
 
-use super::tally::{Sent, Tally, Write};
+use super::deliveries::{Deliveries, Sent, Write};
 use partitura_engine::apps::application::StreamConfig;
 use partitura_engine::apps::consumer_app::Windows;
 use partitura_engine::base::Micros;
@@ -31,15 +31,23 @@ struct Row {
 
 impl Arrivals {
     /// `dedup` is `sink.dedup`. Windows count if they end by `until_us`.
-    pub(super) fn new(tally: &Tally, database: usize, needs: DatabaseNeed, dedup: bool, until_us: Micros) -> Self {
-        let (mut arrivals, writes) = (Self::default(), &tally.writes[database]);
+    pub(super) fn new(
+        deliveries: &Deliveries,
+        database: usize,
+        needs: DatabaseNeed,
+        dedup: bool,
+        until_us: Micros,
+    ) -> Self {
+        let (mut arrivals, writes) = (Self::default(), &deliveries.writes[database]);
         let has_counts = writes.iter().any(|write| write.count_time.is_some());
         match needs {
-            DatabaseNeed::Counts if has_counts => arrivals.follow_counts(tally, writes, (0, Micros::MAX), dedup),
-            DatabaseNeed::Records | DatabaseNeed::Counts => arrivals.follow_records(tally, writes, dedup),
-            DatabaseNeed::FinalCounts(size_us) => arrivals.follow_counts(tally, writes, (size_us, until_us), dedup),
+            DatabaseNeed::Counts if has_counts => arrivals.follow_counts(deliveries, writes, (0, Micros::MAX), dedup),
+            DatabaseNeed::Records | DatabaseNeed::Counts => arrivals.follow_records(deliveries, writes, dedup),
+            DatabaseNeed::FinalCounts(size_us) => {
+                arrivals.follow_counts(deliveries, writes, (size_us, until_us), dedup);
+            }
         }
-        (tally.discarded.iter()).for_each(|(at_us, _)| arrivals.note(Flaw::Discarded, *at_us, 1));
+        (deliveries.discarded.iter()).for_each(|(at_us, _)| arrivals.note(Flaw::Discarded, *at_us, 1));
         arrivals
     }
 
@@ -51,12 +59,12 @@ impl Arrivals {
     }
 
     /// Each record has an effect of its own, and is known by its subject and its number.
-    fn follow_records(&mut self, tally: &Tally, writes: &[Write], dedup: bool) {
-        let mut is_there: Vec<Vec<bool>> = tally.sent.iter().map(|own| vec![false; own.len()]).collect();
-        let mut latest = vec![0; tally.sent.len()];
+    fn follow_records(&mut self, deliveries: &Deliveries, writes: &[Write], dedup: bool) {
+        let mut is_there: Vec<Vec<bool>> = deliveries.sent.iter().map(|own| vec![false; own.len()]).collect();
+        let mut latest = vec![0; deliveries.sent.len()];
         for write in writes.iter().filter(|write| write.count_time.is_none()) {
             let (subject, place) = (write.subject.index(), write.sequence.saturating_sub(1) as usize);
-            let Some(sent) = tally.sent.get(subject).and_then(|own| *own.get(place)?) else {
+            let Some(sent) = deliveries.sent.get(subject).and_then(|own| *own.get(place)?) else {
                 self.note(Flaw::Invented, write.at_us, 1);
                 continue;
             };
@@ -72,7 +80,7 @@ impl Arrivals {
             );
             latest[subject] = latest[subject].max(write.sequence);
         }
-        for (sent, is_there) in tally.sent.iter().flatten().zip(is_there.into_iter().flatten()) {
+        for (sent, is_there) in deliveries.sent.iter().flatten().zip(is_there.into_iter().flatten()) {
             if let Some(sent) = sent.filter(|_| !is_there) {
                 self.note(Flaw::Lost, sent.at_us, 1);
             }
@@ -80,14 +88,20 @@ impl Arrivals {
     }
 
     /// The n-th record of a row has arrived when its count reaches n. Without windows, a plain record adds 1.
-    fn follow_counts(&mut self, tally: &Tally, writes: &[Write], (size_us, until_us): (Micros, Micros), dedup: bool) {
+    fn follow_counts(
+        &mut self,
+        deliveries: &Deliveries,
+        writes: &[Write],
+        (size_us, until_us): (Micros, Micros),
+        dedup: bool,
+    ) {
         let windows = Windows::new(&StreamConfig {
             window_us: size_us,
             ..StreamConfig::default()
         });
         let is_judged = |start: Timestamp| size_us == 0 || windows.closes_at(start) <= until_us.cast_signed();
         let mut rows: BTreeMap<(usize, Timestamp), Row> = BTreeMap::new();
-        for (subject, own) in tally.sent.iter().enumerate() {
+        for (subject, own) in deliveries.sent.iter().enumerate() {
             for Sent { at_us, timestamp } in own.iter().flatten() {
                 let start = windows.start_of(*timestamp);
                 if is_judged(start) {

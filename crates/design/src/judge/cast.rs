@@ -1,7 +1,7 @@
 //! Who plays the roles of a trouble. It strikes where it hurts most, and so no design is spared by luck.
 
 use super::Design;
-use super::tally::Tally;
+use super::deliveries::Deliveries;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::PartitionView;
 use partitura_engine::setup::{Scope, Setting};
@@ -19,14 +19,14 @@ pub(super) struct Cast {
 }
 
 impl Cast {
-    pub(super) fn new(design: &Design, world: &World, tally: &Tally) -> Self {
+    pub(super) fn new(design: &Design, world: &World, deliveries: &Deliveries) -> Self {
         let groups = 0..design.setup.groups.len();
         Self {
             brokers: busiest_partition(world, design.weakest_topic())
                 .map(brokers_of)
                 .unwrap_or_default(),
             partition: busiest_partition(world, design.source()).map(|row| row.index),
-            consumers: groups.map(|group| busiest_consumer(world, tally, group)).collect(),
+            consumers: groups.map(|group| busiest_consumer(world, deliveries, group)).collect(),
         }
     }
 
@@ -92,13 +92,13 @@ fn brokers_of(PartitionView { leader, replicas, .. }: PartitionView) -> Vec<Node
 }
 
 /// The running consumer of a group that has processed the most, and has a partition.
-fn busiest_consumer(world: &World, tally: &Tally, group: usize) -> Option<NodeId> {
+fn busiest_consumer(world: &World, deliveries: &Deliveries, group: usize) -> Option<NodeId> {
     let focus = world.on(world.setup().topics_of(group)[0], group);
     let running = focus
         .own_apps()
         .filter(|(number, _)| focus.is_there(NodeId::Consumer(*number)));
     let busiest = running.max_by_key(|(number, app)| {
-        let processed = tally.processed.get(usize::from(*number)).copied();
+        let processed = deliveries.processed.get(usize::from(*number)).copied();
         (app.consumer().owned().len() > 0, processed.unwrap_or(0))
     });
     busiest.map(|(number, _)| NodeId::Consumer(number))

@@ -23,7 +23,7 @@ pub(super) fn of(flaw: Flaw, way: &Way, end: &Playing, arrivals: &Arrivals) -> O
         Flaw::Twice => Some(of_updates(way).unwrap_or_else(|| of_repeats(way))),
         Flaw::OutOfOrder => Some(of_disorder(way)),
         Flaw::Discarded => {
-            let group = setup.groups[end.tally.discarded.first()?.1].name();
+            let group = setup.groups[end.deliveries.discarded.first()?.1].name();
             Some(format!(
                 "the group {group} skips a record that fails, and keeps no dead letter"
             ))

@@ -1,6 +1,6 @@
 //! The runs of one verdict: which are still to be played, and what has come of the others.
 
-use super::{Design, Examiner, TroubleOutcome, TroubleRun};
+use super::{Design, Examiner, TestOutcome, TestRun};
 
 /// The test of one design.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -8,10 +8,10 @@ pub struct Examination {
     /// What is tested.
     pub design: Design,
     /// In the order of their seeds and troubles, whatever the order was in which they came.
-    pub(super) outcomes: Vec<TroubleOutcome>,
+    pub(super) outcomes: Vec<TestOutcome>,
     pub(super) seeds: Vec<u64>,
     /// The runs that are not handed out yet.
-    waiting: Vec<TroubleRun>,
+    waiting: Vec<TestRun>,
     has_asked_more: bool,
 }
 
@@ -29,7 +29,7 @@ impl Examination {
         let runs = |seed: &u64| {
             troubles
                 .iter()
-                .map(|&trouble| TroubleRun { seed: *seed, trouble })
+                .map(|&trouble| TestRun { seed: *seed, trouble })
                 .collect::<Vec<_>>()
         };
         Self {
@@ -45,12 +45,12 @@ impl Examination {
     ///
     /// An examiner stays with its seed, whose beginning it has. Then it takes a seed that no other one has begun, and
     /// at last helps the others. Once the design has passed, the follow-up questions come.
-    pub fn next_run(&mut self, last_seed: Option<u64>) -> Option<TroubleRun> {
+    pub fn next_run(&mut self, last_seed: Option<u64>) -> Option<TestRun> {
         if !self.has_asked_more && self.has_passed() {
             self.has_asked_more = true;
             let seed = *self.seeds.last()?;
             let follow_ups = troubles(&self.design, false).into_iter();
-            self.waiting = follow_ups.map(|trouble| TroubleRun { seed, trouble }).collect();
+            self.waiting = follow_ups.map(|trouble| TestRun { seed, trouble }).collect();
         }
         let left = |seed| self.waiting.iter().filter(|run| run.seed == seed).count();
         let own = self.waiting.iter().position(|run| Some(run.seed) == last_seed);
@@ -67,7 +67,7 @@ impl Examination {
     }
 
     /// Adds what has come of a run.
-    pub fn add(&mut self, outcome: TroubleOutcome) {
+    pub fn add(&mut self, outcome: TestOutcome) {
         let place = self.outcomes.partition_point(|other| other.run < outcome.run);
         self.outcomes.insert(place, outcome);
     }
@@ -94,7 +94,7 @@ impl Examination {
     /// Number of those that are played.
     #[must_use]
     pub fn played(&self) -> usize {
-        let is_for_demands = |outcome: &&TroubleOutcome| outcome.findings.iter().any(|one| one.demand.is_some());
+        let is_for_demands = |outcome: &&TestOutcome| outcome.findings.iter().any(|one| one.demand.is_some());
         self.outcomes.iter().filter(is_for_demands).count()
     }
 

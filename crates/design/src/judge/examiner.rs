@@ -18,7 +18,7 @@ const LOOKS: u64 = 24;
 
 /// One run of an examination.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct TroubleRun {
+pub struct TestRun {
     /// All chance comes from it.
     pub seed: u64,
     /// The place of the trouble in its challenge.
@@ -27,9 +27,9 @@ pub struct TroubleRun {
 
 /// What came of a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TroubleOutcome {
+pub struct TestOutcome {
     /// The run.
-    pub run: TroubleRun,
+    pub run: TestRun,
     /// What happened to the design, as the actions of a link.
     pub actions: Vec<(Micros, String)>,
     /// One for each demand that names the trouble, or one for a follow-up question.
@@ -83,7 +83,7 @@ impl Examiner {
     ///
     /// # Errors
     /// A message if the challenge has no such trouble, or if one of its actions is impossible in this design.
-    pub fn play(&mut self, run: TroubleRun) -> Result<TroubleOutcome, String> {
+    pub fn play(&mut self, run: TestRun) -> Result<TestOutcome, String> {
         let (design, challenge) = (&self.design, &self.design.challenge);
         let trouble = challenge
             .troubles
@@ -94,7 +94,7 @@ impl Examiner {
         let mut playing = healthy.clone();
         let arrivals = playing.play_trouble(design, trouble);
         let arrivals = arrivals.map_err(|problem| format!("the trouble {} cannot be played: {problem}", trouble.id))?;
-        let played = PlayedTrouble {
+        let played = FinishedRun {
             design,
             healthy,
             end: &playing,
@@ -109,7 +109,7 @@ impl Examiner {
             findings.push(played.finding(None, |one| Some(challenge.laxest_limits(one))));
         }
         let written = |action: &Action| (action.at_us, write_action(&action.command, &design.setup.broker_ids));
-        Ok(TroubleOutcome {
+        Ok(TestOutcome {
             run,
             actions: playing.actions.iter().map(written).collect(),
             findings,
@@ -118,7 +118,7 @@ impl Examiner {
 }
 
 /// A run that is over.
-struct PlayedTrouble<'a> {
+struct FinishedRun<'a> {
     design: &'a Design,
     healthy: &'a Playing,
     end: &'a Playing,
@@ -128,7 +128,7 @@ struct PlayedTrouble<'a> {
     until_us: Micros,
 }
 
-impl PlayedTrouble<'_> {
+impl FinishedRun<'_> {
     /// `limits_for` gives the limits for the database at a place, if it has any.
     fn finding(&self, demand: Option<usize>, limits_for: impl Fn(usize) -> Option<FlawLimits>) -> Finding {
         let (mut amounts, mut excesses) = (FlawLimits::new(), Vec::new());

@@ -1,7 +1,7 @@
 //! The judge of a challenge. It plays a design in each trouble and on each seed, and compares what the source has sent
 //! with what has reached the databases.
 //!
-//! An [`Examination`] hands out [`TroubleRun`]s, and collects their outcomes. An [`Examiner`] plays them: one in each
+//! An [`Examination`] hands out [`TestRun`]s, and collects their outcomes. An [`Examiner`] plays them: one in each
 //! worker of the page, or on each core of the command line.
 //!
 //! **Invariant:** only the run decides. The settings of a design are read to explain a flaw, and to price it.
@@ -10,13 +10,13 @@ mod arrivals;
 mod cast;
 mod causes;
 mod cost;
+mod deliveries;
 mod examination;
 mod examiner;
 mod losses;
 mod overload;
 mod playing;
 mod sentences;
-mod tally;
 mod terms;
 #[cfg(test)]
 mod tests;
@@ -27,7 +27,7 @@ mod words;
 
 pub use cost::{Cost, dollars};
 pub use examination::Examination;
-pub use examiner::{Examiner, Finding, FlawReport, TroubleOutcome, TroubleRun};
+pub use examiner::{Examiner, Finding, FlawReport, TestOutcome, TestRun};
 pub use terms::{demand_terms, given_terms};
 pub use verdict::{DemandState, DemandVerdict, Replay, flaw_figure};
 

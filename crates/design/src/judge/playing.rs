@@ -3,7 +3,7 @@
 use super::Design;
 use super::arrivals::Arrivals;
 use super::cast::Cast;
-use super::tally::Tally;
+use super::deliveries::Deliveries;
 use super::way::{members_and_consumers, read};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::setup::check_nodes;
@@ -27,7 +27,7 @@ const SLICE: u32 = 256;
 #[derive(Clone)]
 pub(super) struct Playing {
     pub(super) world: World,
-    pub(super) tally: Tally,
+    pub(super) deliveries: Deliveries,
     pub(super) actions: Vec<Action>,
     /// The consumers that have crashed, each with the time of its next start.
     restarts: Vec<(u8, Micros)>,
@@ -40,7 +40,7 @@ impl Playing {
         setup.seed = seed;
         let mut playing = Self {
             world: World::new(&setup),
-            tally: Tally::new(design),
+            deliveries: Deliveries::new(design),
             actions: Vec::new(),
             restarts: Vec::new(),
         };
@@ -85,7 +85,7 @@ impl Playing {
         trouble: &ChallengeTrouble,
     ) -> Result<Vec<Arrivals>, String> {
         let start_us = self.world.now();
-        let cast = Cast::new(design, &self.world, &self.tally);
+        let cast = Cast::new(design, &self.world, &self.deliveries);
         for step in &trouble.steps {
             self.advance(start_us + step.at_us);
             for command in cast.commands_of(step, design)? {
@@ -147,14 +147,14 @@ impl Playing {
         let databases = design.challenge.databases.iter().enumerate();
         let arrivals = databases.map(|(place, database)| {
             let dedup = (design.writer_of(database)).is_some_and(|group| design.setup.groups[group].downstream.dedup);
-            Arrivals::new(&self.tally, place, database.needs, dedup, end_us)
+            Arrivals::new(&self.deliveries, place, database.needs, dedup, end_us)
         });
         arrivals.collect()
     }
 
     fn act(&mut self, command: Command) {
         self.world.command(&command);
-        self.tally.absorb(&self.world);
+        self.deliveries.absorb(&self.world);
         let at_us = self.world.now();
         self.actions.push(Action { at_us, command });
     }
@@ -186,7 +186,7 @@ impl Playing {
     fn run_until(&mut self, moment: Micros) {
         loop {
             let is_there = self.world.run_some(moment, SLICE);
-            self.tally.absorb(&self.world);
+            self.deliveries.absorb(&self.world);
             if is_there {
                 return;
             }

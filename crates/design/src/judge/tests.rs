@@ -14,9 +14,9 @@ fn plan(link: &str) -> Plan {
     link.plan(link.lesson())
 }
 
-fn run_of(plan: &Plan, id: &str) -> TroubleRun {
+fn run_of(plan: &Plan, id: &str) -> TestRun {
     let challenge = plan.scenario.challenge.as_ref().unwrap();
-    TroubleRun {
+    TestRun {
         seed: challenge.seeds[1],
         trouble: challenge.troubles.iter().position(|trouble| trouble.id == id).unwrap(),
     }
@@ -104,7 +104,7 @@ fn retry_topics_and_their_consumers_have_a_price() {
 }
 
 /// The flaw that a run of a trouble has, and its cause.
-fn failure_in(plan: &Plan, run: TroubleRun) -> Option<(Flaw, String)> {
+fn failure_in(plan: &Plan, run: TestRun) -> Option<(Flaw, String)> {
     let outcome = Examiner::new(Design::new(plan).unwrap()).play(run).unwrap();
     let mut failures = outcome.findings.into_iter().filter_map(|finding| finding.failure);
     failures.next().map(|report| (report.flaw, report.cause))
@@ -118,7 +118,7 @@ fn a_repeat_is_found_also_if_it_comes_long_after_the_last_record() {
     let mut crashes = 0;
     for seed in 0..5 {
         let outcome = examiner
-            .play(TroubleRun {
+            .play(TestRun {
                 seed,
                 ..run_of(&plan, "crash")
             })

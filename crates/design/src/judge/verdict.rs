@@ -2,7 +2,7 @@
 
 use super::playing::{PATIENCE_US, TICK_US};
 use super::words::listed;
-use super::{Examination, Finding, FlawReport, TroubleOutcome, dollars};
+use super::{Examination, Finding, FlawReport, TestOutcome, dollars};
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{FateCounts, RecordFate};
 use partitura_lesson::challenge::{Challenge, DemandTest, Flaw, FlawLimits};
@@ -141,7 +141,7 @@ impl Examination {
         verdicts.collect()
     }
 
-    fn findings(&self) -> impl Iterator<Item = (&TroubleOutcome, &Finding)> {
+    fn findings(&self) -> impl Iterator<Item = (&TestOutcome, &Finding)> {
         let outcomes = self.outcomes.iter();
         outcomes.flat_map(|outcome| outcome.findings.iter().map(move |finding| (outcome, finding)))
     }
@@ -169,7 +169,7 @@ impl Examination {
     }
 }
 
-fn on_runs(challenge: &Challenge, findings: &[(&TroubleOutcome, &Finding)], wanted: usize) -> DemandVerdict {
+fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted: usize) -> DemandVerdict {
     let mut amounts = FlawLimits::new();
     for (flaw, amount) in findings.iter().flat_map(|(_, finding)| &finding.amounts) {
         let most = amounts.entry(*flaw).or_default();

@@ -64,7 +64,7 @@ struct LinkAction {
     text: String,
 }
 
-struct Reader {
+struct LinkReader {
     link: Link,
     chosen: Vec<Chosen>,
     wanted: Vec<LinkAction>,
@@ -96,7 +96,7 @@ pub(super) fn read(fragment: &str) -> (Link, Vec<LinkProblem>) {
     let fragment = moved.as_ref().map_or(fragment, |moved| &moved.fragment);
     let scenario = Scenario::built_in(scenario_of(fragment));
     let scenario = scenario.expect("invariant scenario-is-valid: the scenario of a link is there");
-    let mut reader = Reader::new(&scenario);
+    let mut reader = LinkReader::new(&scenario);
     let fragment = fragment.trim();
     let fragment = reader.cut(fragment.strip_prefix('#').unwrap_or(fragment));
     if !fragment.is_empty() {
@@ -140,7 +140,7 @@ fn number_of(version: &str) -> Option<&str> {
     (!number.is_empty() && number.bytes().all(|b| b.is_ascii_digit())).then_some(number)
 }
 
-impl Reader {
+impl LinkReader {
     fn new(scenario: &Scenario) -> Self {
         Self {
             link: Link::from_scenario(scenario),

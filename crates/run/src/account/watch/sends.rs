@@ -8,7 +8,7 @@ const QUIET_US: Micros = 3_000_000;
 /// The first call waits for the cluster and the topic to be made, but not for longer than this.
 const START_US: Micros = 5_000_000;
 
-/// The spells of blocked calls and of errors.
+/// The lasting of blocked calls and of errors.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Sends {
     /// Whether `send()` has accepted a record. Before that, it blocks because it has no metadata.

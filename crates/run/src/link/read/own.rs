@@ -1,6 +1,6 @@
 //! Reads the parts that make a lesson one's own: `file`, `title` and `task`.
 
-use super::{Part, Reader, decoded};
+use super::{LinkReader, Part, decoded};
 use crate::link::{Link, LinkProblem, Origin, Task};
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ pub(super) fn is_task(part: &Part) -> bool {
 pub(in crate::link) fn read_unpacked(parts: &str) -> Result<Link, LinkProblem> {
     let (file, rest) = parts.split_once(';').unwrap_or((parts, ""));
     let origin = read_file(1, file.strip_prefix("file=").unwrap_or_default())?;
-    let mut reader = Reader::new(&origin.scenario);
+    let mut reader = LinkReader::new(&origin.scenario);
     reader.link.origin = Some(Rc::new(origin));
     reader.parts(rest, 2);
     let (link, problems) = reader.finish();
@@ -27,7 +27,7 @@ fn read_file(number: usize, encoded: &str) -> Result<Origin, LinkProblem> {
     origin.map_err(|message| LinkProblem::from_part(number, "file=…", message))
 }
 
-impl Reader {
+impl LinkReader {
     /// Takes the last file among the parts as the scenario.
     pub(super) fn file(&mut self, parts: &[Part]) -> Result<(), LinkProblem> {
         let Some((part, text)) = parts

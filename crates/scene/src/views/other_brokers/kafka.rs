@@ -13,7 +13,7 @@ use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, sign
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
-use partitura_run::account::tally::BlockingRecord;
+use partitura_run::account::failed_records::BlockingRecord;
 use partitura_run::account::traffic::Handler;
 use partitura_run::format::{counted, grouped};
 use partitura_run::trouble::TroubleArea;

@@ -6,7 +6,7 @@ use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Micros, PartitionId, TopicId};
 use partitura_engine::observe::{ClusterView, FailedView, RetriesView};
 use partitura_run::Run;
-use partitura_run::account::tally::{Tally, Ways};
+use partitura_run::account::failed_records::{FailedRecords, FailureCounts};
 use partitura_run::format::{counted, delay, grouped, seconds};
 
 /// Which of the topics a column stands for.
@@ -85,7 +85,7 @@ struct FlowFacts<'a> {
     view: &'a ClusterView,
     palette: &'a Palette,
     retries: &'a RetriesView,
-    tally: &'a Tally,
+    tally: &'a FailedRecords,
 }
 
 /// From left to right: the main topic, each retry topic, and the dead-letter topic if the application has one.
@@ -119,8 +119,8 @@ impl FlowFacts<'_> {
         self.run.now()
     }
 
-    fn ways(&self, topic: &str) -> Ways {
-        topic_named(self.run, topic).map_or_else(Ways::default, |topic| self.tally.ways(topic))
+    fn ways(&self, topic: &str) -> FailureCounts {
+        topic_named(self.run, topic).map_or_else(FailureCounts::default, |topic| self.tally.ways(topic))
     }
 
     fn original_topic(&self) -> &str {
@@ -141,7 +141,7 @@ impl FlowFacts<'_> {
         }
     }
 
-    fn main_facts(&self, ways: &Ways, waiting: u64) -> Vec<(String, String)> {
+    fn main_facts(&self, ways: &FailureCounts, waiting: u64) -> Vec<(String, String)> {
         let group = &self.run.focus().group().consumer.group;
         let parts = self.view.groups.iter().find(|view| *view.id == **group);
         let parts = parts.iter().flat_map(|view| &view.partitions);
@@ -273,7 +273,7 @@ impl FlowFacts<'_> {
     }
 }
 
-fn ends(ways: &Ways) -> Vec<ColumnExit> {
+fn ends(ways: &FailureCounts) -> Vec<ColumnExit> {
     let end = |id, words, count, is_good| ColumnExit {
         id,
         words,

@@ -5,7 +5,7 @@ use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::observe::{ClusterView, ReplicaView, RetriesView};
 use partitura_run::Run;
-use partitura_run::account::tally::{BlockingRecord, PassedOver};
+use partitura_run::account::failed_records::{BlockingRecord, PassedOver};
 use partitura_run::format::{counted, moment, seconds};
 use partitura_run::why::node;
 

@@ -10,14 +10,14 @@ const QUIET_US: Micros = 5_000_000;
 
 /// The conditions that last at the moment.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Spells {
+pub(crate) struct LastingConditions {
     /// The end of each condition, by kind.
     until: [Option<Micros>; 4],
     /// Producers with at least one acknowledgement. Before that, `send()` blocks only because there is no metadata yet.
     known: Vec<NodeId>,
 }
 
-impl Spells {
+impl LastingConditions {
     /// Returns the mark of the event if the event starts a condition.
     pub(crate) fn begins(&mut self, event: &Event) -> Option<(MarkKind, String)> {
         let (kind, lasts_us, mark) = match event.fact {
@@ -72,19 +72,19 @@ mod tests {
 
     #[test]
     fn throttling_by_a_quota_is_marked_once_at_its_start() {
-        let mut spells = Spells::default();
+        let mut lasting = LastingConditions::default();
         let marked: Vec<u64> = [10, 11, 15, 20, 40]
             .into_iter()
-            .filter(|at| spells.begins(&throttled(*at)).is_some())
+            .filter(|at| lasting.begins(&throttled(*at)).is_some())
             .collect();
         assert_eq!(marked, [10, 40], "what goes on has one mark");
     }
 
     #[test]
     fn a_send_that_waits_for_the_first_metadata_is_not_marked() {
-        let mut spells = Spells::default();
+        let mut lasting = LastingConditions::default();
         let producer = NodeId::Producer(1);
-        assert_eq!(spells.begins(&event(SECOND, producer, Fact::SendBlocked)), None);
+        assert_eq!(lasting.begins(&event(SECOND, producer, Fact::SendBlocked)), None);
         let partition = PartitionId {
             topic: TopicId(1),
             index: 0,
@@ -95,10 +95,10 @@ mod tests {
             records: 1,
             ordinal: 0,
         };
-        assert_eq!(spells.begins(&event(2 * SECOND, producer, acknowledged)), None);
-        let blocked = spells.begins(&event(9 * SECOND, producer, Fact::SendBlocked));
+        assert_eq!(lasting.begins(&event(2 * SECOND, producer, acknowledged)), None);
+        let blocked = lasting.begins(&event(9 * SECOND, producer, Fact::SendBlocked));
         assert_eq!(blocked.map(|(kind, _)| kind), Some(MarkKind::Trouble));
         let other = event(9 * SECOND, NodeId::Producer(2), Fact::SendBlocked);
-        assert_eq!(spells.begins(&other), None, "that one has not got anywhere yet");
+        assert_eq!(lasting.begins(&other), None, "that one has not got anywhere yet");
     }
 }

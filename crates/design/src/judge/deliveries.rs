@@ -27,9 +27,9 @@ pub(super) struct Write {
     pub(super) count_time: Option<Timestamp>,
 }
 
-/// The tally of one run. It grows with the workload, which the challenge bounds.
+/// The deliveries of one run. They grow with the workload, which the challenge bounds.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Tally {
+pub(super) struct Deliveries {
     /// By subject, and by sequence number from 1. A request without a row leaves a gap.
     pub(super) sent: Vec<Vec<Option<Sent>>>,
     /// By database, in the order of time.
@@ -46,7 +46,7 @@ pub(super) struct Tally {
     absorbed: EventId,
 }
 
-impl Tally {
+impl Deliveries {
     pub(super) fn new(design: &Design) -> Self {
         let (setup, databases) = (&design.setup, &design.challenge.databases);
         let written = |name: &str| databases.iter().position(|database| database.name == name);

@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 
 /// What has happened to the records of a topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct Ways {
+pub struct FailureCounts {
     /// Failed attempts. A record counts once for each attempt.
     pub failed: u64,
     /// Processed without an error, at any attempt.
@@ -77,9 +77,9 @@ pub struct PassedOver {
 
 /// The failures of one group: counts for each topic, the records that block, and the last skipped ones.
 #[derive(Debug, Clone, Default)]
-pub struct Tally {
+pub struct FailedRecords {
     /// By the number of the topic.
-    ways: Vec<Ways>,
+    ways: Vec<FailureCounts>,
     /// The next record of these partitions is not due before then.
     pauses: BTreeMap<PartitionId, Micros>,
     stands: Vec<BlockingRecord>,
@@ -92,12 +92,12 @@ pub struct Tally {
     longest_wait_us: Micros,
 }
 
-impl Tally {
+impl FailedRecords {
     /// Most skipped records that are kept.
     pub const SKIPPED: usize = 20;
 
     /// The counts of a topic. All are 0 if the group has not read it.
-    pub fn ways(&self, topic: TopicId) -> Ways {
+    pub fn ways(&self, topic: TopicId) -> FailureCounts {
         self.ways.get(usize::from(topic.0)).copied().unwrap_or_default()
     }
 
@@ -208,10 +208,10 @@ impl Tally {
     }
 
     #[inline]
-    fn at(&mut self, partition: PartitionId) -> &mut Ways {
+    fn at(&mut self, partition: PartitionId) -> &mut FailureCounts {
         let place = usize::from(partition.topic.0);
         if place >= self.ways.len() {
-            self.ways.resize(place + 1, Ways::default());
+            self.ways.resize(place + 1, FailureCounts::default());
         }
         &mut self.ways[place]
     }
@@ -310,14 +310,14 @@ mod tests {
     }
 
     struct Story {
-        tally: Tally,
+        records: FailedRecords,
         subject: KeyId,
     }
 
     impl Story {
         fn new() -> Self {
             Self {
-                tally: Tally::default(),
+                records: FailedRecords::default(),
                 subject: Dictionary::default().key("goal").unwrap(),
             }
         }
@@ -330,7 +330,7 @@ mod tests {
                 cause: 0,
                 fact,
             };
-            self.tally.absorb(&event, Some(MAIN));
+            self.records.absorb(&event, Some(MAIN));
         }
 
         fn failed(&mut self, at_us: Micros, offset: Offset, attempt: u32) {
@@ -368,15 +368,15 @@ mod tests {
         let mut story = Story::new();
         story.failed(100, 7, 1);
         story.failed(200, 7, 2);
-        let stands = story.tally.stands()[0];
+        let stands = story.records.stands()[0];
         assert_eq!((stands.since_us, stands.attempts, stands.offset), (100, 2, 7));
         story.processed(300, MAIN, 7, 250);
-        assert!(story.tally.stands().is_empty());
-        assert_eq!(story.tally.waited(), 0, "the failed record itself");
+        assert!(story.records.stands().is_empty());
+        assert_eq!(story.records.waited(), 0, "the failed record itself");
         story.processed(310, MAIN, 8, 260);
         story.processed(320, MAIN, 9, 100);
         story.processed(330, MAIN, 10, 20);
-        assert_eq!((story.tally.waited(), story.tally.longest_wait_us()), (2, 200));
+        assert_eq!((story.records.waited(), story.records.longest_wait_us()), (2, 200));
     }
 
     #[test]
@@ -397,10 +397,10 @@ mod tests {
         story.tell(150, sent_on(FailureWhy::Follows, 8));
         story.processed(200, MAIN, 9, 150);
         story.processed(1_100, RETRY, 0, 1_050);
-        assert!(story.tally.stands().is_empty() && story.tally.waited() == 0);
-        let main = story.tally.ways(MAIN);
+        assert!(story.records.stands().is_empty() && story.records.waited() == 0);
+        let main = story.records.ways(MAIN);
         assert_eq!((main.failed, main.sent_on, main.followed, main.processed), (1, 1, 1, 1));
-        assert_eq!(story.tally.ways(RETRY).processed, 1);
+        assert_eq!(story.records.ways(RETRY).processed, 1);
     }
 
     #[test]
@@ -414,15 +414,15 @@ mod tests {
                 why: PauseWhy::NotDue,
             },
         );
-        assert_eq!(story.tally.paused_until(at(RETRY), 899), Some(900));
-        assert_eq!(story.tally.paused_until(at(RETRY), 900), None);
+        assert_eq!(story.records.paused_until(at(RETRY), 899), Some(900));
+        assert_eq!(story.records.paused_until(at(RETRY), 900), None);
     }
 
     #[test]
     fn only_the_last_skipped_records_are_kept() {
         let mut story = Story::new();
         let subject = story.subject;
-        for offset in 0..Tally::SKIPPED as u64 + 5 {
+        for offset in 0..FailedRecords::SKIPPED as u64 + 5 {
             story.tell(
                 offset,
                 Fact::RecordSkipped {
@@ -433,7 +433,7 @@ mod tests {
                 },
             );
         }
-        assert_eq!(story.tally.skipped().next().unwrap().offset, 5);
-        assert_eq!(story.tally.ways(MAIN).skipped, 25);
+        assert_eq!(story.records.skipped().next().unwrap().offset, 5);
+        assert_eq!(story.records.ways(MAIN).skipped, 25);
     }
 }
