@@ -5,7 +5,7 @@
 
 use std::borrow::Borrow;
 use std::fmt;
-use std::ops::{Index, Range, RangeInclusive};
+use std::ops::{Index, RangeInclusive};
 
 /// A map sorted by key. Inserting and removing shift all later entries, so the map suits up to a few hundred entries.
 #[derive(Clone, PartialEq, Eq)]
@@ -67,12 +67,6 @@ impl<K, V> ShortMap<K, V> {
     /// The values, mutable.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.entries.iter_mut().map(|(_, value)| value)
-    }
-
-    /// The entry with the largest key.
-    #[must_use]
-    pub fn last_key_value(&self) -> Option<(&K, &V)> {
-        self.entries.last().map(|(key, value)| (key, value))
     }
 
     /// Keeps the entries for which `keep` returns true.
@@ -161,15 +155,6 @@ impl<K: Ord, V> ShortMap<K, V> {
         self.or_insert_with(key, V::default)
     }
 
-    /// The entries with keys in a half-open range, with mutable values.
-    pub fn range_mut(&mut self, keys: Range<K>) -> impl DoubleEndedIterator<Item = (&K, &mut V)> {
-        let from = self.entries.partition_point(|(key, _)| *key < keys.start);
-        let to = self.entries.partition_point(|(key, _)| *key < keys.end);
-        self.entries[from..to.max(from)]
-            .iter_mut()
-            .map(|(key, value)| (&*key, value))
-    }
-
     /// The entries with keys in an inclusive range.
     pub fn range(&self, keys: RangeInclusive<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> {
         let from = self.entries.partition_point(|(key, _)| key < keys.start());
@@ -245,7 +230,6 @@ mod tests {
                 prop_assert_eq!(ours.get(&key), theirs.get(&key));
             }
             prop_assert!(ours.iter().eq(&theirs));
-            prop_assert_eq!(ours.last_key_value(), theirs.last_key_value());
             if from <= to {
                 prop_assert!(ours.range(from..=to).eq(theirs.range(from..=to)));
             }

@@ -422,11 +422,6 @@ impl Broker {
         self.disk.queue_us(now)
     }
 
-    /// Whether a controlled shutdown is in progress. The broker still serves requests.
-    pub fn is_shutting_down(&self) -> bool {
-        self.controller.is_shutting_down()
-    }
-
     /// The metadata that the broker has applied.
     pub fn image(&self) -> &MetadataImage {
         &self.image

@@ -12,7 +12,6 @@ use crate::wire::{
     AllocateProducerIdsResponse, AlterPartitionResponse, Api, BrokerHeartbeatResponse, BrokerRegistrationResponse,
     MetadataEntry, MetadataImage, MetadataRecord, ResponseBody,
 };
-use std::borrow::Cow;
 
 /// A response that waits for earlier records to be committed.
 #[derive(Debug, Clone)]
@@ -117,14 +116,15 @@ impl Controller {
     }
 
     /// The cluster metadata that is committed.
-    pub fn committed_image(&self) -> Cow<'_, MetadataImage> {
+    #[cfg(test)]
+    pub(super) fn committed_image(&self) -> MetadataImage {
         let committed = self.quorum.high_watermark();
         if self.image.offset == committed {
-            return Cow::Borrowed(&self.image);
+            return MetadataImage::clone(&self.image);
         }
         let mut image = MetadataImage::default();
         replay(&mut image, self.quorum.entries(), committed);
-        Cow::Owned(image)
+        image
     }
 }
 

@@ -149,11 +149,6 @@ impl Quorum {
         self.epoch
     }
 
-    /// The leader of the epoch, as far as this voter knows.
-    pub fn leader(&self) -> Option<u8> {
-        self.leader
-    }
-
     /// The epoch, if this voter leads it.
     pub fn leads(&self) -> Option<QuorumEpoch> {
         matches!(self.state, State::Leader(_)).then_some(self.epoch)
