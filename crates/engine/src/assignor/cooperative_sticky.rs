@@ -7,7 +7,10 @@ use super::{MemberSubscription, Shares, constrained, general};
 /// Like [`sticky`](super::sticky), but holds back partitions that another member still owns. The owner revokes them
 /// first, and a second rebalance assigns them (`CooperativeStickyAssignor`). So members never stop reading the
 /// partitions that they keep.
-pub fn assign<Topic: Copy + Ord>(topics: &[(Topic, u32)], members: &[MemberSubscription<'_, Topic>]) -> Shares<Topic> {
+pub(crate) fn assign<Topic: Copy + Ord>(
+    topics: &[(Topic, u32)],
+    members: &[MemberSubscription<'_, Topic>],
+) -> Shares<Topic> {
     let (group, names) = Numbered::new(topics, members);
     if group.members.is_empty() {
         return Vec::new();

@@ -9,14 +9,14 @@
 //! holds back partitions that change their owner.
 
 mod constrained;
-pub mod cooperative_sticky;
+pub(crate) mod cooperative_sticky;
 mod general;
 mod numbered;
 pub mod range;
-pub mod roundrobin;
+pub(crate) mod roundrobin;
 pub mod server_uniform;
 mod server_uniform_mixed;
-pub mod sticky;
+pub(crate) mod sticky;
 mod strategy;
 
 pub use strategy::Strategy;

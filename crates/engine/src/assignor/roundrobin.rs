@@ -5,7 +5,10 @@ use super::{MemberSubscription, Shares, numbered};
 /// Deals the partitions of all topics to the members in turn, static members first. Skips members that do not
 /// subscribe to a topic (`RoundRobinAssignor`). Unlike range it is balanced over all topics, but one member more or
 /// less moves almost every partition.
-pub fn assign<Topic: Copy + Ord>(topics: &[(Topic, u32)], members: &[MemberSubscription<'_, Topic>]) -> Shares<Topic> {
+pub(crate) fn assign<Topic: Copy + Ord>(
+    topics: &[(Topic, u32)],
+    members: &[MemberSubscription<'_, Topic>],
+) -> Shares<Topic> {
     let mut topics = topics.to_vec();
     topics.sort_by_key(|(topic, _)| *topic);
     let mut in_order: Vec<usize> = (0..members.len()).collect();

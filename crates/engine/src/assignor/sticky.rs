@@ -9,7 +9,10 @@ use super::{MemberSubscription, Shares, constrained, general};
 ///
 /// Members report the partitions that they owned. A newer generation takes precedence. If two members claim a partition
 /// in the same generation, neither claim counts.
-pub fn assign<Topic: Copy + Ord>(topics: &[(Topic, u32)], members: &[MemberSubscription<'_, Topic>]) -> Shares<Topic> {
+pub(crate) fn assign<Topic: Copy + Ord>(
+    topics: &[(Topic, u32)],
+    members: &[MemberSubscription<'_, Topic>],
+) -> Shares<Topic> {
     let (group, names) = Numbered::new(topics, members);
     if group.members.is_empty() {
         return Vec::new();

@@ -68,12 +68,12 @@ pub struct Dictionary {
 
 impl Dictionary {
     /// The most keys, and the most values. Further ones get `None`.
-    pub const LIMIT: usize = 1_000_000;
+    pub(crate) const LIMIT: usize = 1_000_000;
 
     /// The subject of the real records without a key.
-    pub const NO_KEY: &str = "(no key)";
+    pub(crate) const NO_KEY: &str = "(no key)";
     /// The key and the subject of the real records whose key has come too late for a place of its own.
-    pub const OTHER_KEYS: &str = "(other keys)";
+    pub(crate) const OTHER_KEYS: &str = "(other keys)";
 
     /// Finds or adds a key. Returns `None` at the limit.
     pub fn key(&mut self, text: &str) -> Option<KeyId> {
@@ -93,7 +93,7 @@ impl Dictionary {
     }
 
     /// Finds or adds a salted or compound key of a subject. Returns `None` at the limit.
-    pub fn key_of_subject(&mut self, text: &str, subject: KeyId) -> Option<KeyId> {
+    pub(crate) fn key_of_subject(&mut self, text: &str, subject: KeyId) -> Option<KeyId> {
         let id = self.key(text)?;
         *grown(&mut self.spread, id.index()) = Some(subject);
         Some(id)
@@ -143,7 +143,7 @@ impl Dictionary {
     }
 
     /// Adds a value that is never null, whatever its text is. Returns `None` at the limit.
-    pub fn value_with_headers(&mut self, text: &str, headers: Option<&str>) -> Option<ValueId> {
+    pub(crate) fn value_with_headers(&mut self, text: &str, headers: Option<&str>) -> Option<ValueId> {
         let id = ValueId(next_id(self.values.len())?);
         self.values.push(text.into());
         self.headers.extend(headers.map(|headers| (id, headers.into())));

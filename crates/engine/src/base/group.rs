@@ -9,7 +9,7 @@ use std::sync::Arc;
 pub type MemberId = Arc<str>;
 
 /// A static member's `group.instance.id`, which stays the same over restarts (KIP-345).
-pub type InstanceId = Arc<str>;
+pub(crate) type InstanceId = Arc<str>;
 
 /// The protocol type of consumers. Kafka Connect and other users of groups have types of their own.
 pub const CONSUMER_PROTOCOL_TYPE: &str = "consumer";

@@ -32,7 +32,7 @@ pub type ProducerId = u64;
 pub type ProducerEpoch = u16;
 
 /// Sequence number of a record, by producer id, epoch and partition: 0 to 2147483647, then 0 again.
-pub type Sequence = u32;
+pub(crate) type Sequence = u32;
 
 /// A consumer group's `group.id`.
 pub type GroupId = Arc<str>;

@@ -26,21 +26,21 @@ impl Limits {
     /// The most partitions of these topics together.
     pub const MAX_PARTITIONS: u16 = 128;
     /// The most partitions of a cluster, beyond which the console creates no more.
-    pub const MAX_ALL_PARTITIONS: u64 = 600;
+    pub(crate) const MAX_ALL_PARTITIONS: u64 = 600;
     /// The most partitions of a cluster, beyond which real clients can create no more. The picture shows fewer.
-    pub const MAX_CLUSTER_PARTITIONS: usize = 4_000;
+    pub(crate) const MAX_CLUSTER_PARTITIONS: usize = 4_000;
     /// The most topics that real clients can create in a run, with the deleted ones. Their ids must fit into 16 bits.
-    pub const MAX_TOPICS_EVER: u16 = 60_000;
+    pub(crate) const MAX_TOPICS_EVER: u16 = 60_000;
     /// The most consumer groups. Those of retry topics and dead-letter topics do not count.
     pub const MAX_GROUPS: usize = 24;
     /// The most consumers of these groups together.
     pub const MAX_CONSUMERS: u8 = 64;
     /// The most producers of a topic.
-    pub const MAX_PRODUCERS: u8 = 12;
+    pub(crate) const MAX_PRODUCERS: u8 = 12;
     /// The most producers of all topics together.
     pub const MAX_ALL_PRODUCERS: u8 = 24;
     /// The most consumers of all share groups together.
-    pub const MAX_SHARE_CONSUMERS: u8 = 16;
+    pub(crate) const MAX_SHARE_CONSUMERS: u8 = 16;
     /// The highest rate, in records a second over all producers.
     pub const MAX_RATE: u32 = 1_000_000;
     /// The largest value, in bytes.

@@ -22,22 +22,21 @@ mod record_set;
 mod short_map;
 mod system;
 
-pub use assignment::ReplicaAssignment;
+pub(crate) use assignment::ReplicaAssignment;
 pub use broker_ids::BrokerIds;
 pub(crate) use chunked::Chunked;
 pub use config::Scope;
 pub(crate) use config::config;
 pub use dictionary::{Dictionary, KeyId, ValueId};
 pub use error::ErrorCode;
-pub use group::{
-    Assignment, CONSUMER_PROTOCOL_TYPE, InstanceId, MemberId, MemberState, OffsetAndMetadata, ServerAssignor,
-    Subscription,
-};
+pub use group::{Assignment, CONSUMER_PROTOCOL_TYPE, MemberId, OffsetAndMetadata, ServerAssignor, Subscription};
+pub(crate) use group::{InstanceId, MemberState};
 pub use grown::grown;
 pub use id::{
-    BrokerEpoch, BrokerId, BrokerList, BrokerSet, EventId, GroupId, LeaderEpoch, Micros, NodeId, Offset, PartitionId,
-    ProducerEpoch, ProducerId, QuorumEpoch, Sequence, TopicId,
+    BrokerEpoch, BrokerId, BrokerSet, EventId, GroupId, LeaderEpoch, Micros, NodeId, Offset, PartitionId,
+    ProducerEpoch, ProducerId, QuorumEpoch, TopicId,
 };
+pub(crate) use id::{BrokerList, Sequence};
 pub use intervals::Intervals;
 pub use limits::Limits;
 pub(crate) use limits::limits_settings;
@@ -47,4 +46,5 @@ pub(crate) use partition_map::PartitionMap;
 pub use random::Random;
 pub(crate) use record_set::RecordSet;
 pub use short_map::ShortMap;
-pub use system::{RestartOrder, ServiceWrites, System};
+pub(crate) use system::RestartOrder;
+pub use system::{ServiceWrites, System};

@@ -102,7 +102,7 @@ impl From<Exception> for Thrown {
 impl Thrown {
     /// The call that an application makes next, after `call` has thrown this: the same again after a timeout, a new
     /// producer after a fatal error, and else an abort.
-    pub fn remedy(self, call: ProducerCall) -> ProducerCall {
+    pub(crate) fn remedy(self, call: ProducerCall) -> ProducerCall {
         match (self.class, call) {
             _ if self.is_fatal => ProducerCall::Reopen,
             (Exception::Of(ErrorCode::RequestTimedOut), ProducerCall::Reopen) => ProducerCall::Init,

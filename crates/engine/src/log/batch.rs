@@ -96,7 +96,7 @@ impl Batch {
 
     /// The records at these offsets, which are relative to the batch.
     #[must_use]
-    pub fn records_at(&self, deltas: std::ops::Range<u32>) -> &[Record] {
+    pub(crate) fn records_at(&self, deltas: std::ops::Range<u32>) -> &[Record] {
         let place = |delta| self.place_of(delta).min(self.records.len());
         &self.records[place(deltas.start)..place(deltas.end)]
     }
@@ -188,7 +188,7 @@ impl Batch {
     }
 
     /// Whether the application has set timestamps.
-    pub fn has_own_timestamps(&self) -> bool {
+    pub(crate) fn has_own_timestamps(&self) -> bool {
         self.extras.as_ref().is_some_and(|extras| !extras.timestamps.is_empty())
     }
 
@@ -303,7 +303,7 @@ impl Batch {
 
     /// A copy with another sequence number, for an idempotent producer that has bumped
     /// its epoch (`MemoryRecordsBuilder.reopenAndRewriteProducerState`).
-    pub fn renumbered(&self, sequence: Option<BatchSequence>) -> Rc<Batch> {
+    pub(crate) fn renumbered(&self, sequence: Option<BatchSequence>) -> Rc<Batch> {
         let same = self.clone();
         Rc::new(Batch { sequence, ..same })
     }

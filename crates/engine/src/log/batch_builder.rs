@@ -54,7 +54,7 @@ impl BatchBuilder {
 
     /// Reserves space for that many records, which avoids moving the list while it grows.
     #[must_use]
-    pub fn with_room_for(mut self, records: usize) -> Self {
+    pub(crate) fn with_room_for(mut self, records: usize) -> Self {
         self.records.reserve_exact(records);
         self
     }
@@ -168,7 +168,7 @@ impl BatchBuilder {
 
     /// Sets the contents of a coordinator's records, one per record.
     #[must_use]
-    pub fn with_coordinator_records(mut self, records: Vec<CoordinatorRecord>) -> Self {
+    pub(crate) fn with_coordinator_records(mut self, records: Vec<CoordinatorRecord>) -> Self {
         self.extras.get_or_insert_default().coordinator_records = records;
         self
     }
@@ -184,7 +184,7 @@ impl BatchBuilder {
     }
 
     /// Size so far as it would be sent, in bytes.
-    pub fn compressed_bytes(&self) -> u32 {
+    pub(crate) fn compressed_bytes(&self) -> u32 {
         self.format
             .codec
             .bytes_of_records(self.format.content, self.size_bytes, self.records.len())

@@ -31,7 +31,7 @@ impl Cleanable {
 }
 
 /// A record that the cleaner has removed: its batch before the pass, and its place there.
-pub type RemovedRecord<'a> = (&'a Batch, usize);
+pub(crate) type RemovedRecord<'a> = (&'a Batch, usize);
 
 impl Log {
     /// `LogCleanerManager.cleanableOffsets` and `grabFilthiestCompactedLog`.

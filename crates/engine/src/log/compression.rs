@@ -115,7 +115,7 @@ impl Codec {
 
     /// The processor time that compression adds, in nanoseconds: for each batch, and for each byte in it. Measured with
     /// the Java client 4.4.0 on one core, for batches of 1 and of 132 small JSON events, and rounded.
-    pub fn cost_ns(self) -> (u64, u64) {
+    pub(crate) fn cost_ns(self) -> (u64, u64) {
         match self {
             Self::None => (0, 0),
             Self::Gzip => (11_000, 11),

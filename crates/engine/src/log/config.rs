@@ -141,7 +141,7 @@ pub struct Ratio(pub u16);
 
 impl LogConfig {
     /// The size at which a segment rolls (`LogConfig.segmentSize`).
-    pub fn segment_size(&self) -> u32 {
+    pub(crate) fn segment_size(&self) -> u32 {
         match self.internal_segment_bytes {
             0 => self.segment_bytes,
             bytes => bytes,
@@ -149,13 +149,13 @@ impl LogConfig {
     }
 
     /// The age at which a segment rolls (`LogConfig.maxSegmentMs`).
-    pub fn max_segment_us(&self) -> Micros {
+    pub(crate) fn max_segment_us(&self) -> Micros {
         let lag = self.max_compaction_lag.0.filter(|lag| self.cleanup.compact && *lag > 0);
         lag.map_or(self.segment_us, |lag| lag.min(self.segment_us))
     }
 
     /// Whether the two lags of compaction contradict each other (`LogConfig.validateValues`).
-    pub fn has_conflicting_lags(&self) -> bool {
+    pub(crate) fn has_conflicting_lags(&self) -> bool {
         self.max_compaction_lag
             .0
             .is_some_and(|max| self.min_compaction_lag_us > max)

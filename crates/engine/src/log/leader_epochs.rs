@@ -47,13 +47,13 @@ impl LeaderEpochs {
     }
 
     /// Removes epochs that start at the new end of the log or later (`truncateFromEnd`).
-    pub fn truncate_from_end(&mut self, end: Offset) {
+    pub(crate) fn truncate_from_end(&mut self, end: Offset) {
         while self.starts.pop_if(|(_, began)| *began >= end).is_some() {}
     }
 
     /// Moves the start of the log: the epoch of its first record starts there, and earlier
     /// epochs are removed (`truncateFromStart`).
-    pub fn truncate_from_start(&mut self, start: Offset) {
+    pub(crate) fn truncate_from_start(&mut self, start: Offset) {
         let gone = self.starts.partition_point(|(_, began)| *began <= start);
         if gone > 0 {
             self.starts[gone - 1].1 = start;

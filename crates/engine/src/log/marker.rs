@@ -3,7 +3,7 @@
 use crate::base::{ProducerEpoch, ProducerId};
 
 /// Counts the leaders of a partition of `__transaction_state`.
-pub type CoordinatorEpoch = u32;
+pub(crate) type CoordinatorEpoch = u32;
 
 /// The end of a transaction in one partition (`EndTransactionMarker`). It uses up one offset.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

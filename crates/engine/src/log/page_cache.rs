@@ -67,7 +67,7 @@ impl Log {
     }
 
     /// When [`Log::flush`] last had something to flush.
-    pub fn flushed_us(&self) -> Micros {
+    pub(crate) fn flushed_us(&self) -> Micros {
         self.page_cache.flushed_us
     }
 
@@ -101,7 +101,7 @@ impl Log {
     /// Makes the log what a broker finds after a power cut (`LogLoader.recoverLog`): it ends with the last batch on the
     /// disk, and later leader epochs and producer snapshots are gone. If its start offset is beyond that end, it is
     /// empty and begins there. Returns the lost records, if there are any.
-    pub fn lose_page_cache(&mut self, now: Micros) -> Option<super::Removed> {
+    pub(crate) fn lose_page_cache(&mut self, now: Micros) -> Option<super::Removed> {
         let (start, on_disk) = (self.start, self.on_disk(now));
         let removed = self.truncate_to(on_disk);
         if on_disk < start {

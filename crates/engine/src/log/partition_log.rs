@@ -97,7 +97,7 @@ impl Log {
 
     /// The place of the segment that an offset belongs to.
     #[inline]
-    pub fn segment_of(&self, offset: Offset) -> usize {
+    pub(crate) fn segment_of(&self, offset: Offset) -> usize {
         self.segments.partition_point(|segment| segment.base <= offset).max(1) - 1
     }
 
@@ -210,7 +210,7 @@ impl Log {
 
     /// Whether a fetch that begins with this batch can be appended. The leader's log start offset can be inside a
     /// batch, and only an empty log goes back to its beginning (`Partition.appendRecordsToFollowerOrFutureReplica`).
-    pub fn can_follow(&self, first: &LogEntry) -> bool {
+    pub(crate) fn can_follow(&self, first: &LogEntry) -> bool {
         first.base_offset >= self.end || self.start == self.end && self.bytes() == 0
     }
 
@@ -279,7 +279,7 @@ impl Log {
 
     /// Restores the producer state after a restart, from a snapshot at the log end. A clean shutdown has written it. Or
     /// else the recovery writes it, after it has read the records (`LogLoader.recoverSegment`).
-    pub fn reload_producers(&mut self, after_clean_stop: bool, now: Micros, expiration_us: Micros) {
+    pub(crate) fn reload_producers(&mut self, after_clean_stop: bool, now: Micros, expiration_us: Micros) {
         if !after_clean_stop {
             self.rebuild_producers();
         }
@@ -344,7 +344,7 @@ impl Log {
     }
 
     /// Drops all records, and continues at an offset (`UnifiedLog.truncateFullyAndStartAt`).
-    pub fn restart_at(&mut self, offset: Offset, now: Micros) {
+    pub(crate) fn restart_at(&mut self, offset: Offset, now: Micros) {
         self.remove_segments(self.segments.len(), now);
         *self = Self {
             deleted: std::mem::take(&mut self.deleted),
@@ -395,7 +395,7 @@ impl Log {
     }
 
     /// The bytes that a read would return, up to `enough`. For parked fetches.
-    pub fn bytes_between(&self, from: Offset, up_to: Offset, enough: u64) -> u64 {
+    pub(crate) fn bytes_between(&self, from: Offset, up_to: Offset, enough: u64) -> u64 {
         if from >= up_to {
             return 0;
         }

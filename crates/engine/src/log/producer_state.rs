@@ -303,7 +303,13 @@ impl ProducerStates {
     }
 
     /// Like [`ProducerStates::note`], without the batch.
-    pub fn note_appended(&mut self, sequence: BatchSequence, records: u32, base_offset: Offset, timestamp_us: Micros) {
+    pub(crate) fn note_appended(
+        &mut self,
+        sequence: BatchSequence,
+        records: u32,
+        base_offset: Offset,
+        timestamp_us: Micros,
+    ) {
         self.in_epoch(sequence, timestamp_us).keep(KeptBatch {
             first_sequence: sequence.base,
             last_sequence: last_sequence(sequence.base, records),
@@ -363,7 +369,7 @@ impl ProducerStates {
     }
 
     /// Whether the producer is known, but has not written for `producer.id.expiration.ms`.
-    pub fn is_expired(&self, producer: ProducerId, now: Micros, expiration_us: Micros) -> bool {
+    pub(crate) fn is_expired(&self, producer: ProducerId, now: Micros, expiration_us: Micros) -> bool {
         let known = self.producers.get(&producer);
         known.is_some_and(|state| state.is_expired(now, expiration_us))
     }
@@ -375,7 +381,7 @@ impl ProducerStates {
 
     /// Restores the state after a clean shutdown. The snapshot holds only the last batch of each producer
     /// (`ProducerStateManager.writeSnapshot`), and expired producers are skipped.
-    pub fn reload_from_snapshot(&mut self, now: Micros, expiration_us: Micros) {
+    pub(crate) fn reload_from_snapshot(&mut self, now: Micros, expiration_us: Micros) {
         self.expire(now, expiration_us);
         self.keep_last_batches();
     }

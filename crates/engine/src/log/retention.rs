@@ -120,7 +120,7 @@ impl Log {
     }
 
     /// Removes the files of deleted segments at once, as a broker does when it loads the log (`LogLoader`).
-    pub fn remove_deleted_files(&mut self) {
+    pub(crate) fn remove_deleted_files(&mut self) {
         self.deleted.clear();
     }
 }

@@ -46,7 +46,7 @@ pub struct RetryHeaders {
 impl RetryHeaders {
     /// Computes the headers' size in message format v2. Numbers take four or eight bytes.
     #[must_use]
-    pub fn sized(mut self, original_topic: &str) -> Self {
+    pub(crate) fn sized(mut self, original_topic: &str) -> Self {
         let text = |text: &str| u32::try_from(text.len()).unwrap_or(u32::MAX);
         let header = |name: &str, bytes: u32| (text(name), Some(bytes));
         self.bytes = header_bytes(&[

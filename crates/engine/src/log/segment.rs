@@ -71,7 +71,7 @@ impl Segment {
     }
 
     /// The timestamp that retention goes by (`LogSegment.largestTimestamp`).
-    pub fn largest_timestamp(&self) -> Timestamp {
+    pub(crate) fn largest_timestamp(&self) -> Timestamp {
         self.largest.map_or(self.modified, |(timestamp, _)| timestamp)
     }
 
@@ -102,7 +102,7 @@ impl Segment {
     }
 
     /// Sizes of the offset index and of the time index.
-    pub fn index_bytes(&self) -> [u32; 2] {
+    pub(crate) fn index_bytes(&self) -> [u32; 2] {
         [
             self.offset_entries * OFFSET_ENTRY_BYTES,
             self.time_entries * TIME_ENTRY_BYTES,

@@ -7,7 +7,7 @@
 pub const RECORD_BATCH_OVERHEAD: u32 = 61;
 
 /// The `header_bytes` of a record without headers: their count takes one byte.
-pub const NO_HEADER_BYTES: u32 = 1;
+pub(crate) const NO_HEADER_BYTES: u32 = 1;
 
 /// The most bytes of a record beside key, value and headers: length 5, timestamp 10, offset
 /// 5, attributes 1 (`DefaultRecord.MAX_RECORD_OVERHEAD`).
@@ -77,7 +77,7 @@ pub fn batch_bytes(record_bytes: impl IntoIterator<Item = u32>) -> u32 {
 ///
 /// The producer checks it against `max.request.size`. A batch opened for the record has a [`write_limit`] of
 /// at least this size.
-pub fn estimate_upper_bound(key_len: Option<u32>, value_len: Option<u32>, header_bytes: u32) -> u32 {
+pub(crate) fn estimate_upper_bound(key_len: Option<u32>, value_len: Option<u32>, header_bytes: u32) -> u32 {
     let overhead = u64::from(RECORD_BATCH_OVERHEAD + MAX_RECORD_OVERHEAD);
     narrow(overhead + nullable_bytes(key_len) + nullable_bytes(value_len) + u64::from(header_bytes))
 }
@@ -87,7 +87,7 @@ pub fn estimate_upper_bound(key_len: Option<u32>, value_len: Option<u32>, header
 ///
 /// The upper bound is larger than the record, so up to 17 bytes stay free after a large record. A small
 /// one may use them.
-pub fn write_limit(batch_size: u32, first_record_upper_bound: u32) -> u32 {
+pub(crate) fn write_limit(batch_size: u32, first_record_upper_bound: u32) -> u32 {
     batch_size.max(first_record_upper_bound)
 }
 

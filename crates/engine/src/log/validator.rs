@@ -25,7 +25,7 @@ impl LogConfig {
     /// Whether a compressed batch has a record above `max.decompressed.message.bytes`. Then the whole batch is refused
     /// with `INVALID_RECORD`, and the response names no record.
     #[inline]
-    pub fn has_oversized_record(&self, batch: &Batch, dictionary: &Dictionary) -> bool {
+    pub(crate) fn has_oversized_record(&self, batch: &Batch, dictionary: &Dictionary) -> bool {
         let limit = self.max_decompressed_bytes;
         let is_oversized = |(place, record): (usize, &super::Record)| {
             let key_bytes = record.key.map(|key| dictionary.key_bytes(key));

@@ -6,13 +6,13 @@ use crate::base::Micros;
 /// Timers cannot be cancelled, so one timer per request would leave millions of outdated ones in the queue. Instead a
 /// node keeps its deadlines, and one alarm for the earliest.
 #[derive(Debug, Clone, Copy, Default)]
-pub struct Alarm {
+pub(crate) struct Alarm {
     armed: Option<Micros>,
 }
 
 impl Alarm {
     /// Schedules `timer` at `deadline`, unless it comes earlier anyway.
-    pub fn arm(&mut self, deadline: Micros, timer: impl Into<Timer>, ctx: &mut Ctx) {
+    pub(crate) fn arm(&mut self, deadline: Micros, timer: impl Into<Timer>, ctx: &mut Ctx) {
         if self.armed.is_none_or(|armed| deadline < armed) {
             self.armed = Some(deadline.max(ctx.now()));
             ctx.timer(deadline, timer);
@@ -20,17 +20,17 @@ impl Alarm {
     }
 
     /// When it will ring.
-    pub fn due(&self) -> Option<Micros> {
+    pub(crate) fn due(&self) -> Option<Micros> {
         self.armed
     }
 
     /// Whether it will ring after that moment.
-    pub fn is_armed_beyond(&self, now: Micros) -> bool {
+    pub(crate) fn is_armed_beyond(&self, now: Micros) -> bool {
         self.armed.is_some_and(|armed| armed > now)
     }
 
     /// Returns whether this is the expected timer. Then the caller must check its deadlines and arm the alarm again.
-    pub fn rang(&mut self, now: Micros) -> bool {
+    pub(crate) fn rang(&mut self, now: Micros) -> bool {
         let due = self.armed.is_some_and(|armed| armed <= now);
         if due {
             self.armed = None;

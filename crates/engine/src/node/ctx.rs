@@ -13,7 +13,7 @@ use std::ops::Range;
 
 /// A node's requests to the world.
 #[derive(Debug, Clone, Default)]
-pub struct Outbox {
+pub(crate) struct Outbox {
     /// Messages, each with receiver, wire size and cause.
     pub messages: Vec<(NodeId, Message, u32, EventId)>,
     /// Timers, each with time and cause.
@@ -141,17 +141,17 @@ impl<'w> Ctx<'w> {
     }
 
     /// Whether consumers' applications count records by key.
-    pub fn counts_partials(&self) -> bool {
+    pub(crate) fn counts_partials(&self) -> bool {
         self.trace.accounts.counts_partials()
     }
 
     /// Counts a processed record under its key, or under its subject if it has none.
-    pub fn count_partial(&mut self, partition: PartitionId, key: Option<KeyId>, subject: KeyId) {
+    pub(crate) fn count_partial(&mut self, partition: PartitionId, key: Option<KeyId>, subject: KeyId) {
         self.trace.accounts.count_partial(self.me, partition, key, subject);
     }
 
     /// Records an event, which becomes the cause of everything that follows in this handler.
-    pub fn record_as_cause(&mut self, fact: Fact) -> EventId {
+    pub(crate) fn record_as_cause(&mut self, fact: Fact) -> EventId {
         self.cause = self.record(fact);
         self.cause
     }
@@ -162,12 +162,12 @@ impl<'w> Ctx<'w> {
     }
 
     /// Changes the cause, for work that waited for another event than the one that released it.
-    pub fn set_cause(&mut self, cause: EventId) {
+    pub(crate) fn set_cause(&mut self, cause: EventId) {
         self.cause = cause;
     }
 
     /// Runs `act` with a context whose events, messages and timers are thrown away.
-    pub fn without_effects<T>(&mut self, act: impl FnOnce(&mut Ctx) -> T) -> T {
+    pub(crate) fn without_effects<T>(&mut self, act: impl FnOnce(&mut Ctx) -> T) -> T {
         act(&mut Ctx {
             random: &mut self.random.clone(),
             outbox: &mut Outbox::default(),
@@ -178,7 +178,7 @@ impl<'w> Ctx<'w> {
     }
 
     /// Whether this bug is built in.
-    pub fn has_bug(&self, bug: Bug) -> bool {
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
         self.bug == Some(bug)
     }
 
@@ -210,7 +210,7 @@ impl<'w> Ctx<'w> {
     }
 
     /// Sends a request to a broker of the other region.
-    pub fn request_remotely(&mut self, to: BrokerId, channel: Channel, correlation: u32, body: RequestBody) {
+    pub(crate) fn request_remotely(&mut self, to: BrokerId, channel: Channel, correlation: u32, body: RequestBody) {
         let request = Request {
             correlation,
             channel,
@@ -222,7 +222,7 @@ impl<'w> Ctx<'w> {
     }
 
     /// Sends a request of a system's admin client to the active controller. There is no response.
-    pub fn administer(&mut self, request: AdminRequest) {
+    pub(crate) fn administer(&mut self, request: AdminRequest) {
         self.outbox.admin.push((request, self.cause));
     }
 
@@ -269,7 +269,7 @@ impl<'w> Ctx<'w> {
     }
 
     /// Schedules a timer `after` microseconds from now.
-    pub fn timer_in(&mut self, after: Micros, timer: impl Into<Timer>) {
+    pub(crate) fn timer_in(&mut self, after: Micros, timer: impl Into<Timer>) {
         self.timer(self.now + after, timer);
     }
 }

@@ -12,16 +12,17 @@ mod command;
 mod ctx;
 mod timer;
 
-pub use alarm::Alarm;
-pub use app_ctx::AppCtx;
+pub(crate) use alarm::Alarm;
+pub(crate) use app_ctx::AppCtx;
 #[cfg(test)]
 pub(crate) use bench::Bench;
 pub use bug::Bug;
-pub use command::{ConsumerCall, ConsumerFault, NodeCommand};
-pub use ctx::{Ctx, Outbox, ReplyTo};
-pub use timer::{AppTimer, BrokerTimer, ClientTimer, ControllerTimer, CoordinatorTimer, Timer};
+pub use command::ConsumerCall;
+pub(crate) use command::{ConsumerFault, NodeCommand};
+pub(crate) use ctx::{Ctx, Outbox, ReplyTo};
+pub(crate) use timer::{AppTimer, BrokerTimer, ClientTimer, ControllerTimer, CoordinatorTimer, Timer};
 
-pub use crate::wire::NewTopic;
+pub(crate) use crate::wire::NewTopic;
 
 use crate::base::NodeId;
 use crate::handover::Handover;

@@ -5,5 +5,5 @@
 pub mod broker;
 pub mod controller;
 pub mod coordinator;
-pub mod quorum;
+pub(crate) mod quorum;
 pub mod share;

@@ -25,20 +25,20 @@ pub use action::{meant, parse_action, write_action};
 pub use broker_names::{parse_action_for, write_action_for};
 pub use group::GroupSetup;
 pub(crate) use group::group_settings;
-pub use list::List;
+pub(crate) use list::List;
 pub use loose_part::{LoosePart, PartKind};
 pub(crate) use network::link_settings;
-pub use network::{LinkConfig, NetworkConfig};
+pub(crate) use network::{LinkConfig, NetworkConfig};
 pub use setting::{
-    Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, SettingForm, SettingKind, apply_all,
-    check_key, settings_without_effect,
+    Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, SettingKind, apply_all, check_key,
+    settings_without_effect,
 };
 pub use suggest::{did_you_mean, meaning, nearest};
 pub use topic::TopicSetup;
 pub(crate) use topic::topic_settings;
 pub use validate::{
-    MAX_SENT_BYTES, SetupProblem, all_groups, check_command, check_group, check_nodes, find_named, groups_made, notes,
-    problems, validate,
+    SetupProblem, all_groups, check_command, check_group, check_nodes, find_named, groups_made, notes, problems,
+    validate,
 };
 
 use crate::apps::systems::SystemsConfig;
@@ -221,7 +221,7 @@ impl Setup {
 
     /// The index of the topic whose records the work queue gets.
     #[must_use]
-    pub fn topic_of_work_queue(&self) -> usize {
+    pub(crate) fn topic_of_work_queue(&self) -> usize {
         self.find_topic(&self.work_queue.topic).unwrap_or(0)
     }
 

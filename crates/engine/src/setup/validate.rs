@@ -13,7 +13,7 @@ mod systems;
 mod transactions;
 mod zones;
 
-pub use command::{MAX_SENT_BYTES, check_command, check_nodes};
+pub use command::{check_command, check_nodes};
 pub(super) use lists::find_in;
 pub use lists::{all_groups, check_group, find_named, groups_made};
 pub use notes::notes;

@@ -22,10 +22,10 @@ mod start;
 mod zones;
 
 pub use apps::monitor::{Alert, Metric};
-pub use apps::operator::{Rolled, Rolling};
+pub use apps::operator::Rolled;
+pub(crate) use apps::operator::Rolling;
 pub use apps::regions::Mirrored;
 pub use apps::work_queue::{QueueView, QueuedView, WorkerView};
-pub use availability::Outage;
 pub use control::not_done::NotDone;
 pub use control::share_by_hand::ShareGroupDescription;
 pub use external::{

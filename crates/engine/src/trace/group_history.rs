@@ -3,8 +3,6 @@
 
 mod stops;
 
-pub use stops::Stops;
-
 use super::{Event, Fact, GroupStateName};
 use crate::base::{EventId, KeyId, Micros, NodeId, PartitionId};
 use std::collections::VecDeque;
@@ -135,9 +133,9 @@ pub struct GroupHistory {
 
 impl GroupHistory {
     /// Highest number of finished spans, and of finished spells, that are kept.
-    pub const MOST_SPANS: usize = 4_096;
+    pub(crate) const MOST_SPANS: usize = 4_096;
     /// Highest number of rebalances that are kept.
-    pub const MOST_REBALANCES: usize = 512;
+    pub(crate) const MOST_REBALANCES: usize = 512;
 
     pub(super) fn new(id: KeyId) -> Self {
         Self {
@@ -177,7 +175,7 @@ impl GroupHistory {
 
     /// The generation or group epoch of the last rebalance; 0 before the first.
     #[must_use]
-    pub fn last_generation(&self) -> u32 {
+    pub(crate) fn last_generation(&self) -> u32 {
         self.rebalances.back().map_or(0, |last| last.generation)
     }
 

@@ -27,32 +27,36 @@ mod text;
 mod work;
 mod writes;
 
-pub use causes::Causes;
+pub(crate) use causes::Causes;
+#[cfg(test)]
+pub(crate) use command::CommandTexts;
+pub(crate) use command::LeaderFault;
 pub use command::Region;
-pub use command::{
-    ActionForm, AdminCall, Command, CommandFact, CommandTexts, Fields, KeyFact, LeaderFault, ProcessFault, RackFault,
-    Resource,
-};
+pub use command::{ActionForm, AdminCall, Command, CommandFact, Fields, ProcessFault, RackFault, Resource};
 pub(crate) use command::{Argument, Parts};
-pub use counters::Counters;
+pub(crate) use counters::Counters;
 pub use event::{Event, Trace};
 pub use fact::{EventKind, Fact, MarkKind};
 pub use fatal_errors::{FatalError, FatalErrors};
-pub use group_history::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Stops};
-pub use groups::Groups;
+pub use group_history::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell};
+pub(crate) use groups::Groups;
 pub use journeys::{JourneyStep, JourneyWhat};
-pub use latency::LatencyHistogram;
-pub use ledger::{FateCounts, Ledger, LedgerColumn, LedgerFigures, LedgerLine, RecordFate, SlowestAck};
-pub use merge::MergeFigures;
+pub(crate) use latency::LatencyHistogram;
+pub use ledger::{FateCounts, LedgerColumn, LedgerFigures, LedgerLine, RecordFate};
+pub(crate) use ledger::{Ledger, SlowestAck};
+pub(crate) use merge::MergeFigures;
 pub use partials::PartialCount;
-pub use readable::{Names, readable, readable_time};
-pub use reads::{PartitionReads, Reads, RetryCounters, SubjectReads};
+pub use readable::{Names, readable};
+pub(crate) use reads::{Reads, RetryCounters};
+pub(crate) use reason::{BatchWhy, ReconcileStep};
 pub use reason::{
-    BatchWhy, Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, Reason, ReconcileStep,
-    ShareStep, WorkStep,
+    Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, Reason, ShareStep, WorkStep,
 };
 pub use sent::Sent;
-pub use share::{ShareCounters, ShareFact, ShareGroupCounters};
+pub(crate) use share::ShareCounters;
+pub use share::ShareFact;
 pub use text::{FieldValue, Style, fill};
-pub use work::{WorkCounters, WorkFact};
-pub use writes::{PartitionWrites, SubjectWrites, Writes};
+pub(crate) use work::WorkCounters;
+pub use work::WorkFact;
+pub use writes::PartitionWrites;
+pub(crate) use writes::Writes;

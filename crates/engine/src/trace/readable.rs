@@ -61,7 +61,7 @@ impl Style for Names<'_> {
 
 /// Formats a time as seconds with six decimal places: `12.350000`.
 #[must_use]
-pub fn readable_time(at: Micros) -> String {
+pub(crate) fn readable_time(at: Micros) -> String {
     format!("{}.{:06}", at / 1_000_000, at % 1_000_000)
 }
 

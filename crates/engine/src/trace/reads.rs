@@ -141,7 +141,7 @@ impl Reads {
 
     /// Number of records about a subject that the merge step holds.
     #[must_use]
-    pub fn held_about(&self, subject: KeyId) -> u64 {
+    pub(crate) fn held_about(&self, subject: KeyId) -> u64 {
         self.merge.as_ref().map_or(0, |merge| merge.held_about(subject))
     }
 

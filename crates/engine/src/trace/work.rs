@@ -59,7 +59,7 @@ struct Worked {
 
 impl WorkCounters {
     /// Length of [`WorkCounters::by_receives`].
-    pub const MOST_RECEIVES: usize = 6;
+    pub(crate) const MOST_RECEIVES: usize = 6;
 
     pub(super) fn add(&mut self, fact: &WorkFact) {
         match fact.step {
@@ -104,13 +104,13 @@ impl WorkCounters {
 
     /// Records about a subject that were processed after a later one.
     #[must_use]
-    pub fn out_of_order_about(&self, subject: KeyId) -> u64 {
+    pub(crate) fn out_of_order_about(&self, subject: KeyId) -> u64 {
         self.subjects.get(subject.index()).map_or(0, |about| about.out_of_order)
     }
 
     /// Records about a subject that were processed at least once.
     #[must_use]
-    pub fn done_about(&self, subject: KeyId) -> u64 {
+    pub(crate) fn done_about(&self, subject: KeyId) -> u64 {
         self.subjects.get(subject.index()).map_or(0, |about| about.done.count())
     }
 }

@@ -131,7 +131,7 @@ impl PartitionWrites {
 
 impl Writes {
     /// Number of subjects that are counted per partition. Records of later subjects only count in the sums.
-    pub const COUNTED_SUBJECTS: usize = 4096;
+    pub(crate) const COUNTED_SUBJECTS: usize = 4096;
 
     /// Counts acknowledged records of a consumer's application.
     pub(super) fn add_relayed(&mut self, partition: u16, records: u32) {

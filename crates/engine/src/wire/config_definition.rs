@@ -170,7 +170,7 @@ impl ConfigDefinition {
     }
 
     /// Whether the broker's config has a default.
-    pub fn has_broker_default(&self) -> bool {
+    pub(crate) fn has_broker_default(&self) -> bool {
         !self.synonym.is_empty() && !self.synonym.ends_with('?')
     }
 

@@ -5,7 +5,7 @@ use crate::log::LogConfig;
 use std::sync::Arc;
 
 /// The resource of the defaults for all brokers.
-pub const ALL_BROKERS: &str = "brokers/";
+pub(crate) const ALL_BROKERS: &str = "brokers/";
 
 /// One config of one resource.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub struct ConfigEntry {
 
 impl ConfigEntry {
     /// The type and the `client.id`, if this is a quota of bytes for clients. The id is empty for the default.
-    pub fn client_quota(&self) -> Option<(QuotaType, String)> {
+    pub(crate) fn client_quota(&self) -> Option<(QuotaType, String)> {
         let id = self.resource.strip_prefix("clients/")?;
         let quota = QuotaType::ALL.into_iter().find(|quota| *quota.name() == *self.name)?;
         Some((quota, id.replace("%2F", "/")))

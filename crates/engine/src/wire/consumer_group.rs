@@ -8,9 +8,9 @@ use std::sync::Arc;
 /// The member epoch of a joining member.
 pub const JOIN_EPOCH: i32 = 0;
 /// The member epoch of a leaving member.
-pub const LEAVE_EPOCH: i32 = -1;
+pub(crate) const LEAVE_EPOCH: i32 = -1;
 /// The member epoch of a static member that leaves temporarily. It keeps its partitions until its session ends.
-pub const STATIC_LEAVE_EPOCH: i32 = -2;
+pub(crate) const STATIC_LEAVE_EPOCH: i32 = -2;
 
 /// A member's heartbeat (`ConsumerGroupHeartbeatRequest.json`). Optional fields are set only if they have changed, when
 /// the member joins, and after an error.

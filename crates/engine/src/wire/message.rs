@@ -141,7 +141,7 @@ apis! {
 }
 
 /// `socket.connection.setup.timeout.ms`: how long a client waits until a connection opens.
-pub const CONNECTION_SETUP_TIMEOUT_US: Micros = 10_000_000;
+pub(crate) const CONNECTION_SETUP_TIMEOUT_US: Micros = 10_000_000;
 
 /// A client's connection to a broker. A broker handles one request at a time on each.
 /// Consumers have a second one to their coordinator, so that heartbeats do not wait behind a

@@ -25,54 +25,59 @@ mod wire_size;
 mod work;
 
 pub use admin::{AdminRefusal, ConfigChange, CreatableTopic, Envelope, ForwardedRequest};
-pub use cluster::{
-    AdminRequest, AllocateProducerIdsRequest, AllocateProducerIdsResponse, AlterPartition, AlterPartitionRequest,
-    AlterPartitionResponse, AlteredPartition, BrokerHeartbeatRequest, BrokerHeartbeatResponse,
-    BrokerRegistrationRequest, BrokerRegistrationResponse, Features, InitProducerIdResponse, LogChange, NewTopic,
-    QuorumRole, QuotaType,
+pub use cluster::{AdminRequest, AlteredPartition, LogChange, NewTopic, QuorumRole, QuotaType};
+pub(crate) use cluster::{
+    AllocateProducerIdsRequest, AllocateProducerIdsResponse, AlterPartition, AlterPartitionRequest,
+    AlterPartitionResponse, BrokerHeartbeatRequest, BrokerHeartbeatResponse, BrokerRegistrationRequest,
+    BrokerRegistrationResponse, Features, InitProducerIdResponse,
 };
 pub(crate) use config_check::check_configs;
 pub use config_check::{check_topic_config, check_topic_configs_together, is_quota_of};
 pub use config_definition::{ConfigDefinition, as_double, rounded_outward};
-pub use configs::{ALL_BROKERS, ConfigEntry, Configs};
-pub use consumer_group::{
-    ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, STATIC_LEAVE_EPOCH,
-};
+pub(crate) use configs::{ALL_BROKERS, ConfigEntry, Configs};
+pub use consumer_group::{ConsumerGroupHeartbeatRequest, JOIN_EPOCH};
+pub(crate) use consumer_group::{ConsumerGroupHeartbeatResponse, LEAVE_EPOCH, STATIC_LEAVE_EPOCH};
 pub use credentials::Credentials;
 pub use external::{ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, SocketId};
+pub(crate) use group::{
+    FindCoordinatorResponse, JoinGroupResponse, JoinedMember, OffsetCommitResponse, SyncGroupResponse,
+};
 pub use group::{
-    FindCoordinatorResponse, GroupProtocol, HeartbeatRequest, JoinGroupRequest, JoinGroupResponse, JoinedMember,
-    LeaveGroupRequest, MemberAssignment, OffsetCommitRequest, OffsetCommitResponse, OffsetFetchResponse,
-    SyncGroupRequest, SyncGroupResponse,
+    GroupProtocol, HeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, MemberAssignment, OffsetCommitRequest,
+    OffsetFetchResponse, SyncGroupRequest,
 };
 pub use group_description::{GroupDescription, MemberDescription};
-pub use message::{Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody, Response, ResponseBody};
-pub use metadata::{
-    BrokerState, LeaderRecovery, MetadataImage, MetadataRecord, PartitionState, TopicState, effective_min_isr,
-};
-pub use offsets::{
-    EpochAnswer, EpochQuery, ListOffsetsPartition, ListOffsetsRequest, ListOffsetsResponse, ListedOffset,
-};
+pub use message::{Api, ResponseBody};
+pub(crate) use message::{CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody, Response};
+pub(crate) use metadata::TopicState;
+pub use metadata::{BrokerState, LeaderRecovery, MetadataImage, MetadataRecord, PartitionState, effective_min_isr};
+pub use offsets::{EpochQuery, ListOffsetsPartition, ListOffsetsRequest};
+pub(crate) use offsets::{ListOffsetsResponse, ListedOffset};
 pub use produce_fetch::{
-    Acks, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, IsolationLevel, OffsetSpec,
-    ProduceRequest, ProduceResponse, ProducedPartition, ResetTo, SeekTo, ServedBy, UNKNOWN_OFFSET,
+    Acks, FetchPartition, FetchRequest, FetchedPartition, FetchingReplica, IsolationLevel, OffsetSpec,
+    ProducedPartition, ResetTo, SeekTo, ServedBy, UNKNOWN_OFFSET,
 };
-pub use quorum::{
-    FetchMetadataRequest, FetchMetadataResponse, MetadataEntry, QuorumEpochRequest, QuorumEpochResponse, VoteRequest,
-    VoteResponse,
+pub(crate) use produce_fetch::{FetchResponse, ProduceRequest, ProduceResponse};
+pub use quorum::MetadataEntry;
+pub(crate) use quorum::{
+    FetchMetadataRequest, FetchMetadataResponse, QuorumEpochRequest, QuorumEpochResponse, VoteRequest, VoteResponse,
 };
 pub use refusals::{check_minimum_with_elr, check_new_partitions, key_is_required, too_few_brokers};
-pub use schema::{Compatibility, Schema, SchemaField};
-pub use share::{
-    AcknowledgeType, AcknowledgementBatch, AcquiredRecords, ShareFetchRequest, ShareFetchResponse,
-    ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse, ShareMember, SharePartitionRequest,
-    SharePartitionResponse,
+pub(crate) use schema::Compatibility;
+pub use schema::{Schema, SchemaField};
+pub use share::AcknowledgeType;
+pub(crate) use share::{
+    AcknowledgementBatch, AcquiredRecords, ShareFetchRequest, ShareFetchResponse, ShareGroupHeartbeatRequest,
+    ShareGroupHeartbeatResponse, ShareMember, SharePartitionRequest, SharePartitionResponse,
 };
+pub use share_config::AcquireMode;
+pub(crate) use share_config::ShareConfig;
 pub(crate) use share_config::share_settings;
-pub use share_config::{AcquireMode, ShareConfig};
 pub use topic_name::{check_new_topic, check_topic_name};
 pub use transaction::{
-    AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, TransactionResponse,
-    Transactional, TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
+    AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, Transactional,
+    TransactionalCommitRequest,
 };
-pub use work::{Receipt, WorkItem, WorkMessage};
+pub(crate) use transaction::{TransactionResponse, TransactionalId, WriteMarkersRequest};
+pub use work::WorkItem;
+pub(crate) use work::{Receipt, WorkMessage};

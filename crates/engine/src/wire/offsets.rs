@@ -86,4 +86,4 @@ pub struct EpochQuery {
 }
 
 /// The answer to an [`EpochQuery`]. `None` if the leader knows no end of that epoch.
-pub type EpochAnswer = Result<Option<EpochEnd>, ErrorCode>;
+pub(crate) type EpochAnswer = Result<Option<EpochEnd>, ErrorCode>;

@@ -94,7 +94,7 @@ impl Schema {
     }
 
     /// The value of a record that names a schema. It stands for the id in the first five bytes of a real value.
-    pub fn value_with(id: u8) -> String {
+    pub(crate) fn value_with(id: u8) -> String {
         format!("schema {id}")
     }
 

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// A producer's `transactional.id`.
-pub type TransactionalId = Arc<str>;
+pub(crate) type TransactionalId = Arc<str>;
 
 /// The sender of a transactional request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,7 +25,7 @@ pub struct Transactional {
 
 impl Transactional {
     /// The numbers of a batch that has no sequence numbers.
-    pub fn without_sequence(&self) -> BatchSequence {
+    pub(crate) fn without_sequence(&self) -> BatchSequence {
         BatchSequence {
             producer_id: self.producer_id,
             epoch: self.epoch,

@@ -17,7 +17,7 @@ const NAMED: u32 = 64;
 
 impl Message {
     /// Bytes on the wire.
-    pub fn wire_bytes(&self) -> u32 {
+    pub(crate) fn wire_bytes(&self) -> u32 {
         FRAME
             + match self {
                 Message::Request(request) => request_bytes(&request.body),
@@ -30,14 +30,14 @@ impl Message {
 
 impl ProduceRequest {
     /// Size of the request, as counted by a quota (`RequestChannel.Request.sizeInBytes`).
-    pub fn wire_bytes(&self) -> u32 {
+    pub(crate) fn wire_bytes(&self) -> u32 {
         FRAME + produce_bytes(self)
     }
 }
 
 impl FetchResponse {
     /// Size of the response, as counted by a quota (`FetchContext.getResponseSize`).
-    pub fn wire_bytes(&self) -> u64 {
+    pub(crate) fn wire_bytes(&self) -> u64 {
         u64::from(FRAME) + u64::from(fetched_bytes(self))
     }
 }

@@ -17,7 +17,7 @@ pub struct WorkItem {
 }
 
 /// Identifies a delivery. Workers acknowledge it.
-pub type Receipt = u64;
+pub(crate) type Receipt = u64;
 
 /// A message to or from the work queue, or one of the systems.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -37,7 +37,7 @@ pub enum FailurePolicy {
 impl FailurePolicy {
     /// Whether the application polls again after each failure, and reads the rest of its records again.
     #[must_use]
-    pub fn seeks_back(self) -> bool {
+    pub(crate) fn seeks_back(self) -> bool {
         matches!(self, Self::SeekBack | Self::SpringDefault)
     }
 
@@ -160,10 +160,10 @@ config! {
 
 impl ApplicationConfig {
     /// The most retry topics.
-    pub const MAX_TIERS: u8 = 6;
+    pub(crate) const MAX_TIERS: u8 = 6;
 
     /// The attempts of Spring's default error handler (`SeekUtils.DEFAULT_MAX_FAILURES`).
-    pub const SPRING_ATTEMPTS: u32 = 10;
+    pub(crate) const SPRING_ATTEMPTS: u32 = 10;
 
     /// The wait after that many failed attempts, from 1; `None` after the last attempt.
     pub fn delay_after(&self, attempts: u32) -> Option<Micros> {
@@ -285,7 +285,7 @@ impl RetryDelays {
     }
 
     /// Like [`RetryDelays::after`], but repeats the last delay forever.
-    pub fn delay_repeating_last(&self, attempts: u32) -> Micros {
+    pub(crate) fn delay_repeating_last(&self, attempts: u32) -> Micros {
         let last = u32::from(self.count());
         self.after(attempts.clamp(1, last.max(1))).unwrap_or(1_000_000)
     }

@@ -7,7 +7,7 @@ use crate::log::{FailureWhy, Record};
 
 /// Result of an attempt to process a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum AttemptOutcome {
+pub(crate) enum AttemptOutcome {
     /// The record is processed.
     Done,
     /// The attempt failed.
@@ -52,7 +52,7 @@ config! {
 
 /// The downstream service, the sinks, and the store of keys in retry.
 #[derive(Debug, Clone, Default)]
-pub struct Downstream {
+pub(crate) struct Downstream {
     /// The table from which the application publishes its results, with `processing.guarantee=outbox`.
     pub outbox: super::OutboxTable,
     /// The move from a queue to Kafka, if this group is its target.
@@ -75,7 +75,7 @@ pub struct Downstream {
 impl Downstream {
     /// A service with these settings. Poison records are [set](Downstream::set_poison) separately, because
     /// they refer to subjects.
-    pub fn new(config: &DownstreamConfig) -> Self {
+    pub(crate) fn new(config: &DownstreamConfig) -> Self {
         Self {
             failure_percent: config.failure_percent,
             down: config.down,
@@ -85,7 +85,7 @@ impl Downstream {
     }
 
     /// Whether no attempt can fail at the moment.
-    pub fn is_calm(&self) -> bool {
+    pub(crate) fn is_calm(&self) -> bool {
         !self.down
             && self.failure_percent == 0
             && self.poison_subjects.is_empty()
@@ -94,29 +94,34 @@ impl Downstream {
     }
 
     /// Whether the service is down.
-    pub fn is_down(&self) -> bool {
+    pub(crate) fn is_down(&self) -> bool {
         self.down
     }
 
     /// Stops or starts the service.
-    pub fn set_down(&mut self, down: bool) {
+    pub(crate) fn set_down(&mut self, down: bool) {
         self.down = down;
     }
 
     /// Changes the percentage of attempts that fail at random.
-    pub fn set_failure_percent(&mut self, percent: u8) {
+    pub(crate) fn set_failure_percent(&mut self, percent: u8) {
         self.failure_percent = percent;
     }
 
     /// Replaces the poison records, given by subject or by partition and offset. The flag tells whether the
     /// record kills the process.
-    pub fn set_poison(&mut self, subjects: Vec<(KeyId, bool)>, places: Vec<(u16, Offset, bool)>) {
+    pub(crate) fn set_poison(&mut self, subjects: Vec<(KeyId, bool)>, places: Vec<(u16, Offset, bool)>) {
         (self.poison_subjects, self.poison_places) = (subjects, places);
     }
 
     /// Decides an attempt to process a record, given its original partition and offset. Draws a random number only if
     /// attempts can fail at random.
-    pub fn attempt(&self, record: &Record, first_at: (PartitionId, Offset), random: &mut Random) -> AttemptOutcome {
+    pub(crate) fn attempt(
+        &self,
+        record: &Record,
+        first_at: (PartitionId, Offset),
+        random: &mut Random,
+    ) -> AttemptOutcome {
         let by_subject = self
             .poison_subjects
             .iter()
@@ -141,7 +146,7 @@ impl Downstream {
     /// Applies the effects of records to the sink of a subscribed topic. `forgets` is a built-in mistake
     /// ([`crate::node::Bug::DedupForgets`]).
     #[inline]
-    pub fn apply(&mut self, subscription: usize, records: &[Record], forgets: bool) {
+    pub(crate) fn apply(&mut self, subscription: usize, records: &[Record], forgets: bool) {
         let dedup = self.dedup && !forgets;
         let sink = grown(&mut self.sinks, subscription);
         for record in records {
@@ -150,12 +155,12 @@ impl Downstream {
     }
 
     /// The sink of a subscribed topic, once it has an effect.
-    pub fn sink(&self, subscription: usize) -> Option<&Sink> {
+    pub(crate) fn sink(&self, subscription: usize) -> Option<&Sink> {
         self.sinks.get(subscription)
     }
 
     /// The counters of the sink of a subscribed topic, by its index in `group.topics`.
-    pub fn figures(&self, subscription: usize) -> SinkFigures {
+    pub(crate) fn figures(&self, subscription: usize) -> SinkFigures {
         self.sinks.get(subscription).map(Sink::figures).unwrap_or_default()
     }
 }

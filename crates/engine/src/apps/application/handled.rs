@@ -9,7 +9,7 @@ use std::ops::Range;
 
 /// Handled records by partition: processed, skipped on purpose, or sent to another topic.
 #[derive(Debug, Clone, Default)]
-pub struct Handled {
+pub(crate) struct Handled {
     partitions: ShortMap<PartitionId, Lane>,
     /// By the topic that they came from: the records that were skipped on purpose, or sent to another topic.
     passed_on: ShortMap<TopicId, Sink>,
@@ -45,23 +45,23 @@ impl Sum for NeverRead {
 
 impl Handled {
     /// Records an `auto.offset.reset`.
-    pub fn reset(&mut self, partition: PartitionId, to: Offset) {
+    pub(crate) fn reset(&mut self, partition: PartitionId, to: Offset) {
         self.partitions.or_default(partition).reset_to = to;
     }
 
     /// Where the group starts while it has no committed offset.
-    pub fn reset_to(&self, partition: PartitionId) -> Offset {
+    pub(crate) fn reset_to(&self, partition: PartitionId) -> Offset {
         self.partitions.get(&partition).map_or(0, |lane| lane.reset_to)
     }
 
     /// Records a range of handled records.
-    pub fn done(&mut self, partition: PartitionId, offsets: Range<Offset>) {
+    pub(crate) fn done(&mut self, partition: PartitionId, offsets: Range<Offset>) {
         let range = narrow(offsets.start)..narrow(offsets.end);
         self.partitions.or_default(partition).done.add(range);
     }
 
     /// Records a range of processed records, which were appended in this leader epoch.
-    pub fn processed(&mut self, partition: PartitionId, epoch: LeaderEpoch, offsets: Range<Offset>) {
+    pub(crate) fn processed(&mut self, partition: PartitionId, epoch: LeaderEpoch, offsets: Range<Offset>) {
         let lane = self.partitions.or_default(partition);
         lane.done.add(narrow(offsets.start)..narrow(offsets.end));
         let end = lane.epochs.or_default(epoch);
@@ -69,25 +69,25 @@ impl Handled {
     }
 
     /// Records that a record was skipped on purpose, or sent to another topic.
-    pub fn pass_on(&mut self, partition: PartitionId, offset: Offset, record: &Record) {
+    pub(crate) fn pass_on(&mut self, partition: PartitionId, offset: Offset, record: &Record) {
         self.done(partition, offset..offset + 1);
         let passed_on = self.passed_on.or_default(partition.topic);
         passed_on.apply(record.subject, record.sequence, true);
     }
 
     /// The records of a topic that were skipped on purpose, or sent to another topic.
-    pub fn passed_on(&self, topic: TopicId) -> Option<&Sink> {
+    pub(crate) fn passed_on(&self, topic: TopicId) -> Option<&Sink> {
         self.passed_on.get(&topic)
     }
 
     /// Whether the group has handled this offset.
-    pub fn has(&self, partition: PartitionId, offset: Offset) -> bool {
+    pub(crate) fn has(&self, partition: PartitionId, offset: Offset) -> bool {
         let lane = self.partitions.get(&partition);
         lane.is_some_and(|lane| lane.done.contains(narrow(offset)))
     }
 
     /// The offsets before `next` that the group has not handled, ascending.
-    pub fn gaps(&self, partition: PartitionId, next: Offset) -> Vec<Range<Offset>> {
+    pub(crate) fn gaps(&self, partition: PartitionId, next: Offset) -> Vec<Range<Offset>> {
         let (mut all, none) = (Intervals::default(), Intervals::default());
         all.add(0..narrow(next));
         let done = self.partitions.get(&partition).map_or(&none, |lane| &lane.done);
@@ -96,7 +96,7 @@ impl Handled {
 
     /// The offsets at which the group has processed records that this log does not have, for example after an unclean
     /// election. Other records can be there now.
-    pub fn reused(&self, partition: PartitionId, log: &Log) -> impl Iterator<Item = Range<Offset>> {
+    pub(crate) fn reused(&self, partition: PartitionId, log: &Log) -> impl Iterator<Item = Range<Offset>> {
         let epochs = self
             .partitions
             .get(&partition)

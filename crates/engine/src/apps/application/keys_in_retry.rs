@@ -12,29 +12,29 @@ use crate::base::KeyId;
 use std::collections::BTreeMap;
 
 /// Identity of a record: its subject, and the sequence number within that.
-pub type RecordId = (KeyId, u32);
+pub(crate) type RecordId = (KeyId, u32);
 
 /// The records of each key in retry, with their tiers. Bounded by the records in the retry topics.
 #[derive(Debug, Clone, Default)]
-pub struct KeysInRetry {
+pub(crate) struct KeysInRetry {
     keys: BTreeMap<KeyId, Vec<(u8, RecordId)>>,
 }
 
 impl KeysInRetry {
     /// Whether no key is in retry.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.keys.is_empty()
     }
 
     /// Records that a record is sent to a tier, from the main topic or from another tier.
-    pub fn enter(&mut self, key: KeyId, tier: u8, record: RecordId) {
+    pub(crate) fn enter(&mut self, key: KeyId, tier: u8, record: RecordId) {
         let waiting = self.keys.entry(key).or_default();
         waiting.retain(|(_, other)| *other != record);
         waiting.push((tier, record));
     }
 
     /// Removes a finished record.
-    pub fn leave(&mut self, key: KeyId, record: RecordId) {
+    pub(crate) fn leave(&mut self, key: KeyId, record: RecordId) {
         if let Some(waiting) = self.keys.get_mut(&key) {
             waiting.retain(|(_, other)| *other != record);
             if waiting.is_empty() {
@@ -45,7 +45,7 @@ impl KeysInRetry {
 
     /// Where a record read in `tier` (0 for the main topic) must go instead of being processed: the next tier, if
     /// another record of its key is in a later one.
-    pub fn follows_to(&self, key: KeyId, tier: u8, record: RecordId) -> Option<u8> {
+    pub(crate) fn follows_to(&self, key: KeyId, tier: u8, record: RecordId) -> Option<u8> {
         let mut others = self.keys.get(&key)?.iter().filter(|(_, other)| *other != record);
         others.any(|(of, _)| *of > tier).then_some(tier + 1)
     }

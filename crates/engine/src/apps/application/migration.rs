@@ -139,7 +139,7 @@ impl Migration {
     }
 
     /// Chooses whether each of the next steps holds only for the messages that are sent after it, or for all.
-    pub fn switch_by(&mut self, by_send_time: bool) {
+    pub(crate) fn switch_by(&mut self, by_send_time: bool) {
         self.by_send_time = by_send_time;
     }
 

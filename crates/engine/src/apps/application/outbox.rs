@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 /// The records that wait to be published. The table outlives the application's processes.
 #[derive(Debug, Clone, Default)]
-pub struct OutboxTable {
+pub(crate) struct OutboxTable {
     /// The records that were ever inserted, like a unique index: their sequence numbers, by input and subject.
     inserted: BTreeMap<(usize, KeyId), Intervals>,
     /// The rows, each with the partition that its record came from. Bounded by one poll per consumer.
@@ -15,7 +15,7 @@ pub struct OutboxTable {
 
 impl OutboxTable {
     /// Inserts a row, unless the record was processed before. `input` is the index of its topic in `group.topics`.
-    pub fn insert(&mut self, input: usize, from: PartitionId, record: Record) {
+    pub(crate) fn insert(&mut self, input: usize, from: PartitionId, record: Record) {
         if self
             .inserted
             .entry((input, record.subject))
@@ -29,7 +29,7 @@ impl OutboxTable {
 
     /// Gives the row of a record that was processed again to the owner of that partition, who publishes it. With
     /// retries, the row can have come from another topic, whose consumer has no reason to publish again.
-    pub fn take_over(&mut self, from: PartitionId, record: &Record) {
+    pub(crate) fn take_over(&mut self, from: PartitionId, record: &Record) {
         let is_it = |row: &Record| (row.subject, row.sequence) == (record.subject, record.sequence);
         if let Some((own, _)) = self.rows.iter_mut().find(|(_, row)| is_it(row)) {
             *own = from;
@@ -37,12 +37,12 @@ impl OutboxTable {
     }
 
     /// The rows that are not deleted yet.
-    pub fn rows(&self) -> &[(PartitionId, Record)] {
+    pub(crate) fn rows(&self) -> &[(PartitionId, Record)] {
         &self.rows
     }
 
     /// Deletes rows that are published. A process that dies just before this leaves them to be published again.
-    pub fn delete(&mut self, published: &[(PartitionId, Record)]) {
+    pub(crate) fn delete(&mut self, published: &[(PartitionId, Record)]) {
         self.rows.retain(|row| !published.contains(row));
     }
 }

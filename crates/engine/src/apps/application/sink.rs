@@ -7,7 +7,7 @@ use crate::base::{Intervals, KeyId, RecordSet};
 /// An effect belongs to a record's identity, not to its position in a log. So a record that is read again, from a retry
 /// topic or from a duplicate, has the same effect.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Sink {
+pub(crate) struct Sink {
     /// By subject: all records up to this sequence number have been applied.
     up_to: Vec<u32>,
     /// By subject: applied records after a gap. Empty if there never was a gap.
@@ -29,7 +29,7 @@ pub struct SinkFigures {
 impl Sink {
     /// Applies the effect of a record. Hot path: a subject's records usually arrive in order, so a counter is enough.
     #[inline]
-    pub fn apply(&mut self, subject: KeyId, sequence: u32, dedup: bool) {
+    pub(crate) fn apply(&mut self, subject: KeyId, sequence: u32, dedup: bool) {
         let index = subject.index();
         if index >= self.up_to.len() {
             self.up_to.resize(index + 1, 0);
@@ -67,14 +67,14 @@ impl Sink {
     }
 
     /// Whether the record has been applied.
-    pub fn has(&self, subject: KeyId, sequence: u32) -> bool {
+    pub(crate) fn has(&self, subject: KeyId, sequence: u32) -> bool {
         let up_to = self.up_to.get(subject.index());
         let above = self.above.get(subject.index());
         up_to.is_some_and(|up_to| sequence <= *up_to) || above.is_some_and(|above| above.contains(sequence))
     }
 
     /// The number of records that both sinks have applied.
-    pub fn common(&self, other: &Self) -> u64 {
+    pub(crate) fn common(&self, other: &Self) -> u64 {
         let both = (0..self.up_to.len().min(other.up_to.len())).map(|index| {
             let (ours, theirs) = (self.applied(index), other.applied(index));
             ours.count() - ours.without(&theirs).map(|part| part.len() as u64).sum::<u64>()
@@ -98,7 +98,7 @@ impl Sink {
     }
 
     /// The counters.
-    pub fn figures(&self) -> SinkFigures {
+    pub(crate) fn figures(&self) -> SinkFigures {
         self.figures
     }
 }

@@ -31,11 +31,11 @@ mod stream_failure;
 mod transform;
 
 pub use by_hand::{CallResults, PolledRecord};
-pub use config::ConsumerAppConfig;
-pub use dead_letters::HeldDeadLetter;
-pub use failed_copy::FailedCopy;
-pub use printer::{PrintedRecords, Printer, Printing};
-pub use results::Output;
+pub(crate) use config::ConsumerAppConfig;
+pub(crate) use failed_copy::FailedCopy;
+pub use printer::PrintedRecords;
+pub(crate) use printer::{Printer, Printing};
+pub(crate) use results::Output;
 pub use store::{Store, Windows};
 
 use crate::apps::application::Role;

@@ -28,7 +28,7 @@ impl ConsumerApp {
 
     /// Whether the application hangs.
     #[must_use]
-    pub fn is_stalled(&self) -> bool {
+    pub(crate) fn is_stalled(&self) -> bool {
         self.state.pace.stalled
     }
 

@@ -47,7 +47,7 @@ pub struct Printer {
 
 impl Printer {
     /// A terminal that looks less often misses records.
-    pub const MOST_KEPT: usize = 1_000;
+    pub(crate) const MOST_KEPT: usize = 1_000;
 }
 
 impl ConsumerApp {

@@ -14,23 +14,26 @@ mod registry;
 mod service;
 mod writer;
 
-pub use crate::base::{RestartOrder, ServiceWrites};
-pub use config::{MirrorDirection, RegionsConfig, SystemsConfig};
+pub(crate) use crate::base::RestartOrder;
+pub use crate::base::ServiceWrites;
+pub(crate) use config::{MirrorDirection, RegionsConfig, SystemsConfig};
 pub(crate) use config::{regions_settings, systems_settings};
 pub use connect::Connect;
 pub use console_producer::ConsoleProducer;
 pub use database::Database;
+pub(crate) use mirror::Mirror;
 pub(crate) use mirror::MirrorStart;
-pub use mirror::{Mirror, OffsetSyncStore};
+pub use mirror::OffsetSyncStore;
 pub(crate) use other_brokers::other_brokers_settings;
 pub use other_brokers::{
-    BrokerNotice, ConsumerBusy, Delivery, DeliveryLimit, DeliveryRules, DeliveryTag, KeepAlive, MessageInWork,
-    OtherBroker, OtherBrokerFigures, OtherBrokersConfig, OtherConsumer, Publication, PulsarOutage, PulsarSubscription,
-    PulsarTopic, RabbitMqQueue, RabbitMqQueueType, SqsQueueType, Subscriber,
+    BrokerNotice, DeliveryLimit, DeliveryRules, DeliveryTag, MessageInWork, OtherBroker, OtherBrokersConfig,
+    OtherConsumer, Publication, PulsarOutage, PulsarSubscription, PulsarTopic, RabbitMqQueue, RabbitMqQueueType,
+    Subscriber,
 };
+pub(crate) use other_brokers::{OtherBrokerFigures, SqsQueueType};
 pub(crate) use perf_test::PerfLoad;
 pub use perf_test::{PerfReport, PerfStats, PerfTest};
-pub use registry::Registry;
+pub(crate) use registry::Registry;
 pub use service::Service;
 pub(crate) use writer::SystemClient;
 
@@ -47,7 +50,7 @@ pub const SCHEMAS_TOPIC: &str = "_schemas";
 /// One of the systems.
 #[derive(Debug, Clone)]
 #[allow(missing_docs)] // The types have docs.
-pub enum SystemNode {
+pub(crate) enum SystemNode {
     Service(Box<Service>),
     Database(Database),
     Connect(Box<Connect>),
@@ -61,7 +64,7 @@ pub enum SystemNode {
 
 impl SystemNode {
     /// Handles one input.
-    pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
+    pub(crate) fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         match (&*self, &input) {
             (Self::Link | Self::OtherBroker(_) | Self::Console(_), _) => {}
             (Self::Connect(_) | Self::Mirror(_), Input::Command(NodeCommand::ShutDown)) => {}
@@ -82,7 +85,7 @@ impl SystemNode {
     }
 
     /// Forgets what the process had in its memory.
-    pub fn killed(&mut self) {
+    pub(crate) fn killed(&mut self) {
         match self {
             Self::Service(node) => node.killed(),
             Self::Connect(node) => node.killed(),

@@ -102,7 +102,7 @@ impl PerfTest {
     /// The most different keys, and the most different values.
     pub const MOST_TEXTS: u32 = 100_000;
     /// The most reporting intervals that are kept.
-    pub const MOST_WINDOWS: usize = 1_000;
+    pub(crate) const MOST_WINDOWS: usize = 1_000;
 
     pub(crate) fn new(load: PerfLoad, producer: &mut Producer, ctx: &mut Ctx) -> Self {
         let mut test = Self {

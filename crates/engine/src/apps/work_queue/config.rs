@@ -26,5 +26,5 @@ config! {
 
 impl WorkQueueConfig {
     /// The most workers.
-    pub const MAX_WORKERS: u8 = 12;
+    pub(crate) const MAX_WORKERS: u8 = 12;
 }

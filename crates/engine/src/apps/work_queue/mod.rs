@@ -13,8 +13,9 @@ mod config;
 mod queue;
 mod worker;
 
-pub use config::WorkQueueConfig;
+pub(crate) use config::WorkQueueConfig;
 pub(crate) use config::work_queue_settings;
-pub use queue::{InFlightMessage, WaitingMessage, WorkQueue};
+pub(crate) use queue::{WaitingMessage, WorkQueue};
+pub(crate) use worker::Worker;
+pub use worker::WorkerState;
 pub(crate) use worker::attempt;
-pub use worker::{Worker, WorkerState};

@@ -9,7 +9,7 @@ use std::collections::VecDeque;
 
 /// A waiting message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct WaitingMessage {
+pub(crate) struct WaitingMessage {
     /// The record.
     pub item: WorkItem,
     /// Number of deliveries so far.
@@ -18,7 +18,7 @@ pub struct WaitingMessage {
 
 /// A delivered message that is not acknowledged.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct InFlightMessage {
+pub(crate) struct InFlightMessage {
     /// The delivery.
     pub receipt: Receipt,
     /// The worker's number, from 1.
@@ -31,7 +31,7 @@ pub struct InFlightMessage {
 
 /// The queue: waiting messages, delivered messages, and waiting workers.
 #[derive(Debug, Clone)]
-pub struct WorkQueue {
+pub(crate) struct WorkQueue {
     config: WorkQueueConfig,
     /// In order of delivery.
     ready: VecDeque<WaitingMessage>,
@@ -47,12 +47,12 @@ pub struct WorkQueue {
 
 impl WorkQueue {
     /// The most waiting and delivered messages. Further ones are refused and recorded.
-    pub const MOST: usize = 100_000;
+    pub(crate) const MOST: usize = 100_000;
     /// The most dead letters kept. All are counted.
-    pub const MOST_DEAD: usize = 1_000;
+    pub(crate) const MOST_DEAD: usize = 1_000;
 
     /// An empty queue.
-    pub fn new(config: WorkQueueConfig) -> Self {
+    pub(crate) fn new(config: WorkQueueConfig) -> Self {
         Self {
             config,
             ready: VecDeque::new(),
@@ -66,7 +66,7 @@ impl WorkQueue {
 
     /// Handles one input.
     #[allow(clippy::needless_pass_by_value)] // All nodes have the same signature.
-    pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
+    pub(crate) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Message {
                 from,
@@ -182,17 +182,17 @@ impl WorkQueue {
     }
 
     /// Waiting messages, in order of delivery.
-    pub fn ready(&self) -> impl ExactSizeIterator<Item = &WaitingMessage> {
+    pub(crate) fn ready(&self) -> impl ExactSizeIterator<Item = &WaitingMessage> {
         self.ready.iter()
     }
 
     /// Delivered messages, by the end of their visibility timeout.
-    pub fn in_flight(&self) -> impl ExactSizeIterator<Item = &InFlightMessage> {
+    pub(crate) fn in_flight(&self) -> impl ExactSizeIterator<Item = &InFlightMessage> {
         self.in_flight.iter()
     }
 
     /// The latest dead letters, oldest first.
-    pub fn dead(&self) -> impl DoubleEndedIterator<Item = &WaitingMessage> {
+    pub(crate) fn dead(&self) -> impl DoubleEndedIterator<Item = &WaitingMessage> {
         self.dead.iter()
     }
 }

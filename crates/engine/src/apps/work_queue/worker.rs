@@ -25,7 +25,7 @@ pub(crate) fn attempt(item: &WorkItem, ctx: &mut AppCtx) -> AttemptOutcome {
 
 /// A worker. It has at most one message at a time.
 #[derive(Debug, Clone)]
-pub struct Worker {
+pub(crate) struct Worker {
     number: u8,
     /// The consumers' `processing.ms`.
     processing_us: Micros,
@@ -58,7 +58,7 @@ pub enum WorkerState {
 
 impl Worker {
     /// A worker with this number, from 1.
-    pub fn new(number: u8, processing_us: Micros) -> Self {
+    pub(crate) fn new(number: u8, processing_us: Micros) -> Self {
         Self {
             number,
             processing_us,
@@ -71,7 +71,7 @@ impl Worker {
 
     /// Handles one input.
     #[allow(clippy::needless_pass_by_value)] // All nodes have the same signature.
-    pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
+    pub(crate) fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         match input {
             Input::Start if !self.is_up => self.start(ctx),
             Input::Command(NodeCommand::Crash) if self.is_up => self.crash(ctx),
@@ -163,7 +163,7 @@ impl Worker {
     }
 
     /// The worker's state.
-    pub fn state(&self) -> WorkerState {
+    pub(crate) fn state(&self) -> WorkerState {
         match (self.is_up, self.task) {
             (false, _) => WorkerState::Down,
             (true, None) => WorkerState::Idle,
@@ -172,7 +172,7 @@ impl Worker {
     }
 
     /// The record that the worker processes.
-    pub fn works_on(&self) -> Option<WorkItem> {
+    pub(crate) fn works_on(&self) -> Option<WorkItem> {
         self.task.map(|task| task.item)
     }
 }

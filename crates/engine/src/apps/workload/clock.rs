@@ -36,7 +36,7 @@ impl ProducerClock {
 
 /// The rule by which one application sets the timestamps of its records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct TimestampRule {
+pub(crate) struct TimestampRule {
     /// Its clock.
     pub clock: ProducerClock,
     /// Percentage of the records that are sent later than their event has happened.
@@ -47,7 +47,7 @@ pub struct TimestampRule {
 
 impl TimestampRule {
     /// The timestamp of a record that is made now. Draws a random number only if records can be late.
-    pub fn draw(&self, now: Micros, random: &mut Random) -> Timestamp {
+    pub(crate) fn draw(&self, now: Micros, random: &mut Random) -> Timestamp {
         let is_late = self.late_percent > 0 && random.below_u64(100) < u64::from(self.late_percent);
         // No event has happened before the run began.
         self.clock

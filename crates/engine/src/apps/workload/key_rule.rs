@@ -35,9 +35,9 @@ pub enum KeyRule {
 
 impl KeyRule {
     /// The most keys per salted subject.
-    pub const MAX_SHARDS: u32 = 1_000;
+    pub(crate) const MAX_SHARDS: u32 = 1_000;
     /// The most values in a compound key.
-    pub const MAX_PARTS: u32 = 100_000;
+    pub(crate) const MAX_PARTS: u32 = 100_000;
     /// The most keys of a rule, over all subjects. All are stored with their hashes, so that sending a
     /// record creates no text.
     pub const MAX_KEYS: u64 = 250_000;

@@ -100,7 +100,7 @@ impl KeySampler {
     }
 
     /// The index of the producer that sends a key's records. It depends only on the key and the number of producers.
-    pub fn producer_of(key: KeyId, producers: u8) -> usize {
+    pub(crate) fn producer_of(key: KeyId, producers: u8) -> usize {
         key.index() % usize::from(producers.max(1))
     }
 

@@ -7,12 +7,16 @@ mod shares;
 mod source;
 mod subjects;
 
-pub use clock::{ProducerClock, TimestampRule};
-pub use key_rule::{KeyRule, Keying};
-pub use keys::{KeyDistribution, KeySampler, ZipfExponent};
+pub use clock::ProducerClock;
+pub(crate) use clock::TimestampRule;
+pub use key_rule::KeyRule;
+pub(crate) use key_rule::Keying;
+pub(crate) use keys::KeySampler;
+pub use keys::{KeyDistribution, ZipfExponent};
+pub(crate) use source::Interval;
 pub(crate) use source::rate_settings;
-pub use source::{Burst, Dealing, Interval, ListedEvent, Rate, SendLimit, SourceKind};
-pub use subjects::Subjects;
+pub use source::{Burst, Dealing, ListedEvent, Rate, SendLimit, SourceKind};
+pub(crate) use subjects::Subjects;
 
 use crate::base::{Micros, config};
 
@@ -75,7 +79,7 @@ impl Workload {
     /// The rule of the producer at that place among those of the topic, from 0. `None` if the application sets no
     /// timestamp, so that each record has the time of its `send()`.
     #[must_use]
-    pub fn timestamp_rule(&self, place: usize) -> Option<TimestampRule> {
+    pub(crate) fn timestamp_rule(&self, place: usize) -> Option<TimestampRule> {
         let clock = self.clocks.iter().cycle().nth(place).copied().unwrap_or_default();
         let has_listed = || self.listed.iter().any(|event| event.timestamp_ms.is_some());
         (clock != ProducerClock::Right || self.late_percent > 0 || has_listed()).then_some(TimestampRule {

@@ -83,7 +83,7 @@ pub struct Interval {
 
 impl Interval {
     /// The interval of a producer with `part` of `whole` of the rate; `None` if it sends nothing.
-    pub fn from_rate(per_second: u32, part: u64, whole: u64) -> Option<Self> {
+    pub(crate) fn from_rate(per_second: u32, part: u64, whole: u64) -> Option<Self> {
         let mean_ns = (u128::from(whole) * 1_000_000_000).checked_div(u128::from(per_second) * u128::from(part))?;
         Some(Self {
             mean_ns: u64::try_from(mean_ns).unwrap_or(u64::MAX >> 2).clamp(1, u64::MAX >> 2),
@@ -92,7 +92,7 @@ impl Interval {
 
     /// The time to the next record in nanoseconds: uniform between 0.5 and 1.5 times the mean, so that producers do
     /// not send in step.
-    pub fn draw_ns(self, random: &mut Random) -> u64 {
+    pub(crate) fn draw_ns(self, random: &mut Random) -> u64 {
         self.mean_ns / 2 + random.below_u64(self.mean_ns + 1)
     }
 }

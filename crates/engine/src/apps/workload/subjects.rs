@@ -5,20 +5,20 @@ use crate::base::KeyId;
 /// Numbers the records of each subject. The numbers stand for the order of events outside the system, which all
 /// producers know without talking to each other.
 #[derive(Debug, Clone, Default)]
-pub struct Subjects {
+pub(crate) struct Subjects {
     said: Vec<u32>,
 }
 
 impl Subjects {
     /// The next sequence number of the subject, from 1.
-    pub fn next(&mut self, subject: KeyId) -> u32 {
+    pub(crate) fn next(&mut self, subject: KeyId) -> u32 {
         let last = self.last(subject);
         *last += 1;
         *last
     }
 
     /// The records of all subjects together.
-    pub fn total(&self) -> u64 {
+    pub(crate) fn total(&self) -> u64 {
         self.said.iter().copied().map(u64::from).sum()
     }
 

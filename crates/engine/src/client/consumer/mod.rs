@@ -35,7 +35,7 @@ pub(crate) use config::consumer_settings;
 pub use config::{ConsumerConfig, TruncationDetection};
 pub(crate) use event::ConsumerEvent;
 pub use modern::Protocol;
-pub use owned::OwnedPartition;
+pub(crate) use owned::OwnedPartition;
 pub(crate) use poll::{Call, RecordRange};
 pub use state::ConsumerState;
 

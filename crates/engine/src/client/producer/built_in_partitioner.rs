@@ -73,7 +73,7 @@ pub fn next_partition(random: i32, stats: &LoadStats, available: &[u32], partiti
 /// The current partition for a topic's records without a key, and the bytes that it has received
 /// (`BuiltInPartitioner.StickyPartitionInfo`).
 #[derive(Clone, Debug)]
-pub struct StickyPartition {
+pub(crate) struct StickyPartition {
     sticky_batch_size: u32,
     current: Option<u32>,
     produced_bytes: u32,
@@ -83,7 +83,7 @@ impl StickyPartition {
     /// Creates one that switches about every `batch_size` bytes (`batch.size`). Kafka treats 0, which turns batching
     /// off, as 1.
     #[must_use]
-    pub fn new(batch_size: u32) -> Self {
+    pub(crate) fn new(batch_size: u32) -> Self {
         Self {
             sticky_batch_size: batch_size.max(1),
             current: None,
@@ -92,7 +92,7 @@ impl StickyPartition {
     }
 
     /// Returns the current partition. The first call uses `draw` to choose one, and returns `None` if `draw` does.
-    pub fn current(&mut self, draw: impl FnOnce() -> Option<u32>) -> Option<u32> {
+    pub(crate) fn current(&mut self, draw: impl FnOnce() -> Option<u32>) -> Option<u32> {
         if self.current.is_none() {
             self.current = draw();
         }
@@ -105,7 +105,12 @@ impl StickyPartition {
     /// `enable_switch` is true if all batches in the partition's queue are full. Otherwise the switch is delayed to
     /// avoid half-filled batches, but not beyond twice the batch size. The first record of a batch counts with the
     /// batch header.
-    pub fn produced(&mut self, appended_bytes: u32, enable_switch: bool, draw: impl FnOnce() -> Option<u32>) -> bool {
+    pub(crate) fn produced(
+        &mut self,
+        appended_bytes: u32,
+        enable_switch: bool,
+        draw: impl FnOnce() -> Option<u32>,
+    ) -> bool {
         self.produced_bytes = self.produced_bytes.saturating_add(appended_bytes);
         let enough = if enable_switch {
             self.sticky_batch_size

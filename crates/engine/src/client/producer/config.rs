@@ -186,7 +186,7 @@ impl ProducerConfig {
 
     /// Sum of `linger.ms` and `request.timeout.ms`: a batch can wait for both, one after the other.
     #[must_use]
-    pub fn least_delivery_timeout(&self) -> Micros {
+    pub(crate) fn least_delivery_timeout(&self) -> Micros {
         self.linger_us.saturating_add(self.request_timeout_us)
     }
 

@@ -92,7 +92,7 @@ impl KeyHash {
 
     /// The same rule, but an empty key is treated like no key.
     #[must_use]
-    pub const fn skipping_empty(self) -> Self {
+    pub(crate) const fn skipping_empty(self) -> Self {
         Self {
             skips_empty: true,
             ..self

@@ -15,7 +15,7 @@ mod delivery;
 mod drain;
 mod idempotence;
 pub mod key_hash;
-pub mod key_part;
+pub(crate) mod key_part;
 pub mod keyless;
 mod metadata;
 pub mod murmur2_steps;
@@ -49,7 +49,7 @@ use sender::Sender;
 use std::sync::Arc;
 use transaction::{Calling, TransactionalSource, Transactions};
 
-pub use append::LastSent;
+pub(crate) use append::LastSent;
 pub(crate) use blocking::{Caller, Pending};
 pub(crate) use callback::Callback;
 pub use transaction::ProducerTransactionState;

@@ -66,26 +66,26 @@ impl NamedPartitioner {
     /// Kafka's default since 3.3, if no class is set.
     pub const DEFAULT: Self = Self::new("default", JAVA, Keyless::StickyByBatchSize);
     /// `RoundRobinPartitioner`, and the same rule in other clients.
-    pub const ROUND_ROBIN: Self = Self::new("round-robin", ByKey::Ignored, Keyless::InTurn);
+    pub(crate) const ROUND_ROBIN: Self = Self::new("round-robin", ByKey::Ignored, Keyless::InTurn);
     /// `UniformStickyPartitioner` (2.4 to 3.x, KIP-480).
-    pub const UNIFORM_STICKY: Self = Self::new("uniform-sticky", ByKey::Ignored, Keyless::StickyByBatch);
+    pub(crate) const UNIFORM_STICKY: Self = Self::new("uniform-sticky", ByKey::Ignored, Keyless::StickyByBatch);
     /// `DefaultPartitioner` of Kafka 2.4 to 3.2.
-    pub const DEFAULT_24: Self = Self::new("default-2.4", JAVA, Keyless::StickyByBatch);
+    pub(crate) const DEFAULT_24: Self = Self::new("default-2.4", JAVA, Keyless::StickyByBatch);
     /// librdkafka's `consistent`.
-    pub const CONSISTENT: Self = Self::new("consistent", CRC32, Keyless::AsEmptyKey);
+    pub(crate) const CONSISTENT: Self = Self::new("consistent", CRC32, Keyless::AsEmptyKey);
     /// librdkafka's `consistent_random`, its default.
-    pub const CONSISTENT_RANDOM: Self = Self::new("consistent_random", CRC32_OR_CHANCE, Keyless::StickyByTime);
+    pub(crate) const CONSISTENT_RANDOM: Self = Self::new("consistent_random", CRC32_OR_CHANCE, Keyless::StickyByTime);
     /// librdkafka's `murmur2`.
-    pub const MURMUR2: Self = Self::new("murmur2", JAVA, Keyless::AsEmptyKey);
+    pub(crate) const MURMUR2: Self = Self::new("murmur2", JAVA, Keyless::AsEmptyKey);
     /// librdkafka's `murmur2_random`.
-    pub const MURMUR2_RANDOM: Self = Self::new("murmur2_random", JAVA, Keyless::StickyByTime);
+    pub(crate) const MURMUR2_RANDOM: Self = Self::new("murmur2_random", JAVA, Keyless::StickyByTime);
     /// librdkafka's `fnv1a`.
-    pub const FNV1A: Self = Self::new("fnv1a", FNV1A, Keyless::AsEmptyKey);
+    pub(crate) const FNV1A: Self = Self::new("fnv1a", FNV1A, Keyless::AsEmptyKey);
     /// librdkafka's `fnv1a_random`.
-    pub const FNV1A_RANDOM: Self = Self::new("fnv1a_random", FNV1A, Keyless::StickyByTime);
+    pub(crate) const FNV1A_RANDOM: Self = Self::new("fnv1a_random", FNV1A, Keyless::StickyByTime);
 
     /// Partitioners that have their own name rather than that of a client.
-    pub const GENERAL: [Self; 10] = [
+    pub(crate) const GENERAL: [Self; 10] = [
         Self::DEFAULT,
         Self::ROUND_ROBIN,
         Self::UNIFORM_STICKY,
@@ -149,7 +149,7 @@ impl Default for PartitionerClass {
 
 impl PartitionerClass {
     /// Values that [`PartitionerClass::parse`] accepts, worded to follow *must be*.
-    pub const ALLOWED: &'static str = "default, round-robin, uniform-sticky, default-2.4, consistent_random, \
+    pub(crate) const ALLOWED: &'static str = "default, round-robin, uniform-sticky, default-2.4, consistent_random, \
                                        murmur2_random, fnv1a_random, a client such as kafkajs, sarama or kafka-go, \
                                        prefix:3 or part:|:1, or several of them with commas between";
 

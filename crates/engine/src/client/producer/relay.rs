@@ -31,7 +31,7 @@ pub(super) struct Relay {
 
 impl Producer {
     /// Turns the producer into a relay that writes to these topics for results, retries and dead letters.
-    pub fn make_relay(&mut self, outputs: Vec<Arc<str>>, tiers: Vec<Arc<str>>, dead_letters: Option<Arc<str>>) {
+    pub(crate) fn make_relay(&mut self, outputs: Vec<Arc<str>>, tiers: Vec<Arc<str>>, dead_letters: Option<Arc<str>>) {
         self.relay.outputs = outputs.len();
         self.relay.dead_letters = outputs.len() + tiers.len() + 1;
         let topics = outputs.into_iter().chain(tiers).chain(dead_letters);

@@ -96,7 +96,7 @@ impl ShareConsumer {
     }
 
     /// Like [`ShareConsumer::hand`], but mutable, so that the caller can remove results.
-    pub fn hand_mut(&mut self) -> Option<&mut ShareByHand> {
+    pub(crate) fn hand_mut(&mut self) -> Option<&mut ShareByHand> {
         self.hand.as_deref_mut()
     }
 

@@ -10,7 +10,8 @@ mod config;
 mod fetching;
 mod membership;
 
-pub use by_hand::{Acknowledged, Delivered, IllegalCall, ShareByHand};
+pub(crate) use by_hand::ShareByHand;
+pub use by_hand::{Acknowledged, Delivered, IllegalCall};
 pub use config::ShareConsumerConfig;
 
 use crate::apps::application::AttemptOutcome;

@@ -241,7 +241,7 @@ impl Disk {
 
 impl Broker {
     /// Sets the disk speed before the process starts, in bytes per second; `None` means no limit.
-    pub fn find_disk(&mut self, bytes_per_s: Option<u64>) {
+    pub(crate) fn find_disk(&mut self, bytes_per_s: Option<u64>) {
         self.disk.slow_bytes_per_s = bytes_per_s;
     }
 

@@ -13,7 +13,7 @@ const CENTISECOND_US: Micros = 10_000;
 
 /// The records of a replica that a power cut has taken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct LostTail {
+pub(crate) struct LostTail {
     /// The replica's partition.
     pub partition: PartitionId,
     /// The end of its log afterwards.
@@ -102,7 +102,7 @@ impl Broker {
 
     /// Drops the page cache of a broker whose process has ended, and returns what its replicas lose. The metadata log
     /// and the checkpoint files are always flushed.
-    pub fn lose_page_cache(&mut self, now: Micros) -> Vec<LostTail> {
+    pub(crate) fn lose_page_cache(&mut self, now: Micros) -> Vec<LostTail> {
         let partitions: Vec<PartitionId> = self.replicas().map(|(partition, _)| partition).collect();
         let lost = partitions.into_iter().filter_map(|partition| {
             let replica = self.replicas.get_mut(partition)?;

@@ -89,7 +89,7 @@ impl Broker {
     }
 
     /// Deletes the log directories. The metadata log has its own disk (`metadata.log.dir`) and stays.
-    pub fn lose_disk(&mut self) {
+    pub(crate) fn lose_disk(&mut self) {
         self.replicas.clear();
         self.disk.erase();
         self.controller.lose_disk();
@@ -97,7 +97,7 @@ impl Broker {
 
     /// Makes it a broker that joins a running cluster. It must catch up with the metadata before it takes requests.
     #[must_use]
-    pub fn joining_later(self) -> Self {
+    pub(crate) fn joining_later(self) -> Self {
         Self { lives: 1, ..self }
     }
 

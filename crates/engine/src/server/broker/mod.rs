@@ -51,13 +51,15 @@ mod throttle;
 mod timers;
 mod verification;
 
-pub use config::BrokerConfig;
+pub(crate) use config::BrokerConfig;
 pub(crate) use config::broker_settings;
-pub use disk::Capacity;
+pub(crate) use disk::Capacity;
 pub use disk::log_dir;
-pub use flush::LostTail;
-pub use isr::{IsrProposal, ProposalOutcome};
-pub use replica::{Readable, Replica, ReplicaChange, Surroundings, Truncation};
+pub use isr::IsrProposal;
+#[cfg(test)]
+pub(crate) use isr::ProposalOutcome;
+pub(crate) use replica::Truncation;
+pub use replica::{Readable, Replica, Surroundings};
 
 use crate::base::{
     BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, PartitionMap, ShortMap, TopicId,
@@ -433,7 +435,7 @@ impl Broker {
     }
 
     /// Number of parked produce requests and of parked fetches.
-    pub fn parked(&self) -> (usize, usize) {
+    pub(crate) fn parked(&self) -> (usize, usize) {
         self.purgatory.len()
     }
 

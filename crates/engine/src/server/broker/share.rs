@@ -65,7 +65,7 @@ impl super::Broker {
     }
 
     /// A share group's state of a partition, if it is cached here.
-    pub fn share_partition(&self, group: &str, partition: PartitionId) -> Option<&SharePartition> {
+    pub(crate) fn share_partition(&self, group: &str, partition: PartitionId) -> Option<&SharePartition> {
         let mut all = self.sharing.partitions.iter();
         all.find(|((id, name), _)| *id == partition && **name == *group)
             .map(|(_, shared)| shared)

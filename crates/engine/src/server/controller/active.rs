@@ -12,7 +12,7 @@ use crate::wire::{
 };
 
 /// Size of a broker's block of producer ids (`ProducerIdsBlock.PRODUCER_ID_BLOCK_SIZE`, KIP-730).
-pub const PRODUCER_ID_BLOCK: u32 = 1_000;
+pub(crate) const PRODUCER_ID_BLOCK: u32 = 1_000;
 
 /// The state that only the active controller has. It is not in the log, so a new active controller starts without it.
 #[derive(Debug, Clone, Default)]

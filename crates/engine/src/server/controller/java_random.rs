@@ -24,7 +24,7 @@ impl JavaRandom {
     /// A number from 0 to `bound` − 1 (`Random.nextInt(int)`).
     ///
     /// Returns 0 without drawing if the bound is not positive, where Java throws.
-    pub fn next_int_bound(&mut self, bound: i32) -> i32 {
+    pub(crate) fn next_int_bound(&mut self, bound: i32) -> i32 {
         if bound <= 0 {
             return 0;
         }

@@ -20,8 +20,7 @@ pub mod striped_replica_placer;
 mod tests;
 mod topics;
 
-pub use active::PRODUCER_ID_BLOCK;
-pub use config::ControllerConfig;
+pub(crate) use config::ControllerConfig;
 pub(crate) use config::controller_settings;
 
 use crate::base::{NodeId, Offset, QuorumEpoch, Random};
@@ -193,7 +192,7 @@ impl Controller {
     }
 
     /// Keeps a deleted topic from being created again.
-    pub fn forget_wanted(&mut self, name: &str) {
+    pub(crate) fn forget_wanted(&mut self, name: &str) {
         self.wanted.retain(|topic| *topic.name != *name);
     }
 

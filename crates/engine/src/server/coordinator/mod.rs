@@ -38,12 +38,10 @@ mod sync;
 pub(crate) mod tests;
 mod transactions;
 
-pub use config::GroupCoordinatorConfig;
+pub(crate) use config::GroupCoordinatorConfig;
 pub(crate) use config::coordinator_settings;
 pub use group::Group;
-pub use runtime::{
-    Coordinator, CoordinatorEffect, CoordinatorEvent, OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal_topic,
-    partition_of,
-};
-pub use transactions::TransactionConfig;
+pub(crate) use runtime::{Coordinator, CoordinatorEffect, CoordinatorEvent};
+pub use runtime::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal_topic, partition_of};
+pub(crate) use transactions::TransactionConfig;
 pub(crate) use transactions::transaction_settings;

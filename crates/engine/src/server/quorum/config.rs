@@ -4,7 +4,7 @@ use crate::base::Micros;
 
 /// Settings of the quorum (`QuorumConfig`). [`super::Quorum::new`] raises timeouts of 0 to 1 µs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct QuorumConfig {
+pub(crate) struct QuorumConfig {
     /// `controller.quorum.election.timeout.ms`: a voter waits between this time and twice as long before
     /// it asks for votes.
     pub election_timeout_us: Micros,
@@ -19,7 +19,7 @@ pub struct QuorumConfig {
 impl QuorumConfig {
     /// A leader resigns if a majority has not fetched from it for this time
     /// (`LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`).
-    pub fn check_quorum_timeout_us(&self) -> Micros {
+    pub(crate) fn check_quorum_timeout_us(&self) -> Micros {
         self.fetch_timeout_us + self.fetch_timeout_us / 2
     }
 

@@ -11,7 +11,7 @@ use crate::wire::{RequestBody, ResponseBody, VoteRequest, VoteResponse};
 impl Quorum {
     /// Starts the process with the state on its disk (`QuorumState.initialize`). A single voter becomes leader at once.
     /// A former leader first resigns, because another one may have been elected meanwhile.
-    pub fn start(&mut self, ctx: &mut Ctx) {
+    pub(crate) fn start(&mut self, ctx: &mut Ctx) {
         let election = ctx.now() + self.random_election_timeout(ctx);
         match self.leader {
             _ if self.voters == 1 => self.become_candidate(ctx),

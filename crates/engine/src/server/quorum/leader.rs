@@ -44,7 +44,7 @@ impl Quorum {
     }
 
     /// The other voters, if this one leads: number, end of the log, and time of the last fetch.
-    pub fn followers(&self) -> Vec<(u8, Option<Offset>, Micros)> {
+    pub(crate) fn followers(&self) -> Vec<(u8, Option<Offset>, Micros)> {
         let State::Leader(leading) = &self.state else {
             return Vec::new();
         };
@@ -125,7 +125,7 @@ impl Quorum {
     }
 
     /// Starts a shutdown. A leader resigns first, and waits for a while until another voter leads.
-    pub fn shut_down(&mut self, ctx: &mut Ctx) {
+    pub(crate) fn shut_down(&mut self, ctx: &mut Ctx) {
         if self.stops_by.is_none() {
             self.stops_by = Some(ctx.now() + SHUT_DOWN_US);
             self.resign(ctx);
@@ -133,7 +133,7 @@ impl Quorum {
     }
 
     /// Whether the shutdown is complete (`KafkaRaftClient.maybeCompleteShutdown`).
-    pub fn may_stop(&self, now: Micros) -> bool {
+    pub(crate) fn may_stop(&self, now: Micros) -> bool {
         let led_by_another = matches!(self.state, State::Follower(_));
         self.stops_by
             .is_some_and(|by| self.voters == 1 || led_by_another || by <= now)

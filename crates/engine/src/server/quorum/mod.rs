@@ -20,7 +20,7 @@ mod state;
 #[cfg(test)]
 mod tests;
 
-pub use config::QuorumConfig;
+pub(crate) use config::QuorumConfig;
 
 use crate::base::{EventId, Micros, NodeId, Offset, QuorumEpoch};
 use crate::node::{Alarm, ControllerTimer, Ctx, ReplyTo};
@@ -36,7 +36,7 @@ const SHUT_DOWN_US: Micros = 5_000_000;
 
 /// One voter of the quorum (`KafkaRaftClient`).
 #[derive(Debug, Clone)]
-pub struct Quorum {
+pub(crate) struct Quorum {
     me: u8,
     voters: u8,
     config: QuorumConfig,
@@ -62,7 +62,7 @@ pub struct Quorum {
 
 impl Quorum {
     /// Voter `me` of `voters`, numbered from 1, with an empty disk. Inactive until [`Quorum::start`].
-    pub fn new(me: u8, voters: u8, config: QuorumConfig) -> Self {
+    pub(crate) fn new(me: u8, voters: u8, config: QuorumConfig) -> Self {
         Self {
             me,
             voters,
@@ -84,7 +84,7 @@ impl Quorum {
     }
 
     /// Resets the voter to what is on disk, after its process has ended.
-    pub fn killed(&mut self) {
+    pub(crate) fn killed(&mut self) {
         let mut restarted = Self::new(self.me, self.voters, self.config);
         restarted.log = std::mem::take(&mut self.log);
         restarted.epoch = self.epoch;
@@ -94,7 +94,7 @@ impl Quorum {
     }
 
     /// Handles a quorum request or a fetch of the metadata log. Ignores other requests.
-    pub fn on_request(&mut self, to: ReplyTo, body: &RequestBody, ctx: &mut Ctx) {
+    pub(crate) fn on_request(&mut self, to: ReplyTo, body: &RequestBody, ctx: &mut Ctx) {
         match body {
             RequestBody::Vote(request) => self.on_vote_request(to, request, ctx),
             RequestBody::BeginQuorumEpoch(request) => self.on_begin_epoch(to, *request, ctx),
@@ -105,7 +105,7 @@ impl Quorum {
     }
 
     /// Handles another voter's response.
-    pub fn on_response(&mut self, from: NodeId, response: Response, ctx: &mut Ctx) {
+    pub(crate) fn on_response(&mut self, from: NodeId, response: Response, ctx: &mut Ctx) {
         let NodeId::Controller(from) = from else { return };
         if !self.peers.answered(from, response.correlation) {
             return;
@@ -122,7 +122,7 @@ impl Quorum {
     }
 
     /// Handles a closed connection: drops the node's fetches and the requests to it.
-    pub fn on_disconnect(&mut self, from: NodeId, ctx: &mut Ctx) {
+    pub(crate) fn on_disconnect(&mut self, from: NodeId, ctx: &mut Ctx) {
         self.parked.forget(from);
         let NodeId::Controller(from) = from else { return };
         self.peers.failed(from, ctx.now());
@@ -135,48 +135,48 @@ impl Quorum {
 
     /// Changes the log, for tests of the invariants.
     #[doc(hidden)]
-    pub fn doctor_log(&mut self) {
+    pub(crate) fn doctor_log(&mut self) {
         self.log.doctor();
     }
 
     /// The voter's role.
-    pub fn role(&self) -> QuorumRole {
+    pub(crate) fn role(&self) -> QuorumRole {
         self.state.role()
     }
 
     /// The current epoch.
-    pub fn epoch(&self) -> QuorumEpoch {
+    pub(crate) fn epoch(&self) -> QuorumEpoch {
         self.epoch
     }
 
     /// The epoch, if this voter leads it.
-    pub fn leads(&self) -> Option<QuorumEpoch> {
+    pub(crate) fn leads(&self) -> Option<QuorumEpoch> {
         matches!(self.state, State::Leader(_)).then_some(self.epoch)
     }
 
     /// Whether this voter leads and the first record of its epoch is committed. Then all earlier
     /// records are committed too.
-    pub fn has_committed_its_epoch(&self) -> bool {
+    pub(crate) fn has_committed_its_epoch(&self) -> bool {
         matches!(&self.state, State::Leader(leading) if self.high_watermark > leading.epoch_start)
     }
 
     /// The event that led to the current state.
-    pub fn since(&self) -> EventId {
+    pub(crate) fn since(&self) -> EventId {
         self.since
     }
 
     /// The metadata log.
-    pub fn entries(&self) -> &[MetadataEntry] {
+    pub(crate) fn entries(&self) -> &[MetadataEntry] {
         self.log.entries()
     }
 
     /// End of the metadata log.
-    pub fn log_end(&self) -> Offset {
+    pub(crate) fn log_end(&self) -> Offset {
         self.log.end()
     }
 
     /// End of the committed records. Not on disk: after a restart the voter learns it again.
-    pub fn high_watermark(&self) -> Offset {
+    pub(crate) fn high_watermark(&self) -> Offset {
         self.high_watermark
     }
 
@@ -228,7 +228,7 @@ impl Quorum {
     }
 
     /// Handles the quorum's timers.
-    pub fn on_timer(&mut self, timer: ControllerTimer, ctx: &mut Ctx) {
+    pub(crate) fn on_timer(&mut self, timer: ControllerTimer, ctx: &mut Ctx) {
         match timer {
             ControllerTimer::Quorum => {
                 self.alarm.rang(ctx.now());
@@ -239,7 +239,7 @@ impl Quorum {
     }
 
     /// Appends a record. [`Quorum::settle`] sends it to waiting followers. Only a leader may append.
-    pub fn append(&mut self, record: MetadataRecord, cause: EventId) {
+    pub(crate) fn append(&mut self, record: MetadataRecord, cause: EventId) {
         let leads = self.leads().is_some();
         debug_assert!(leads, "invariant only-the-leader-writes-metadata is broken");
         if leads {

@@ -8,7 +8,7 @@ use crate::node::{ControllerTimer, Ctx};
 impl Quorum {
     /// Answers parked fetches and sets the next timer. Must be called once after each input, when the node's
     /// own work is done.
-    pub fn settle(&mut self, ctx: &mut Ctx) {
+    pub(crate) fn settle(&mut self, ctx: &mut Ctx) {
         self.answer_parked(ctx);
         if let Some(next) = self.next_deadline(ctx.now()) {
             self.alarm.arm(next, ControllerTimer::Quorum, ctx);
@@ -16,7 +16,7 @@ impl Quorum {
     }
 
     /// Runs due actions. Must be called once after each input, before the node looks at the quorum's state.
-    pub fn poll(&mut self, ctx: &mut Ctx) {
+    pub(crate) fn poll(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
         self.peers.expire(now);
         // A single voter passes through a whole election here. Others change their state at most once.

@@ -159,7 +159,7 @@ impl ShareGroup {
 /// The partitions of member `place` of `members`. Partitions are dealt round robin; if there are fewer than members,
 /// they are dealt again, so that every member gets one. Kafka's assignor also keeps previous assignments. That is not
 /// needed here, because a partition need not be revoked before another member reads it.
-pub fn simple_assignment(partitions: &[PartitionId], members: usize, place: usize) -> Vec<PartitionId> {
+pub(crate) fn simple_assignment(partitions: &[PartitionId], members: usize, place: usize) -> Vec<PartitionId> {
     let deals = partitions.len().max(members);
     let mine = (0..deals).filter(|deal| members > 0 && deal % members == place);
     mine.filter_map(|deal| partitions.get(deal % partitions.len().max(1)).copied())

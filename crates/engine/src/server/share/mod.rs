@@ -19,7 +19,12 @@ mod tests;
 
 pub use call::ShareCall;
 pub use config::{AcknowledgementMode, ShareGroupSetup};
-pub use dead_letters::{DEAD_LETTER_PREFIX, DeadLetterTopics, GivenUp, ShareDeadLetter};
-pub use group::{ShareGroup, ShareGroupMember, simple_assignment};
-pub use partition::{AcquireLimits, RecordState, SharePartition, SharedRecord, Transition};
-pub use states::{ShareOffsets, ShareState, ShareStates};
+pub use dead_letters::{DEAD_LETTER_PREFIX, ShareDeadLetter};
+pub(crate) use dead_letters::{DeadLetterTopics, GivenUp};
+pub use group::ShareGroup;
+#[cfg(test)]
+pub(crate) use group::simple_assignment;
+pub use partition::RecordState;
+pub(crate) use partition::{AcquireLimits, SharePartition, Transition};
+pub use states::ShareOffsets;
+pub(crate) use states::{ShareState, ShareStates};

@@ -115,7 +115,7 @@ impl SharePartition {
 
     /// The start offset that tools show: the one in the last written state, before the window moved over the records
     /// that this state finishes. `None` until a state is written.
-    pub fn described_start(&self) -> Option<Offset> {
+    pub(crate) fn described_start(&self) -> Option<Offset> {
         self.described_start
     }
 
@@ -140,7 +140,7 @@ impl SharePartition {
     }
 
     /// The next offset to read: the first available record, or the end (`nextFetchOffset`).
-    pub fn next_fetch_offset(&self) -> Offset {
+    pub(crate) fn next_fetch_offset(&self) -> Offset {
         let available = self
             .records
             .iter()
@@ -149,7 +149,7 @@ impl SharePartition {
     }
 
     /// Whether records can be acquired: some are available again, or the window has room (`canAcquireRecords`).
-    pub fn can_acquire(&self) -> bool {
+    pub(crate) fn can_acquire(&self) -> bool {
         self.room() > 0 || self.next_fetch_offset() < self.end()
     }
 
@@ -198,7 +198,7 @@ impl SharePartition {
 
     /// Archives offsets that have no record: markers, gaps of compaction, and what retention has deleted
     /// (`SharePartition.updateCacheAndOffsets`). Records that a member holds stay as they are.
-    pub fn archive_missing(&mut self, offsets: std::ops::Range<Offset>) {
+    pub(crate) fn archive_missing(&mut self, offsets: std::ops::Range<Offset>) {
         if offsets.end <= offsets.start.max(self.start) {
             return;
         }
@@ -389,12 +389,12 @@ impl SharePartition {
     }
 
     /// Releases records whose lock has expired.
-    pub fn expire_locks(&mut self, now: Micros) -> Vec<Transition> {
+    pub(crate) fn expire_locks(&mut self, now: Micros) -> Vec<Transition> {
         self.give_back_where(ShareStep::LockExpired, |record| record.locked_until_us <= now)
     }
 
     /// Releases all records of a member whose share session or connection has ended (`releaseAcquiredRecords`).
-    pub fn release_member(&mut self, member: ShareMember) -> Vec<Transition> {
+    pub(crate) fn release_member(&mut self, member: ShareMember) -> Vec<Transition> {
         self.give_back_where(ShareStep::SessionEnded, |record| record.member == member)
     }
 
@@ -414,7 +414,7 @@ impl SharePartition {
     }
 
     /// When the next lock expires.
-    pub fn next_expiry(&self) -> Option<Micros> {
+    pub(crate) fn next_expiry(&self) -> Option<Micros> {
         let acquired = self
             .records
             .iter()

@@ -42,7 +42,7 @@ pub struct ShareOffsets {
 
 impl ShareStates {
     /// InitializeShareGroupState: prepares the group's state of the partition.
-    pub fn initialize(&mut self, partition: PartitionId, group: &GroupId) {
+    pub(crate) fn initialize(&mut self, partition: PartitionId, group: &GroupId) {
         self.all.entry((partition, group.clone())).or_default();
     }
 
@@ -52,7 +52,7 @@ impl ShareStates {
     }
 
     /// Whether [`ShareStates::initialize`] was called.
-    pub fn is_initialized(&self, partition: PartitionId, group: &GroupId) -> bool {
+    pub(crate) fn is_initialized(&self, partition: PartitionId, group: &GroupId) -> bool {
         self.all.contains_key(&(partition, group.clone()))
     }
 

@@ -1,5 +1,6 @@
 //! Tests of share partitions and share groups, after `SharePartitionTest` and `ShareGroupTest`.
 
+use super::partition::SharedRecord;
 use super::*;
 use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId, TopicId};
 use crate::log::{Log, LogEntry};

@@ -19,7 +19,7 @@ mod spelling;
 pub use forms::check_key;
 pub use forms::{MAX_KEY_BYTES, MAX_KEYS};
 pub(super) use kind::is_group_name;
-pub use kind::{Area, SettingForm, SettingKind};
+pub use kind::{Area, SettingKind};
 pub use needs::settings_without_effect;
 pub use scoped::{ScopedSetting, apply_all};
 

@@ -10,7 +10,7 @@ use crate::trace::{Command, ProcessFault};
 use std::collections::BTreeSet;
 
 /// Maximum size of the value of a record that is sent by hand, in bytes.
-pub const MAX_SENT_BYTES: usize = 1_000;
+pub(crate) const MAX_SENT_BYTES: usize = 1_000;
 
 /// Checks whether the values of a command are within their limits.
 ///

@@ -1,5 +1,6 @@
 //! Contradictions between settings are reported with the settings' names.
 
+use super::command::MAX_SENT_BYTES;
 use super::*;
 use crate::apps::workload::{Burst, KeyRule};
 use crate::trace::Command;

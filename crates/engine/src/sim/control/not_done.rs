@@ -28,7 +28,7 @@ pub(crate) struct NotDoneSoFar {
 
 impl World {
     /// Highest number of entries that are kept. Later ones are only counted.
-    pub const MOST_NOT_DONE: usize = 1_000;
+    pub(crate) const MOST_NOT_DONE: usize = 1_000;
 
     /// The first [`World::MOST_NOT_DONE`] commands that were refused or had no effect, in order of time.
     #[must_use]

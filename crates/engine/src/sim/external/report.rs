@@ -124,14 +124,14 @@ pub struct ExternalRecordReport {
 impl World {
     /// The figures of one partition. This is cheap enough for each frame.
     #[must_use]
-    pub fn external_figures(&self, partition: PartitionId) -> ExternalFigures {
+    pub(crate) fn external_figures(&self, partition: PartitionId) -> ExternalFigures {
         let ledger = self.externals.ledgers.get(&partition);
         ledger.map(PartitionLedger::figures).unwrap_or_default()
     }
 
     /// Whether a real client was told that this entry is stored.
     #[must_use]
-    pub fn is_acknowledged_externally(&self, partition: PartitionId, entry: &LogEntry) -> bool {
+    pub(crate) fn is_acknowledged_externally(&self, partition: PartitionId, entry: &LogEntry) -> bool {
         let ledger = self.externals.ledgers.get(&partition);
         ledger.is_some_and(|ledger| ledger.is_acknowledged(entry.base_offset, &entry.batch))
     }

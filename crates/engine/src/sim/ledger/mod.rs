@@ -147,7 +147,7 @@ impl Focus<'_> {
     /// Returns whether the producer treats the record as stored, as far as `acks` tells. `ordinal` is that of the
     /// record: its batch's ordinal plus its place in the batch.
     #[must_use]
-    pub fn is_acknowledged(&self, partition: PartitionId, producer: NodeId, ordinal: u32) -> bool {
+    pub(crate) fn is_acknowledged(&self, partition: PartitionId, producer: NodeId, ordinal: u32) -> bool {
         let lane = self.writes().ledger.lane(producer, partition.index);
         lane.is_some_and(|lane| lane.acknowledged.contains(ordinal))
     }

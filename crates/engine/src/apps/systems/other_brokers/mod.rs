@@ -15,13 +15,14 @@ mod rabbitmq;
 mod rules;
 mod sqs;
 
+pub(crate) use config::SqsQueueType;
 pub(crate) use config::other_brokers_settings;
-pub use config::{DeliveryLimit, OtherBrokersConfig, PulsarSubscription, RabbitMqQueueType, SqsQueueType};
+pub use config::{DeliveryLimit, OtherBrokersConfig, PulsarSubscription, RabbitMqQueueType};
 pub use consumer::{MessageInWork, OtherConsumer};
-pub use figures::OtherBrokerFigures;
+pub(crate) use figures::OtherBrokerFigures;
 pub use pulsar::{PulsarOutage, PulsarTopic};
 pub use rabbitmq::RabbitMqQueue;
-pub use rules::{BrokerNotice, ConsumerBusy, Delivery, DeliveryRules, DeliveryTag, KeepAlive, Publication, Subscriber};
+pub use rules::{BrokerNotice, DeliveryRules, DeliveryTag, Publication, Subscriber};
 
 use crate::base::{EventId, KeyId, Micros, Random, System};
 use crate::node::{Alarm, AppCtx, AppTimer, Ctx, Input, NodeCommand};

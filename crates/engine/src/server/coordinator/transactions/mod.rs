@@ -7,7 +7,7 @@
 mod config;
 mod rules;
 
-pub use config::TransactionConfig;
+pub(crate) use config::TransactionConfig;
 pub(crate) use config::transaction_settings;
 
 use super::records::{Stored, batch_of, length};

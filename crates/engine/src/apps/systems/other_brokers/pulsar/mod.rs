@@ -100,7 +100,7 @@ impl<T: Copy> PulsarTopic<T> {
     }
 
     /// The broker dies. Messages and acknowledgements are in BookKeeper, so the next broker copies nothing.
-    pub fn lose_broker(&mut self, now: Micros) {
+    pub(crate) fn lose_broker(&mut self, now: Micros) {
         self.close_connections("its broker is gone", now);
         self.outage = Some(PulsarOutage {
             takeover_us: Some(now + SESSION_US),
