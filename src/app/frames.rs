@@ -1,4 +1,4 @@
-//! The frame loop: advances the run, draws what moves, and reports a few times a second what else is due.
+//! The frame loop: advances the run, and reports a few times a second what else is due.
 //!
 //! Yew has no part in a frame. It draws one part of the page at a time, as [`Turns`] decides.
 //!
@@ -9,12 +9,9 @@ use crate::browser::{now_ms, set_frame_waker, wake_frames};
 use crate::components::transport::ClockNodes;
 use crate::context::RunContext;
 use crate::timeline::Playhead;
-use crate::views::brokers::FlightCanvases;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
-use partitura_engine::observe::Flight;
-use partitura_lesson::Speed;
 use partitura_run::format::clock;
 use partitura_run::playback::Playback;
 use partitura_run::turns::{FrameTimes, Motion, Turns};
@@ -34,13 +31,9 @@ const AWAKE_MS: f64 = 700.0;
 const SPARE_PAUSE_MS: u32 = 8;
 /// How often frame times are summed up.
 const SUMMED_EVERY_MS: f64 = 1_000.0;
-/// Flights that last this long on the wall clock are drawn one by one; those that last `UNSEEN_MS` as rates.
-const SEEN_MS: f64 = 160.0;
-const UNSEEN_MS: f64 = 50.0;
 
 /// What the frame loop writes to.
 struct Targets {
-    flights: Rc<FlightCanvases>,
     clock: Rc<ClockNodes>,
     playhead: Rc<Playhead>,
 }
@@ -68,10 +61,6 @@ struct Drawn {
     summed_ms: f64,
     /// The moment on the clock.
     now: Option<Micros>,
-    /// The numbers of the run and of the last jump.
-    run_number: (u64, u64),
-    flow: f32,
-    flights: Vec<Flight>,
     clock: Option<web_sys::Node>,
 }
 
@@ -80,7 +69,6 @@ impl Frames {
         let state = State {
             context: context.clone(),
             targets: Targets {
-                flights: context.dispatch().get(),
                 clock: context.dispatch().get(),
                 playhead: context.dispatch().get(),
             },
@@ -166,15 +154,7 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
             true if playback.is_seeking() => Motion::Seeking,
             true => Motion::Playing,
         };
-        if leaps {
-            // Flights of another moment say nothing about this one.
-            state.targets.flights.clear();
-        }
         let due = drawn.turns.next(motion, playback.is_comparing(), wall_ms);
-        let has_jumped = drawn.run_number != (playback.run_number(), playback.jumps());
-        if motion != Motion::Seeking || has_jumped {
-            draw(&state.targets, playback, &mut drawn);
-        }
         if motion != Motion::Seeking || due.is_some() {
             state.targets.playhead.move_to(playback.run().now());
         }
@@ -208,26 +188,6 @@ fn frame(state: &Rc<State>, wall_ms: f64) {
     }
 }
 
-/// Draws what moves in every frame.
-fn draw(targets: &Targets, playback: &Playback, drawn: &mut Drawn) {
-    let world = playback.run().focus();
-    let now = world.now();
-    if drawn.run_number != (playback.run_number(), playback.jumps()) {
-        drawn.run_number = (playback.run_number(), playback.jumps());
-        targets.flights.clear();
-    }
-    let latency_us = world.setup().network.client.latency_us;
-    let wanted = wanted_flow(playback.speed_now(), latency_us);
-    drawn.flow += (wanted - drawn.flow).clamp(-0.06, 0.06);
-    if (wanted - drawn.flow).abs() > f32::EPSILON {
-        wake_frames();
-    }
-    for ((_, run), flights) in playback.runs().iter().zip(&targets.flights.0) {
-        run.focus().flights(&mut drawn.flights);
-        flights.draw(&drawn.flights, now as f64, drawn.flow);
-    }
-}
-
 fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn) {
     // The clock comes and goes with the lab and with slides, also while the run stands still.
     let node = nodes.moment.get();
@@ -241,13 +201,6 @@ fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn)
             }
         }
     }
-}
-
-/// 0 if the eye can follow single records, 1 if it cannot.
-fn wanted_flow(speed: Speed, latency_us: Micros) -> f32 {
-    let Speed::Permille(permille) = speed else { return 1.0 };
-    let lasts_ms = latency_us as f64 / f64::from(permille.max(1));
-    (1.0 - (lasts_ms - UNSEEN_MS) / (SEEN_MS - UNSEEN_MS)).clamp(0.0, 1.0) as f32
 }
 
 /// The memory is reported only when the scouts have ended, so that their work changes nothing on the page.

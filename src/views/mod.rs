@@ -1,8 +1,6 @@
 //! The views of a run. Each has a folder with its name on the screen, and keeps its own state there.
 
-pub mod brokers;
 mod clients;
-mod disks;
 pub mod drawing;
 mod flow;
 mod groups;
@@ -34,12 +32,13 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
     let picture = match view {
         // *Keys* takes the whole page. A slide shows the flow instead.
         ViewId::Flow | ViewId::Keys => html! { <flow::FlowView {side} /> },
-        ViewId::Brokers => html! { <brokers::BrokersView {side} /> },
+        ViewId::Brokers | ViewId::Disks => {
+            html! { <div class="drawing" data-testid={view.name()}><drawing::DrawingRoom {view} {side} /></div> }
+        }
         ViewId::Log => html! { <log::LogView {side} /> },
         ViewId::Groups => html! { <groups::GroupsView {side} /> },
         ViewId::Retries => html! { <retries::RetriesView {side} /> },
         ViewId::Queue => html! { <queue::QueueView {side} /> },
-        ViewId::Disks => html! { <disks::DisksView {side} /> },
         ViewId::Clients => html! { <clients::ClientsView {side} /> },
         _ => html! { <system::SystemView {side} /> },
     };

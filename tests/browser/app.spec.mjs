@@ -27,8 +27,8 @@ test("a run plays: the clock advances, records are in flight, and tiles fill the
   const before = await text(page, "clock");
   await playUntil(page, async (expect) => expect(await paintedPixels(page), "records in flight").toBeGreaterThan(50));
   await playUntil(page, async (expect) => expect(await text(page, "clock")).not.toBe(before));
-  await expect(id(page, "stage")).toContainText("leader");
-  await expect(id(page, "row-P0")).toContainText("P0");
+  await expect(id(page, "brokers")).toContainText("leader");
+  await expect(id(page, "row-P0")).toHaveAccessibleName(/P0/);
 });
 
 test("pause stops the run, and a single step adds events", async ({ page }) => {
@@ -127,10 +127,10 @@ test("pasted keys become the keys of the records", async ({ page }) => {
 });
 
 test("a key keeps its sign when other keys are added", async ({ page }) => {
-  await openInBrokers(page, "./#v1;scenario=world-cup;step=3");
+  await open(page, "./#v1;scenario=world-cup;at=6;room=log");
   await pause(page);
   const letters = () =>
-    page.locator(".cell.leader .letters").evaluateAll((texts) =>
+    page.locator("[data-layer='travellers'] text").evaluateAll((texts) =>
       texts
         .map((text) => text.textContent)
         .sort()
@@ -148,7 +148,7 @@ test("a key keeps its sign when other keys are added", async ({ page }) => {
 test("the producers show that the record limit is reached", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;records.max=100;rate=5000;room=brokers");
   for (let i = 0; i < 8; i++) await page.keyboard.press("ArrowUp");
-  await playUntil(page, (expect) => expect(id(page, "producers")).toContainText("stopped at 100 records"));
+  await playUntil(page, (expect) => expect(id(page, "producers")).toHaveAccessibleName(/stopped at 100 records/));
 });
 
 test("the text controls the run: next, back and fold", async ({ page }) => {

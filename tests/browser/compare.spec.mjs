@@ -119,7 +119,7 @@ test("one click crashes a broker on both sides, and a refusal by one side is rep
   await side(page, "left").getByTestId("broker-B3").click(header);
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   for (const name of ["left", "right"])
-    await expect(side(page, name).getByTestId("broker-B3")).toContainText(/crashed/i);
+    await expect(side(page, name).getByTestId("broker-B3")).toHaveAccessibleName(/crashed/i);
   await side(page, "right").getByTestId("broker-B4").click(header);
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   await expect(id(page, "toast")).toContainText(/Done on the right only\. Left: /);

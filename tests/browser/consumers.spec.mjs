@@ -48,8 +48,9 @@ test("a setting that a step points at is scrolled into view", async ({ page }) =
 
 test("a step marks the lane of its consumer", async ({ page }) => {
   await openOwn(page, '"view groups", "consumer 4"');
-  await expect(id(page, "groups-lane-c4")).toHaveClass(/pointed/);
-  await expect(id(page, "groups-lane-c1")).not.toHaveClass(/pointed/);
+  const ring = await id(page, "tags").locator("rect").boundingBox();
+  const lane = await id(page, "groups-lane-c4").boundingBox();
+  expect(Math.abs(ring.y + ring.height / 2 - lane.y - lane.height / 2)).toBeLessThan(1);
 });
 
 test("the header shows all its buttons at each width", async ({ page }) => {

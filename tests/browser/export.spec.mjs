@@ -123,9 +123,9 @@ test("picture, step and figures print on one page, dark on white", async ({ page
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const paper = page.locator(".paper");
-  for (const part of [id(page, "consumer-6"), id(paper, "step-title"), id(paper, "left-lag")])
+  for (const part of [layer(page, "consumer-6"), id(paper, "step-title"), id(paper, "left-lag")])
     await expect(part).toBeInViewport({ ratio: 0.99 });
-  await expect(id(page, "row-P0").locator("text.ink")).toHaveCSS("fill", "rgb(27, 31, 36)");
+  await expect(layer(page, "rows").getByText("P0")).toHaveCSS("fill", "rgb(27, 31, 36)");
   await expect(page.locator(".panel.right")).toBeHidden();
   await page.emulateMedia({ media: null });
 });

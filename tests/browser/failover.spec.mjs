@@ -1,6 +1,6 @@
 // The picture of a failover in the view Brokers, and that view at the limits.
 
-import { UNEVEN } from "./flow.mjs";
+import { UNEVEN, layer } from "./flow.mjs";
 import {
   arrive,
   expect,
@@ -11,6 +11,7 @@ import {
   open,
   playUntil,
   test,
+  value,
   visit,
 } from "./support.mjs";
 
@@ -26,40 +27,35 @@ const isAbove = async (thing, cell) => {
 test("the wait is played: the ring runs down, the buffer fills, and the crown moves", async ({ page }) => {
   await visit(page, "./#v1;scenario=broker-dies;step=2");
   await id(page, "show-me").click();
-  const ring = id(page, "broker-B3").getByTestId("session");
+  const ring = layer(page, "session-3");
   await playUntil(page, (expect) => expect(ring).toHaveText(/^[45]\.\d\ss$/));
   await expect(id(page, "fast-forward")).toBeVisible();
-  await expect(id(page, "wire-B3").locator(".heart")).toHaveCount(0);
-  await expect(id(page, "vessel-P0")).toHaveText(/^\d{3}$/);
-  expect(await isAbove(id(page, "crown-P0"), id(page, "cell-P0-B3"))).toBe(true);
-  const withThree = (await id(page, "isr-P0").boundingBox()).width;
+  expect(await value(id(page, "producers"))).toBeGreaterThan(99);
+  expect(await isAbove(layer(page, "crown-P0").locator("path").last(), id(page, "cell-P0-B3"))).toBe(true);
+  const withThree = (await layer(page, "isr-P0").boundingBox()).width;
 
-  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toContainText("fenced"));
-  await frames(page, 2);
-  await page.evaluate(() => {
-    for (const animation of document.querySelector(".picture").getAnimations({ subtree: true })) animation.finish();
-  });
+  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/));
+  await frames(page, 8);
   await expect(id(page, "fast-forward")).toHaveCount(0);
-  expect(await isAbove(id(page, "crown-P0"), id(page, "cell-P0-B1"))).toBe(true);
-  expect((await id(page, "isr-P0").boundingBox()).width).toBeLessThan(withThree * 0.75);
-  await expect(page.locator(".picture .highlight")).toHaveCount(1);
+  expect(await isAbove(layer(page, "crown-P0").locator("path").last(), id(page, "cell-P0-B1"))).toBe(true);
+  expect((await layer(page, "isr-P0").boundingBox()).width).toBeLessThan(withThree * 0.75);
+  await expect(layer(page, "labels").locator("rect[fill=none]")).toHaveCount(1);
   await expectAccessibleInBothThemes(page);
 });
 
 test("lost records lie in a pile, and another acks saves them", async ({ page }) => {
   await visit(page, "./#v1;scenario=what-acks-buys;step=2");
   await id(page, "show-me").click();
-  await playUntil(page, (expect) => expect(id(page, "lost-pile")).toHaveText("3 lost"));
+  await playUntil(page, (expect) => expect(layer(page, "lost-P0")).toHaveText("3 lost"));
   await playUntil(page, (expect) => expect(id(page, "control")).toBeVisible());
   await id(page, "control").getByText("all", { exact: true }).click();
   await playUntil(page, (expect) => expect(page.locator("body")).toContainText("No confirmed order is lost"));
-  await expect(id(page, "lost-pile")).toHaveCount(0);
+  await expect(layer(page, "lost-P0")).toHaveCount(0);
 });
 
 test("records that wait for a broker that is cut off are in the picture", async ({ page }) => {
   await open(page, `./#v1;scenario=empty-cluster;rate=20;${UNEVEN};at=42;room=brokers;@18=cut:b1:all`);
-  await expect(id(page, "producers")).toContainText("393 records wait for broker 1");
-  await expect(page.locator(".consumer text.ok")).toHaveCount(0);
+  await expect(id(page, "producers")).toHaveAccessibleName(/393 records wait for broker 1/);
   await expectAccessibleEverywhere(page);
 });
 
@@ -67,8 +63,8 @@ test("at the limits few things are drawn, and the last row leads to the others",
   await open(page, "./#v1;scenario=empty-cluster;brokers=12;partitions=128;consumers=64;rate=50;at=5;room=brokers");
   const rows = () => page.locator("[data-testid^='row-P']").evaluateAll((all) => all.map((row) => row.dataset.testid));
   const first = await rows();
-  await expect(id(page, "summary-row")).toContainText(`${128 - first.length} more partitions`);
-  expect(await page.locator(".picture *").count()).toBeLessThan(700);
+  await expect(id(page, "summary-row")).toHaveAccessibleName(new RegExp(`${128 - first.length} more partitions`));
+  expect(await page.locator(".drawing-sheet *").count()).toBeLessThan(700);
   await id(page, "summary-row").focus();
   await page.keyboard.press("Enter");
   await arrive(page);

@@ -30,7 +30,7 @@ async function crashed(page) {
   await id(page, "broker-B3").click(header);
   await choose(page, /^Crash/);
   await playFast(page);
-  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toContainText("fenced"));
+  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/));
   await frames(page, 7);
   await pause(page);
 }
@@ -42,11 +42,11 @@ test("a click crashes a broker, the controller fences it, and the ledger shows t
   await expect(id(page, "menu")).toContainText("kill -9");
   await choose(page, /^Crash/);
   await expect(id(page, "menu")).toHaveCount(0);
-  await expect(id(page, "broker-B3")).toContainText("crashed");
-  await expect(id(page, "broker-B3")).not.toContainText("fenced");
+  await expect(id(page, "broker-B3")).toHaveAccessibleName(/crashed/);
+  await expect(id(page, "broker-B3")).not.toHaveAccessibleName(/fenced/);
   await playFast(page);
-  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toContainText("fenced"));
-  await playUntil(page, (expect) => expect(id(page, "row-P0")).toContainText(/Under/));
+  await playUntil(page, (expect) => expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/));
+  await playUntil(page, (expect) => expect(id(page, "row-P0")).toHaveAccessibleName(/2 of 3 in sync/));
   await frames(page, 5);
   await pause(page);
   await id(page, "panel-tab-3").click();
@@ -61,7 +61,7 @@ test("a click crashes a broker, the controller fences it, and the ledger shows t
   await id(page, "broker-B3").click(header);
   await choose(page, /^Start again/);
   await playFast(page);
-  await playUntil(page, (expect) => expect(id(page, "broker-B3")).not.toContainText(/crashed|fenced/));
+  await playUntil(page, (expect) => expect(id(page, "broker-B3")).not.toHaveAccessibleName(/crashed|fenced/));
 });
 
 test("the menu works from the keyboard, and returns the focus when it closes", async ({ page }) => {
@@ -78,7 +78,7 @@ test("the menu works from the keyboard, and returns the focus when it closes", a
   await expect(page.getByRole("menuitem").last()).toBeFocused();
   await page.keyboard.press("Home");
   await page.keyboard.press("Enter");
-  await expect(id(page, "broker-B2")).toContainText("crashed");
+  await expect(id(page, "broker-B2")).toHaveAccessibleName(/crashed/);
   await expect(id(page, "broker-B2")).toBeFocused();
   await page.keyboard.press("ContextMenu");
   await page.keyboard.press("ArrowDown");
@@ -115,7 +115,7 @@ test("the chain of causes leads from an event, a mark or a leader back to the us
     .evaluate((mark) => mark.click());
   const row = (await why.innerText()).match(/leader of P(\d)/)[1];
   await id(page, "why-close").click();
-  await page.locator(`[data-testid^="cell-P${row}-"].leader`).click({ button: "right", position: { x: 20, y: 20 } });
+  await page.getByRole("button", { name: new RegExp(`^P${row} on broker \\d: leader`) }).click({ button: "right", position: { x: 20, y: 20 } });
   await page.getByRole("menuitem", { name: /^Why does it lead/ }).click();
   await expect(why).toContainText(`the leader of P${row}`);
   await expect(why).toContainText("You crashed broker 3");
@@ -141,7 +141,7 @@ test("a trial with another setting shows the first ledger next to the new one", 
   await expect(id(page, "ledger-first-sent")).toBeVisible();
   expect((await id(page, "ledger-first-sent").innerText()).replace(/\D/g, "")).toBe(first);
   await playUntil(page, (expect) => expect(page.url()).toContain("acks=1"));
-  await expect(id(page, "broker-B3"), "what was done is done again").toContainText("crashed");
+  await expect(id(page, "broker-B3"), "what was done is done again").toHaveAccessibleName(/crashed/);
   await id(page, "ledger-close").click();
   await expect(id(page, "ledger-first-sent")).toHaveCount(0);
 });
@@ -202,7 +202,7 @@ test.describe("by touch, in a narrow window", () => {
     await openInBrokers(page, KEYED);
     await id(page, "broker-B1").tap(header);
     await page.getByRole("menuitem", { name: /^Pause/ }).tap();
-    await expect(id(page, "broker-B1")).toContainText("paused");
+    await expect(id(page, "broker-B1")).toHaveAccessibleName(/paused/);
     await id(page, "row-P1").tap({ position: { x: 8, y: 8 } });
     await page.getByRole("menuitem", { name: /^Why does/ }).tap();
     await expect(id(page, "why")).toBeInViewport();

@@ -1,5 +1,6 @@
 // The Groups tab: the owners of partitions over time, the cost of a rebalance, and the tables of Kafka's tool.
 
+import { things } from "./flow.mjs";
 import { arrive, expect, expectAccessible, id, open, openDetail, playUntil, test } from "./support.mjs";
 
 /**
@@ -12,13 +13,13 @@ const run = (at, more = "") =>
 test("a consumer that joins causes a rebalance, with a reason and new owners", async ({ page }) => {
   await open(page, run(11));
   await expect(id(page, "groups")).toBeVisible();
-  await expect(page.locator("[data-lane]")).toHaveCount(2);
+  await expect(things(page, "groups-lane-")).toHaveCount(2);
   await open(page, run(20));
-  await expect(page.locator('[data-lane="c3"] [data-end="ongoing"]')).not.toHaveCount(0);
-  await expect(page.locator('[data-lane="c1"] [data-end="revoked"]')).not.toHaveCount(0);
-  const band = id(page, "groups-band").last();
-  await expect(band).toContainText("consumer 3 joined");
-  await expect(band).toContainText("moved");
+  await expect(things(page, "bar-c3").and(page.getByLabel("ongoing"))).not.toHaveCount(0);
+  await expect(things(page, "bar-c1").and(page.getByLabel("revoked"))).not.toHaveCount(0);
+  const band = things(page, "rebalance-").last();
+  await expect(band).toHaveAccessibleName(/consumer 3 joined/);
+  await expect(band).toHaveAccessibleName(/moved/);
   await expect(id(page, "groups-stopped")).toContainText("2 of 2 stopped");
   await expect(id(page, "groups-state")).toContainText("Stable");
   await band.click();
@@ -28,14 +29,13 @@ test("a consumer that joins causes a rebalance, with a reason and new owners", a
 
 test("a crash leaves partitions without an owner until the session times out", async ({ page }) => {
   await open(page, run(34));
-  await expect(page.locator('[data-lane="c1"] [data-end="crashed"]')).not.toHaveCount(0);
+  await expect(things(page, "bar-c1").and(page.getByLabel("crashed"))).not.toHaveCount(0);
   await id(page, "groups-reading-by partition").click();
-  await expect(page.locator("[data-lane]")).toHaveCount(4);
-  const gaps = page.locator("[data-gap]");
-  await expect(page.locator('[data-end="crashed"]')).not.toHaveCount(0);
-  await expect(gaps.filter({ hasText: "no owner for 4" })).not.toHaveCount(0);
+  await expect(things(page, "groups-lane-")).toHaveCount(4);
+  await expect(things(page, "bar-").and(page.getByLabel("crashed"))).not.toHaveCount(0);
+  await expect(page.getByLabel("no owner for 4")).not.toHaveCount(0);
   await open(page, run(45));
-  await expect(id(page, "groups-band").last()).toContainText("consumer 1 timed out");
+  await expect(things(page, "rebalance-").last()).toHaveAccessibleName(/consumer 1 timed out/);
   await expect(id(page, "groups-unowned")).toContainText("worst");
 });
 
@@ -57,7 +57,7 @@ test("the open tab is in the link, and names open menus", async ({ page }) => {
   await open(page);
   await openDetail(page, "Groups");
   await expect(id(page, "groups")).toBeVisible();
-  await expect(id(page, "stage")).toHaveCount(0);
+  await expect(id(page, "brokers")).toHaveCount(0);
   await playUntil(page, (expect) => expect(page.url()).toContain("room=groups"));
   await page.reload();
   await expect(id(page, "groups")).toBeVisible();

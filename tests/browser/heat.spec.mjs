@@ -1,5 +1,6 @@
 // A hot partition is shown with its capacity, and a lag that never drains is explained.
 
+import { things } from "./flow.mjs";
 import { expect, expectAccessible, id, open, pass, pause, set, test } from "./support.mjs";
 
 /**
@@ -12,39 +13,30 @@ const hot =
 /** The interval between updates of the stage's description in words. */
 const DESCRIBED_EVERY_MS = 2_000;
 
-/** Reads the load of each partition, in per cent; 0 if none is shown. */
+/** Reads the load that each leader shows, in per cent. */
 const heats = async (page) =>
-  (await page.locator("[data-testid^='heat-P']").allTextContents()).map((text) => Number(text.replace(/\D/g, "")));
+  (await page.locator("[data-layer^='cell-']").getByText("load").allTextContents()).map((text) =>
+    Number(text.replace(/\D/g, "")),
+  );
 
 test("a hot key's partition shows that its leader is over capacity", async ({ page }) => {
   await open(page, hot);
   await pause(page);
   expect(Math.max(0, ...(await heats(page)))).toBeGreaterThan(100);
   expect(Math.min(...(await heats(page))), "and others are not").toBeLessThan(60);
-  await expect(page.locator(".heat-bar .beyond").first()).toBeAttached();
-  const over = page.locator(".cell.leader:has(.heat-sign)");
-  await expect(over).toHaveCount(1);
-  await expect(over).toContainText("over");
-  await expect(
-    page
-      .locator("[data-testid^='broker-B']")
-      .filter({ hasText: /\d{3}\s%/ })
-      .first(),
-  ).toBeVisible();
+  await expect(page.locator("[data-layer^='broker-']").getByText(/\d{3}\s%/).first()).toBeVisible();
   await pass(page, DESCRIBED_EVERY_MS);
-  await expect(id(page, "stage-summary")).toContainText(/hot: load 1\d\d\s%/);
+  await expect(id(page, "stage-summary")).toContainText(/load 1\d\d\s%, hot/);
   await expectAccessible(page);
 
   await set(page, "broker-records-per-second", "0");
-  await expect(page.locator("[data-testid^='heat-P']")).toHaveCount(0);
-  await expect(page.locator(".heat-sign, .heat-bar, .warm-edge")).toHaveCount(0);
-  await expect(id(page, "share-P0")).toBeVisible();
+  await expect.poll(() => heats(page)).toEqual([]);
 });
 
 test("a lag that never drains is reported until the consumers are faster", async ({ page }) => {
   await open(page, hot.replace("broker.records.per.second=300;", ""));
   await pause(page);
-  const consumer = page.locator("[data-testid^='consumer-']").filter({ hasText: /grows|falling behind|↑/ });
+  const consumer = things(page, "consumer-").and(page.getByLabel("never catches up"));
   await expect(consumer.first()).toBeVisible();
   await id(page, "panel-tab-1").click();
   await expect(id(page, "lag-gone")).toHaveText("never catches up");

@@ -111,7 +111,7 @@ test("a number and its text are different keys, and the link has the encoding", 
 test("the open tab is in the link, and can be opened and closed", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;at=4");
   await openKeys(page);
-  await expect(id(page, "stage")).toHaveCount(0);
+  await expect(id(page, "brokers")).toHaveCount(0);
   await id(page, "keys-key").fill("my key");
   await playUntil(page, (expect) => expect(page.url()).toContain("room=keys;room.key=my%20key"));
   const address = page.url();
@@ -119,7 +119,7 @@ test("the open tab is in the link, and can be opened and closed", async ({ page 
   await open(page, address);
   await expect(id(page, "keys-key")).toHaveValue("my key");
   await id(page, "view-brokers").click();
-  await expect(id(page, "stage")).toBeVisible();
+  await expect(id(page, "brokers")).toBeVisible();
   await playUntil(page, (expect) => expect(page.url()).toMatch(/room=brokers$/));
   // The lesson's own view needs no name, unless it shows a key.
   await id(page, "view-flow").click();

@@ -1,5 +1,6 @@
 // A lesson has a question, a guess, an event and an answer. The lesson pauses when the user changes the run.
 
+import { layer } from "./flow.mjs";
 import {
   arrive,
   expect,
@@ -54,7 +55,7 @@ for (const [width, height] of sizes) {
 
     test("a lesson shows settings, seed and events only on request", async ({ page }) => {
       await visit(page, LEADER_DIES);
-      for (const name of ["step-title", "stage", "caption"]) await expect(id(page, name)).toBeInViewport();
+      for (const name of ["step-title", "brokers", "caption"]) await expect(id(page, name)).toBeInViewport();
       for (const name of ["seed", "digest", "events", "setting-brokers", "panel-tab-0"])
         await expect(id(page, name)).toHaveCount(0);
       await id(page, "lab").click();
@@ -65,17 +66,17 @@ for (const [width, height] of sizes) {
     });
 
     test("the legend explains only the marks on the stage", async ({ page }) => {
-      const mark = (name) => id(page, "help-dialog").locator("dt", { hasText: name });
+      const mark = (name) => id(page, "help-dialog").locator("dd", { hasText: name });
       await visit(page, LEADER_DIES);
       await id(page, "help").click();
-      await expect(mark("leader")).toBeVisible();
-      for (const other of ["crashed", "epoch", "gen 2", "lag 4"]) await expect(mark(other)).toBeHidden();
+      await expect(mark("The leader. ")).toBeVisible();
+      for (const other of ["high watermark", "coordinator", "committed offset"]) await expect(mark(other)).toBeHidden();
       await expectAccessible(page);
       await page.keyboard.press("Escape");
       await id(page, "lab").click();
       await arrive(page);
       await id(page, "help").click();
-      await expect(mark("lag 4")).toBeVisible();
+      await expect(mark("committed offset")).toBeVisible();
     });
   });
 }
@@ -107,8 +108,8 @@ test("a step says what its lesson rests on", async ({ page }) => {
 test("the stage of a lesson shows only the details that its step draws", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=1`);
   const figures = {
-    lag: id(page, "consumer-1").getByText("lag"),
-    heartbeats: id(page, "broker-B1").locator(".session, .beats"),
+    lag: layer(page, "consumer-1").getByText("lag"),
+    heartbeats: layer(page, "session-1"),
     hash: id(page, "computation"),
   };
   const look = async () => {
@@ -199,7 +200,7 @@ test("a change of the run holds back the lesson's own events, and the lesson can
   await atEachSize(page, () => expect(id(page, "ahead")).toBeInViewport());
   await id(page, "go-there").click();
   await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("now leads P2"));
-  await expect(id(page, "broker-B3"), "the story's own crash did not happen").not.toContainText("crashed");
+  await expect(id(page, "broker-B3"), "the story's own crash did not happen").not.toHaveAccessibleName(/crashed/);
 
   await id(page, "back-to-lesson").click();
   await expect(id(page, "changed")).toHaveCount(0);
@@ -213,7 +214,7 @@ test.describe("on a phone", () => {
     await id(page, "step-why").locator("summary").click();
     await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
     expect(await page.evaluate(() => scrollY)).toBeGreaterThan(100);
-    await expect(id(page, "stage")).toBeInViewport({ ratio: 0.9 });
+    await expect(id(page, "brokers")).toBeInViewport({ ratio: 0.9 });
     await expect(id(page, "caption")).toBeInViewport();
   });
 });

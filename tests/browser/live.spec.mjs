@@ -84,7 +84,7 @@ test("real clients appear with their keys, and a click on a record shows what th
   await expect(id(page, "real-record")).toContainText(/order of (anna|ben).*Header source.*till/);
   await page.keyboard.press("Escape");
   await id(page, "view-log").click();
-  await page.locator('.l-tile.real[title*="ben"]').first().click();
+  await page.getByRole("button", { name: /^Offset \d+, ben/ }).first().click();
   await expect(id(page, "real-record")).toContainText("order of ben");
   await expectAgreement(page, server);
 });
@@ -100,13 +100,13 @@ test("a click crashes a broker of the server, and the picture can go back while 
   await id(page, "broker-B2").click({ position: { x: 40, y: 20 } });
   await expect(page.getByRole("menuitem", { name: /^Lose an answer/ })).toBeVisible();
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
-  await expect(id(page, "broker-B2")).toContainText("crashed");
+  await expect(id(page, "broker-B2")).toHaveAccessibleName(/crashed/);
   expect((await status(server)).brokers[1].state).toBe("crashed");
 
   await id(page, "restart").click();
   await expect(id(page, "live")).toHaveAttribute("data-state", "past");
   await id(page, "live-now").click();
-  await expect(id(page, "broker-B2")).toContainText("crashed");
+  await expect(id(page, "broker-B2")).toHaveAccessibleName(/crashed/);
   await expectAgreement(page, server);
   expect(page.url()).toBe(server.address);
 });

@@ -1,25 +1,26 @@
 // Running a cluster: an upgrade in the grid of brokers, and the lamps of the alerts.
 
+import { layer } from "./flow.mjs";
 import { arrive, expect, expectAccessibleInBothThemes, id, open, playFast, playUntil, test } from "./support.mjs";
 
 const causes = (page) => page.getByRole("complementary", { name: /^Settings/ });
 
 test("the menu of a broker upgrades all brokers", async ({ page }) => {
   await open(page, "./#v1;scenario=empty-cluster;room=brokers;at=5.000");
-  await expect(id(page, "rolling")).toHaveCount(0);
+  await expect(layer(page, "rolling")).toHaveCount(0);
   await id(page, "broker-B2").press("Shift+Enter");
   await page.getByRole("menuitem", { name: /^Upgrade/ }).click();
   await expect(page).toHaveURL(/=upgrade/);
   await playFast(page);
-  await playUntil(page, (expect) => expect(id(page, "rolling").locator(".operator")).toHaveCount(1));
+  await playUntil(page, (expect) => expect(layer(page, "rolling").locator('circle[fill="var(--ink)"]')).toHaveCount(1));
   const done = "The upgrade is done. New version: broker 1, 2, 3.";
   await playUntil(page, (expect) => expect(id(page, "stage-summary")).toContainText(done));
-  await expect(id(page, "rolling").locator(".operator")).toHaveCount(0);
+  await expect(layer(page, "rolling").locator('circle[fill="var(--ink)"]')).toHaveCount(0);
 });
 
 test("an alert leads to its cause", async ({ page }) => {
   await open(page, "./#v1;scenario=alerts;room=brokers;at=10.000");
-  await expect(id(page, "lamps")).toContainText("Off");
+  await expect(layer(page, "lamps")).toContainText("Off");
   await expect(id(page, "why-OfflinePartitionsCount")).toHaveCount(0);
   await expectAccessibleInBothThemes(page);
   await id(page, "why-UnderReplicatedPartitions").click();
@@ -29,7 +30,7 @@ test("an alert leads to its cause", async ({ page }) => {
 
 test("a disk that is nearly full lights its lamp beside the disks", async ({ page }) => {
   await open(page, "./#v1;scenario=alerts;disk.bytes=1000000;room=disks;at=5.000");
-  await expect(id(page, "disks-summary")).toContainText(/Its disk is \d\d % full/);
+  await expect(id(page, "stage-summary")).toContainText(/Its disk is \d\d % full/);
   await playFast(page);
   await playUntil(page, (expect) => expect(id(page, "why-disk-used-percent")).toBeVisible());
 });

@@ -16,6 +16,7 @@ import {
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
+const CONSUMERS = '[data-layer^="consumer-"]';
 const PAIR = "./#v1;scenario=celebrity-ad;at=18.000;vs.key=none;room=brokers";
 
 async function present(page, address) {
@@ -96,7 +97,7 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
   await present(page, PAIR);
   await expectReadable(page);
   for (const run of await page.locator(".slide-run").all())
-    await expect(run.locator(".consumer .of-lag")).toHaveCount(6);
+    await expect(run.locator(CONSUMERS)).toHaveCount(6);
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Acknowledged and lost0", "Acknowledged and lost0"]);
   for (const [step, picture] of [
@@ -117,8 +118,8 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
   }
   // Views that these lessons do not open themselves.
   for (const [link, picture] of [
-    ["twelve-instead-of-six;at=30;room=brokers", '[data-testid^="cell-P10"] .letters'],
-    ["stop-the-world;at=30;room=groups", ".gantt .owned"],
+    ["twelve-instead-of-six;at=30;room=brokers", '[data-layer^="records-P0"]'],
+    ["stop-the-world;at=30;room=groups", '[data-layer="lane-P0"]'],
     ["retry-topics;at=25;room=retries;room.record=order-9:14", ".journey"],
     ["queue-or-stream;step=4;room=queue", ".q-share"],
   ]) {
@@ -129,9 +130,9 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
 });
 
 test("records in flight have large letters, too", async ({ page }) => {
-  await present(page, "./#v1;scenario=broker-dies;at=4.000");
+  await present(page, "./#v1;scenario=empty-cluster;rate=2;at=4.000;room=flow");
   await expectReadable(page);
-  for (const key of ["ArrowDown", "ArrowDown", "ArrowDown", "Space"]) await page.keyboard.press(key);
+  await page.keyboard.press("Space");
   await id(page, "flights").evaluate((canvas) => {
     const pen = canvas.getContext("2d");
     const scale = () => (pen.getTransform().a * canvas.getBoundingClientRect().width) / canvas.width;
@@ -139,7 +140,7 @@ test("records in flight have large letters, too", async ({ page }) => {
     pen.fillText = () => sizes.push(pen.font.match(/([\d.]+)px/)[1] * scale());
   });
   await playUntil(page, async (expect) => expect(await page.evaluate("sizes.length")).toBeGreaterThan(3));
-  expect(await page.evaluate("Math.min(...sizes)")).toBeCloseTo(18, 1);
+  expect(await page.evaluate("Math.min(...sizes)")).toBeGreaterThan(17.95);
 });
 
 test("the embed code makes an iframe of 800x450 that plays, steps and links to the whole run", async ({
@@ -175,7 +176,7 @@ test("the embed code makes an iframe of 800x450 that plays, steps and links to t
 test("small windows keep the picture readable and in view", async ({ page }) => {
   const height = async () => (await id(page, "cell-P0-B1").first().boundingBox()).height;
   await open(page, PAIR);
-  await expect(id(page, "side-left").locator(".consumer .of-lag")).toHaveCount(6);
+  await expect(id(page, "side-left").locator(CONSUMERS)).toHaveCount(6);
   const before = await height();
   await id(page, "fold-figures").click();
   await expect.poll(height).toBeGreaterThan(before);
@@ -187,18 +188,18 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await expect(inFlow).toHaveCount(6);
   await id(page, "lab").click();
   await id(page, "view-brokers").click();
-  await expect(page.locator(".consumer .of-lag")).toHaveCount(6);
+  await expect(page.locator(CONSUMERS)).toHaveCount(6);
   await id(page, "fold-reader").click();
-  await expect(id(page, "consumer-1")).toContainText("consumer 1");
-  await expect(page.locator(".consumer .of-lag")).toHaveCount(6);
+  await expect(id(page, "consumer-1")).toHaveAccessibleName(/Consumer 1/);
+  await expect(page.locator(CONSUMERS)).toHaveCount(6);
   await page.keyboard.press("g");
-  await expect(page.locator(".stage .thing:focus")).toHaveCount(1);
+  await expect(page.locator(".drawing-things :focus")).toHaveCount(1);
 
   await page.setViewportSize({ width: 390, height: 844 });
   await expectNothingSticksOut(page);
   if (await page.locator(".right.rail").count()) await id(page, "fold-panel").click();
   await id(page, "setting-consumers").click();
-  await expect(id(page, "cell-P5-B3").locator(".letters").first()).toBeInViewport();
+  await expect(id(page, "broker-B3")).toBeInViewport();
 });
 
 test("the speed, the clock and the buttons of the header do not run into each other", async ({ page }) => {

@@ -133,7 +133,7 @@ test("the open tab is in the link, and works from the keyboard", async ({ page }
   await open(page, run);
   await openDetail(page, "Retries");
   await expect(id(page, "retries")).toBeVisible();
-  await expect(id(page, "stage")).toHaveCount(0);
+  await expect(id(page, "brokers")).toHaveCount(0);
   await playUntil(page, (expect) => expect(page.url()).toContain("room=retries"));
   await view(page, topics, 5, ";@4.000=downstream:down");
   const cell = id(page, "flow-retry-1").locator(".flow-cell").first();

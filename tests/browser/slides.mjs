@@ -9,7 +9,7 @@ export const measure = (page) =>
     const zoom = slide.getBoundingClientRect().height / slide.offsetHeight;
     while (walker.nextNode()) {
       const { data, parentElement: element } = walker.currentNode;
-      if (!data.trim() || !element.getClientRects().length || element.closest(".visually-hidden, .fallen")) continue;
+      if (!data.trim() || !element.getClientRects().length || element.closest(".visually-hidden")) continue;
       const size = parseFloat(getComputedStyle(element).fontSize) * (element.getScreenCTM?.().a ?? zoom);
       const frame = (
         element.closest(".stage-frame, .slide-head, .slide-point, .slide-summary") ?? slide

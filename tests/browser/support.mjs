@@ -3,7 +3,7 @@
 //   import { expect, id, open, playUntil, test } from "./support.mjs";
 //   test("…", async ({ page }) => {
 //     await open(page, "./#v1;scenario=world-cup;at=4.000"); // the run stands at 4 s, and the page shows it
-//     await playUntil(page, (expect) => expect(id(page, "group")).toContainText("gen 2"));
+//     await playUntil(page, (expect) => expect(id(page, "group")).toHaveAccessibleName(/gen 2/));
 //   });
 //
 // Time stands still on the page unless a test advances it: with `frames`, `playUntil` or `pass`. So a test has
@@ -143,14 +143,14 @@ export async function goOn(page) {
 /** Opens the view Groups, Retries or Queue from the menu of the group in the view Brokers. */
 export async function openDetail(page, name) {
   await id(page, "view-brokers").click();
-  await page.locator('[data-target="group"]').press("Shift+Enter");
+  await id(page, "group").press("Shift+Enter");
   await page.getByRole("menuitem", { name: new RegExp(`^${name}`) }).press("Enter");
 }
 
 /** Opens the view Keys from the menu of the first partition in the view Brokers. The partition must have records. */
 export async function openKeys(page) {
   await id(page, "view-brokers").click();
-  await page.locator('[data-target="p0"]').press("Shift+Enter");
+  await id(page, "row-P0").press("Shift+Enter");
   await page.getByRole("menuitem", { name: /^Show where/ }).press("Enter");
 }
 

@@ -49,13 +49,13 @@ test("the timeline follows a click, a drag and the keys, and finds events and co
   await page.mouse.click(...(await point(page, 0.5)));
   await arrive(page);
   await expect(clock(page)).toHaveText(/^00:(19\.9|20\.0)/);
-  await expect(id(page, "broker-B3")).toContainText("fenced");
+  await expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/);
   await page.mouse.down();
   await page.mouse.move(...(await point(page, 0.1)), { steps: 4 });
   await page.mouse.up();
   await arrive(page);
   await expect(clock(page)).toHaveText(/^00:0(3\.9|4\.0)/);
-  await expect(id(page, "broker-B3")).not.toContainText("fenced");
+  await expect(id(page, "broker-B3")).not.toHaveAccessibleName(/fenced/);
   await expect(page.locator(".mark.planned").first(), "the future stays").toBeVisible();
 
   await page.keyboard.press("Shift+ArrowRight");
@@ -101,7 +101,7 @@ test("an action in the past starts a branch, and each change can be undone and r
   await expect(id(page, "digest")).toHaveText(branched);
   await id(page, "undo").click();
   await expect(page.getByText("Undone: crash broker 2.")).toBeVisible();
-  await expect(id(page, "broker-B2")).not.toContainText("crashed");
+  await expect(id(page, "broker-B2")).not.toHaveAccessibleName(/crashed/);
   await expect(id(page, "branch")).toHaveCount(0);
   expect(page.url()).not.toContain("crash");
   await page.keyboard.press("Control+Shift+z");

@@ -25,7 +25,7 @@ test("a second topic can be changed by itself, shared in a link, and removed", a
   await open(page, "./#v1;scenario=world-cup;more.topics=payments;rate=40;at=6.000;room=brokers");
   await press(page, "topic-payments");
   await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
-  await expect(id(page, "group")).toContainText("payments-rea");
+  await expect(id(page, "group")).toHaveAccessibleName(/payments-rea/);
   await set(page, "partitions", 2);
   await set(page, "rate", 5);
   await expect(partitions(page)).toHaveCount(2);
@@ -61,13 +61,13 @@ test("each step of a lesson shows its topic, and the bar says how the others are
   await goOn(page);
   await frames(page, 14);
   await expect(id(page, "topic-payments")).toHaveAttribute("aria-pressed", "true");
-  await expect(id(page, "group")).toContainText("billing");
+  await expect(id(page, "group")).toHaveAccessibleName(/billing/);
   await expectNothingSticksOut(page);
 });
 
 test("brokers with ids of their own have them everywhere on the page, and in the link", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;@5.000=crash:b70;broker.ids=70,80,90;rate=40;at=16.000;room=brokers");
-  await expect(id(page, "broker-B1")).toHaveAttribute("aria-description", /Broker 70.*crashed/);
+  await expect(id(page, "broker-B1")).toHaveAccessibleName(/Broker 70.*crashed/);
   await page.getByRole("tab", { name: "Events" }).click();
   await id(page, "broker-B2").click({ position: { x: 30, y: 16 } });
   await expect(id(page, "menu")).toContainText("Broker 80");

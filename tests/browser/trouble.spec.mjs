@@ -8,9 +8,9 @@ const CUT = `${RUN};at=42;@18=cut:b1:all`;
 const DOWN = `${RUN};at=40;@10=crash:b1;@10=crash:b2;@10=crash:b3`;
 const VIEWS = ["system", "flow", "brokers", "log", "groups", "retries", "queue", "disks", "clients"];
 /** These draw trouble in their own shapes, and not as badges. */
-const DRAWN = ["flow", "brokers"];
+const DRAWN = ["flow", "brokers", "log"];
 
-const faults = (page) => page.locator("main .trouble-badge.bad").filter({ visible: true });
+const faults = (page) => page.locator("main :is(.trouble-badge.bad, [data-testid=trouble-bad])").filter({ visible: true });
 
 async function expectInAllViews(page, link, sentence, check) {
   for (const view of VIEWS) {
@@ -32,7 +32,7 @@ test("records that wait for a leader that is cut off are seen in all views", asy
       await expect(id(page, "system")).toContainText("Broker 1: cut off, fenced");
       await expectAccessibleInBothThemes(page);
     },
-    log: () => expect(id(page, "log-events-1-B2")).toContainText("393 wait in producers"),
+    log: () => expect(id(page, "log-events-1-B2")).toHaveAccessibleName(/393 wait in producers/),
     queue: () => expect(id(page, "log-P1")).toContainText("393 wait in producers"),
   });
 });
@@ -40,7 +40,7 @@ test("records that wait for a leader that is cut off are seen in all views", asy
 test("with all brokers down, the records stay, and producers and consumers wait", async ({ page }) => {
   await expectInAllViews(page, DOWN, "The cluster is down: 611 records wait in the producers", {
     async groups() {
-      await expect(id(page, "groups-lane-c2")).toContainText("no broker");
+      await expect(id(page, "groups-lane-c2")).toHaveAccessibleName(/no broker/);
       await expect(id(page, "groups")).toContainText("611 wait in producers");
     },
     async queue() {
@@ -54,7 +54,7 @@ test("a healthy run has no trouble in any view", async ({ page }) => {
   for (const view of VIEWS) {
     await open(page, `${RUN};at=12;room=${view}`);
     await expect(id(page, "caption")).toHaveClass(/\bgood\b/);
-    await expect(page.locator(".trouble-badge, [data-testid=trouble-summary]")).toHaveCount(0);
+    await expect(page.locator(".trouble-badge, [data-testid^=trouble-]")).toHaveCount(0);
   }
 });
 
@@ -70,9 +70,9 @@ test("each of two runs has its own headline, also on a slide", async ({ page }) 
 
 test("after an action with the mouse in a picture, the shortcuts work", async ({ page }) => {
   await open(page, `${RUN};at=5;room=brokers`);
-  await page.locator('[data-target="b1"]').click({ button: "right", position: { x: 30, y: 12 } });
+  await id(page, "broker-B1").click({ button: "right", position: { x: 30, y: 12 } });
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
-  await expect(page.locator('[data-target="b1"]')).toBeFocused();
+  await expect(id(page, "broker-B1")).toBeFocused();
   await page.keyboard.press("Shift+ArrowRight");
   await arrive(page);
   await expect(id(page, "clock")).toContainText("00:10.000");
@@ -83,9 +83,9 @@ test("after an action with the mouse in a picture, the shortcuts work", async ({
   // A person who comes by keyboard moves the focus with the arrows, and still jumps with Shift.
   await page.keyboard.press("g");
   await page.keyboard.press("ArrowRight");
-  await expect(page.locator('[data-target="b2"]')).toBeFocused();
+  await expect(id(page, "broker-B2")).toBeFocused();
   await page.keyboard.press("Shift+ArrowLeft");
   await arrive(page);
   await expect(id(page, "clock")).toContainText("00:05.000");
-  await expect(page.locator('[data-target="b2"]')).toBeFocused();
+  await expect(id(page, "broker-B2")).toBeFocused();
 });

@@ -42,8 +42,6 @@ pub struct Label {
     pub strong: bool,
     /// In the fixed-width font, for figures and settings.
     pub mono: bool,
-    /// What it belongs to, if lessons may hide it.
-    pub detail: Option<&'static str>,
 }
 
 impl Label {
@@ -57,7 +55,6 @@ impl Label {
             align: Align::Start,
             strong: false,
             mono: false,
-            detail: None,
         }
     }
 
@@ -92,14 +89,6 @@ impl Label {
     /// In the fixed-width font.
     pub fn mono(self) -> Self {
         Self { mono: true, ..self }
-    }
-
-    /// As a part of that detail.
-    pub fn detail(self, detail: &'static str) -> Self {
-        Self {
-            detail: Some(detail),
-            ..self
-        }
     }
 
     /// It begins at its place.

@@ -154,6 +154,22 @@ pub fn delay(us: Micros) -> String {
     }
 }
 
+/// Short enough for a narrow cell: `999`, `12k`, `3.4M`.
+pub fn brief(number: u64) -> String {
+    match number {
+        0..10_000 => number.to_string(),
+        10_000..1_000_000 => format!("{}k", number / 1000),
+        1_000_000..10_000_000 => format!("{}.{}M", number / 1_000_000, number / 100_000 % 10),
+        _ => format!("{}M", number / 1_000_000),
+    }
+}
+
+/// Formats a number with thousands separators and a minus sign if it is negative.
+pub fn signed(number: i32) -> String {
+    let minus = if number < 0 { "−" } else { "" };
+    format!("{minus}{}", grouped(u64::from(number.unsigned_abs())))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

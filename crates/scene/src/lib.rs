@@ -3,11 +3,13 @@
 //!
 //! **Invariant:** nothing here knows a browser, or decides anything about Kafka.
 
-pub mod alerts;
+mod alerts;
 pub mod choices;
 pub mod compare;
+mod computation;
 pub mod destination;
 pub mod details;
+pub mod drains;
 pub mod drawing;
 pub mod lesson;
 pub mod marks;
@@ -19,6 +21,7 @@ mod playing;
 pub mod process;
 mod rates;
 pub mod real_clients;
+mod sessions;
 pub mod shown;
 pub mod slides;
 pub mod status_line;

@@ -170,9 +170,13 @@ pub(crate) fn tile_id((subject, sequence): RecordId, copy: u16) -> TileId {
     }
 }
 
-/// The record that a tile stands for; `None` for a key that a person has typed.
+/// The subject of a tile that stands for several records.
+pub(crate) const NO_RECORD: u32 = u32::MAX;
+
+/// The record that a tile stands for; `None` for several, and for a key that a person has typed.
 pub fn record_of(tile: &Tile) -> Option<RecordId> {
-    let subject = KeyId::from_index(tile.id.subject).filter(|_| tile.look != RecordLook::Typed)?;
+    let is_one = tile.id.subject != NO_RECORD && tile.look != RecordLook::Typed;
+    let subject = is_one.then(|| KeyId::from_index(tile.id.subject))??;
     Some((subject, tile.id.sequence))
 }
 

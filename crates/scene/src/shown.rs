@@ -3,16 +3,13 @@
 use crate::details::ShownDetails;
 use crate::marks::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
-use crate::target::Target;
+use crate::process::ProcessStatus;
 use crate::trouble_marks::symptom_ink;
-use crate::views::brokers::captions::captions;
-use crate::views::brokers::consumers::show_group;
-use crate::views::brokers::{Captions, Tagged};
 use partitura_draw::Ink;
 use partitura_engine::base::{KeyId, Micros};
-use partitura_engine::observe::ClusterView;
+use partitura_engine::observe::{ClusterView, Drain};
 use partitura_engine::sim::Focus;
-use partitura_lesson::{Detail, Symptom, Symptoms};
+use partitura_lesson::{Symptom, Symptoms};
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Troubles;
 use partitura_run::{Run, Side};
@@ -30,8 +27,8 @@ pub struct ShownRun {
     pub troubles: Rc<Troubles>,
     /// The letter and the colour of each key.
     pub palette: Rc<Palette>,
-    /// Texts and figures that `view` does not hold.
-    pub captions: Rc<Captions>,
+    /// When the lag of each partition is gone, as far as that is known.
+    pub drains: Rc<[Drain]>,
     /// What the open step points at.
     pub pointed: Rc<Pointed>,
     /// The details that the open step draws.
@@ -85,20 +82,11 @@ impl ShownRun {
         } else {
             Rc::new(Palette::from_run(run))
         };
-        let partition_of = |subject, sequence| world.partition_of_record(subject, sequence);
         let pointed = Pointed {
             is_marking: drafted.is_some_and(|step| step.is_marking),
-            ..pointed(targets, &view, (world.dictionary(), &palette), partition_of)
+            ..pointed(targets, &view, (world.dictionary(), &palette))
         };
-        let about = pointed.labels.iter().find_map(|(tagged, _)| match tagged {
-            Tagged::Record { subject, .. } | Tagged::Thing(Target::Key(subject)) => Some(*subject),
-            Tagged::Thing(_) => None,
-        });
         let details = ShownDetails::from_playback(playback);
-        let captions = Captions {
-            no_computation: !details.has(Detail::Hash),
-            ..captions(world, &view, about)
-        };
         let mut other_troubles = before.other_troubles.borrow().clone();
         let is_same_run = playback.is_playing() && made_for.0 == before.made_for.0;
         other_troubles.retain(|_, (at_us, _)| is_same_run && (*at_us..*at_us + OTHER_TROUBLES_US).contains(&run.now()));
@@ -108,7 +96,7 @@ impl ShownRun {
             palette,
             made_for,
             troubles: kept_or_new(&before.troubles, troubles),
-            captions: kept_or_new(&before.captions, captions),
+            drains: world.drain().into(),
             pointed: kept_or_new(&before.pointed, pointed),
             view: Rc::new(view),
             details,
@@ -158,4 +146,32 @@ impl ShownRun {
 
 fn kept_or_new<T: PartialEq>(before: &Rc<T>, now: T) -> Rc<T> {
     if **before == now { before.clone() } else { Rc::new(now) }
+}
+
+/// Reduces the view to that group: its consumers, its lag and its cursors. Keeps the shown group if there is none of
+/// that name.
+fn show_group(view: &mut ClusterView, group: &str) {
+    let wanted = view
+        .groups
+        .iter()
+        .find(|shown| shown.id == group && *group != view.group.id);
+    if let Some(shown) = wanted.cloned() {
+        for row in &mut view.partitions {
+            let Some(of_group) = shown.partitions.iter().find(|part| part.partition == row.index) else {
+                continue;
+            };
+            let owner = view
+                .consumers
+                .iter()
+                .find(|consumer| Some(consumer.node.number()) == of_group.owner && *consumer.group == *shown.id);
+            let owned = owner.filter(|consumer| !ProcessStatus::from_consumer(consumer).is_gone());
+            let owned = owned.and_then(|consumer| consumer.owned.iter().find(|owned| owned.partition == row.index));
+            row.committed = of_group.committed;
+            row.position = owned.map(|owned| owned.processed);
+            row.lag = of_group.lag;
+        }
+        view.group = shown;
+    }
+    let group = &view.group;
+    view.consumers.retain(|consumer| *consumer.group == *group.id);
 }

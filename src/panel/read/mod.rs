@@ -35,7 +35,7 @@ pub(super) fn ReadPanel() -> Html {
     view(&Shown {
         is_real_group: run.focus().is_real_group(),
         rows: read_rows(run, &shown.palette, about),
-        drains: shown.captions.drains.iter().copied().collect(),
+        drains: shown.drains.iter().copied().collect(),
         processed: run.account().reading.processed(),
         late: run.account().reading.late(),
         subjects: subjects(run, &shown.palette, about),

@@ -2,8 +2,7 @@
 
 use partitura_engine::base::murmur2::{murmur2, to_positive};
 use partitura_engine::sim::Command;
-use partitura_run::format::grouped;
-use partitura_scene::views::brokers::captions::signed;
+use partitura_run::format::{grouped, signed};
 use web_sys::{HtmlInputElement, HtmlSelectElement, SubmitEvent};
 use yew::{Callback, Component, Context, Event, Html, InputEvent, Properties, TargetCast, html};
 

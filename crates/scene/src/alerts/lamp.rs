@@ -8,20 +8,20 @@ use partitura_run::trouble::Severity;
 
 /// An alert, whether it fires or not.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Lamp {
+pub(crate) struct Lamp {
     /// The metric that it watches.
-    pub metric: Metric,
+    pub(crate) metric: Metric,
     /// `None` while it is quiet.
-    pub alert: Option<Alert>,
+    pub(crate) alert: Option<Alert>,
     /// While it fires: the partitions of the shown topic that the metric counts now.
-    pub partitions: Vec<u16>,
+    pub(crate) partitions: Vec<u16>,
     /// While it fires: the brokers whose disk is too full, or whose copy of such a partition is missing.
-    pub brokers: Vec<BrokerId>,
+    pub(crate) brokers: Vec<BrokerId>,
 }
 
 impl Lamp {
     /// The alerts of a run; none if it has no monitoring.
-    pub fn all(world: Focus, view: &ClusterView) -> Vec<Self> {
+    pub(crate) fn all(world: Focus, view: &ClusterView) -> Vec<Self> {
         let setup = world.setup();
         let is_watched =
             |metric: &Metric| setup.systems.has_alerts && (*metric != Metric::Disk || setup.broker.disk_bytes > 0);
@@ -56,7 +56,7 @@ impl Lamp {
     }
 
     /// A fault if clients fail while it fires, and else a warning.
-    pub fn severity(&self) -> Severity {
+    pub(crate) fn severity(&self) -> Severity {
         match self.metric {
             Metric::UnderMinIsr | Metric::Offline => Severity::Fault,
             _ => Severity::Warning,
@@ -91,7 +91,7 @@ impl Lamp {
     }
 
     /// A sentence for the description of a picture; `None` while it is quiet.
-    pub fn sentence(&self) -> Option<String> {
+    pub(crate) fn sentence(&self) -> Option<String> {
         self.alert
             .map(|_| format!("The alert {} fires: {}.", self.metric.name(), self.state()))
     }

@@ -6,5 +6,5 @@ mod panel;
 #[cfg(test)]
 mod tests;
 
-pub use lamp::Lamp;
-pub use panel::{LampButton, LampPanel};
+pub(crate) use lamp::Lamp;
+pub(crate) use panel::{draw_lamps, lamps_width};

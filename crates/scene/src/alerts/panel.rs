@@ -1,83 +1,52 @@
 //! The column of the lamps, and their wires.
 
 use super::Lamp;
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, words_at};
-use partitura_engine::base::EventId;
 use std::f64::consts::PI;
-use std::rc::Rc;
-
-/// The lamps of one picture, in its units.
-#[derive(Debug, Clone, PartialEq)]
-pub struct LampPanel {
-    /// From the things to the lamps that are lit. They pass behind other things.
-    pub wires: Rc<[Shape]>,
-    /// The lamps with their frames.
-    pub shapes: Rc<[Shape]>,
-    /// Their names and values.
-    pub labels: Vec<Label>,
-    /// One for each lamp that is lit.
-    pub buttons: Vec<LampButton>,
-}
-
-/// A lamp that is lit. A click leads to the cause of its alert.
-#[derive(Debug, Clone, PartialEq)]
-pub struct LampButton {
-    /// The name of its metric.
-    pub metric: &'static str,
-    /// Its frame.
-    pub rect: Rect,
-    /// A sentence on its alert.
-    pub words: String,
-    /// The event with which the alert fired.
-    pub fired: EventId,
-}
 
 /// The greatest distance between two lamps.
 const MOST_PITCH: f64 = 96.0;
 /// A narrower frame has the name below the lamp.
 const WIDE_FRAME: f64 = 190.0;
 
-impl LampPanel {
-    /// The width that the lamps and their wires take of a picture of that width.
-    pub(crate) fn width(picture: f64) -> f64 {
-        match picture {
-            860.0.. => 244.0,
-            640.0.. => 120.0,
-            _ => 56.0,
-        }
+/// The width that the lamps and their wires take of a picture of that width.
+pub(crate) fn lamps_width(picture: f64) -> f64 {
+    match picture {
+        860.0.. => 244.0,
+        640.0.. => 120.0,
+        _ => 56.0,
     }
+}
 
-    /// Places the lamps from the top of `room`. `wires_of` gives the wires of a lamp, each as the points from its
-    /// thing to the left edge of `room`.
-    pub(crate) fn new(lamps: &[Lamp], room: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) -> Self {
-        let pitch = (room.h / lamps.len().max(1) as f64).min(MOST_PITCH);
-        let (gutter, gap) = ((room.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
-        let (mut wires, mut shapes, mut labels, mut buttons) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-        for (place, lamp) in lamps.iter().enumerate() {
-            let y = room.y + pitch * place as f64;
-            let frame = Rect::new(room.x + gutter, y, room.w - gutter - 4.0, pitch - gap);
-            let lit = lamp.alert.map(|_| trouble_ink(lamp.severity()));
-            shapes.extend(frame_with_lamp(frame, lit));
-            labels.extend(captions(lamp, frame));
-            if let (Some(alert), Some(ink), Some(words)) = (lamp.alert, lit, lamp.sentence()) {
-                let end = Point::new(frame.x, frame.centre().y);
-                wires.extend(wires_of(lamp).iter().flat_map(|points| wire(points, end, ink)));
-                buttons.push(LampButton {
-                    metric: lamp.metric.name(),
-                    rect: frame,
-                    words,
-                    fired: alert.event,
-                });
-            }
-        }
-        Self {
-            wires: wires.into(),
-            shapes: shapes.into(),
-            labels,
-            buttons,
+/// Draws the lamps from the top of `room`. `wires_of` gives the wires of a lamp, each as the points from its thing to the
+/// left edge of `room`. A click on a lamp that is lit leads to the cause of its alert.
+pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], room: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) {
+    let pitch = (room.h / lamps.len().max(1) as f64).min(MOST_PITCH);
+    let (gutter, gap) = ((room.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
+    let (mut wires, mut shapes) = (Vec::new(), Vec::new());
+    for (place, lamp) in lamps.iter().enumerate() {
+        let y = room.y + pitch * place as f64;
+        let frame = Rect::new(room.x + gutter, y, room.w - gutter - 4.0, pitch - gap);
+        let lit = lamp.alert.map(|_| trouble_ink(lamp.severity()));
+        shapes.extend(frame_with_lamp(frame, lit));
+        shapes.extend(captions(lamp, frame).into_iter().map(Shape::Text));
+        if let (Some(alert), Some(ink), Some(words)) = (lamp.alert, lit, lamp.sentence()) {
+            let end = Point::new(frame.x, frame.centre().y);
+            wires.extend(wires_of(lamp).iter().flat_map(|points| wire(points, end, ink)));
+            let (id, why) = (
+                format!("why-{}", lamp.metric.name()),
+                Click::on(Target::Cause(alert.event)),
+            );
+            sheet.thing(id, frame, format!("{words} Why?"), why);
+            sheet.say(words);
         }
     }
+    sheet.layer("lamp-wires", wires);
+    sheet.layer("lamps", shapes);
+    sheet.keep_clear(room);
 }
 
 fn wire(points: &[Point], end: Point, ink: Ink) -> Vec<Shape> {

@@ -1,5 +1,6 @@
 //! The names of records, and the rings and labels of a step. Each text finds a place where it covers no other.
 
+use super::Thing;
 use super::sheet::Sheet;
 use crate::palette::record_of;
 use crate::target::Target;
@@ -11,6 +12,12 @@ impl Sheet<'_> {
             self.draw_labels();
         }
         self.note_records();
+        let is_selected =
+            |thing: &&Thing| thing.click.target.is_some() && thing.click.target == self.request.choices.selected;
+        let selected = self.drawing.things.iter().find(is_selected);
+        self.drawing
+            .hints
+            .extend(selected.map(|thing| Ink::Focus.stroke(2.0).rect(thing.rect, 9.0)));
     }
 
     fn draw_labels(&mut self) {

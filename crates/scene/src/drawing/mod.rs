@@ -3,7 +3,7 @@
 //! A drawing says where each record is now. [`Sprites`] move the records there, once a frame. The page, its export and
 //! the command line all show the same shapes.
 //!
-//! **Invariant:** each tile and each dot is a record of the run. The only exception is a key that a person types.
+//! **Invariant:** each tile and each dot stands for records of the run. The only exception is a key that a person types.
 
 mod consumer_look;
 mod edge;

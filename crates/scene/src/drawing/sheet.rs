@@ -1,12 +1,12 @@
 //! A drawing while it is made: what it is drawn from, and how a picture adds to it.
 
-use partitura_design::board::PartId;
 use super::{Drawing, DrawingRequest};
 use crate::drawing::{Click, Thing};
 use crate::palette::tile_id;
 use crate::shown::ShownRun;
 use crate::target::Target;
 use crate::trouble_marks::TroubleMark;
+use partitura_design::board::PartId;
 use partitura_draw::{Colour, Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;

@@ -5,8 +5,6 @@ mod points;
 
 pub use points::{Pointed, after_a_change, before_the_answer, pointed};
 
-use crate::target::Target;
-use crate::views::brokers::Tagged;
 use partitura_draw::Rect;
 
 /// A thing that a step can mark: its name, and its place in the picture in CSS pixels.
@@ -27,12 +25,6 @@ impl Pointed {
     /// Whether the page needs the place of the thing with that name.
     pub fn needs(&self, name: &str) -> bool {
         self.is_marking || self.marks.iter().any(|mark| mark.name.as_deref() == Some(name))
-    }
-
-    /// What the step writes beside that thing now.
-    pub fn label_of(&self, target: Target) -> Option<&str> {
-        let found = self.labels.iter().find(|(tagged, _)| *tagged == Tagged::Thing(target));
-        found.map(|(_, text)| text.as_str())
     }
 
     /// The names of what gets a ring now, each once and with its label. A key has its colour, and a record its frame.

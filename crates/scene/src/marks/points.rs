@@ -3,8 +3,7 @@
 use super::StepMark;
 use crate::palette::Palette;
 use crate::target::Target;
-use crate::views::brokers::Tagged;
-use partitura_engine::base::{BrokerId, Dictionary, KeyId};
+use partitura_engine::base::{BrokerId, Dictionary};
 use partitura_engine::observe::ClusterView;
 use partitura_lesson::{self as lesson, Pointer, Step};
 use partitura_run::RecordName;
@@ -12,14 +11,10 @@ use partitura_run::RecordName;
 /// What a step points at.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Pointed {
-    /// The things in the view *Brokers* that the step points at, at any time of its clip.
+    /// The things that the step points at, at any time of its clip.
     pub targets: Vec<Target>,
-    /// Those that it points at now. They get a ring.
-    pub ringed: Vec<Target>,
-    /// Labels beside things in the picture.
-    pub labels: Vec<(Tagged, String)>,
-    /// Labels in the view of the logs: partition, offset, and the text while it is shown.
-    pub offsets: Vec<(u16, u64, Option<String>)>,
+    /// What it writes beside them now.
+    pub labels: Vec<(Target, String)>,
     /// The panel *Read*.
     pub page: bool,
     /// The panel *Result*.
@@ -70,14 +65,8 @@ pub fn after_a_change(pointers: &[Pointer]) -> Vec<Pointer> {
     pointers.iter().filter(stays).map(unlabelled).collect()
 }
 
-/// Resolves the pointers at this moment, and leaves out things that are not there yet. `partition_of` returns the
-/// partition of a record, given its subject and its number there.
-pub fn pointed(
-    pointers: &[Pointer],
-    view: &ClusterView,
-    (texts, palette): (&Dictionary, &Palette),
-    partition_of: impl Fn(KeyId, u32) -> Option<u16>,
-) -> Pointed {
+/// Resolves the pointers at this moment, and leaves out things that are not there yet.
+pub fn pointed(pointers: &[Pointer], view: &ClusterView, (texts, palette): (&Dictionary, &Palette)) -> Pointed {
     let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
     let row = |row: &lesson::PartitionRef| row.index(partitions);
     let mut found = Pointed::default();
@@ -123,25 +112,11 @@ pub fn pointed(
             label: label.clone(),
         }));
         found.targets.extend(in_picture);
-        found
-            .ringed
-            .extend(in_picture.filter(|_| during.contains(&view.now_us)));
-        let tagged = match target {
-            lesson::Target::Record(subject, sequence) => texts.find_key(subject).map(|subject| Tagged::Record {
-                subject,
-                sequence: *sequence,
-                partition: partition_of(subject, *sequence),
-            }),
-            _ => in_picture.map(Tagged::Thing),
-        };
         let label = label.clone().filter(|_| during.contains(&view.now_us));
         found
             .records
             .extend(RecordName::from_target(target).map(|name| (name, label.clone())));
-        if let lesson::Target::Offset(of, offset) = target {
-            found.offsets.push((row(of), *offset, label.clone()));
-        }
-        found.labels.extend(tagged.zip(label));
+        found.labels.extend(in_picture.zip(label));
     }
     found
 }
@@ -160,32 +135,19 @@ mod tests {
             })
             .into();
         let mut view = ClusterView::default();
-        let found = pointed(
-            &targets,
-            &view,
-            (&Dictionary::default(), &Palette::default()),
-            |_, _| None,
-        );
+        let found = pointed(&targets, &view, (&Dictionary::default(), &Palette::default()));
         assert_eq!(
             found.targets,
             [Target::Broker(BrokerId(2)), Target::Consumer(3)],
             "there is no coordinator yet"
         );
-        assert_eq!(
-            found.labels,
-            [(Tagged::Thing(Target::Broker(BrokerId(2))), "the leader".to_owned())]
-        );
+        assert_eq!(found.labels, [(Target::Broker(BrokerId(2)), "the leader".to_owned())]);
         assert!(found.page && !found.timeline);
         assert_eq!(found.settings, ["rate"]);
         (view.group.coordinator, view.now_us) = (Some(BrokerId(3)), 5);
-        let found = pointed(
-            &targets,
-            &view,
-            (&Dictionary::default(), &Palette::default()),
-            |_, _| None,
-        );
+        let found = pointed(&targets, &view, (&Dictionary::default(), &Palette::default()));
         assert!(found.targets.contains(&Target::Broker(BrokerId(3))));
         assert!(found.labels.is_empty(), "their time is over");
-        assert!(found.ringed.is_empty());
+        assert!(found.ringed_now().is_empty());
     }
 }

@@ -3,8 +3,6 @@
 use super::{Entry, Menu, MenuAction, Submenu, act, entry};
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use crate::views::brokers::consumer_box::number;
-use crate::views::brokers::label::{brief, grouped};
 use partitura_engine::base::NodeId;
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView, PartitionView};
@@ -12,6 +10,7 @@ use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
+use partitura_run::format::{brief, grouped};
 use partitura_run::view_id::ViewId;
 
 const HAS_MEMBERS: &str =
@@ -22,7 +21,10 @@ const NOT_EMPTY: &str = "Only an empty group can be deleted.";
 
 /// The menu of a consumer. An action and its opposite share one place.
 pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Option<Menu> {
-    let consumer = view.consumers.iter().find(|consumer| number(consumer) == wanted)?;
+    let consumer = view
+        .consumers
+        .iter()
+        .find(|consumer| consumer.node.number() == wanted)?;
     if let Some(client_id) = &consumer.client_id {
         let note = "It is your own process: stop it there.";
         return Some(Menu {
@@ -96,7 +98,9 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Opt
 /// The consumer's `group.instance.id`, as the group coordinator knows it.
 fn instance(consumer: &ConsumerView, view: &ClusterView) -> Option<String> {
     let members = &view.group.member_list;
-    let member = members.iter().find(|member| member.consumer == number(consumer))?;
+    let member = members
+        .iter()
+        .find(|member| member.consumer == consumer.node.number())?;
     member.instance_id.as_ref().map(ToString::to_string)
 }
 
@@ -122,7 +126,7 @@ fn slow(consumer: u8, slow_us: Option<u64>, world: Focus) -> Entry {
 
 /// The positions to which a consumer can seek.
 pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
-    let owner = view.consumers.iter().find(|one| number(one) == consumer)?;
+    let owner = view.consumers.iter().find(|one| one.node.number() == consumer)?;
     let seek = |to| Command::Seek { consumer, to };
     let mut entries = vec![act(seek(SeekTo::Earliest)), act(seek(SeekTo::Latest))];
     for owned in owner.owned.iter().take(MOST_ROWS) {

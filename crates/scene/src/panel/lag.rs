@@ -1,6 +1,6 @@
 //! The group's lag by partition: records in, records out, and the expected time until the lag is gone.
 
-use crate::views::brokers::drains;
+use crate::drains;
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
 use partitura_run::format::{grouped, rate, time_left};
 

@@ -221,17 +221,6 @@ impl ProcessStatus {
         }
     }
 
-    /// One character for a box without space for a word; `None` if the process does its work.
-    pub(crate) fn sign(self) -> Option<&'static str> {
-        match self {
-            Self::Crashed | Self::DiskLost | Self::PoweredOff => Some("✕"),
-            Self::Closed | Self::Stopped | Self::Removed => Some("■"),
-            Self::Paused => Some("‖"),
-            Self::Joining(_) | Self::Stalled | Self::Leaving | Self::Stopping => Some("…"),
-            _ => None,
-        }
-    }
-
     /// What the state means for a consumer, in sentences; `None` if it does its work.
     pub(crate) fn consumer_meaning(self) -> Option<&'static str> {
         Some(match self {
@@ -247,29 +236,13 @@ impl ProcessStatus {
         })
     }
 
-    /// The colour of its words in the view *Brokers*.
-    pub(crate) fn tone(self) -> Ink {
+    /// The colour of its words in a picture.
+    pub(crate) fn ink(self) -> Ink {
         match self {
             Self::Running | Self::Working | Self::Idle | Self::Closed | Self::Removed => Ink::Soft,
             Self::Fenced | Self::Crashed | Self::DiskLost | Self::PoweredOff => Ink::Bad,
             _ => Ink::Warn,
         }
-    }
-
-    /// The CSS classes of its outline in the view *Brokers*; `None` for a plain one.
-    pub fn outline_class(self) -> Option<&'static str> {
-        Some(match self {
-            Self::Running | Self::Working | Self::Idle | Self::Unassigned | Self::Slow(_) => return None,
-            Self::Joining(_) | Self::Leaving => "waiting",
-            Self::Stalled => "stalled",
-            Self::Stopping => "leaving",
-            Self::CutOff => "cut",
-            Self::Fenced => "fenced",
-            Self::Paused => "paused",
-            Self::Closed | Self::Stopped => "gone",
-            Self::Removed => "removed",
-            Self::Crashed | Self::DiskLost | Self::PoweredOff => "gone crashed",
-        })
     }
 
     /// The CSS class for the colour of its badge; `None` for a plain one.

@@ -1,7 +1,14 @@
 use super::*;
-use crate::views::brokers::sample;
+use crate::playing::open;
 use partitura_engine::base::NodeSet;
 use partitura_engine::sim::CutView;
+
+fn view(brokers: u8) -> ClusterView {
+    open(&format!("empty-cluster;brokers={brokers};consumers=1"), 8_000_000)
+        .run()
+        .focus()
+        .view()
+}
 
 fn statuses(view: &ClusterView) -> Vec<ProcessStatus> {
     view.brokers
@@ -12,7 +19,8 @@ fn statuses(view: &ClusterView) -> Vec<ProcessStatus> {
 
 #[test]
 fn the_process_state_comes_before_the_fencing() {
-    let mut view = sample::view(2, 4, 0, 3);
+    let mut view = view(4);
+    view.brokers[2].unfenced = false;
     assert_eq!(statuses(&view)[2], ProcessStatus::Fenced);
     view.brokers[2].process = ProcessState::Crashed;
     view.brokers[0].process = ProcessState::Paused;
@@ -29,8 +37,7 @@ fn the_process_state_comes_before_the_fencing() {
 
 #[test]
 fn brokers_on_the_smaller_side_of_a_cut_are_cut_off() {
-    let mut view = sample::view(2, 3, 0, 3);
-    view.brokers[2].unfenced = true;
+    let mut view = view(3);
     let set = |ids: &[u8]| ids.iter().map(|id| NodeId::Broker(*id)).collect::<NodeSet>();
     for (from, to) in [(&[3][..], &[1, 2][..]), (&[1, 2], &[3])] {
         view.cuts = vec![CutView {
@@ -62,7 +69,7 @@ fn brokers_on_the_smaller_side_of_a_cut_are_cut_off() {
 
 #[test]
 fn the_process_comes_first_then_the_application_then_the_group() {
-    let mut one = sample::view(2, 2, 1, 2).consumers.remove(0);
+    let mut one = view(3).consumers.remove(0);
     assert_eq!(ProcessStatus::from_consumer(&one), ProcessStatus::Running);
     one.slow_us = Some(200_000);
     assert_eq!(

@@ -1,9 +1,9 @@
 //! The views of a run. Each has a folder with its name on the screen.
 
-pub mod brokers;
+pub(crate) mod brokers;
 mod clients;
 pub(crate) mod controllers;
-pub mod disks;
+mod disks;
 pub mod flow;
 pub mod groups;
 pub(crate) mod join;

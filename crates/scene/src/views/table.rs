@@ -1,8 +1,10 @@
 //! The table of the drawn views.
 
 use super::{
-    clients, controllers, flow, groups, join, log, other_brokers, outbox, regions, schemas, security, system, windows,
+    brokers, clients, controllers, disks, flow, groups, join, log, other_brokers, outbox, regions, schemas, security,
+    system, windows,
 };
+use crate::details::ShownDetails;
 use crate::drawing::{Drawing, DrawingRequest, LegendEntry, Sheet, shared_signs};
 use partitura_draw::Motion;
 use partitura_engine::sim::World;
@@ -18,7 +20,7 @@ pub struct DrawnView {
     pub applies: fn(&World) -> bool,
     draw: fn(&mut Sheet),
     /// The signs that only this view has.
-    legend: fn() -> Vec<LegendEntry>,
+    legend: fn(ShownDetails) -> Vec<LegendEntry>,
 }
 
 /// All drawn views.
@@ -28,91 +30,105 @@ pub const DRAWN_VIEWS: &[DrawnView] = &[
         about: "From keys through partitions to consumers",
         applies: |_| true,
         draw: flow::draw,
-        legend: flow::legend,
+        legend: |_| flow::legend(),
+    },
+    DrawnView {
+        id: ViewId::Brokers,
+        about: "A row for each partition, and a column for each broker",
+        applies: |_| true,
+        draw: brokers::draw,
+        legend: brokers::legend,
     },
     DrawnView {
         id: ViewId::System,
         about: "The map of all parts, from the producers to the last reader",
         applies: |_| true,
         draw: system::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Log,
         about: "The records in each log, with their segments, their transactions and their readers",
         applies: |_| true,
         draw: log::draw,
-        legend: log::legend,
+        legend: |_| log::legend(),
     },
     DrawnView {
         id: ViewId::Groups,
         about: "Who has owned which partition over time, and each rebalance",
         applies: |_| true,
         draw: groups::draw,
-        legend: groups::legend,
+        legend: |_| groups::legend(),
+    },
+    DrawnView {
+        id: ViewId::Disks,
+        about: "What each broker has in its memory and on its disk",
+        applies: |_| true,
+        draw: disks::draw,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Clients,
         about: "What follows from who a client is: its quota, its transactional id, and its zone",
         applies: |_| true,
         draw: clients::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Outbox,
         about: "Each row of the service's database beside its event",
         applies: |world| world.database().is_some(),
         draw: outbox::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Schemas,
         about: "The fields of the records, and whether they fit the registry and the reader",
         applies: |world| world.service().is_some() && world.registry().is_some(),
         draw: schemas::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Regions,
         about: "The logs of each region, and the records that travel between them",
         applies: regions::applies,
         draw: regions::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::OtherBrokers,
         about: "The same jobs in Kafka's log and in another broker",
         applies: other_brokers::applies,
         draw: other_brokers::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Windows,
         about: "A bucket for each window of a count, and the records that come too late",
         applies: windows::applies,
         draw: windows::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Join,
         about: "Which consumer has the row or the count of a key, and which one gets its records",
         applies: join::applies,
         draw: join::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Controllers,
         about: "The controllers with their metadata logs, and the brokers that fetch from the active one",
         applies: |world| world.controllers().count() > 1,
         draw: controllers::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
     DrawnView {
         id: ViewId::Security,
         about: "The gates that each producer must pass: TLS, the password and the ACL",
         applies: |world| world.setup().broker.is_secured,
         draw: security::draw,
-        legend: Vec::new,
+        legend: |_| Vec::new(),
     },
 ];
 
@@ -130,8 +146,8 @@ impl DrawnView {
     }
 }
 
-/// The signs of that view, and then those of all views.
-pub fn legend(view: ViewId) -> Vec<LegendEntry> {
-    let own = DrawnView::of(view).into_iter().flat_map(|view| (view.legend)());
+/// The signs of that view with these details, and then those of all views.
+pub fn legend(view: ViewId, details: ShownDetails) -> Vec<LegendEntry> {
+    let own = DrawnView::of(view).into_iter().flat_map(|view| (view.legend)(details));
     own.chain(shared_signs()).collect()
 }

@@ -4,9 +4,6 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::drawing;
 use crate::shown::ShownRun;
 use crate::trouble_marks::{TopicMarks, TroubleMark};
-use crate::views::brokers::Captions;
-use crate::views::brokers::layout::Layout;
-use crate::views::disks::DisksScene;
 use crate::views::groups::GroupsScene;
 use crate::views::groups::chart::Chart;
 use crate::views::groups::scene::Past;
@@ -14,10 +11,10 @@ use crate::views::log::scene::LogScene;
 use crate::views::queue::QueueScene;
 use crate::views::retries::scene::RetriesScene;
 use partitura_draw::{Ink, Shape};
+use partitura_run::Run;
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Severity;
 use partitura_run::view_id::{ChartLanes, ChartWindow, ViewId};
-use partitura_run::{Run, Side};
 
 /// The worst thing that a view draws; `None` if it looks healthy.
 type Alarm = fn(&Moment) -> Option<Severity>;
@@ -39,7 +36,7 @@ pub(super) const VIEWS: &[(&str, Alarm)] = &[
     ("Retries", |moment| worst(&moment.retries().mark)),
     ("Queue", |moment| of_topic(&moment.queue().topic.marks)),
     ("Disks", |moment| {
-        worst(&DisksScene::from_world(moment.run.focus(), &moment.shown, (1000.0, 600.0)).mark)
+        badges(&drawing(moment.playback, ViewId::Disks, (1000.0, 600.0)))
     }),
     ("Keys, Clients and the bar of topics", |moment| {
         worst(&TroubleMark::from_worst(&moment.shown.marked_troubles()))
@@ -139,22 +136,18 @@ fn groups(moment: &Moment) -> Option<Severity> {
     )
 }
 
+fn badges(picture: &Drawing) -> Option<Severity> {
+    let has = |severity: &Severity| {
+        picture
+            .things
+            .iter()
+            .any(|thing| thing.id == format!("trouble-{}", severity.class()))
+    };
+    [Severity::Fault, Severity::Warning].into_iter().find(has)
+}
+
 fn brokers(moment: &Moment) -> Option<Severity> {
-    let shown = &moment.shown;
-    let captions = Captions::for_brokers(shown, moment.playback, Side::Left, None, 0);
-    let layout = Layout::from_view(&shown.view, &shown.palette, &captions, (1000.0, 600.0));
-    let labels = layout.columns.iter().flat_map(|column| &column.labels);
-    let labels = labels.chain(&layout.group.labels).chain(&layout.strip.labels);
-    let tones = labels.filter_map(|label| match label.ink {
-        Ink::Bad => Some(Severity::Fault),
-        Ink::Warn => Some(Severity::Warning),
-        _ => None,
-    });
-    let is_red = layout.rows.iter().any(|row| row.is_faulty) || layout.quorum.seats.iter().any(|seat| seat.down);
-    let consumers = layout.consumers.iter().filter_map(|consumer| consumer.severity);
-    tones
-        .chain(consumers)
-        .chain(is_red.then_some(Severity::Fault))
-        .chain(worst(&layout.mark))
-        .min()
+    let picture = drawing(moment.playback, ViewId::Brokers, (1000.0, 600.0));
+    let shapes = picture.layers.iter().flat_map(|layer| layer.shapes.iter());
+    shapes.filter_map(edge_severity).chain(badges(&picture)).min()
 }

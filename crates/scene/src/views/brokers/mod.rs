@@ -1,42 +1,122 @@
-//! The view *Brokers*: partitions as rows, brokers as columns, replicas as cells, and records in flight above them.
-//!
-//! [`layout`] turns the engine's [`ClusterView`](partitura_engine::observe::ClusterView) into rectangles, lines and
-//! labels. `src/views/brokers` turns these into SVG. It draws what moves in each frame on a canvas above the SVG, along
-//! the paths of [`journey`].
-//!
-//! **Invariant:** nothing here decides anything about Kafka, and nothing here reads a clock of the run.
+//! The view *Brokers*: a column for each broker, a row for each partition, and a copy where they meet. The producers are
+//! on the left, and the consumers on the right. The controller is above them.
 
-pub mod captions;
-pub mod cells;
-pub mod close_up;
-pub mod columns;
-pub mod computation;
-pub mod consumer_box;
-pub mod consumers;
-pub mod cursors;
-pub mod describe;
-pub mod drains;
-pub mod excerpt;
-mod face;
-pub mod failover;
-pub mod focus;
-pub mod grid;
-pub mod journey;
-pub mod label;
+mod broker;
+mod consumers;
+mod controller;
+mod crown;
+mod grid;
+mod isr;
 mod lamps;
-pub mod layout;
-mod marks;
-mod metrics;
-mod offices;
-pub mod parts;
-pub mod rolling;
-pub mod rows;
+mod legend;
+mod lost;
+mod producers;
+mod replica;
+mod role;
+mod rolling;
+mod rows;
 #[cfg(test)]
-pub(crate) mod sample;
-pub mod strip;
-pub mod tags;
-pub mod warmth;
+mod tests;
+mod traffic;
+mod words;
 
-pub use grid::Counts;
-pub use layout::Captions;
-pub use tags::Tagged;
+pub(super) use legend::legend;
+
+use crate::alerts::Lamp;
+use crate::drawing::Sheet;
+use crate::trouble_marks::TroubleMark;
+use grid::{Grid, Parts};
+use partitura_draw::{Colour, Point, Rect};
+use partitura_engine::base::BrokerId;
+use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_lesson::Detail;
+use partitura_run::trouble::Troubles;
+use rolling::RollingFacts;
+use rows::{Row, Rows};
+use std::rc::Rc;
+
+/// What the parts of the picture are drawn from.
+struct Cluster<'v> {
+    view: &'v ClusterView,
+    troubles: Rc<Troubles>,
+    grid: Grid,
+    /// From top to bottom.
+    rows: Vec<Row<'v>>,
+}
+
+impl Cluster<'_> {
+    /// The place of a broker among the columns.
+    fn column(&self, broker: BrokerId) -> Option<usize> {
+        self.view.brokers.iter().position(|one| one.id == broker)
+    }
+
+    /// The frame of a copy.
+    fn cell(&self, row: &Row, broker: BrokerId) -> Option<Rect> {
+        Some(self.grid.cell(row.place, self.column(broker)?))
+    }
+
+    fn row(&self, partition: u16) -> Option<&Row<'_>> {
+        self.rows.iter().find(|row| row.partition.index == partition)
+    }
+
+    /// The highest log end among the copies of a partition.
+    fn longest_end(&self, partition: &PartitionView) -> u64 {
+        let copies = self
+            .view
+            .replicas
+            .iter()
+            .filter(|copy| copy.partition == partition.index);
+        copies.map(|copy| copy.log_end).max().unwrap_or(0)
+    }
+}
+
+pub(super) fn draw(sheet: &mut Sheet) {
+    let (shown, world) = (sheet.shown, sheet.world);
+    let view = &*shown.view;
+    if view.brokers.is_empty() {
+        return sheet.nothing_to_show("No broker is running yet.");
+    }
+    // The picture is about copies, and not about keys. So a record that is lost or marked stands out.
+    (sheet.one_colour, sheet.dot_speed) = (Some(Colour::from_rank(1)), 240.0);
+    let (rolling, alerts) = (RollingFacts::from_world(world), Lamp::all(world, view));
+    let parts = Parts::new(sheet, rolling.is_some(), !alerts.is_empty());
+    let wanted = Rows::wanted(sheet);
+    let grid = Grid::new(parts, view.brokers.len(), wanted.count(), sheet.size);
+    sheet.widen_to(grid.size.0);
+    sheet.grow_to(grid.size.1);
+    let (rows, others) = wanted.split(sheet, grid.rows);
+    let cluster = Cluster {
+        view,
+        troubles: shown.marked_troubles(),
+        grid,
+        rows,
+    };
+    words::describe(sheet, &cluster, rolling.as_ref());
+    view.brokers.iter().for_each(|one| broker::draw(sheet, &cluster, one));
+    let hearts = controller::draw(sheet, &cluster);
+    rows::draw(sheet, &cluster, &others);
+    producers::draw(sheet, &cluster);
+    producers::draw_hash(sheet, &cluster);
+    let readers = consumers::places(&cluster);
+    isr::draw_outlines(sheet, &cluster);
+    traffic::draw(sheet, &cluster, &readers, hearts);
+    lamps::draw(sheet, &cluster, &alerts, &readers);
+    let slots = replica::draw(sheet, &cluster);
+    consumers::draw(sheet, &cluster, &readers);
+    rolling
+        .iter()
+        .for_each(|facts| rolling::draw(sheet, &cluster, facts, &slots));
+    controller::draw_cuts(sheet, &cluster);
+    producers::draw_barriers(sheet, &cluster);
+    isr::draw_names(sheet, &cluster);
+    rows::draw_badges(sheet, &cluster);
+    lost::draw(sheet, &cluster);
+    crown::draw(sheet, &cluster);
+    // A close-up has only what its step is about.
+    let is_close_up = shown
+        .details
+        .chosen()
+        .is_some_and(|details| details.has(Detail::CloseUp));
+    let mark = TroubleMark::from_surroundings(&cluster.troubles).filter(|_| !is_close_up);
+    sheet.trouble_badge(mark, Point::new(4.0, cluster.grid.above.y + 10.0));
+}

@@ -1,421 +1,187 @@
-//! A partition: its name, its share of the traffic, its keys and its metrics.
+//! The partitions. If not all fit, the worst ones have a row, and one more row sums up the others.
 
-use super::drains;
-use super::failover::facts::PartitionFacts;
-use super::grid::{Detail, Grid};
-use super::label::{Badge, Kind, grouped, seconds};
-use super::metrics::{Metric, metrics};
-use super::warmth::{HeatBar, MEDIUM_BAR_PX, TALL_BAR_PX, THIN_BAR_PX, Warmth, load};
-use crate::palette::Palette;
-use partitura_draw::{Colour, Ink, Label, Point, Rect};
-use partitura_engine::base::{BrokerIds, KeyId, Micros};
-use partitura_engine::observe::{ClusterView, Drain, PartitionView};
-use partitura_lesson as lesson;
-use partitura_run::trouble::Trouble;
+use super::{Cluster, words};
+use crate::drawing::{Click, Sheet};
+use crate::marks::pointed;
+use crate::target::Target;
+use crate::trouble_marks::{TroubleMark, trouble_ink};
+use crate::worst_first::{PartitionHealth, rank};
+use partitura_draw::signs::{self, Badge};
+use partitura_draw::{Ink, Point, Rect, words_at};
+use partitura_engine::observe::PartitionView;
+use partitura_lesson::Detail;
+use partitura_run::format::{counted, grouped};
+use partitura_run::trouble::{Trouble, TroubleKind};
+use std::cmp::Reverse;
 
-/// The head of a partition's row, left of the brokers.
-#[derive(Debug, Clone, PartialEq, Default)]
-pub struct RowHead {
-    /// The index of the partition in the shown topic.
-    pub partition: u16,
-    /// The head alone.
-    pub rect: Rect,
-    /// The whole row, up to the right edge of the group.
-    pub band: Rect,
-    /// Name, and what is unusual.
-    pub labels: Vec<Label>,
-    /// Its share: `14 %`.
-    pub share: Option<Label>,
-    /// The share as a bar: the track, which is the share of the busiest row, and the filled part. With capacities, the
-    /// load takes this place.
-    pub bar: Option<(Rect, Rect)>,
-    /// Load on its leader.
-    pub heat: Option<RowHeat>,
-    /// The most frequent keys.
-    pub chips: Vec<Chip>,
-    /// Kafka's metrics that count it.
-    pub badges: Vec<Badge>,
-    /// Gets much more than its fair share.
-    pub hot: bool,
-    /// It has a fault, which colours the whole row.
-    pub is_faulty: bool,
-    /// Text for the tooltip and for screen readers.
-    pub title: String,
+/// A partition that is drawn.
+pub(super) struct Row<'v> {
+    /// From the top, from 0.
+    pub(super) place: usize,
+    pub(super) partition: &'v PartitionView,
+    /// Records that are sent, and neither acknowledged nor given up.
+    pub(super) waiting: u64,
+    /// Acknowledged records that the leader does not have.
+    pub(super) lost: u64,
 }
 
-/// The load of a partition, where brokers have a capacity.
-#[derive(Debug, Clone, PartialEq)]
-pub struct RowHeat {
-    /// In the place of the bar of the share.
-    pub bar: HeatBar,
-    /// `load 140 %`
-    pub label: Option<Label>,
+/// The partitions that would like a row.
+pub(super) struct Rows<'v> {
+    partitions: Vec<&'v PartitionView>,
+    /// What the step marks or a person has selected. It gets a row in any case.
+    pinned: Vec<Target>,
 }
 
-/// What the head of a row is made from.
-pub struct RowFacts<'v> {
-    /// Translates brokers to the numbers that the user sees.
-    pub ids: &'v BrokerIds,
-    /// Its leader, replicas and traffic.
-    pub partition: &'v PartitionView,
-    /// When its lag is gone.
-    pub drain: Option<&'v Drain>,
-    /// Its share of the topic's records, from 0 to 1000: see [`share_of`].
-    pub share_permille: u32,
-    /// The share of the busiest row, which has a full bar.
-    pub busiest_permille: u32,
-    /// Its worst trouble.
-    pub trouble: Option<&'v Trouble>,
-    /// Number of partitions in the topic.
-    pub partitions: usize,
-    /// Records that wait for it or are lost.
-    pub failover: PartitionFacts,
-    /// Whether brokers have a capacity, so that load has a place.
-    pub limited: bool,
-    /// The virtual time of the picture.
-    pub now_us: Micros,
-}
-
-impl RowFacts<'_> {
-    /// Whether its load has a place. A row without a leader keeps the place, so that nothing moves.
-    fn has_heat(&self) -> bool {
-        self.limited && (self.partition.heat_permille.is_some() || self.partition.leader.is_none())
+impl<'v> Rows<'v> {
+    /// All partitions. A close-up that marks some has only those.
+    pub(super) fn wanted(sheet: &Sheet<'v>) -> Self {
+        let (shown, playback) = (sheet.shown, sheet.playback);
+        // The rows of a step are the same before and after its question.
+        let step = playback.step().filter(|_| playback.is_lesson());
+        let pointers = step.map_or(&[][..], |step| &step.highlight);
+        let mut pinned = pointed(pointers, &shown.view, (sheet.world.dictionary(), &shown.palette)).targets;
+        let mut partitions: Vec<&PartitionView> = shown.view.partitions.iter().collect();
+        let is_marked = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
+        if !shown.details.is_free() && shown.details.has(Detail::CloseUp) && partitions.iter().any(is_marked) {
+            partitions.retain(is_marked);
+        }
+        pinned.extend(sheet.request.choices.selected);
+        Self { partitions, pinned }
     }
-}
 
-/// Width of a head with share and load side by side.
-const WIDE_ENOUGH_FOR_BOTH: f64 = 112.0;
-/// Width of a head with the word `load` beside the name.
-const WIDE_ENOUGH_FOR_WORD: f64 = 104.0;
+    pub(super) fn count(&self) -> usize {
+        self.partitions.len()
+    }
 
-impl RowHead {
-    /// The bar compares with the share of the busiest row, or with the capacity of the leader.
-    pub fn new(seen: &RowFacts, row: usize, grid: &Grid, palette: &Palette) -> Self {
-        let view = seen.partition;
-        let (x, w) = grid.heads;
-        let rect = Rect::new(x, grid.row_top(row), w, grid.cell_height());
-        let hot = is_hot(view, seen.partitions) && !grid.parts.close_up;
-        let mut head = Self {
-            partition: view.index,
-            rect,
-            band: grid.band(row),
-            hot,
-            is_faulty: seen.trouble.is_some_and(Trouble::is_fault),
-            title: title(seen, hot, palette),
-            ..Self::default()
+    /// That many rows, and the other partitions, the worst first.
+    pub(super) fn split(self, sheet: &Sheet, rows: usize) -> (Vec<Row<'v>>, Vec<&'v PartitionView>) {
+        let (mut others, troubles) = (self.partitions, sheet.shown.marked_troubles());
+        let mut first = 0;
+        if others.len() > rows {
+            let is_pinned = |index| self.pinned.iter().any(|target| target.partition() == Some(index));
+            others.sort_by_cached_key(|partition| (Reverse(is_pinned(partition.index)), rank(partition, &troubles)));
+            first = (sheet.request.choices.page % others.len().div_ceil(rows) * rows).min(others.len() - rows);
+        }
+        // The ledger reads the logs, which takes long with many partitions.
+        let has_losses = sheet.shown.troubles.of_kind(TroubleKind::RecordsLost).is_some();
+        let ledgers = if has_losses || sheet.playback.is_lesson() {
+            sheet.world.ledger_by_partition()
+        } else {
+            Vec::new()
         };
-        match grid.detail {
-            _ if grid.parts.close_up => {
-                let size = (w * 0.6).min(17.0);
-                head.labels.push(head.name(rect.h / 2.0 + size * 0.36, size));
+        // The number could be the answer to an open question.
+        let may_tell = !(sheet.playback.is_lesson() && sheet.playback.is_asking());
+        let row = |(place, partition): (usize, &'v PartitionView)| {
+            let ledger = ledgers.get(usize::from(partition.index)).copied().unwrap_or_default();
+            let on_their_way = ledger.sent.saturating_sub(ledger.acknowledged + ledger.fates.refused);
+            let stuck = sheet.shown.troubles.waiting_for(partition.index);
+            Row {
+                place,
+                partition,
+                waiting: if stuck > 0 { stuck } else { on_their_way },
+                lost: if may_tell { ledger.fates.lost } else { 0 },
             }
-            Detail::Full => head.full(seen, palette),
-            Detail::Medium => head.medium(seen, palette),
-            Detail::Line => head.line(seen),
-        }
-        head
-    }
-
-    fn name(&self, y: f64, size: f64) -> Label {
-        let text = format!("P{}", self.partition);
-        Label::new(self.rect.x, self.rect.y + y, size, Ink::Text, text).strong()
-    }
-
-    /// Draws the bar of the share or of the load.
-    fn draw_bar(&mut self, seen: &RowFacts, x: f64, y: f64, w: f64, h: f64) {
-        let track = Rect::new(x, self.rect.y + y, w, h);
-        if seen.has_heat() {
-            let (bar, label) = (HeatBar::new(track, seen.partition.heat_permille), None);
-            self.heat = Some(RowHeat { bar, label });
-        } else {
-            let part = f64::from(seen.share_permille) / f64::from(seen.busiest_permille.max(1));
-            self.bar = Some((track, Rect::new(track.x, track.y, (w * part).clamp(0.0, w), h)));
-        }
-    }
-
-    /// Adds the figure beside the bar: the share, or the load with its word if there is space.
-    fn figure(&mut self, seen: &RowFacts, label: Label, with_word: bool) {
-        if let Some(heat) = &mut self.heat {
-            let (asked, warmth) = (load(seen.partition.heat_permille), heat.bar.warmth);
-            let text = if with_word { format!("load {asked}") } else { asked };
-            let label = label.mono().text(text).ink(warmth.tone());
-            heat.label = Some(label.strong_if(warmth.is_hot()));
-        } else {
-            self.share = Some(self.share(seen, label));
-        }
-    }
-
-    fn share(&self, seen: &RowFacts, label: Label) -> Label {
-        let is_warned = self.hot && !seen.has_heat();
-        let tone = if is_warned { Ink::Warn } else { Ink::Soft };
-        let text = percent(seen.share_permille);
-        label.mono().text(text).ink(tone).strong_if(is_warned)
-    }
-
-    fn at(&self, x: f64, y: f64, size: f64) -> Label {
-        Label::new(x, self.rect.y + y, size, Ink::Soft, String::new())
-    }
-
-    /// Name; share or load with its bar; keys; what is unusual.
-    fn full(&mut self, seen: &RowFacts, palette: &Palette) {
-        let view = seen.partition;
-        let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
-        let (name, narrow) = (self.name(20.0, 17.0), w < 80.0);
-        self.draw_bar(seen, x, 48.0, w, TALL_BAR_PX);
-        let both = seen.has_heat() && w >= WIDE_ENOUGH_FOR_BOTH;
-        if both {
-            self.share = Some(self.share(seen, self.at(x, 40.0, 12.0)));
-            self.figure(seen, self.at(x + w, 40.0, 10.5).end(), true);
-        } else {
-            let size = if seen.has_heat() && !narrow { 11.0 } else { 12.0 };
-            self.figure(seen, self.at(x, 40.0, size), !narrow);
-        }
-        // Name and share each have space for a badge beside them, even while there is none.
-        let beside = |label: &Label| (label.bounds().right() + 6.0, x + w + 8.0, label.at.y - 1.0);
-        let places = match &self.share {
-            _ if narrow => vec![(x - 2.0, x + w + 8.0, rect.bottom() - 6.0)],
-            Some(share) if !both => vec![beside(&name), beside(share)],
-            _ => vec![beside(&name)],
         };
-        self.place(&metrics(view), &places);
-        let taken = narrow && !self.badges.is_empty();
-        if narrow && seen.has_heat() {
-            let word = self.at(x + w, 20.0, 9.0).end().text("load");
-            if word.bounds().x >= name.bounds().right() {
-                self.labels.push(word);
-            }
-        }
-        self.labels.push(name);
-        self.chips = chips(view, palette, Point::new(x + 8.0, rect.y + 70.0), 8.0, w);
-        let below = |tone: Ink, text: String| {
-            let label = Label::new(x, rect.y + (rect.h - 3.0).min(93.0), 11.0, tone, text);
-            label.clone().strong().or(label.size(10.0), w + 8.0)
-        };
-        let lost = Some(seen.failover.lost).filter(|lost| *lost > 0);
-        let fault = seen.trouble.filter(|trouble| trouble.is_fault());
-        let fault = fault.map(|fault| fault.kind.label().to_owned());
-        let fault = lost.map(|lost| format!("{} lost", grouped(lost))).or(fault);
-        if let Some(fault) = fault.filter(|_| rect.h >= 90.0 && !taken) {
-            self.labels.push(below(Ink::Bad, fault));
-        } else if self.hot && rect.h >= 96.0 && !taken {
-            self.labels
-                .push(below(Ink::Warn, why_hot(view)).detail(lesson::Detail::Load.name()));
-        } else if self.hot && !seen.has_heat() && rect.h < 96.0 && self.badges.is_empty() {
-            self.labels.push(word_hot(x + w, rect.y + 20.0).end());
-        }
+        (others.drain(first..first + rows).enumerate().map(row).collect(), others)
     }
+}
 
-    /// Name and figure over the bar; keys and a badge beneath it.
-    fn medium(&mut self, seen: &RowFacts, palette: &Palette) {
-        let view = seen.partition;
-        let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
-        let (name, aside) = (self.name(14.0, 14.0), w >= 80.0);
-        self.draw_bar(seen, x, 21.0, w, MEDIUM_BAR_PX);
-        if aside {
-            let size = if seen.has_heat() { 10.5 } else { 11.0 };
-            self.figure(seen, self.at(x + w, 14.0, size).end(), w >= WIDE_ENOUGH_FOR_WORD);
-        } else if rect.h >= 48.0 {
-            self.figure(seen, self.at(x, 40.0, 10.5), false);
-        }
-        let word = word_hot(x + name.width() + if aside { 8.0 } else { 3.0 }, rect.y + 14.0);
-        let fits = word.bounds().right() <= x + w - if aside { 36.0 } else { 0.0 };
-        if self.hot && fits && !(aside && seen.has_heat()) {
-            self.labels.push(word);
-        }
-        self.labels.push(name);
-        let place = match (aside, rect.h) {
-            (true, 42.0..) => Some((x, x + w + 4.0, rect.y + 40.0)),
-            (false, 60.0..) => Some((x - 2.0, x + w + 8.0, rect.bottom() - 5.0)),
-            _ => None,
-        };
-        let counting = metrics(view);
-        self.place(&counting, place.as_slice());
-        if self.badges.is_empty() {
-            self.warn(seen, rect.y + 14.0);
-        }
-        if aside && rect.h >= 42.0 {
-            let space = self.badges.first().map_or(w, |badge| badge.rect.x - 4.0 - x);
-            self.chips = chips(view, palette, Point::new(x + 7.0, rect.y + 36.0), 7.0, space);
-        }
-    }
-
-    /// Name, bar and figure in one line.
-    fn line(&mut self, seen: &RowFacts) {
-        let (x, w, rect) = (self.rect.x, self.rect.w, self.rect);
-        let middle = rect.h / 2.0;
-        let baseline = middle + 4.0;
-        self.labels.push(self.name(baseline, 12.0));
-        self.warn(seen, rect.y + baseline);
-        if w < 80.0 {
-            let name = if seen.partitions > 100 { 35.0 } else { 28.0 };
-            return self.draw_bar(seen, x + name, middle - THIN_BAR_PX / 2.0, w - name, THIN_BAR_PX);
-        }
-        let (is_heat, worded) = (seen.has_heat(), w >= 100.0);
-        // Names with three digits are wider.
-        let (x, w) = if seen.partitions > 100 {
-            (x + 5.0, w - 5.0)
-        } else {
-            (x, w)
-        };
-        let left = match (worded, is_heat, self.hot) {
-            (true, true, _) => 60.0,
-            (true, false, true) => 58.0,
-            _ => 32.0,
-        };
-        let right = if is_heat { 42.0 } else { 38.0 };
-        self.draw_bar(
-            seen,
-            x + left,
-            middle - THIN_BAR_PX / 2.0,
-            w - left - right,
-            THIN_BAR_PX,
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionView]) {
+    let (grid, mut shapes) = (&cluster.grid, Vec::new());
+    let ((left, width), end) = (grid.names, grid.columns[grid.columns.len() - 1].right());
+    for row in &cluster.rows {
+        let index = row.partition.index;
+        let (name, band) = (
+            grid.in_row(row.place, left, width),
+            grid.in_row(row.place, left, end - left),
         );
-        self.figure(seen, self.at(x + w, baseline, 10.5).end(), false);
-        if worded && is_heat {
-            self.labels.push(self.at(x + 32.0, baseline, 10.5).text("load"));
-        } else if worded && self.hot {
-            self.labels.push(word_hot(x + 32.0, rect.y + baseline));
-        }
+        let trouble = cluster.troubles.of_partition(index).filter(|_| grid.parts.consumers);
+        shapes.extend(
+            trouble
+                .filter(|one| one.is_fault())
+                .map(|_| Ink::Bad.fill().faded(0.1).rect(band.inset(-3.0), 9.0)),
+        );
+        let label = words_at(left, name.centre().y, 17.0, format!("P{index}")).strong();
+        let size = (17.0 * (width + 1.0) / label.width())
+            .clamp(9.0, 17.0)
+            .min(0.6 * width)
+            .floor();
+        let ink = trouble.map_or(Ink::Text, |trouble| trouble_ink(trouble.severity));
+        shapes.push(ink.text(words_at(left, name.centre().y, size, label.text).strong()));
+        // A close-up marks its partitions by drawing no others.
+        sheet.target(Target::Partition(index), if grid.parts.consumers { band } else { name });
+        let (id, click) = (format!("row-P{index}"), Click::on(Target::Partition(index)));
+        sheet.thing(id, name, words::of_row(sheet, cluster, row), click);
     }
-
-    /// Fills the places with badges, as far as they go.
-    fn place(&mut self, counting: &[Metric], places: &[(f64, f64, f64)]) {
-        let placed = counting.iter().zip(places);
-        self.badges
-            .extend(placed.filter_map(|(metric, (left, right, y))| metric.badge(*left, *right, *y)));
+    if cluster.view.partitions.is_empty() {
+        let middle = grid.in_row(0, left, end - left).centre();
+        shapes.push(Ink::Soft.text(words_at(middle.x, middle.y, 13.0, "The topic does not exist.").middle()));
     }
-
-    /// Where no badge fits: a sign in the margin.
-    fn warn(&mut self, seen: &RowFacts, y: f64) {
-        let tone = match metrics(seen.partition).first().map(|worst| worst.kind()) {
-            _ if self.is_faulty => Ink::Bad,
-            Some(Kind::Bad) => Ink::Bad,
-            Some(Kind::Warn) => Ink::Warn,
-            _ => return,
-        };
-        let sign = Label::new(self.rect.x - 8.0, y, 11.0, tone, "!");
-        self.labels.push(sign.strong());
-    }
+    sheet.layer("rows", shapes);
+    grid.summary
+        .into_iter()
+        .for_each(|rect| draw_summary(sheet, cluster, rect, others));
 }
 
-fn word_hot(x: f64, y: f64) -> Label {
-    Label::new(x, y, 10.5, Ink::Warn, "hot")
-        .strong()
-        .detail(lesson::Detail::Load.name())
-}
-
-/// A subject as a dot with its letter. A subject with salted or compound keys is still one dot.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Chip {
-    /// The subject. A lesson can point at it.
-    pub key: KeyId,
-    /// In the head of the row.
-    pub centre: Point,
-    /// In units of the drawing.
-    pub radius: f64,
-    /// The same as on the subject's records.
-    pub colour: Colour,
-    /// The letters of the subject: `A`.
-    pub label: String,
-}
-
-impl Chip {
-    /// The square around the dot.
-    pub fn rect(&self) -> Rect {
-        Rect::new(self.centre.x, self.centre.y, 0.0, 0.0).inset(-self.radius)
-    }
-}
-
-/// The most frequent subjects of a partition, as many as fit.
-pub(super) fn chips(view: &PartitionView, palette: &Palette, first: Point, radius: f64, width: f64) -> Vec<Chip> {
-    let step = 2.0 * radius + 5.0;
-    let space = ((width + 5.0) / step).floor() as usize;
-    let chip = |(i, (key, _)): (usize, &(_, u64))| Chip {
-        key: *key,
-        centre: Point::new(first.x + step * i as f64, first.y),
-        radius,
-        colour: palette.colour(*key),
-        label: palette.label(*key).to_owned(),
+fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&PartitionView]) {
+    let health = |partition: &&PartitionView| PartitionHealth::new(partition, &cluster.troubles);
+    let mut all: Vec<PartitionHealth> = others.iter().map(health).collect();
+    all.sort_unstable();
+    let mut parts = vec![counted(all.len() as u64, "more partition")];
+    parts.extend(all.chunk_by(|a, b| a == b).map(|alike| match alike[0] {
+        PartitionHealth::Troubled(_, kind) => format!("{} × {}", alike.len(), kind.label()),
+        PartitionHealth::Fine if alike.len() == all.len() => "all fine".to_owned(),
+        PartitionHealth::Fine => format!("{} fine", alike.len()),
+    }));
+    let trouble = match all.first() {
+        Some(PartitionHealth::Troubled(severity, _)) => Some(trouble_ink(*severity)),
+        _ => None,
     };
-    view.top.iter().take(space).enumerate().map(chip).collect()
-}
-
-/// Whether a partition asks for most of what its leader can do. Without such a limit: whether it gets well over twice
-/// its fair share of the latest records (with two partitions, nine tenths).
-pub fn is_hot(partition: &PartitionView, rows: usize) -> bool {
-    if partition.heat_permille.is_some() {
-        return Warmth::from_permille(partition.heat_permille).is_hot();
-    }
-    let even = 1000 / rows.max(1) as u32;
-    rows > 1 && partition.sent >= 50 && partition.recent_permille >= (even * 11 / 5).min(900)
-}
-
-/// The share that rows show: of the latest records, as in [`is_hot`]; of all records if nothing was sent lately.
-pub fn share_of(view: &ClusterView) -> impl Fn(&PartitionView) -> u32 + Copy + use<> {
-    let lately = view.partitions.iter().any(|partition| partition.recent_permille > 0);
-    move |partition| {
-        if lately {
-            partition.recent_permille
-        } else {
-            partition.share_permille
-        }
-    }
-}
-
-/// `14 %`; below one percent, `<1 %`.
-pub fn percent(permille: u32) -> String {
-    match permille {
-        0 => "0\u{a0}%".to_owned(),
-        1..10 => "<1\u{a0}%".to_owned(),
-        _ => format!("{}\u{a0}%", (permille + 5) / 10),
-    }
-}
-
-/// `hot: 1 key, 63 %`.
-pub(super) fn why_hot(view: &PartitionView) -> String {
-    let share = percent(view.recent_permille);
-    match view.top.first() {
-        Some((_, count)) if count * 10 >= view.sent * 8 => format!("hot: 1 key, {share}"),
-        _ => format!("hot: {share}"),
-    }
-}
-
-pub(super) fn title(seen: &RowFacts, hot: bool, palette: &Palette) -> String {
-    let view = seen.partition;
-    let keys: Vec<&str> = view.top.iter().take(4).map(|(key, _)| palette.text(*key)).collect();
-    let leader = view.leader.map_or_else(
-        || "no leader".to_owned(),
-        |broker| format!("led by broker {}", seen.ids.of(broker)),
+    let label = |count: usize| words_at(rect.x + 10.0, rect.centre().y, 11.5, parts[..count].join(" · "));
+    let fitting = (1..=parts.len())
+        .rev()
+        .map(label)
+        .find(|label| label.width() <= rect.w - 16.0);
+    let mut shapes = signs::lane(rect, trouble);
+    shapes.push(
+        trouble
+            .unwrap_or(Ink::Soft)
+            .text(fitting.unwrap_or_else(|| label(1).fit(rect.w - 16.0))),
     );
-    let mut counted = String::new();
-    for metric in metrics(view) {
-        counted += &format!(" {}: {}.", metric.short_name(), metric.meaning());
+    sheet.layer("summary", shapes);
+    let words = format!("Shows the next partitions. Not drawn now: {}.", parts.join(", "));
+    sheet.thing("summary-row".to_owned(), rect, words, Click::on(Target::MorePartitions));
+}
+
+/// What is wrong with a partition, on the lower edge of its row. A close-up has shapes for all that it is about.
+pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
+    let grid = &cluster.grid;
+    let mut shapes = Vec::new();
+    for row in cluster
+        .rows
+        .iter()
+        .filter(|_| grid.parts.consumers && grid.pitch >= 44.0)
+    {
+        let lost = (row.lost > 0).then(|| Badge {
+            is_filled: true,
+            ..Badge::new(format!("{} lost", grouped(row.lost)), Ink::Bad)
+        });
+        let trouble = cluster
+            .troubles
+            .of_partition(row.partition.index)
+            .filter(|one| is_told(sheet, one));
+        let hot = (sheet.shown.details.has(Detail::Load) && words::is_hot(cluster.view, row.partition))
+            .then(|| Badge::new("hot", Ink::Warn));
+        let badge = lost
+            .or_else(|| trouble.map(|trouble| TroubleMark::from(trouble).badge()))
+            .or(hot);
+        let at = Point::new(grid.names.0, grid.in_row(row.place, 0.0, 0.0).bottom() + 2.0);
+        shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
     }
-    if let Some(since) = view.unavailable_since_us {
-        counted += &format!(" No writes for {}.", seconds(seen.now_us.saturating_sub(since)));
-    }
-    if let Some(trouble) = seen.trouble.filter(|trouble| trouble.is_fault()) {
-        counted += &format!(" {}.", trouble.sentence);
-    }
-    if seen.failover.lost > 0 {
-        counted += &format!(" Acknowledged records lost: {}.", grouped(seen.failover.lost));
-    }
-    if view.heat_permille.is_some() {
-        counted += &format!(" Load: {} of what its leader can write.", load(view.heat_permille));
-    }
-    let lag = seen
-        .drain
-        .map_or_else(|| format!("lag {}", grouped(view.lag)), drains::said);
-    format!(
-        "Partition {}: {} of all records ({}), {} of the latest, {leader}, {} of {} replicas in sync, {lag}{}{}{}.{counted}",
-        view.index,
-        percent(view.share_permille),
-        grouped(view.sent),
-        percent(view.recent_permille),
-        view.isr.len(),
-        view.replicas.len(),
-        if hot { ", hot" } else { "" },
-        if keys.is_empty() { "" } else { ", top keys: " },
-        keys.join(", "),
-    )
+    sheet.layer("row-badges", shapes);
+}
+
+/// A step that does not draw the ISR does not warn of it.
+fn is_told(sheet: &Sheet, trouble: &Trouble) -> bool {
+    trouble.kind != TroubleKind::UnderReplicated || sheet.shown.details.has(Detail::Sync)
 }

@@ -5,12 +5,10 @@ use super::places::{Places, strip};
 use super::quorum::log_strip;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
+use crate::sessions::Session;
 use crate::target::Target;
-use crate::views::brokers::failover::facts::FailoverFacts;
-use crate::views::brokers::failover::heartbeats::is_cut;
-use partitura_draw::signs::{Rule, card, cross_sign, crown, ring};
-use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, Tile, around, draw_tiles, signs, words_at};
-use partitura_engine::base::NodeId;
+use partitura_draw::signs::{Rule, card, cross_sign, crown};
+use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, signs, words_at};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
 use partitura_run::format::counted;
 
@@ -24,7 +22,6 @@ pub(super) fn draw<'r>(
     places: &Places,
     log: &mut MetadataLog<'r>,
 ) {
-    let facts = FailoverFacts::new(sheet.run, &sheet.shown.troubles, false);
     let active = view.active_controller.and_then(|number| places.controller(number));
     let placed = view
         .brokers
@@ -41,9 +38,10 @@ pub(super) fn draw<'r>(
             source: active.map(log_strip),
             runs: status.runs(),
         };
-        let mut shapes = wire(view, broker, rect, places);
+        let session = Session::of(broker, view, sheet.world);
+        let mut shapes = wire(view, session.is_heard, rect, places);
         shapes.extend(card(rect, !status.runs(), None));
-        shapes.extend(head(sheet, view, broker, &facts, strip(rect, 0.04, 0.32)));
+        shapes.extend(head(sheet, view, broker, session, strip(rect, 0.04, 0.32)));
         shapes.extend(log.shapes(sheet, &copy));
         shapes.extend(replica(sheet, view, partition, broker, replica_place(rect)));
         sheet.layer(format!("broker-{}", id.0), shapes);
@@ -71,13 +69,8 @@ fn replica_place(card: Rect) -> Rect {
     strip(card, 0.65, 0.94)
 }
 
-fn is_heard(view: &ClusterView, broker: &BrokerView) -> bool {
-    let reaches = |number| !is_cut(view, broker.id.into(), NodeId::Controller(number));
-    ProcessStatus::from(broker.process).runs() && view.active_controller.is_some_and(reaches)
-}
-
 /// From the active controller to the broker. Without one, it ends at the quorum.
-fn wire(view: &ClusterView, broker: &BrokerView, rect: Rect, places: &Places) -> Vec<Shape> {
+fn wire(view: &ClusterView, is_heard: bool, rect: Rect, places: &Places) -> Vec<Shape> {
     let end = Point::new(rect.centre().x, rect.y - 2.0);
     let active = view.active_controller.and_then(|number| places.controller(number));
     let start = active.map_or(Point::new(end.x, places.quorum.bottom()), |card| {
@@ -85,7 +78,7 @@ fn wire(view: &ClusterView, broker: &BrokerView, rect: Rect, places: &Places) ->
         Point::new(card.centre().x + across * card.w * 0.6, card.bottom())
     });
     let course = Course::Upright(start, end);
-    if is_heard(view, broker) {
+    if is_heard {
         let mut path = course.path();
         path.add_arrow(course.at(0.97), end, 7.0);
         return vec![Ink::Ok.stroke(2.0).path(path)];
@@ -98,21 +91,10 @@ fn wire(view: &ClusterView, broker: &BrokerView, rect: Rect, places: &Places) ->
 }
 
 /// The ring of its session, its name and its state.
-fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, facts: &FailoverFacts, room: Rect) -> Vec<Shape> {
+fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session, room: Rect) -> Vec<Shape> {
     let radius = (room.h * 0.38).min(room.w * 0.13);
     let centre = Point::new(room.x + radius * 1.2, room.centre().y);
-    let silence_us = facts.silence_us(broker.id, view.now_us).filter(|_| broker.unfenced);
-    let left = silence_us.map_or(0.0, |us| 1.0 - us as f64 / facts.session_timeout_us.max(1) as f64);
-    let mut shapes = ring(
-        centre,
-        radius,
-        left,
-        if is_heard(view, broker) { Ink::Ok } else { Ink::Bad },
-    )
-    .to_vec();
-    if !broker.unfenced {
-        shapes.push(Ink::Bad.stroke(2.0).path(PathData::cross(centre, radius * 0.4)));
-    }
+    let mut shapes = signs::session(centre, 1.15 * radius, session.left, session.state, None);
     let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
     let (start, size) = (centre.x + radius * 1.2 + 4.0, sheet.font.min(room.h * 0.45).max(10.0));
     let state = status.notice().filter(|_| room.h >= 22.0);

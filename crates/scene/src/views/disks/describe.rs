@@ -1,11 +1,12 @@
 //! The picture of *Disks* in words.
 
-use super::{CopyRole, DisksScene, Machine};
+use super::machine::{CopyRole, Machine};
+use super::scene::DisksScene;
 use partitura_run::format::{counted, grouped};
 
 impl DisksScene {
     /// What a block stands for, and what is left out.
-    pub fn legend(&self) -> String {
+    pub(super) fn legend(&self) -> String {
         if self.machines.iter().any(Machine::has_only_level) {
             return "Each colour is a partition.".to_owned();
         }
@@ -25,23 +26,19 @@ impl DisksScene {
     }
 
     /// The whole picture, for screen readers.
-    pub fn description(&self) -> String {
+    pub(super) fn description(&self) -> String {
         let receipts = self.receipts.iter().map(|receipts| {
             let acknowledged = counted(receipts.acknowledged, "acknowledged record");
             format!("The producers have {acknowledged}; lost: {}.", grouped(receipts.lost))
         });
-        let lit = self.lamps.iter().flat_map(|panel| &panel.buttons);
         let machines = self.machines.iter().map(Machine::description);
-        let sentences: Vec<String> = machines
-            .chain(receipts)
-            .chain(lit.map(|lamp| lamp.words.clone()))
-            .collect();
+        let sentences: Vec<String> = machines.chain(receipts).collect();
         sentences.join(" ")
     }
 }
 
 impl Machine {
-    fn description(&self) -> String {
+    pub(super) fn description(&self) -> String {
         let own = || self.lanes.iter().filter(|lane| lane.partition.is_some());
         let copies = own().filter_map(|lane| {
             let role = match lane.role {

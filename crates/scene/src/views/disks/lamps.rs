@@ -1,12 +1,13 @@
 //! The lamps beside the machines: that of the disks, and all others while they are lit.
 
-use super::Machine;
-use crate::alerts::{Lamp, LampPanel};
+use super::machine::Machine;
+use crate::alerts::{Lamp, draw_lamps};
+use crate::drawing::Sheet;
 use partitura_draw::{Point, Rect};
 use partitura_engine::sim::Metric;
 
 /// The wire of a full disk begins at its limit. That of a missing copy begins on top of its machine.
-pub(super) fn panel(lamps: &[Lamp], machines: &[Machine], room: Rect) -> LampPanel {
+pub(super) fn draw(sheet: &mut Sheet, lamps: &[Lamp], machines: &[Machine], room: Rect) {
     let shown = lamps
         .iter()
         .rev()
@@ -27,5 +28,5 @@ pub(super) fn panel(lamps: &[Lamp], machines: &[Machine], room: Rect) -> LampPan
         let meant = machines.iter().filter(|machine| lamp.brokers.contains(&machine.broker));
         meant.map(wire).collect()
     };
-    LampPanel::new(&Vec::from_iter(shown.cloned()), room, wires_of)
+    draw_lamps(sheet, &Vec::from_iter(shown.cloned()), room, wires_of);
 }

@@ -8,7 +8,7 @@ use partitura_engine::sim::{Command, Focus, Metric};
 
 /// What takes a part of a disk.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Stratum {
+pub(super) enum Stratum {
     /// The files of deleted segments, which are still there.
     Deleted,
     /// The log of a partition that is drawn; `None` for all other logs.
@@ -17,19 +17,19 @@ pub enum Stratum {
 
 /// The used part of a disk.
 #[derive(Debug, Clone, PartialEq)]
-pub struct DiskLevel {
+pub(super) struct DiskLevel {
     /// From 0 to 100.
-    pub percent: u64,
+    pub(super) percent: u64,
     /// The part of that which deleted files take.
-    pub deleted_percent: u64,
+    pub(super) deleted_percent: u64,
     /// From the bottom up. The height of each is its bytes.
-    pub strata: Vec<(Stratum, Rect)>,
+    pub(super) strata: Vec<(Stratum, Rect)>,
     /// The y of its upper edge.
-    pub surface: f64,
+    pub(super) surface: f64,
     /// The y at which the alert fires; `None` in a run without alerts.
-    pub limit: Option<f64>,
+    pub(super) limit: Option<f64>,
     /// Whether records arrive.
-    pub is_filling: bool,
+    pub(super) is_filling: bool,
 }
 
 impl DiskLevel {

@@ -1,11 +1,10 @@
 //! One broker's machine: its memory above its disk, and a lane for each copy that it has.
 
-use super::blocks::{BlockGrid, BlockState, RecordBlock};
+use super::blocks::{BlockState, LARGEST, RecordBlock};
 use super::level::DiskLevel;
-use crate::marks::MarkPlace;
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
-use crate::target::Target;
+use partitura_draw::signs::Heap;
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::{BrokerView, PartitionView};
@@ -14,43 +13,39 @@ use partitura_engine::sim::{Focus, ProcessState};
 
 /// A broker, and what it stores.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Machine {
+pub(super) struct Machine {
     /// The broker.
-    pub broker: BrokerId,
+    pub(super) broker: BrokerId,
     /// `Broker 2`.
-    pub name: String,
+    pub(super) name: String,
     /// The state of its process.
-    pub status: ProcessStatus,
+    pub(super) status: ProcessStatus,
     /// The same in words, as in the view *Brokers*: `cut off, fenced`.
-    pub state: String,
+    pub(super) state: String,
     /// How full its disk is; `None` if the disk has no limit.
-    pub level: Option<DiskLevel>,
+    pub(super) level: Option<DiskLevel>,
     /// Its places.
-    pub places: MachinePlaces,
+    pub(super) places: MachinePlaces,
     /// Its copies of the topic, and then those of all other topics.
-    pub lanes: Vec<CopyLane>,
+    pub(super) lanes: Vec<CopyLane>,
     /// How records get from its memory to its disk; `None` while none are on that way.
-    pub way_to_disk: Option<WayToDisk>,
-    /// Whether the step points at it.
-    pub is_pointed: bool,
-    /// What the step writes on it.
-    pub label: Option<String>,
+    pub(super) way_to_disk: Option<WayToDisk>,
 }
 
 /// The parts of a machine.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct MachinePlaces {
+pub(super) struct MachinePlaces {
     /// The whole machine. Its name is at the top.
-    pub frame: Rect,
+    pub(super) frame: Rect,
     /// The page cache, if it is drawn. Without it, all records are drawn on the disk.
-    pub memory: Option<Rect>,
+    pub(super) memory: Option<Rect>,
     /// The disk.
-    pub disk: Rect,
+    pub(super) disk: Rect,
 }
 
 /// How records reach the disk.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub enum WayToDisk {
+pub(super) enum WayToDisk {
     /// Each write is flushed.
     Flushed,
     /// The operating system writes them back, after this share of its longest wait: from 1 down to 0.
@@ -59,7 +54,7 @@ pub enum WayToDisk {
 
 /// What a copy is in its partition.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum CopyRole {
+pub(super) enum CopyRole {
     /// It leads.
     Leader,
     /// It follows, or its broker is down.
@@ -70,24 +65,24 @@ pub enum CopyRole {
 
 /// A copy of a partition. It has the same place in each machine.
 #[derive(Debug, Clone, PartialEq)]
-pub struct CopyLane {
+pub(super) struct CopyLane {
     /// `None` for the copies of all other topics. Each of them is one block.
-    pub partition: Option<u16>,
+    pub(super) partition: Option<u16>,
     /// Its role.
-    pub role: CopyRole,
+    pub(super) role: CopyRole,
     /// Its place on the disk. Its name is below.
-    pub rect: Rect,
+    pub(super) rect: Rect,
     /// Its records, oldest first.
-    pub blocks: Vec<RecordBlock>,
+    pub(super) blocks: Vec<RecordBlock>,
     /// The number of its records on the disk, in memory only, and lost in the power cut that still lasts.
-    pub records: [u64; 3],
+    pub(super) records: [u64; 3],
 }
 
 /// What all machines of a picture have in common.
 pub(super) struct MachineScale {
     pub(super) lanes: usize,
     pub(super) records_per_block: u64,
-    pub(super) grid: BlockGrid,
+    pub(super) heap: Heap,
 }
 
 /// The offsets at which a copy starts, leaves the disk, ends, and ended before the power cut that still lasts.
@@ -119,7 +114,7 @@ pub(super) fn replica_of<'w>(world: &'w Focus, broker: BrokerId, partition: u16)
 
 impl MachinePlaces {
     /// The height of the name of a machine, and that of the name of a lane.
-    pub const HEAD: f64 = 26.0;
+    pub(super) const HEAD: f64 = 26.0;
     const FOOT: f64 = 22.0;
 
     pub(super) fn new(frame: Rect, has_memory: bool) -> Self {
@@ -167,14 +162,6 @@ impl MachinePlaces {
 }
 
 impl Machine {
-    /// Its name and its place, for a step that marks it.
-    pub fn mark_place(&self) -> Option<MarkPlace> {
-        Some((
-            Target::Broker(self.broker).mark_name(&Default::default())?,
-            self.places.frame,
-        ))
-    }
-
     /// The machine with its copies of `partitions`. A further lane of `scale` is for the other topics.
     pub(super) fn new(
         (world, shown): (Focus, &ShownRun),
@@ -206,20 +193,18 @@ impl Machine {
             state: status.broker_words(broker),
             level,
             way_to_disk: ways.reduce(WayToDisk::sooner).filter(|_| places.memory.is_some()),
-            is_pointed: shown.pointed.ringed.contains(&Target::Broker(broker.id)),
-            label: shown.pointed.label_of(Target::Broker(broker.id)).map(str::to_owned),
             places,
             lanes,
         }
     }
 
     /// Whether the level of its disk stands for its records, in place of their blocks.
-    pub fn has_only_level(&self) -> bool {
+    pub(super) fn has_only_level(&self) -> bool {
         self.level.is_some() && self.places.memory.is_none()
     }
 
     /// Its copy of a partition.
-    pub fn lane(&self, partition: u16) -> Option<&CopyLane> {
+    pub(super) fn lane(&self, partition: u16) -> Option<&CopyLane> {
         self.lanes.iter().find(|lane| lane.partition == Some(partition))
     }
 }
@@ -274,7 +259,7 @@ fn copy_lane(
         };
         RecordBlock {
             number,
-            rect: scale.grid.block(&area, place),
+            rect: scale.heap.within(area).place(place),
             state,
             from: None,
         }
@@ -298,10 +283,10 @@ fn other_topics(world: Focus, broker: BrokerId, places: &MachinePlaces, scale: &
     let others =
         partitions.filter(|(id, state)| Some(id.topic) != world.topic_id() && state.replicas.contains(&broker));
     let (copies, rect) = (others.count() as u64, places.lane(scale.lanes - 1, scale.lanes).0);
-    let grid = BlockGrid::new(copies.max(20), rect.w, rect.h);
+    let heap = Heap::fitting(rect, copies.max(20), LARGEST);
     let block = |number| RecordBlock {
         number,
-        rect: grid.block(&rect, number),
+        rect: heap.place(number),
         state: BlockState::Stored,
         from: None,
     };

@@ -5,11 +5,9 @@ mod describe;
 mod lamps;
 mod level;
 mod machine;
+mod picture;
 mod scene;
 #[cfg(test)]
 mod tests;
 
-pub use blocks::{BlockState, RecordBlock};
-pub use level::{DiskLevel, Stratum};
-pub use machine::{CopyLane, CopyRole, Machine, MachinePlaces, WayToDisk};
-pub use scene::{DisksScene, RackFrame, Receipts};
+pub(super) use picture::draw;

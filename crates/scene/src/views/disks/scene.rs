@@ -1,10 +1,10 @@
 //! Places the machines in their racks, and the producers above them.
 
-use super::blocks::{BlockGrid, BlockState, RecordBlock, records_per_block};
+use super::blocks::{BlockState, LARGEST, RecordBlock, records_per_block};
 use super::machine::{CopyRole, Machine, MachinePlaces, MachineScale, replica_of, stretches};
-use crate::alerts::{Lamp, LampPanel};
+use crate::alerts::{Lamp, lamps_width};
 use crate::shown::ShownRun;
-use crate::trouble_marks::TroubleMark;
+use partitura_draw::signs::Heap;
 use partitura_draw::{Point, Rect};
 use partitura_engine::observe::{BrokerView, PartitionView};
 use partitura_engine::sim::Focus;
@@ -19,59 +19,57 @@ const LINE: f64 = 20.0;
 
 /// The picture of *Disks*, in CSS pixels.
 #[derive(Debug, Clone, PartialEq)]
-pub struct DisksScene {
+pub(super) struct DisksScene {
     /// Its width and its height. With many brokers it is higher than the stage.
-    pub size: (f64, f64),
+    pub(super) size: (f64, f64),
     /// The brokers, rack by rack.
-    pub machines: Vec<Machine>,
+    pub(super) machines: Vec<Machine>,
     /// The racks. One that continues in the next row has two frames.
-    pub racks: Vec<RackFrame>,
+    pub(super) racks: Vec<RackFrame>,
     /// What the producers count as stored, with the detail `acks`.
-    pub receipts: Option<Receipts>,
+    pub(super) receipts: Option<Receipts>,
     /// For each copy that catches up: its partition, and the curve from its leader to it (start, control point, end).
-    pub copying: Vec<(u16, [Point; 3])>,
+    pub(super) copying: Vec<(u16, [Point; 3])>,
     /// The number of records that a block stands for.
-    pub records_per_block: u64,
+    pub(super) records_per_block: u64,
     /// The number of partitions that are not drawn.
-    pub left_out: usize,
-    /// The alerts, in a run that has them.
-    pub lamps: Option<LampPanel>,
-    /// The worst trouble.
-    pub mark: Option<TroubleMark>,
+    pub(super) left_out: usize,
+    /// The alerts, in a run that has them, and their room.
+    pub(super) lamps: Option<(Vec<Lamp>, Rect)>,
 }
 
 /// The machines that fail together.
 #[derive(Debug, Clone, PartialEq)]
-pub struct RackFrame {
+pub(super) struct RackFrame {
     /// `rack a`.
-    pub name: String,
+    pub(super) name: String,
     /// Around its machines, with its name at the bottom.
-    pub rect: Rect,
+    pub(super) rect: Rect,
 }
 
 /// The acknowledgements that the producers have.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Receipts {
+pub(super) struct Receipts {
     /// Their box. Its words are at the top.
-    pub rect: Rect,
+    pub(super) rect: Rect,
     /// The acknowledged records; the lost ones come last.
-    pub blocks: Vec<RecordBlock>,
+    pub(super) blocks: Vec<RecordBlock>,
     /// The number of acknowledged records.
-    pub acknowledged: u64,
+    pub(super) acknowledged: u64,
     /// The number of those that no leader has any more.
-    pub lost: u64,
+    pub(super) lost: u64,
 }
 
 impl DisksScene {
     /// The picture of the shown topic on a stage of that width and height.
-    pub fn from_world(world: Focus, shown: &ShownRun, (width, height): (f64, f64)) -> Self {
+    pub(super) fn from_world(world: Focus, shown: &ShownRun, (width, height): (f64, f64)) -> Self {
         let view = &shown.view;
         let partitions = &view.partitions[..view.partitions.len().min(MOST_PARTITIONS)];
         let has_memory = shown.details.has(Detail::PageCache);
         let margin = (width * 0.02).clamp(6.0, 18.0);
         let has_receipts = shown.details.has(Detail::Acks) && height > 260.0;
         let lamps = Lamp::all(world, view);
-        let side = if lamps.is_empty() { 0.0 } else { LampPanel::width(width) };
+        let side = if lamps.is_empty() { 0.0 } else { lamps_width(width) };
         let receipts = Rect::new(
             margin,
             LINE,
@@ -104,13 +102,12 @@ impl DisksScene {
             lamps: None,
             records_per_block: scale.records_per_block,
             left_out: view.partitions.len() - partitions.len(),
-            mark: TroubleMark::from_worst(&shown.marked_troubles()),
         };
         for row in partitions {
             scene.connect(row.index, above);
         }
         let room = Rect::new(width - side, top, side, height - top - LINE);
-        scene.lamps = (side > 0.0).then(|| super::lamps::panel(&lamps, &scene.machines, room));
+        scene.lamps = (side > 0.0).then_some((lamps, room));
         scene
     }
 
@@ -134,8 +131,8 @@ impl DisksScene {
                         .checked_sub(first)
                         .and_then(|n| leader.blocks.get(n as usize));
                     block.from = match lane.role {
-                        CopyRole::Leader => Some(Point::new(block.rect.x, above)),
-                        _ => source.map(|source| Point::new(source.rect.x, source.rect.y)),
+                        CopyRole::Leader => Some(Point::new(block.rect.centre().x, above)),
+                        _ => source.map(|source| source.rect.centre()),
                     };
                 }
                 if lane.role == CopyRole::CatchingUp {
@@ -155,15 +152,20 @@ impl Receipts {
         let (acknowledged, lost) = (world.writes().acknowledged, world.ledger().fates.lost);
         // They are those of all partitions, also the deleted ones, and may need larger blocks.
         let each = each.max(records_per_block(acknowledged, 150));
-        let area = Rect::new(rect.x + 6.0, rect.y + LINE, rect.w - 12.0, rect.h - LINE - 4.0);
+        let area = Rect::new(
+            rect.x + 0.8 * rect.h,
+            rect.y + LINE,
+            rect.w - 0.8 * rect.h - 6.0,
+            rect.h - LINE - 4.0,
+        );
         let all = acknowledged.div_ceil(each);
-        let (grid, kept) = (
-            BlockGrid::new(all.max(100), area.w, area.h),
+        let (heap, kept) = (
+            Heap::fitting(area, all.max(100), LARGEST),
             all.saturating_sub(lost.div_ceil(each)),
         );
         let block = |number| RecordBlock {
             number,
-            rect: grid.block(&area, number),
+            rect: heap.place(number),
             state: if number < kept {
                 BlockState::Stored
             } else {
@@ -242,9 +244,16 @@ fn scale(
     MachineScale {
         lanes,
         records_per_block: needs.max().unwrap_or(1),
-        grid: match memory {
-            Some(memory) => BlockGrid::new(on_disk / 2, disk.w, memory.h.min(disk.h / 2.0)),
-            None => BlockGrid::new(on_disk, disk.w, disk.h),
+        heap: match memory {
+            Some(memory) => Heap::fitting(
+                Rect {
+                    h: memory.h.min(disk.h / 2.0),
+                    ..disk
+                },
+                on_disk / 2,
+                LARGEST,
+            ),
+            None => Heap::fitting(disk, on_disk, LARGEST),
         },
     }
 }

@@ -1,11 +1,17 @@
 //! The picture of *Disks* for runs with power cuts, and with brokers that come and go.
 
-use super::{BlockState, CopyRole, DisksScene, Machine};
+use super::blocks::BlockState;
+use super::level::Stratum;
+use super::machine::{CopyRole, Machine};
+use super::scene::DisksScene;
+use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::playing::{SIZES, WIDE, go_to, open};
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
 use partitura_draw::Rect;
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
 use partitura_run::{Run, Side};
 
 /// The pictures of the empty cluster with these parts of a link, at that second: on a desk, and on a phone.
@@ -100,4 +106,38 @@ fn each_block_is_in_its_part_of_its_machine_and_machines_do_not_overlap() {
             }
         }
     }
+}
+
+#[test]
+fn the_level_of_a_disk_passes_the_limit_and_deleted_files_keep_their_space() {
+    let link = "empty-cluster;rate=20;value.bytes=10000;alerts=on;disk.bytes=4000000;segment.ms=1000;\
+                log.retention.check.interval.ms=1000;log.initial.task.delay.ms=1000;file.delete.delay.ms=8000;\
+                @20.000=rate:0;@21.000=retention.ms:1000";
+    let mut playback = open(link, 0);
+    let mut level_at = |seconds: u64| {
+        go_to(&mut playback, seconds * 1_000_000);
+        let [picture, ..] = SIZES
+            .map(|size| drawing(&playback, ViewId::Disks, size))
+            .map(|picture| {
+                assert_eq!(picture.faults(), [""; 0]);
+                picture
+            });
+        let shown = ShownRun::from_playback(&playback, Side::Left, false, &ShownRun::default());
+        let scene = DisksScene::from_world(playback.run().focus(), &shown, WIDE);
+        let level = scene.machines[0].level.clone().unwrap();
+        let is_lit = picture.things.iter().any(|thing| thing.id.starts_with("why-"));
+        let has_deleted = level
+            .strata
+            .iter()
+            .any(|(kind, rect)| *kind == Stratum::Deleted && rect.h > 20.0);
+        (level.surface < level.limit.unwrap(), is_lit, has_deleted)
+    };
+    assert_eq!(level_at(10), (false, false, false));
+    assert_eq!(level_at(26), (true, true, true));
+    assert_eq!(level_at(40), (false, false, false));
+}
+
+#[test]
+fn each_step_is_legible() {
+    assert_steps_are_legible(ViewId::Disks);
 }

@@ -1,7 +1,7 @@
 //! How a key finds its partition, as a chain of boxes below the picture. The numbers are those of the engine's hashes.
 
 use super::model::{FlowBand, FlowSource, Story};
-use crate::views::brokers::computation;
+use crate::computation;
 use partitura_draw::Colour;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::producer::key_hash::Algorithm;

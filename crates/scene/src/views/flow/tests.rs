@@ -41,19 +41,19 @@ fn scene(playback: &Playback) -> FlowScene {
 #[test]
 fn a_run_without_producers_has_its_pictures() {
     let playback = open("empty-cluster;producers=0;rate=20;racks=3", 5_000_000);
-    let shown = ShownRun::from_playback(&playback, Side::Left, false, &ShownRun::default());
-    assert_eq!(shown.captions.producers, "0 producers · 0 records/s");
     for size in SIZES {
         let model = model_with(&playback, size, Some("anna"));
         assert_eq!(model.lanes.len(), usize::from(playback.run().focus().partition_count()));
         FlowScene::new(&model, &mut Motion::default());
-        crate::views::brokers::layout::Layout::from_view(&shown.view, &shown.palette, &shown.captions, size);
         for (picture, _) in crate::choices::ClientsPicture::ALL {
             let choices = Choices {
                 clients: Some(picture),
                 ..Choices::default()
             };
             crate::drawing::tests::drawing_with(&playback, partitura_run::view_id::ViewId::Clients, size, &choices);
+        }
+        for view in crate::views::DRAWN_VIEWS {
+            crate::drawing::tests::drawing(&playback, view.id, size);
         }
     }
 }

@@ -3,12 +3,11 @@
 use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
 use crate::drawing::{Click, Sheet};
-use crate::views::brokers::label::brief;
 use partitura_draw::signs::{cross_sign, tick_sign};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::Focus;
-use partitura_run::format::grouped;
+use partitura_run::format::{brief, grouped};
 
 /// The scale of all bars.
 #[derive(Clone, Copy)]

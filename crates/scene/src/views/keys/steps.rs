@@ -1,8 +1,7 @@
 //! murmur2 step by step.
 
-use crate::views::brokers::captions::signed;
 use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
-use partitura_run::format::grouped;
+use partitura_run::format::{grouped, signed};
 
 /// A step of the computation.
 #[derive(Debug, Clone, PartialEq, Eq)]

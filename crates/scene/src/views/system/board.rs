@@ -1,11 +1,11 @@
 //! The board in the map: the parts that no record reaches yet, and which part each node stands for.
 
-use partitura_design::board::{Board, Connection, PartId, PartKind};
 use super::card::{Card, Heading};
 use super::glyphs;
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
+use partitura_design::board::{Board, Connection, PartId, PartKind};
 use partitura_draw::{Ink, Rect, signs};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;

@@ -6,20 +6,20 @@ use partitura_engine::sim::{Command, Focus, Rolled};
 
 /// The rolling restart that is under way, or the last one, or else the one that the script will begin.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RollingFacts {
+pub(in crate::views::brokers) struct RollingFacts {
     /// Whether the brokers get a new version.
-    pub is_upgrade: bool,
+    pub(in crate::views::brokers) is_upgrade: bool,
     /// Whether all brokers run again, and are in sync.
-    pub is_done: bool,
+    pub(in crate::views::brokers) is_done: bool,
     /// By broker. Empty before it has begun.
-    pub brokers: Vec<Rolled>,
+    pub(in crate::views::brokers) brokers: Vec<Rolled>,
     /// `restart.down.ms`.
-    pub down_us: Micros,
+    pub(in crate::views::brokers) down_us: Micros,
 }
 
 impl RollingFacts {
     /// `None` for a run without a rolling restart.
-    pub fn from_world(world: Focus) -> Option<Self> {
+    pub(in crate::views::brokers) fn from_world(world: Focus) -> Option<Self> {
         let planned = || {
             world
                 .setup()
@@ -40,25 +40,25 @@ impl RollingFacts {
     }
 
     /// A broker that was added later takes no part, and always waits.
-    pub fn of(&self, broker: BrokerId) -> Rolled {
+    pub(in crate::views::brokers) fn of(&self, broker: BrokerId) -> Rolled {
         let place = usize::from(broker.0).wrapping_sub(1);
         self.brokers.get(place).copied().unwrap_or(Rolled::Waiting)
     }
 
     /// Whether that broker has got its signal, and has not started again.
-    pub fn has_turn(&self, broker: BrokerId) -> bool {
+    pub(in crate::views::brokers) fn has_turn(&self, broker: BrokerId) -> bool {
         matches!(self.of(broker), Rolled::Stopping | Rolled::Down(_))
     }
 
     /// The broker that was started last, while the operator waits for the cluster to be in sync.
-    pub fn waits_after(&self, view: &ClusterView) -> Option<BrokerId> {
+    pub(in crate::views::brokers) fn waits_after(&self, view: &ClusterView) -> Option<BrokerId> {
         let mut brokers = view.brokers.iter().map(|broker| broker.id);
         let is_waiting = !self.is_done && !brokers.clone().any(|id| self.has_turn(id));
         brokers.rfind(|id| is_waiting && self.of(*id) == Rolled::Started)
     }
 
     /// For the description of the picture.
-    pub fn sentence(&self, view: &ClusterView) -> String {
+    pub(in crate::views::brokers) fn sentence(&self, view: &ClusterView) -> String {
         let names = |is_meant: &dyn Fn(BrokerId) -> bool| {
             let meant = view.brokers.iter().filter(|broker| is_meant(broker.id));
             Vec::from_iter(meant.map(|broker| view.broker_ids.of(broker.id).to_string())).join(", ")

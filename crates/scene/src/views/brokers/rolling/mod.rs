@@ -3,39 +3,18 @@
 
 mod facts;
 mod signs;
-#[cfg(test)]
-mod tests;
 
-pub use facts::RollingFacts;
-pub use signs::Barrier;
+pub(super) use facts::RollingFacts;
 
-use super::cells::ReplicaCell;
+use super::Cluster;
 use super::grid::Grid;
+use crate::drawing::Sheet;
 use partitura_draw::signs::tick_sign;
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, ReplicaView};
 use partitura_engine::sim::Rolled;
-use std::rc::Rc;
-
-/// The shapes of a rolling restart, in units of the grid.
-#[derive(Debug, Clone, PartialEq)]
-pub struct RollingLayout {
-    /// The track with its barriers, the versions, and the bars of the copies.
-    pub shapes: Rc<[Shape]>,
-    /// What the operator does, and the names of the versions.
-    pub labels: Vec<Label>,
-    /// Where the operator is: one place, or several if it stops all brokers at once. None when it is done.
-    pub operators: Vec<Point>,
-    /// The radius of the operator's sign.
-    pub radius: f64,
-    /// One between each two brokers.
-    pub barriers: Vec<Barrier>,
-    /// For each copy that is not in sync: its partition, its broker, and the bar of the records that it lacks.
-    pub lacks: Vec<(u16, BrokerId, Rect)>,
-    /// The places that the labels of a step keep clear of.
-    pub(super) taken: Vec<Rect>,
-}
+use signs::Barrier;
 
 /// What the parts are made from.
 struct Track<'a> {
@@ -47,50 +26,46 @@ struct Track<'a> {
     radius: f64,
 }
 
-impl RollingLayout {
-    /// `None` if the grid has no place for it. `rate` is the records per second of the topic.
-    pub(super) fn new(
-        facts: &RollingFacts,
-        (view, rate): (&ClusterView, u32),
-        grid: &Grid,
-        cells: &[ReplicaCell],
-    ) -> Option<Self> {
-        let (band, first, last) = (grid.rolling?, grid.columns.first()?, grid.columns.last()?);
-        let track = Track {
-            facts,
-            view,
-            grid,
-            y: band.centre().y,
-            radius: (band.h * 0.42).min(first.w * 0.3),
-        };
-        let (operators, barriers) = (track.operators(), track.barriers());
-        let line = |to: f64| PathData::lines(&[(first.x, track.y), (to, track.y)]);
-        let reached = operators.last().map_or(last.right(), |at| at.x.max(first.x));
-        let mut shapes = vec![
-            Ink::Line.stroke(4.0).path(line(last.right())),
-            Ink::Ok.stroke(4.0).path(line(reached)),
-        ];
-        for (barrier, pair) in barriers.iter().zip(grid.columns.windows(2)) {
-            let centre = Point::new(f64::midpoint(pair[0].right(), pair[1].x), track.y);
-            shapes.extend(barrier.shapes(centre, track.radius * 2.2));
-        }
-        let mut labels = Vec::new();
-        let mut taken = vec![around(band.centre(), band.w, 2.0 * track.radius)];
-        for (broker, column) in track.columns() {
-            shapes.extend(track.station(broker, column));
-            shapes.extend(track.version_in_head(broker, column, &mut labels, &mut taken));
-        }
-        track.say_what_it_does(&operators, &mut shapes, &mut labels);
-        let lacks = track.lacks(cells, rate, &mut shapes);
-        Some(Self {
-            shapes: shapes.into(),
-            labels,
-            operators,
-            radius: track.radius,
-            barriers,
-            lacks,
-            taken,
-        })
+/// `slots` has the room for the tiles of each copy.
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, facts: &RollingFacts, slots: &[(u16, BrokerId, Rect)]) {
+    let (view, grid) = (cluster.view, &cluster.grid);
+    let Some(band) = grid.track else { return };
+    let track = Track {
+        facts,
+        view,
+        grid,
+        y: band.centre().y,
+        radius: (band.h * 0.42).min(grid.columns[0].w * 0.3),
+    };
+    let operators = track.operators();
+    let line = |to: f64| PathData::lines(&[(band.x, track.y), (to, track.y)]);
+    let reached = operators.last().map_or(band.right(), |at| at.x.max(band.x));
+    let mut shapes = vec![
+        Ink::Line.stroke(4.0).path(line(band.right())),
+        Ink::Ok.stroke(4.0).path(line(reached)),
+    ];
+    for (barrier, pair) in track.barriers().into_iter().zip(grid.columns.windows(2)) {
+        let centre = Point::new(f64::midpoint(pair[0].right(), pair[1].x), track.y);
+        shapes.extend(barrier.shapes(centre, track.radius * 2.2));
+    }
+    let (mut labels, mut taken) = (Vec::new(), vec![around(band.centre(), band.w, 2.0 * track.radius)]);
+    for (broker, column) in track.columns() {
+        shapes.extend(track.station(broker, column));
+        shapes.extend(track.version_in_head(broker, column, &mut labels, &mut taken));
+    }
+    track.say_what_it_does(&operators, &mut shapes, &mut labels);
+    shapes.extend(labels.into_iter().map(Shape::Text));
+    for (place, at) in operators.iter().enumerate() {
+        let x = sheet.ease(("operator", place), "x", at.x);
+        shapes.extend(signs::operator(Point::new(x, at.y), track.radius));
+    }
+    sheet.layer("rolling", shapes);
+    taken.into_iter().for_each(|rect| sheet.keep_clear(rect));
+    for (copy, lack) in track.lacks(slots, sheet.world.rate()) {
+        sheet.layer(
+            format!("lack-P{}-B{}", copy.partition, copy.broker.0),
+            gap(lack).to_vec(),
+        );
     }
 }
 
@@ -136,9 +111,8 @@ impl Track<'_> {
         signs::version(centre, radius, self.facts.of(broker), times)
     }
 
-    /// Only the head of a close-up has space for a version.
     fn has_version_in_head(&self, column: Rect) -> bool {
-        self.facts.is_upgrade && self.grid.parts.close_up && !self.grid.parts.heartbeats && column.w >= 170.0
+        self.facts.is_upgrade && !self.grid.parts.heartbeats && column.w >= 170.0
     }
 
     /// The place of a broker on the track. A wedge ties the operator to the broker whose turn it is.
@@ -218,7 +192,7 @@ impl Track<'_> {
     }
 
     /// A bar in each copy that is not in sync. A full one is what a partition gets while a broker is away.
-    fn lacks(&self, cells: &[ReplicaCell], rate: u32, shapes: &mut Vec<Shape>) -> Vec<(u16, BrokerId, Rect)> {
+    fn lacks<'t>(&'t self, slots: &[(u16, BrokerId, Rect)], rate: u32) -> Vec<(&'t ReplicaView, Rect)> {
         /// A handover and a start take about this long.
         const AROUND_S: f64 = 4.0;
         let replicas = &self.view.replicas;
@@ -233,25 +207,13 @@ impl Track<'_> {
         let away_s = self.facts.down_us as f64 / 1e6 + AROUND_S;
         let usual = f64::from(rate) * away_s / self.view.partitions.len().max(1) as f64;
         let full = late().map(behind).fold(usual.max(1.0), f64::max);
-        let bar = |copy: &ReplicaView| {
-            let is_own = |cell: &&ReplicaCell| (cell.partition, cell.broker) == (copy.partition, copy.broker);
-            let cell = cells.iter().find(is_own).filter(|_| !self.facts.is_done)?;
-            let tiles = cell
-                .tiles
-                .iter()
-                .map(|tile| tile.rect)
-                .chain(cell.empty_slots.iter().copied());
-            let slots = tiles
-                .reduce(|all, tile| all.union(&tile))
-                .filter(|_| self.grid.parts.close_up);
-            let rect = cell.rect;
-            let whole = slots.unwrap_or(Rect::new(rect.x + 3.0, rect.bottom() - 4.0, rect.w - 6.0, 3.0));
+        let bar = |copy: &'t ReplicaView| {
+            let ReplicaView { partition, broker, .. } = copy;
+            let (.., whole) = slots.iter().find(|(index, id, _)| (index, id) == (partition, broker))?;
             let width = whole.w * behind(copy) / full;
-            let lack = Rect::new(whole.right() - width, whole.y, width, whole.h);
-            shapes.extend(gap(lack));
-            Some((copy.partition, copy.broker, lack))
+            Some((copy, Rect::new(whole.right() - width, whole.y, width, whole.h)))
         };
-        late().filter_map(bar).collect()
+        late().filter(|_| !self.facts.is_done).filter_map(bar).collect()
     }
 }
 

@@ -8,7 +8,7 @@ use std::f64::consts::PI;
 
 /// What stands between the turns of two brokers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Barrier {
+pub(super) enum Barrier {
     /// The operator has not come to it.
     Closed,
     /// The operator waits there.
@@ -90,5 +90,29 @@ pub(super) fn hourglass(centre: Point, radius: f64) -> [Shape; 2] {
     [
         Ink::Paper.fill().edged(Ink::Warn, 2.0).path(glass),
         Ink::Warn.fill().path(sand),
+    ]
+}
+
+/// A wrench in a disc.
+pub(super) fn operator(centre: Point, radius: f64) -> [Shape; 2] {
+    let (unit, mut wrench) = (
+        radius / 8.0,
+        PathData::figure(centre, radius, &[(-0.48, 0.48), (0.0, 0.0)]),
+    );
+    wrench.add('M', &[centre.x + 4.6 * unit, centre.y - 1.7 * unit]).add(
+        'A',
+        &[
+            2.7 * unit,
+            2.7 * unit,
+            0.0,
+            1.0,
+            1.0,
+            centre.x + 1.7 * unit,
+            centre.y - 4.6 * unit,
+        ],
+    );
+    [
+        Ink::Text.fill().circle(centre, radius),
+        Ink::Paper.stroke(2.0 * unit).path(wrench),
     ]
 }

@@ -20,7 +20,6 @@ use crate::drawing::DrawingRequest;
 use crate::marks::Pointed;
 use crate::rates::usual_rate;
 use crate::target::Target;
-use crate::views::brokers::Tagged;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
@@ -219,10 +218,10 @@ impl FlowModel {
 
 /// The things that have a label now, and then the others, each of them once.
 fn pointed(pointed: &Pointed) -> Vec<(Target, Option<String>)> {
-    let labelled = pointed.labels.iter().filter_map(|(tagged, label)| match tagged {
-        Tagged::Thing(target) => Some((*target, Some(label.clone()))),
-        Tagged::Record { .. } => None,
-    });
+    let labelled = pointed
+        .labels
+        .iter()
+        .map(|(target, label)| (*target, Some(label.clone())));
     let mut all: Vec<(Target, Option<String>)> = labelled.collect();
     for target in &pointed.targets {
         if all.iter().all(|(other, _)| other != target) {

@@ -1,8 +1,7 @@
 //! When a lag is gone, in words of several lengths.
 
-use super::label::grouped;
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
-use partitura_run::format::time_left;
+use partitura_run::format::{grouped, time_left};
 
 /// For a narrow place: `3 s`, `4 min`, `↑`; nothing without a lag.
 pub fn short(when: Drains) -> Option<String> {

@@ -1,6 +1,5 @@
 //! Explains in two lines how the partitioner found the partition of the last record.
 
-use crate::views::brokers::captions::signed;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{Dictionary, KeyId, NodeId};
 use partitura_engine::client::producer::key_hash::{Algorithm, KeyHash, Sign};
@@ -8,7 +7,7 @@ use partitura_engine::client::producer::keyless::Keyless;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::observe::{ClusterView, LastSentView};
 use partitura_engine::sim::Focus;
-use partitura_run::format::{grouped, shortened};
+use partitura_run::format::{grouped, shortened, signed};
 
 /// Longer keys are shortened, in characters.
 const MOST_LETTERS: usize = 24;
@@ -16,7 +15,7 @@ const MOST_LETTERS: usize = 24;
 /// The lines for the last record of all producers; empty before the first one. If that record has a key,
 /// the key of the subject `about` replaces it.
 #[must_use]
-pub fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
+pub(crate) fn lines(world: Focus, view: &ClusterView, about: Option<KeyId>) -> Vec<String> {
     let sent = view
         .producers
         .iter()
@@ -227,9 +226,11 @@ mod tests {
 
     #[test]
     fn a_subject_stands_for_its_salted_key() {
-        let mut view = crate::views::brokers::sample::view(1, 1, 0, 1);
-        let keys = crate::views::brokers::sample::keys().1;
-        let (subject, salted) = (keys[18], keys[19]);
+        let mut view = crate::playing::open("empty-cluster;partitions=1;rate=20", 3_000_000)
+            .run()
+            .focus()
+            .view();
+        let [subject, salted] = [900, 901].map(|index| KeyId::from_index(index).unwrap());
         let salt = KeyRule::Salt {
             shards: 8,
             only: Vec::new(),

@@ -1,9 +1,6 @@
 //! A record or a key: the letters of the key on its colour.
 //!
-//! [`RecordChip`] draws it in HTML, with the shape that `static/css/record-chip.css` gives it. [`svg`] draws many of
-//! them at once for the view *Brokers*.
-
-pub mod svg;
+//! [`RecordChip`] draws it in HTML, with the shape that `static/css/record-chip.css` gives it.
 
 use partitura_draw::KeyMark;
 use yew::{AttrValue, Html, Properties, classes, component, html};

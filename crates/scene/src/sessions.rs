@@ -1,0 +1,60 @@
+//! The session that the active controller keeps for a broker, and that its heartbeats extend (KIP-631).
+
+use crate::process::ProcessStatus;
+use partitura_draw::signs::SessionState;
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::observe::{BrokerView, ClusterView};
+use partitura_engine::sim::{CutView, Focus};
+
+/// One broker's session now.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) struct Session {
+    pub(crate) state: SessionState,
+    /// What is left of `broker.session.timeout.ms`.
+    pub(crate) left_us: Micros,
+    /// The same from 0 to 1.
+    pub(crate) left: f64,
+    /// Time since it was last extended; `None` if it is not open.
+    pub(crate) silence_us: Option<Micros>,
+    /// Whether the broker's heartbeats reach an active controller.
+    pub(crate) is_heard: bool,
+}
+
+impl Session {
+    pub(crate) fn of(broker: &BrokerView, view: &ClusterView, world: Focus) -> Self {
+        let active = world
+            .controllers()
+            .find(|one| Some(one.number()) == view.active_controller);
+        let heard_us = active
+            .and_then(|active| active.heard_us(broker.id))
+            .filter(|_| broker.unfenced);
+        let silence_us = heard_us.map(|heard_us| view.now_us.saturating_sub(heard_us));
+        let (setup, runs) = (world.setup(), ProcessStatus::from(broker.process).runs());
+        let timeout_us = setup.controller.broker_session_timeout_us;
+        // The controller looks at the sessions eight times in a timeout, so an empty ring can wait for a moment.
+        let left_us = silence_us.map_or(0, |silence| timeout_us.saturating_sub(silence));
+        let is_late = silence_us.is_some_and(|silence| silence > setup.broker.heartbeat_interval_us * 3 / 2);
+        let reaches = |number| !is_cut(view, broker.id.into(), NodeId::Controller(number));
+        let is_heard = runs && view.active_controller.is_some_and(reaches);
+        Self {
+            state: match view.active_controller {
+                _ if !broker.unfenced => SessionState::Over,
+                None => SessionState::Unwatched,
+                Some(_) if is_late || !is_heard => SessionState::Expiring,
+                Some(_) => SessionState::Alive,
+            },
+            left_us,
+            left: left_us as f64 / timeout_us.max(1) as f64,
+            silence_us,
+            is_heard,
+        }
+    }
+}
+
+/// Whether a network cut stops the messages between two nodes, in either direction.
+pub(crate) fn is_cut(view: &ClusterView, one: NodeId, other: NodeId) -> bool {
+    let stops = |cut: &CutView, from, to| cut.from.contains(from) && cut.to.contains(to);
+    view.cuts
+        .iter()
+        .any(|cut| stops(cut, one, other) || stops(cut, other, one))
+}

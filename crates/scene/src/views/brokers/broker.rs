@@ -1,0 +1,172 @@
+//! A broker: its column, its name and its state, its session, its offices and its load.
+
+use super::{Cluster, words};
+use crate::drawing::{Click, Sheet};
+use crate::process::ProcessStatus;
+use crate::sessions::Session;
+use crate::target::Target;
+use crate::trouble_marks::trouble_ink;
+use partitura_draw::signs::{self, Badge};
+use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
+use partitura_engine::base::Micros;
+use partitura_engine::observe::BrokerView;
+use partitura_lesson::{Detail, Symptom};
+use partitura_run::format::seconds;
+use partitura_run::trouble::{Severity, TroubleKind};
+
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
+    let (view, grid) = (cluster.view, &cluster.grid);
+    let Some(rect) = cluster.column(broker.id).map(|place| grid.columns[place]) else {
+        return;
+    };
+    let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
+    let mut troubles = cluster.troubles.iter();
+    let disk = troubles.find(|one| one.kind == TroubleKind::DiskLimited && one.nodes.contains(&broker.id.into()));
+    let disk = disk.map(|trouble| trouble.severity);
+    let ink = match status {
+        ProcessStatus::Running => disk.map(trouble_ink),
+        ProcessStatus::Stopped if sheet.shown.intended.has(Symptom::Stopped) => Some(Ink::Soft),
+        status => Some(status.ink()),
+    };
+    let mut shapes = match ink {
+        Some(ink) if !status.runs() || status == ProcessStatus::CutOff => signs::dead_card(rect, ink),
+        trouble => signs::card(rect, false, trouble),
+    };
+    let state = match (status, disk) {
+        (ProcessStatus::Paused, _) => Some("frozen".to_owned()),
+        (ProcessStatus::Running, Some(Severity::Fault)) => Some("disk full".to_owned()),
+        (ProcessStatus::Running, Some(Severity::Warning)) => Some("slow disk".to_owned()),
+        _ => status.notice(),
+    };
+    let (header, ring) = (grid.header, grid.ring(rect));
+    let pad = (rect.w * 0.06).clamp(2.0, 16.0);
+    let left = ring.map_or(rect.x, |(centre, radius)| centre.x + radius) + pad;
+    let (space, has_pulse) = (rect.right() - pad / 2.0 - left, ring.is_some() && header >= 72.0);
+    let size = (header * 0.3).min(space / 5.2).clamp(11.0, 19.0).floor();
+    let [first, second] = if has_pulse { [0.27, 0.5] } else { [0.32, 0.7] }.map(|share| rect.y + header * share);
+    let name = |text: String| words_at(left, first, size, text).strong();
+    let name = name(format!("Broker {id}")).or(name(format!("B{id}")).or(name(id.to_string()), space), space);
+    shapes.push(ink.unwrap_or(Ink::Text).text(name));
+    let line = |text: &str| words_at(left, second, (size - 5.0).max(10.0), text);
+    let load = broker
+        .heat_permille
+        .filter(|_| sheet.shown.details.has(Detail::Load) && status.runs());
+    if let Some(word) = state {
+        let is_fenced = !broker.unfenced && !matches!(status, ProcessStatus::Fenced | ProcessStatus::Removed);
+        let short = line(&word).strong().or(line(&status.simple_words()).strong(), space);
+        let whole = if is_fenced {
+            line(&format!("{word}, fenced")).strong().or(short, space)
+        } else {
+            short
+        };
+        shapes.push(ink.unwrap_or(Ink::Soft).text(whole));
+    } else if let Some(permille) = load {
+        shapes.extend(load_gauge(permille, &line(""), space));
+    } else if let Some(rack) = &broker.rack {
+        shapes.push(Ink::Soft.text(line(&words::rack(rack)).fit(space)));
+    }
+    if sheet.shown.details.has(Detail::Offices) {
+        shapes.extend(offices(cluster, broker, rect));
+    }
+    sheet.layer(format!("broker-{}", broker.id.0), shapes);
+    if let Some((centre, radius)) = ring {
+        let session = Session::of(broker, view, sheet.world);
+        let mut shapes = session_ring(sheet, session, centre, radius);
+        let room = Rect::new(left, rect.y + header * 0.63, space - pad / 2.0, header * 0.25);
+        let ink = if session.is_heard { Ink::Ok } else { Ink::Bad };
+        shapes.extend(has_pulse.then(|| ink.stroke(1.8).path(pulse(broker, view.now_us, room))));
+        sheet.layer(format!("session-{}", broker.id.0), shapes);
+        sheet.keep_clear(around(centre, 2.0 * radius, 2.0 * radius));
+    }
+    sheet.target(Target::Broker(broker.id), rect);
+    let (head, click) = (Rect { h: header, ..rect }, Click::on(Target::Broker(broker.id)));
+    sheet.thing(
+        format!("broker-B{}", broker.id.0),
+        head,
+        words::of_broker(view, broker),
+        click,
+    );
+}
+
+fn session_ring(sheet: &Sheet, session: Session, centre: Point, radius: f64) -> Vec<Shape> {
+    // The seconds could be the answer to an open question.
+    let may_tell =
+        sheet.shown.details.has(Detail::Countdown) && !(sheet.playback.is_lesson() && sheet.playback.is_asking());
+    let countdown = may_tell.then(|| match radius {
+        22.0.. => seconds(session.left_us),
+        _ => session.left_us.div_ceil(1_000_000).to_string(),
+    });
+    signs::session(centre, radius, session.left, session.state, countdown.as_deref())
+}
+
+/// The last heartbeats as on a heart monitor: a line that ends now, with a spike for each. A silent broker's is flat.
+fn pulse(broker: &BrokerView, now_us: Micros, room: Rect) -> PathData {
+    const SPAN_US: f64 = 12_000_000.0;
+    /// The corners of a spike: to the right of its moment, and upwards in parts of the height.
+    const SPIKE: [(f64, f64); 4] = [(-4.0, 0.0), (-1.5, 0.72), (1.5, -0.28), (4.0, 0.0)];
+    let base = room.y + room.h * 0.72;
+    let mut line = vec![(room.x, base)];
+    for sent_us in broker.heartbeats_us.iter().rev() {
+        let x = room.right() - 4.0 - now_us.saturating_sub(*sent_us) as f64 / SPAN_US * (room.w - 8.0);
+        if line.last().is_some_and(|(last, _)| *last <= x - 4.0) {
+            line.extend(SPIKE.map(|(right, up)| (x + right, base - up * room.h)));
+        }
+    }
+    line.push((room.right(), base));
+    PathData::lines(&line)
+}
+
+/// What is asked of a broker over what it can write, in the place of `line`. A stroke marks the capacity.
+fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
+    let (ink, figure) = (words::load_ink(permille), words::load(permille));
+    let label = line
+        .clone()
+        .text(format!("load {figure}"))
+        .or(line.clone().text(figure), space);
+    let (taken, y) = (line.clone().text("load 100 %").width() + 6.0, label.bounds().centre().y);
+    let track = Rect::new(line.at.x + taken, y - 2.5, space - taken - 4.0, 5.0);
+    let mut shapes = vec![ink.text(label)];
+    if track.w >= 20.0 {
+        let full = track.w / 1.5;
+        let w = (full * f64::from(permille) / 1_000.0).min(track.w);
+        shapes.extend([
+            Ink::Line.fill().rect(track, 2.5),
+            ink.fill().rect(Rect { w, ..track }, 2.5),
+            Ink::Text
+                .fill()
+                .rect(around(Point::new(track.x + full, y), 1.2, 10.0), 0.0),
+        ]);
+    }
+    shapes
+}
+
+/// What a broker is besides a broker, on the upper edge of its column. Words get shorter until all fit.
+fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
+    let is_active = broker.controller.is_some() && broker.controller == cluster.view.active_controller;
+    let held = [
+        (broker.coordinates, ["coordinator", "coord.", "C"], false),
+        (broker.controller.is_some(), ["controller", "ctrl", "K"], is_active),
+    ];
+    let badges = |length: usize| {
+        let own = held.iter().filter(|(is_held, ..)| *is_held);
+        let badge = |(_, words, is_filled): &(bool, [&str; 3], bool)| Badge {
+            is_filled: *is_filled,
+            ..Badge::new(words[length], Ink::Focus)
+        };
+        own.map(badge).collect::<Vec<_>>()
+    };
+    let room = column.w * if cluster.grid.parts.heartbeats { 0.7 } else { 0.9 };
+    let fits = |badges: &Vec<Badge>| badges.iter().map(|badge| badge.width() + 3.0).sum::<f64>() <= room;
+    let mut x = column.right() - 0.05 * column.w;
+    let place = |badge: Badge| {
+        x -= badge.width() + 3.0;
+        badge.shapes(Point::new(x, column.y - 3.0))
+    };
+    (0..3)
+        .map(badges)
+        .find(fits)
+        .into_iter()
+        .flatten()
+        .flat_map(place)
+        .collect()
+}

@@ -1,0 +1,202 @@
+//! The controllers above the brokers, the heartbeats on their way there, and cuts of the network.
+
+use super::{Cluster, words};
+use crate::drawing::{Click, Sheet};
+use crate::process::ProcessStatus;
+use crate::sessions::{Session, is_cut};
+use crate::target::Target;
+use partitura_draw::signs::{self, Badge};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_engine::base::Micros;
+use partitura_lesson::Detail;
+
+/// The last heartbeat of a broker. It takes milliseconds, which the eye cannot follow. So it is drawn on its way until
+/// the next one is due.
+pub(super) struct Heartbeat {
+    /// A quadratic curve from the broker to the controller: start, control point and end.
+    curve: [Point; 3],
+    sent_us: Micros,
+    interval_us: Micros,
+    /// The share of the way that it passes: less than 1 if it does not get through.
+    reach: f64,
+    width: f64,
+}
+
+impl Heartbeat {
+    pub(super) fn shape(&self, now: Micros) -> Option<Shape> {
+        let along = now.checked_sub(self.sent_us)? as f64 / self.interval_us.max(1) as f64;
+        (along < self.reach).then(|| signs::heart(point_on(&self.curve, along), self.width))
+    }
+}
+
+/// The point of a quadratic curve at `t`, from 0 to 1.
+fn point_on([from, pull, to]: &[Point; 3], t: f64) -> Point {
+    let mix = |from: f64, pull: f64, to: f64| (1.0 - t) * (1.0 - t) * from + 2.0 * t * (1.0 - t) * pull + t * t * to;
+    Point::new(mix(from.x, pull.x, to.x), mix(from.y, pull.y, to.y))
+}
+
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<Heartbeat> {
+    let (view, grid) = (cluster.view, &cluster.grid);
+    if sheet.shown.details.has(Detail::Offices) {
+        draw_seats(sheet, cluster);
+    }
+    let ring_x = |column: &Rect| Some(grid.ring(*column)?.0.x);
+    let Some((first, last)) = grid
+        .columns
+        .first()
+        .and_then(ring_x)
+        .zip(grid.columns.last().and_then(ring_x))
+    else {
+        if view.active_controller.is_none() && !view.controllers.is_empty() {
+            let label = |text| words_at(grid.columns[0].x, grid.above.y + 8.0, 11.0, text).strong();
+            let label =
+                label("no active controller: no new leaders").or(label("no active controller"), 0.6 * grid.above.w);
+            sheet.layer("quorum-lost", vec![Ink::Bad.text(label)]);
+        }
+        return Vec::new();
+    };
+    let height = (grid.above.h * 0.48).max(17.0).floor();
+    let width = if height >= 40.0 {
+        210.0
+    } else {
+        (grid.size.0 * 0.4).min(180.0)
+    };
+    let left = ((first + last - width) / 2.0).clamp(2.0, grid.size.0 - width - 2.0);
+    let rect = Rect::new(left.floor(), grid.above.y + 2.0, width, height);
+    let hearts = draw_wires(sheet, cluster, rect);
+    draw_active(sheet, cluster, rect);
+    hearts
+}
+
+fn draw_active(sheet: &mut Sheet, cluster: &Cluster, rect: Rect) {
+    let view = cluster.view;
+    let active = view
+        .controllers
+        .iter()
+        .find(|one| Some(one.number) == view.active_controller);
+    let (id, name, ink, place) = match active {
+        None => (
+            "quorum-lost",
+            "No active controller",
+            Ink::Bad,
+            "no new leaders".to_owned(),
+        ),
+        Some(active) => {
+            let place = match (active.with_broker, view.controllers.len()) {
+                (Some(broker), _) => format!("runs on broker {}", view.broker_ids.of(broker)),
+                (None, 1) => "picks the leaders".to_owned(),
+                (None, all) => format!("number {} of {all}", active.number),
+            };
+            ("active-controller", "Controller", Ink::Text, place)
+        }
+    };
+    let line = |y: f64, size: f64, text: &str| words_at(rect.centre().x, rect.centre().y + y, size, text).middle();
+    let mut shapes = signs::card(rect, active.is_none(), None);
+    if rect.h >= 40.0 {
+        shapes.extend([
+            ink.text(line(-7.0, 15.0, name).strong()),
+            Ink::Soft.text(line(9.0, 11.0, &place)),
+        ]);
+    } else {
+        shapes.push(
+            ink.text(
+                line(0.0, (rect.h * 0.5).clamp(10.5, 13.0), name)
+                    .strong()
+                    .fit(rect.w - 8.0),
+            ),
+        );
+    }
+    sheet.layer(id, shapes);
+    sheet.keep_clear(rect);
+}
+
+fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Heartbeat> {
+    let (mut shapes, mut hearts) = (Vec::new(), Vec::new());
+    let width = if controller.h >= 40.0 { 20.0 } else { 13.0 };
+    for (broker, column) in cluster.view.brokers.iter().zip(&cluster.grid.columns) {
+        let Some((ring, _)) = cluster.grid.ring(*column) else {
+            continue;
+        };
+        let from = Point::new(ring.x, column.y);
+        let to = match from.x {
+            x if x < controller.x + 8.0 => Point::new(controller.x, controller.centre().y),
+            x if x > controller.right() - 8.0 => Point::new(controller.right(), controller.centre().y),
+            x => Point::new(x, controller.bottom()),
+        };
+        let (curve, mut path) = ([from, Point::new(from.x, to.y), to], PathData::default());
+        path.add('M', &[from.x, from.y]).add('Q', &[from.x, to.y, to.x, to.y]);
+        let session = Session::of(broker, cluster.view, sheet.world);
+        if session.is_heard {
+            shapes.push(Ink::Ok.stroke(2.0).faded(0.6).path(path));
+        } else {
+            shapes.push(Ink::Bad.stroke(2.0).dashed().path(path));
+            shapes.extend(signs::cross_sign(point_on(&curve, 0.5), 0.5 * width, Ink::Bad));
+        }
+        hearts.extend(broker.heartbeats_us.first().map(|sent_us| {
+            let has_arrived = session.silence_us.is_some_and(|silence| sent_us + silence <= sheet.now);
+            Heartbeat {
+                curve,
+                sent_us: *sent_us,
+                interval_us: sheet.world.setup().broker.heartbeat_interval_us,
+                reach: if session.is_heard || has_arrived { 1.0 } else { 0.4 },
+                width,
+            }
+        }));
+    }
+    sheet.layer("wires", shapes);
+    hearts
+}
+
+/// The controllers with a process of their own, in the upper right corner.
+fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
+    let (view, above) = (cluster.view, cluster.grid.above);
+    let (mut shapes, mut at) = (Vec::new(), Point::new(above.right(), above.y + 10.0));
+    for controller in view.controllers.iter().rev().filter(|one| one.with_broker.is_none()) {
+        let (number, runs) = (controller.number, ProcessStatus::from(controller.process).runs());
+        let badge = Badge {
+            is_filled: runs && view.active_controller == Some(number),
+            ..Badge::new(
+                if runs {
+                    format!("K{number}")
+                } else {
+                    format!("✕{number}")
+                },
+                if runs { Ink::Focus } else { Ink::Bad },
+            )
+        };
+        at.x -= badge.width() + 4.0;
+        shapes.extend(badge.shapes(at));
+        let (id, click) = (format!("controller-{number}"), Click::on(Target::Controller(number)));
+        sheet.thing(
+            id,
+            badge.frame(at).inset(-1.0),
+            words::of_controller(view, number),
+            click,
+        );
+    }
+    sheet.layer("seats", shapes);
+}
+
+/// A zigzag line between neighbours that a network cut separates.
+pub(super) fn draw_cuts(sheet: &mut Sheet, cluster: &Cluster) {
+    const TOOTH: f64 = 11.0;
+    let (view, mut path) = (cluster.view, PathData::default());
+    let neighbours = view.brokers.windows(2).zip(cluster.grid.columns.windows(2));
+    for (_, columns) in neighbours.filter(|(brokers, _)| is_cut(view, brokers[0].id.into(), brokers[1].id.into())) {
+        let (left, right) = (columns[0], columns[1]);
+        let (middle, reach) = (
+            left.right().midpoint(right.x),
+            ((right.x - left.right()) / 2.0).clamp(2.5, 6.0),
+        );
+        let corner = |tooth: u32| {
+            (
+                middle + [-reach, reach][tooth as usize % 2],
+                left.y + TOOTH * f64::from(tooth),
+            )
+        };
+        path.add_lines(&(0..=(left.h / TOOTH) as u32).map(corner).collect::<Vec<_>>());
+    }
+    if !path.is_empty() {
+        sheet.layer("cuts", vec![Ink::Bad.stroke(3.0).path(path)]);
+    }
+}

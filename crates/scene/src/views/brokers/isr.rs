@@ -1,0 +1,86 @@
+//! The in-sync replicas of a partition as a set: one outline around its members.
+
+use super::Cluster;
+use super::rows::Row;
+use crate::drawing::Sheet;
+use partitura_draw::signs::Badge;
+use partitura_draw::{Ink, PathData, Point, Rect};
+use partitura_lesson::Detail;
+
+/// One rectangle around each run of neighbouring members, from left to right.
+fn runs(cluster: &Cluster, row: &Row) -> Vec<Rect> {
+    let (grid, brokers) = (&cluster.grid, cluster.view.brokers.iter().enumerate());
+    let members = brokers.filter(|(_, broker)| row.partition.isr.contains(&broker.id));
+    let columns: Vec<usize> = members.map(|(column, _)| column).collect();
+    let around = |run: &[usize]| {
+        grid.cell(row.place, run[0])
+            .union(&grid.cell(row.place, run[run.len() - 1]))
+    };
+    columns
+        .chunk_by(|a, b| a + 1 == *b)
+        .map(|run| around(run).inset(-grid.margin()))
+        .collect()
+}
+
+fn ink(row: &Row) -> Ink {
+    if row.partition.under_min_isr { Ink::Bad } else { Ink::Ok }
+}
+
+pub(super) fn draw_outlines(sheet: &mut Sheet, cluster: &Cluster) {
+    let is_drawn = sheet.shown.details.has(Detail::Sync);
+    for row in cluster.rows.iter().filter(|_| is_drawn) {
+        let (index, margin, mut runs) = (row.partition.index, cluster.grid.margin(), runs(cluster, row));
+        let Some(whole) = runs.iter().copied().reduce(|all, run| all.union(&run)) else {
+            continue;
+        };
+        // The outline lets a member go, or takes it in, in a short movement.
+        let (left, right) = (
+            sheet.ease(("isr", index), "left", whole.x),
+            sheet.ease(("isr", index), "right", whole.right()),
+        );
+        let last = runs.len() - 1;
+        runs[0] = Rect::new(left, whole.y, runs[0].right() - left, whole.h);
+        runs[last].w = right - runs[last].x;
+        let mut union = PathData::default();
+        runs.iter()
+            .filter(|run| run.w > 0.0)
+            .for_each(|run| union.add_box(*run, (run.h / 5.0).min(14.0)));
+        if last > 0 {
+            union.add_box(Rect::new(left + 12.0, whole.y, right - left - 24.0, margin / 2.0), 0.0);
+        }
+        // The ground hides the edges that lie inside of the union.
+        let shapes = vec![
+            ink(row).stroke(margin.clamp(2.0, 4.0)).path(union.clone()),
+            Ink::Panel.fill().path(union.clone()),
+            ink(row).fill().faded(0.14).path(union),
+        ];
+        sheet.layer(format!("isr-P{index}"), shapes);
+    }
+}
+
+/// On the lower edge of each outline, if the rows have room for it.
+pub(super) fn draw_names(sheet: &mut Sheet, cluster: &Cluster) {
+    let is_drawn = sheet.shown.details.has(Detail::Sync) && cluster.grid.margin() >= 6.0;
+    let name = |row: &Row| {
+        let badge = Badge::new(
+            if row.partition.under_min_isr {
+                "too few"
+            } else {
+                "in sync"
+            },
+            ink(row),
+        );
+        let last = runs(cluster, row).pop()?;
+        Some(badge.shapes(Point::new(last.right() - badge.width() - 16.0, last.bottom() - 1.0)))
+    };
+    sheet.layer(
+        "isr-names",
+        cluster
+            .rows
+            .iter()
+            .filter(|_| is_drawn)
+            .filter_map(name)
+            .flatten()
+            .collect(),
+    );
+}

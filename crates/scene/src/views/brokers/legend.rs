@@ -1,0 +1,101 @@
+//! The signs of the picture, each with its meaning.
+
+use crate::details::ShownDetails;
+use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
+use partitura_draw::signs::{self, Badge, Heap, Rule, SessionState};
+use partitura_draw::{Colour, Ink, Point, RecordLook, Rect, around};
+use partitura_lesson::Detail;
+
+pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
+    let (at, tile) = (SAMPLE.centre(), |look| sample_tile("41", look).shapes());
+    let badge = |text, ink| Badge::new(text, ink).shapes(Point::new(1.0, at.y)).to_vec();
+    let waiting = Heap::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
+    let always = [
+        (
+            vec![signs::crown(at, 24.0, Rule::Rules)],
+            "The leader. Producers write to this copy.",
+        ),
+        (
+            vec![signs::crown(at, 24.0, Rule::Toppled)],
+            "A leader that does not answer.",
+        ),
+        (tile(RecordLook::Plain), "A record, with the last digits of its offset."),
+        (
+            tile(RecordLook::Uncommitted),
+            "Not committed yet: consumers cannot read it.",
+        ),
+        (
+            tile(RecordLook::Void),
+            "The leader does not have this record. This copy will delete it.",
+        ),
+        (
+            vec![Ink::Edge.stroke(1.0).dashed().rect(around(at, 20.0, 22.0), 2.0)],
+            "A record that this copy does not have yet.",
+        ),
+        (
+            signs::no_entry_sign(at, 11.0).to_vec(),
+            "The copy that the waiting records wait for.",
+        ),
+    ];
+    let optional = [
+        (
+            Detail::Sync,
+            badge("in sync", Ink::Ok),
+            "The copies that have kept up (ISR). The next leader comes from this set.",
+        ),
+        (
+            Detail::Lost,
+            tile(RecordLook::Lost),
+            "Lost: it was acknowledged, but the leader does not have it.",
+        ),
+        (
+            Detail::Watermark,
+            vec![signs::watermark(at.x, (4.0, 32.0), true)],
+            "The high watermark (HW): everything to its left is committed.",
+        ),
+        (
+            Detail::Heartbeats,
+            vec![signs::heart(at, 20.0)],
+            "A heartbeat on its way to the controller. It is drawn much slower than it is.",
+        ),
+        (
+            Detail::Heartbeats,
+            signs::session(at, 16.0, 0.7, SessionState::Alive, None),
+            "What is left of the session timeout. Each heartbeat fills the ring again.",
+        ),
+        (
+            Detail::Buffer,
+            vec![Ink::Key(Colour::from_rank(0)).fill().path(waiting)],
+            "Records that wait in the producers. In a high pile, a square is several records.",
+        ),
+        (
+            Detail::Lost,
+            vec![
+                Ink::Focus.fill().rect(Rect::new(8.0, 14.0, 40.0, 8.0), 2.0),
+                Ink::Bad.fill().rect(Rect::new(48.0, 14.0, 24.0, 8.0), 2.0),
+            ],
+            "The length of the log. The leader does not have the red part.",
+        ),
+        (
+            Detail::Offices,
+            badge("coord.", Ink::Focus),
+            "The coordinator: the broker that looks after the consumer group.",
+        ),
+        (
+            Detail::Commits,
+            signs::commit_mark(at.x, (6.0, 30.0)).to_vec(),
+            "The committed offset of the group: after a crash it reads on from here.",
+        ),
+        (
+            Detail::Commits,
+            signs::position_mark(at.x, (10.0, 30.0), true).to_vec(),
+            "The position of the consumer: the next record that it gets.",
+        ),
+    ];
+    let drawn = optional.into_iter().filter(|(detail, ..)| details.has(*detail));
+    entries(
+        always
+            .into_iter()
+            .chain(drawn.map(|(_, sample, meaning)| (sample, meaning))),
+    )
+}

@@ -1,0 +1,52 @@
+//! The acknowledged records of a partition that its leader does not have, right of its row.
+
+use super::Cluster;
+use crate::drawing::{Click, Sheet};
+use partitura_draw::signs::{self, Heap};
+use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, words_at};
+use partitura_run::format::{counted, grouped};
+
+/// More records have no tile of their own.
+const MOST_TILES: u64 = 400;
+
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
+    let grid = &cluster.grid;
+    for row in cluster.rows.iter().filter(|row| grid.parts.lost && row.lost > 0) {
+        let (rect, id) = (
+            grid.in_row(row.place, grid.right.x, grid.right.w),
+            format!("lost-P{}", row.partition.index),
+        );
+        let size = (rect.w / 6.0).min(rect.h / 3.0).clamp(10.0, 22.0).floor();
+        // The records drop in from their copy.
+        let away = 1.0 - sheet.arrival(&id);
+        let room = Rect::new(
+            rect.x - 70.0 * away,
+            rect.y + size + 10.0 - 50.0 * away,
+            rect.w,
+            rect.h - size - 10.0,
+        );
+        let count = row.lost.min(MOST_TILES);
+        let heap = Heap::fitting(room.inset(4.0), count, 40.0);
+        let mut shapes = signs::lane(rect, Some(Ink::Bad));
+        if heap.place(0).w >= 10.0 {
+            let tile =
+                |place| Tile::new(TileId::default(), KeyMark::blank(), heap.place(place)).looking(RecordLook::Lost);
+            shapes.extend((0..count).flat_map(|place| tile(place).shapes()));
+        } else {
+            shapes.push(Ink::Bad.fill().path(heap.squares(count)));
+        }
+        let label = |text: String| {
+            words_at(rect.centre().x, heap.place(count - 1).y - 4.0 - size / 2.0, size, text)
+                .strong()
+                .middle()
+        };
+        shapes.push(Ink::Bad.text(label(format!("{} lost", grouped(row.lost))).or(label(grouped(row.lost)), rect.w)));
+        sheet.layer(&id, shapes);
+        let words = format!(
+            "P{} has lost {}.",
+            row.partition.index,
+            counted(row.lost, "acknowledged record")
+        );
+        sheet.thing(id, rect, words, Click::NOTHING).value = Some(row.lost);
+    }
+}

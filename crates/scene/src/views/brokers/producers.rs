@@ -1,0 +1,197 @@
+//! The producers, left of the rows. Their buffer has a vessel for each partition.
+
+use super::grid::HASH;
+use super::rows::Row;
+use super::{Cluster, words};
+use crate::computation;
+use crate::drawing::{Click, Sheet};
+use crate::process::ProcessStatus;
+use crate::target::Target;
+use crate::trouble_marks::trouble_ink;
+use partitura_draw::signs::{self, Heap};
+use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_engine::base::{BrokerId, NodeId};
+use partitura_run::format::grouped;
+use partitura_run::trouble::{Trouble, TroubleKind};
+use partitura_run::view_id::ViewId;
+
+/// A vessel is two thirds full with the records of this many seconds. It never overflows: the more there are, the more
+/// records a square stands for.
+const SCALE_SECONDS: f64 = 6.0;
+
+/// What holds up the records of a row, if they are not just on their way.
+pub(super) fn hold_up<'s>(sheet: &Sheet<'s>, row: &Row) -> Option<&'s Trouble> {
+    let mut troubles = sheet.shown.troubles.all_of_partition(row.partition.index);
+    troubles.find(|trouble| trouble.kind == TroubleKind::RecordsWait)
+}
+
+fn stuck_ink() -> Ink {
+    Ink::Key(Colour::from_rank(0))
+}
+
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
+    let (grid, rect) = (&cluster.grid, cluster.grid.producers);
+    let trouble = cluster
+        .troubles
+        .of_producers()
+        .map(|trouble| trouble_ink(trouble.severity));
+    let mut shapes = signs::card(rect, false, trouble);
+    let stuck: u64 = cluster
+        .rows
+        .iter()
+        .filter(|row| hold_up(sheet, row).is_some())
+        .map(|row| row.waiting)
+        .sum();
+    let size = (rect.w / 8.5).min(grid.header * 0.24).clamp(10.0, 17.0).floor();
+    let line = |y: f64, text: String| words_at(rect.centre().x, y, size, text).strong().middle();
+    let name = if cluster.view.producers.len() == 1 {
+        "Producer"
+    } else {
+        "Producers"
+    };
+    let below = rect.y + grid.header - 0.5 * size;
+    let (ink, label) = match stuck {
+        0 => (Ink::Text, line(below, name.to_owned())),
+        _ => (Ink::Warn, line(below, format!("{} wait", grouped(stuck)))),
+    };
+    let count = (stuck > 0).then(|| line(below, grouped(stuck)));
+    let label = [Some(label), count]
+        .into_iter()
+        .flatten()
+        .find(|label| label.width() <= rect.w + 2.0);
+    let room = grid.header - if label.is_some() { 1.2 * size } else { 0.0 };
+    let centre = Point::new(rect.centre().x, rect.y + 2.0 + room / 2.0);
+    shapes.extend(signs::producer(centre, (0.36 * room).min(0.3 * rect.w), Ink::Soft));
+    shapes.extend(label.map(|label| ink.text(label)));
+    sheet.layer("producers", shapes);
+    for row in cluster.rows.iter().filter(|_| grid.parts.buffer) {
+        let shapes = vessel(sheet, cluster, row);
+        sheet.layer(format!("vessel-P{}", row.partition.index), shapes);
+    }
+    sheet.target(Target::Producers, rect);
+    let (words, click) = (
+        words::of_producers(sheet, cluster),
+        Click::inside(Target::Producers, ViewId::Keys.into()),
+    );
+    sheet.thing("producers".to_owned(), rect, words, click).value = Some(stuck);
+}
+
+/// The records that the producers keep for one partition, until they are acknowledged. It reaches down to their way.
+fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
+    let (grid, column) = (&cluster.grid, cluster.grid.producers);
+    let pad = (column.w * 0.08).clamp(3.0, 12.0).floor();
+    let mut rect = grid.in_row(row.place, column.x + pad, column.w - 2.0 * pad);
+    rect.h += 0.55 * grid.gap();
+    let corners = [
+        (rect.x, rect.y),
+        (rect.x, rect.bottom()),
+        (rect.right(), rect.bottom()),
+        (rect.right(), rect.y),
+    ];
+    let walls = PathData::rounded(&corners.map(|(x, y)| Point::new(x, y)), 4.0);
+    let head = if rect.h >= 56.0 { 17.0 } else { 0.0 };
+    let room = Rect::new(rect.x, rect.y + head, rect.w, rect.h - head).inset(3.0);
+    let heap = Heap::with_side(room, (room.w / 10.0).max(6.0));
+    let each = f64::from(sheet.world.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
+    let level = 1.0 - (-(row.waiting as f64) / each.max(20.0)).exp();
+    let count = ((level * heap.capacity() as f64).ceil() as u64).min(row.waiting);
+    let is_stuck = hold_up(sheet, row).is_some();
+    let ink = if is_stuck {
+        stuck_ink()
+    } else {
+        sheet.one_colour.map_or(Ink::Focus, Ink::Key)
+    };
+    let mut shapes = vec![
+        Ink::Paper.fill().edged(Ink::Edge, 1.5).path(walls),
+        ink.fill().path(heap.squares(count)),
+    ];
+    // The number of the only vessel is in the head of the column.
+    if is_stuck && head > 0.0 && count > 0 && cluster.rows.len() > 1 {
+        let size = if rect.w >= 90.0 { 14.0 } else { 11.0 };
+        let label = words_at(
+            rect.centre().x,
+            heap.place(count - 1).y - 10.0,
+            size,
+            grouped(row.waiting),
+        );
+        shapes.push(Ink::Warn.text(label.strong().middle()));
+    }
+    shapes
+}
+
+/// The way of stuck records ends at a sign, below the copy that holds them up.
+pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
+    let mut shapes = Vec::new();
+    for row in &cluster.rows {
+        let way = hold_up(sheet, row).map(|trouble| blocked_way(cluster, row, trouble));
+        if let Some(way @ [.., end]) = way.as_deref() {
+            shapes.push(stuck_ink().stroke(2.5).dashed().path(PathData::rounded(way, 4.0)));
+            shapes.extend(signs::no_entry_sign(*end, (cluster.grid.gap() * 0.24).max(5.0)));
+        }
+    }
+    sheet.layer("barriers", shapes);
+}
+
+/// Empty if no copy holds the records up, because the vessel is draining.
+fn blocked_way(cluster: &Cluster, row: &Row, trouble: &Trouble) -> Vec<Point> {
+    let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition);
+    let (outer, inner) = grid.ways(row.place);
+    let start = Point::new(grid.producers.right(), outer);
+    let awaited = trouble.nodes.iter().find_map(|node| match node {
+        NodeId::Broker(id) => Some(BrokerId(*id)),
+        _ => None,
+    });
+    let target = awaited.filter(|id| !partition.isr.contains(id)).or(partition.leader);
+    let Some(column) = target.and_then(|id| cluster.column(id)) else {
+        return vec![start, Point::new(grid.names.0 + grid.names.1 / 2.0, outer)];
+    };
+    let (broker, cell) = (&view.brokers[column], grid.cell(row.place, column));
+    let (status, inlet) = (
+        ProcessStatus::from_broker(broker, view),
+        Point::new(cell.x + 0.25 * cell.w, outer),
+    );
+    let is_silent = !status.runs() || status == ProcessStatus::CutOff;
+    if is_silent || partition.leader != Some(broker.id) || partition.unavailable_since_us.is_some() {
+        return vec![start, inlet];
+    }
+    let follower = awaited
+        .filter(|id| Some(*id) != partition.leader)
+        .and_then(|id| cluster.cell(row, id));
+    follower.map_or_else(Vec::new, |cell| {
+        vec![
+            start,
+            inlet,
+            Point::new(inlet.x, inner),
+            Point::new(cell.centre().x, inner),
+        ]
+    })
+}
+
+/// How the last key found its partition, or the key that the step is about.
+pub(super) fn draw_hash(sheet: &mut Sheet, cluster: &Cluster) {
+    if !cluster.grid.parts.hash {
+        return;
+    }
+    let about = sheet.named.first().map(|((subject, _), _)| *subject).or_else(|| {
+        sheet.shown.pointed.targets.iter().find_map(|target| match target {
+            Target::Key(subject) => Some(*subject),
+            _ => None,
+        })
+    });
+    let (lines, room) = (computation::lines(sheet.world, cluster.view, about), cluster.grid.above);
+    let label = |text: String| words_at(room.x, HASH / 2.0, 11.0, text).mono();
+    if let [first, .., last] = &lines[..] {
+        let label = label(lines.join("  ")).or(
+            label(format!("{first}  {last}")).or(label(last.clone()), room.w),
+            room.w,
+        );
+        let click = Click::inside(Target::Computation, ViewId::Keys.into());
+        sheet.thing(
+            "computation".to_owned(),
+            Rect::new(room.x, 0.0, room.w, HASH),
+            lines.join(" "),
+            click,
+        );
+        sheet.layer("computation", vec![Ink::Soft.text(label)]);
+    }
+}

@@ -1,0 +1,393 @@
+//! A copy: its role, and its last records with their offsets. A copy that is behind has empty places.
+
+use super::role::Role;
+use super::rows::Row;
+use super::{Cluster, words};
+use crate::destination::Destination;
+use crate::drawing::{Click, Sheet};
+use crate::palette::offset_on_tile;
+use crate::process::ProcessStatus;
+use crate::target::Target;
+use partitura_draw::{
+    Colour, Ink, KeyMark, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at,
+};
+use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
+use partitura_lesson::Detail;
+use partitura_run::account::traffic::RecordId;
+use partitura_run::format::grouped;
+
+/// How long a truncation is shown, in virtual time.
+const FRESH_US: Micros = 5_000_000;
+/// Fewer records than this are always on their way.
+const FAR_BEHIND: u64 = 10;
+
+/// The places in a cell.
+pub(super) struct Face {
+    rect: Rect,
+    /// The centre and the width of the crown.
+    pub(super) crown: (Point, f64),
+    /// The font size of the words beside the crown; `None` in a cell of one line.
+    font: Option<f64>,
+    /// The room for the tiles.
+    pub(super) slots: Rect,
+    count: usize,
+}
+
+impl Face {
+    pub(super) fn new(rect: Rect) -> Self {
+        let pad = (rect.w * 0.05).clamp(2.0, 12.0);
+        let count = |width: f64| ((width / 21.0) as usize).clamp(2, 6) / 2 * 2;
+        if rect.h < 34.0 {
+            let crown = (0.25 * rect.w).min(14.0);
+            let left = rect.x + pad + crown + 2.0;
+            let slots = Rect::new(left, rect.y + 3.0, rect.right() - pad - left, rect.h - 6.0);
+            return Self {
+                rect,
+                crown: (Point::new(rect.x + pad + crown / 2.0, rect.centre().y), crown),
+                font: None,
+                slots,
+                count: count(0.8 * slots.w),
+            };
+        }
+        let header = (rect.h * 0.4).min(rect.w * 0.27).clamp(14.0, 62.0);
+        let (width, below, crown) = (rect.w - 2.0 * pad, rect.h - header, (header * 0.66).max(11.0));
+        let count = count(width + 20.0);
+        let height = (below * 0.7).min(2.6 * width / count as f64).max(14.0);
+        Self {
+            rect,
+            crown: (
+                Point::new(rect.x + pad + crown / 2.0 + 2.0, rect.y + header * 0.54),
+                crown,
+            ),
+            font: Some((header * 0.32).clamp(10.0, 16.0).floor()),
+            slots: Rect::new(rect.x + pad, rect.y + header + (below - height) * 0.25, width, height),
+            count,
+        }
+    }
+
+    /// The x in front of the tile at that place.
+    fn border(&self, place: usize) -> f64 {
+        self.slots.x + self.slots.w * place as f64 / self.count as f64
+    }
+
+    fn slot(&self, place: usize) -> Rect {
+        let pitch = self.slots.w / self.count as f64;
+        let gap = (pitch * 0.1).clamp(1.0, 3.0);
+        Rect::new(self.border(place) + gap / 2.0, self.slots.y, pitch - gap, self.slots.h)
+    }
+
+    /// The height that is left below the tiles.
+    fn below(&self) -> f64 {
+        self.rect.bottom() - self.slots.bottom()
+    }
+}
+
+/// One copy while it is drawn.
+struct Cell<'v> {
+    replica: &'v ReplicaView,
+    role: Role,
+    face: Face,
+    /// The records that have a tile, the oldest first.
+    shown: &'v [RecordView],
+    /// How many records it has fewer than the longest copy.
+    behind: u64,
+    /// Its process is gone. Its records are still there, and pale.
+    is_pale: bool,
+}
+
+/// Returns the room for the tiles of each copy, by its partition and its broker.
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, Rect)> {
+    let (view, mut slots, mut records) = (cluster.view, Vec::new(), Vec::new());
+    for row in &cluster.rows {
+        let longest = cluster.longest_end(row.partition);
+        let mut copies = Vec::from_iter(
+            view.replicas
+                .iter()
+                .filter(|copy| copy.partition == row.partition.index),
+        );
+        // A record has its name at its leader.
+        copies.sort_by_key(|copy| Some(copy.broker) != row.partition.leader);
+        for replica in copies {
+            let Some(column) = cluster.column(replica.broker) else {
+                continue;
+            };
+            let (broker, face) = (&view.brokers[column], Face::new(cluster.grid.cell(row.place, column)));
+            let behind = longest.saturating_sub(replica.log_end);
+            let filled = face.count - behind.min(face.count as u64 / 2) as usize;
+            let copy = Cell {
+                replica,
+                role: Role::of(replica, row.partition, broker, view),
+                shown: &replica.last[replica.last.len().saturating_sub(filled)..],
+                behind,
+                is_pale: ProcessStatus::from(broker.process).is_gone(),
+                face,
+            };
+            slots.push((replica.partition, replica.broker, copy.face.slots));
+            copy.draw_frame(sheet, cluster, row);
+            copy.draw_records(sheet, cluster, row, &mut records);
+        }
+    }
+    // Newer records have pushed these out at the old end of their cell.
+    for (id, label) in sheet.named.clone().into_iter().filter(|(id, _)| !records.contains(id)) {
+        let row = sheet
+            .world
+            .partition_of_record(id.0, id.1)
+            .and_then(|index| cluster.row(index));
+        if let Some((cell, label)) = row.and_then(|row| cluster.cell(row, row.partition.leader?)).zip(label) {
+            sheet.notes.push((Rect { w: 40.0, ..cell }, format!("← {label}")));
+        }
+    }
+    slots
+}
+
+impl Cell<'_> {
+    fn id(&self) -> String {
+        format!("P{}-B{}", self.replica.partition, self.replica.broker.0)
+    }
+
+    fn truncation(&self, now: Micros) -> Option<&TruncationView> {
+        self.replica
+            .truncated
+            .as_ref()
+            .filter(|cut| now.saturating_sub(cut.at_us) < FRESH_US)
+    }
+
+    fn draw_frame(&self, sheet: &mut Sheet, cluster: &Cluster, row: &Row) {
+        let (rect, (index, broker)) = (self.face.rect, (self.replica.partition, self.replica.broker));
+        let mut shapes = signs::lane(rect, None);
+        let edge = match self.role {
+            Role::Leader => Some(Ink::Crown.stroke(2.0)),
+            Role::Absent | Role::Deposed => Some(Ink::Bad.stroke(1.5).dashed()),
+            Role::Eligible | Role::OutOfSync => Some(Ink::Warn.stroke(1.5).dashed()),
+            Role::InSync | Role::Fenced | Role::Offline => None,
+        };
+        shapes.extend(edge.map(|paint| paint.rect(rect, (0.3 * rect.h).min(9.0))));
+        shapes.extend(
+            self.face
+                .font
+                .into_iter()
+                .flat_map(|size| self.labels(sheet, row, size))
+                .map(Shape::Text),
+        );
+        sheet.layer(format!("cell-{}", self.id()), shapes);
+        sheet.keep_clear(self.face.slots);
+        sheet.target(Target::Replica(index, broker), rect);
+        if self.role.has_crown() {
+            sheet.target(Target::Leader(index), rect);
+        }
+        let click = Click::inside(Target::Replica(index, broker), Destination::ReplicaLog(index, broker));
+        let words = words::of_copy(cluster.view, row.partition, self.replica, self.role, self.behind);
+        sheet.thing(format!("cell-{}", self.id()), rect, words, click);
+    }
+
+    /// The role beside the place of the crown, and at the right what has happened to the log, if both fit.
+    fn labels(&self, sheet: &Sheet, row: &Row, size: f64) -> Vec<Label> {
+        let (face, role, (crown, width)) = (&self.face, self.role, self.face.crown);
+        let is_eligible =
+            matches!(role, Role::Fenced | Role::Offline) && row.partition.elr.contains(&self.replica.broker);
+        let (word, ink, _) = if is_eligible { Role::Eligible } else { role }.row();
+        let (left, right) = (crown.x + width * 0.8, face.slots.right() - 2.0);
+        let name = |x: f64, text: &str| words_at(x, crown.y, size, text).ink(ink).strong_if(role.has_crown());
+        // Without a crown, the word may take its place.
+        let is_crowded = name(left, word).width() > right - left && !role.has_crown() && role != Role::Deposed;
+        let left = if is_crowded { face.slots.x } else { left };
+        let fitting = [word, word.split(' ').next().unwrap_or(word)].map(|word| name(left, word));
+        let name = fitting.into_iter().find(|name| name.width() <= right - left + 3.0);
+        let note = |ink, text: String| words_at(right, crown.y, (size - 3.0).max(10.0), text).ink(ink).end();
+        let load = row
+            .partition
+            .heat_permille
+            .filter(|_| role == Role::Leader && sheet.shown.details.has(Detail::Load));
+        let note = match self.truncation(sheet.now) {
+            Some(cut) => Some(note(Ink::Bad, format!("{} deleted", grouped(cut.records))).strong()),
+            None if let Some(load) = load => Some(note(words::load_ink(load), format!("load {}", words::load(load)))),
+            None if role == Role::Leader && sheet.shown.details.has(Detail::Epoch) => {
+                Some(note(Ink::Soft, format!("epoch {}", self.replica.leader_epoch)))
+            }
+            None => (self.behind >= FAR_BEHIND).then(|| note(Ink::Soft, format!("−{}", grouped(self.behind)))),
+        };
+        let taken = name.as_ref().map_or(left, |name| name.bounds().right());
+        note.filter(|note| taken + 2.0 <= note.bounds().x)
+            .into_iter()
+            .chain(name)
+            .collect()
+    }
+
+    /// `named` has the records of the story that have their name already.
+    fn draw_records(&self, sheet: &mut Sheet, cluster: &Cluster, row: &Row, named: &mut Vec<RecordId>) {
+        let (face, mut tiles) = (&self.face, Vec::new());
+        for (place, record) in self.shown.iter().enumerate() {
+            let (id, tile) = (
+                (record.subject, record.sequence),
+                self.tile(sheet, record, face.slot(place)),
+            );
+            if !tile.is_named() {
+                if sheet.shown.pointed.is_marking {
+                    sheet.target(Target::Record(id), tile.rect);
+                }
+                tiles.push(tile);
+            } else if named.contains(&id) {
+                sheet.record(tile.without_name());
+            } else {
+                named.push(id);
+                sheet.record(tile);
+            }
+        }
+        let mut shapes = draw_tiles(tiles.iter());
+        let mut empty = PathData::default();
+        (self.shown.len()..face.count).for_each(|place| empty.add_box(face.slot(place).inset(1.0), 2.0));
+        shapes.extend((!empty.is_empty()).then(|| Ink::Edge.stroke(1.0).dashed().path(empty)));
+        if sheet.shown.details.has(Detail::Acks) {
+            shapes.extend(self.answers());
+        }
+        shapes.extend(self.watermark(sheet));
+        if self.role == Role::Leader && cluster.grid.parts.consumers && sheet.shown.details.has(Detail::Commits) {
+            shapes.extend(self.cursors(row.partition));
+        }
+        if cluster.grid.parts.lost {
+            shapes.extend(self.length());
+        }
+        shapes.extend(self.fallen(sheet));
+        sheet.layer(format!("records-{}", self.id()), shapes);
+    }
+
+    fn tile(&self, sheet: &Sheet, record: &RecordView, rect: Rect) -> Tile {
+        let look = match record.offset {
+            offset if offset >= self.replica.parts_at && record.acknowledged => RecordLook::Lost,
+            offset if offset >= self.replica.parts_at => RecordLook::Void,
+            offset if offset >= self.replica.high_watermark => RecordLook::Uncommitted,
+            _ => RecordLook::Plain,
+        };
+        // A record can be in a log twice.
+        let copy = u16::from(self.replica.broker.0) << 8 | (record.offset % 256) as u16;
+        let tile = sheet.tile((record.subject, record.sequence), copy, rect).looking(look);
+        let colour = match sheet.one_colour {
+            _ if tile.is_named() => tile.mark.colour,
+            Some(colour) if !self.is_pale => colour,
+            _ => Colour::NONE,
+        };
+        let letters = offset_on_tile(record.offset, rect.w);
+        Tile {
+            mark: KeyMark { letters, colour },
+            ..tile.quiet_if(self.is_pale)
+        }
+    }
+
+    /// A tick below each record that is acknowledged, and a dot below the others. Only a leader acknowledges.
+    fn answers(&self) -> Vec<Shape> {
+        let has_led =
+            self.role.has_crown() || self.role == Role::Deposed || self.replica.parts_at < self.replica.log_end;
+        if !has_led || self.face.below() < 16.0 {
+            return Vec::new();
+        }
+        let (mut ticks, mut dots, y) = (PathData::default(), PathData::default(), self.face.slots.bottom() + 8.0);
+        for (place, record) in self.shown.iter().enumerate() {
+            let x = self.face.slot(place).centre().x;
+            match record.acknowledged {
+                true => ticks.add_lines(&[(x - 4.0, y), (x - 1.0, y + 3.0), (x + 4.0, y - 3.0)]),
+                false => dots.add_lines(&[(x, y), (x + 0.1, y)]),
+            }
+        }
+        vec![Ink::Ok.stroke(1.8).path(ticks), Ink::Warn.stroke(4.0).path(dots)]
+    }
+
+    fn watermark(&self, sheet: &mut Sheet) -> Vec<Shape> {
+        let (face, counts) = (&self.face, self.role == Role::Leader);
+        let Some(first) = self.shown.first() else {
+            return Vec::new();
+        };
+        let place = (self.replica.high_watermark.saturating_sub(first.offset) as usize).min(self.shown.len());
+        let (x, ends) = (face.border(place), (face.slots.y - 2.0, face.slots.bottom() + 2.0));
+        if self.role.has_crown() {
+            let line = Rect::new(x - 4.0, ends.0, 8.0, ends.1 - ends.0);
+            sheet.target(Target::HighWatermark(self.replica.partition), line);
+        }
+        if !sheet.shown.details.has(Detail::Watermark) {
+            return Vec::new();
+        }
+        let name = words_at(0.0, face.slots.bottom() + 24.0, 11.0, "high watermark").middle();
+        let (half, y) = (name.width() / 2.0, name.at.y);
+        let has_name = counts && face.below() >= 34.0 && 2.0 * half <= face.slots.w;
+        let name = has_name.then(|| name.at(x.clamp(face.slots.x + half, face.slots.right() - half), y));
+        [signs::watermark(x, ends, counts)]
+            .into_iter()
+            .chain(name.map(|name| Ink::Ok.text(name)))
+            .collect()
+    }
+
+    /// The committed offset of the group, and the position of its consumer. One that is too old for the tiles is in
+    /// front of the first.
+    fn cursors(&self, partition: &PartitionView) -> Vec<Shape> {
+        let (slots, first) = (self.face.slots, self.shown.first().map_or(0, |record| record.offset));
+        let x = |offset: u64| {
+            self.face
+                .border((offset.saturating_sub(first) as usize).min(self.shown.len()))
+        };
+        let below = slots.bottom() + self.face.below().min(10.0);
+        let committed = partition
+            .committed
+            .map(|offset| signs::commit_mark(x(offset), (slots.bottom(), below)));
+        let position = partition
+            .position
+            .map(|offset| signs::position_mark(x(offset), (slots.y, slots.y + 4.0), true));
+        committed.into_iter().chain(position).flatten().collect()
+    }
+
+    /// The length of its log, in proportion to the longest copy. The part that the leader does not have is red.
+    fn length(&self) -> Vec<Shape> {
+        let (replica, face) = (self.replica, &self.face);
+        let height = (face.below() * 0.18).clamp(2.0, 10.0);
+        let track = Rect::new(
+            face.slots.x,
+            face.rect.bottom() - height - face.below() * 0.16,
+            face.slots.w,
+            height,
+        );
+        let width = |records: u64| track.w * records as f64 / (replica.log_end + self.behind).max(1) as f64;
+        let (whole, diverged) = (width(replica.log_end), replica.log_end.saturating_sub(replica.parts_at));
+        // A few records among hundreds stay visible.
+        let red = if diverged > 0 {
+            width(diverged).max(height).min(whole)
+        } else {
+            0.0
+        };
+        let shared = Rect {
+            w: whole - red,
+            ..track
+        };
+        let mut shapes = vec![
+            Ink::Edge.fill().faded(0.25).rect(track, 2.0),
+            Ink::Focus
+                .fill()
+                .faded(if self.is_pale { 0.4 } else { 1.0 })
+                .rect(shared, 2.0),
+        ];
+        shapes.extend((diverged > 0).then(|| {
+            Ink::Bad
+                .fill()
+                .rect(Rect::new(shared.right(), track.y, red, height), 2.0)
+        }));
+        shapes
+    }
+
+    /// The records of a truncation fall out of the cell, once.
+    fn fallen(&self, sheet: &mut Sheet) -> Vec<Shape> {
+        let Some(cut) = self.truncation(sheet.now) else {
+            return Vec::new();
+        };
+        let (face, gone) = (&self.face, sheet.arrival((self.id(), cut.at_us)));
+        let places = face.count.saturating_sub(cut.first.len())..face.count;
+        let tile = |place| {
+            let slot = face.slot(place);
+            Ink::Bad.fill().faded(1.0 - gone).rect(
+                Rect {
+                    y: slot.y + 54.0 * gone,
+                    ..slot
+                },
+                3.0,
+            )
+        };
+        places.filter(|_| gone < 1.0).map(tile).collect()
+    }
+}

@@ -1,0 +1,53 @@
+//! What a copy is in its partition.
+
+use crate::process::ProcessStatus;
+use partitura_draw::Ink;
+use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, ReplicaView};
+
+partitura_run::table! {
+    /// The state of a copy: its word in the picture, the colour of that, and its words in a sentence.
+    pub(super) enum Role: (&'static str, Ink, &'static str) {
+        Leader = ("leader", Ink::Text, "leader"),
+        /// The controller's leader, but its process is down or paused.
+        Absent = ("leader", Ink::Bad, "leader, but it does not answer"),
+        /// It acts as the leader, but the controller has elected another one.
+        Deposed = ("old leader", Ink::Bad, "old leader, does not know the new one yet"),
+        InSync = ("follower", Ink::Soft, "follower, in sync"),
+        /// Outside of the ISR, but it may lead (ELR, KIP-966).
+        Eligible = ("eligible", Ink::Warn, "follower, out of sync, eligible to lead (ELR)"),
+        OutOfSync = ("out of sync", Ink::Warn, "follower, out of sync"),
+        /// Its broker runs, but is fenced.
+        Fenced = ("out of sync", Ink::Warn, "fenced"),
+        /// Its broker does not run.
+        Offline = ("offline", Ink::Soft, "offline"),
+    }
+}
+
+impl Role {
+    pub(super) fn of(
+        replica: &ReplicaView,
+        partition: &PartitionView,
+        broker: &BrokerView,
+        view: &ClusterView,
+    ) -> Self {
+        let (status, is_chosen) = (
+            ProcessStatus::from_broker(broker, view),
+            partition.leader == Some(broker.id),
+        );
+        match replica.is_leader {
+            _ if is_chosen && (!status.runs() || !broker.unfenced) => Self::Absent,
+            _ if status.is_gone() => Self::Offline,
+            true if is_chosen => Self::Leader,
+            true => Self::Deposed,
+            false if !broker.unfenced => Self::Fenced,
+            false if replica.in_sync => Self::InSync,
+            false if partition.elr.contains(&broker.id) => Self::Eligible,
+            false => Self::OutOfSync,
+        }
+    }
+
+    /// Whether the controller sees it as the leader.
+    pub(super) fn has_crown(self) -> bool {
+        matches!(self, Self::Leader | Self::Absent)
+    }
+}

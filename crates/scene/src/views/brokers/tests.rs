@@ -1,0 +1,173 @@
+//! Plays runs, and asks the picture what it shows.
+
+use crate::choices::Choices;
+use crate::drawing::tests::{assert_steps_are_legible, drawing, drawing_with};
+use crate::drawing::{Drawing, UnderWay};
+use crate::playing::{SIZES, WIDE, go_to, open, open_step};
+use partitura_draw::{Ink, Outline, Rect, Shape};
+use partitura_run::playback::Playback;
+use partitura_run::view_id::ViewId;
+
+const SECOND: u64 = 1_000_000;
+
+fn picture(playback: &Playback) -> Drawing {
+    drawing(playback, ViewId::Brokers, WIDE)
+}
+
+fn layer<'d>(picture: &'d Drawing, id: &str) -> &'d [Shape] {
+    picture
+        .layers
+        .iter()
+        .find(|layer| layer.id == id)
+        .map_or(&[], |layer| &layer.shapes)
+}
+
+fn has(shapes: &[Shape], ink: Ink) -> bool {
+    let is_in = |shape: &Shape| matches!(shape, Shape::Figure(_, paint) if paint.fill.or(paint.stroke.map(|(ink, _)| ink)) == Some(ink));
+    shapes.iter().any(is_in)
+}
+
+/// The x at which the last path of a layer begins.
+fn x_of(shapes: &[Shape]) -> f64 {
+    let Some(Shape::Figure(Outline::Path(path), _)) = shapes.last() else {
+        panic!("no path in {shapes:?}")
+    };
+    path[1..].split(' ').next().unwrap().parse().unwrap()
+}
+
+/// The broker above whose copy the crown of P0 is.
+fn crowned(picture: &Drawing) -> u8 {
+    let x = x_of(layer(picture, "crown-P0"));
+    let is_below = |cell: Rect| cell.x <= x && x <= cell.right();
+    (1..=3)
+        .find(|broker| is_below(picture.thing(&format!("cell-P0-B{broker}")).rect))
+        .unwrap()
+}
+
+#[test]
+fn each_step_is_legible() {
+    assert_steps_are_legible(ViewId::Brokers);
+}
+
+#[test]
+fn any_cluster_is_legible_on_a_good_day_and_on_a_bad_one() {
+    let faults = "@2=crash:b1;@3=crash:c1;@4=pause:b2";
+    let clusters = [
+        "brokers=1;replication.factor=1;partitions=1".to_owned(),
+        "brokers=3;partitions=6;consumers=3;broker.records.per.second=20".to_owned(),
+        format!("brokers=3;partitions=3;consumers=2;{faults}"),
+        format!("brokers=5;partitions=12;consumers=8;racks=3;alerts=on;{faults}"),
+        format!("brokers=12;partitions=128;consumers=64;{faults}"),
+    ];
+    let mut all = Vec::new();
+    for cluster in clusters {
+        let playback = open(&format!("empty-cluster;rate=50;{cluster}"), 15 * SECOND);
+        for size in SIZES {
+            let faults = drawing(&playback, ViewId::Brokers, size).faults();
+            all.extend(
+                faults
+                    .into_iter()
+                    .map(|fault| format!("{cluster} at {size:?}: {fault}")),
+            );
+        }
+    }
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}
+
+#[test]
+fn after_a_crash_the_ring_runs_down_the_buffer_fills_and_the_crown_moves() {
+    let mut playback = open("empty-cluster;partitions=1;rate=20", 4 * SECOND);
+    let hearts = |playback: &Playback| {
+        let mut under_way = UnderWay::default();
+        picture(playback).add_under_way(playback.run(), &mut under_way);
+        under_way.shapes.len()
+    };
+    assert_eq!(hearts(&playback), 3);
+    playback = open_step("broker-dies", 2, 0);
+    let crash_us = playback.step().unwrap().at_us;
+    playback.set_lesson(false);
+    go_to(&mut playback, crash_us + 5 * SECOND);
+    let waiting = picture(&playback);
+    assert_eq!((crowned(&waiting), hearts(&playback)), (3, 2));
+    assert!(has(layer(&waiting, "crown-P0"), Ink::Bad) && has(layer(&waiting, "session-3"), Ink::Bad));
+    assert!(waiting.thing("producers").value > Some(50) && !layer(&waiting, "barriers").is_empty());
+
+    go_to(&mut playback, crash_us + 14 * SECOND);
+    let after = picture(&playback);
+    assert_eq!((crowned(&after), after.thing("producers").value), (1, Some(0)));
+    assert!(
+        after.thing("row-P0").words.contains("2 of 3 in sync") && after.thing("broker-B3").words.contains("fenced")
+    );
+}
+
+#[test]
+fn nothing_moves_when_something_breaks() {
+    let mut playback = open("empty-cluster;rate=20;consumers=2;@5=crash:b1;@5=crash:c1", 4 * SECOND);
+    let places = |picture: Drawing| {
+        let own = picture
+            .things
+            .into_iter()
+            .filter(|thing| !thing.id.starts_with("trouble"));
+        Vec::from_iter(own.map(|thing| (thing.id, thing.rect)))
+    };
+    let before = places(picture(&playback));
+    go_to(&mut playback, 20 * SECOND);
+    assert_eq!(places(picture(&playback)), before);
+}
+
+#[test]
+fn lost_records_lie_in_a_pile_once_the_question_is_answered() {
+    let step = open_step("what-acks-buys", 2, 0).step().unwrap().until_us();
+    let lost = picture(&open_step("what-acks-buys", 2, step - 1));
+    assert_eq!(lost.thing("lost-P0").value, Some(3));
+    assert!(lost.says("3 lost"));
+}
+
+#[test]
+fn at_the_limits_the_worst_comes_first_and_the_rest_is_summed_up() {
+    let playback = open(
+        "empty-cluster;brokers=12;partitions=128;rate=50;@2=crash:b5",
+        14 * SECOND,
+    );
+    let rows = |page| {
+        let choices = Choices {
+            page,
+            ..Choices::default()
+        };
+        let things = drawing_with(&playback, ViewId::Brokers, WIDE, &choices).things;
+        Vec::from_iter(things.into_iter().filter(|thing| thing.id.starts_with("row-")))
+    };
+    let (first, second) = (rows(0), rows(1));
+    assert!(first.len() > 5 && first.iter().all(|row| row.words.contains("2 of 3 in sync")));
+    assert!(second.iter().all(|row| first.iter().all(|other| other.id != row.id)));
+    assert!(
+        picture(&playback)
+            .thing("summary-row")
+            .words
+            .contains(&format!("{} more partitions", 128 - first.len()))
+    );
+}
+
+#[test]
+fn the_producers_name_a_performance_test_while_it_runs() {
+    let test = "empty-cluster;@5=perf-test:events:num.records=5000,record.size=100,throughput=500";
+    let said = |seconds| picture(&open(test, seconds * SECOND)).thing("producers").words.clone();
+    assert!(said(10).contains("records/s in a perf test") && !said(20).contains("perf test"));
+}
+
+#[test]
+fn in_a_rolling_restart_the_crown_leaves_first_and_the_next_broker_waits_for_the_copies() {
+    assert!(layer(&picture(&open("empty-cluster", 3 * SECOND)), "rolling").is_empty());
+    let leaving = picture(&open_step("upgrade", 1, 7 * SECOND));
+    assert!(crowned(&leaving) != 1 && !layer(&leaving, "rolling").is_empty());
+    let mut playback = open_step("upgrade", 3, 23 * SECOND);
+    let lacks = |playback: &Playback| {
+        picture(playback)
+            .layers
+            .iter()
+            .any(|layer| layer.id.starts_with("lack-"))
+    };
+    assert!(lacks(&playback));
+    go_to(&mut playback, 28 * SECOND);
+    assert!(!lacks(&playback));
+}

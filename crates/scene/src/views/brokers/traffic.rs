@@ -1,0 +1,236 @@
+//! The ways of the records: from the producers to a leader, and from there to the followers and to the consumer.
+//!
+//! A message takes milliseconds. In slow motion each of its records is a tile on its way. At any other speed, dots stand
+//! for the records that have passed lately.
+
+use super::Cluster;
+use super::consumers::Reader;
+use super::controller::Heartbeat;
+use super::producers::hold_up;
+use super::rows::Row;
+use crate::drawing::{Movement, Sheet, UnderWay};
+use crate::process::ProcessStatus;
+use crate::sessions::is_cut;
+use partitura_draw::{
+    Colour, Course, Ink, KeyMark, PathData, Point, Rect, Tile, TileId, around, draw_tiles, point_along,
+};
+use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::observe::FlightKind;
+use partitura_run::Run;
+use partitura_run::account::traffic::Samples;
+use std::rc::Rc;
+
+/// A way is live for this long after a record.
+const LIVE_US: Micros = 1_500_000;
+/// The eye can follow a message that takes this long on the wall clock.
+const SEEN_US: f64 = 100_000.0;
+/// The most records of one batch that are drawn.
+const MOST_TILES: usize = 6;
+
+/// The way of one partition's records to one node.
+struct Way {
+    partition: u16,
+    kind: FlightKind,
+    to: NodeId,
+    courses: Vec<Course>,
+    /// Records that were sent up to this moment have passed it; `None` while it is closed.
+    passed_us: Option<Micros>,
+}
+
+/// What is under way in the picture.
+struct Messages {
+    /// Empty unless messages are slow enough to be seen.
+    ways: Vec<Way>,
+    hearts: Vec<Heartbeat>,
+    colour: Colour,
+    side: f64,
+}
+
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hearts: Vec<Heartbeat>) {
+    let is_slow = sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US;
+    let (traffic, mut all) = (&sheet.run.account().traffic, Vec::new());
+    let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
+    let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
+    let width = (0.09 * cluster.grid.gap()).clamp(1.2, 3.5);
+    for row in &cluster.rows {
+        let (ways, mut live, mut idle) = (
+            ways(sheet, cluster, row, readers),
+            PathData::default(),
+            PathData::default(),
+        );
+        let since_us = sheet
+            .run
+            .account()
+            .leader_change(row.partition.index)
+            .map_or(0, |change| change.at_us);
+        for way in &ways {
+            let samples = if way.kind == FlightKind::Consume {
+                &traffic.processed
+            } else {
+                &traffic.sent
+            };
+            let passed = |level| {
+                let own = samples.newest(level).filter(|sample| sample.partition == way.partition);
+                own.filter(|sample| Some(sample.at_us) <= way.passed_us && sample.at_us >= since_us)
+            };
+            let is_live = way.passed_us.is_some_and(|at_us| sheet.now < at_us + LIVE_US);
+            let path = if is_live { &mut live } else { &mut idle };
+            way.courses.iter().for_each(|course| course.add_to(path));
+            if let Some(last) = way.courses.last().filter(|_| is_live) {
+                path.add_arrow(last.at(0.9), last.at(1.0), 2.0 + width);
+            }
+            if is_live && !is_slow {
+                sheet.stream(&way.courses, 0.0, passed(level).map(|sample| (sample.at_us, sample.id)));
+            }
+        }
+        let ink = sheet.one_colour.map_or(Ink::Edge, Ink::Key);
+        let shapes = vec![
+            Ink::Edge.stroke(1.0).dashed().faded(0.6).path(idle),
+            ink.stroke(width).faded(0.55).path(live),
+        ];
+        sheet.layer(format!("ways-P{}", row.partition.index), shapes);
+        all.extend(ways.into_iter().filter(|_| is_slow));
+    }
+    sheet.drawing.movement = Some(Rc::new(Messages {
+        ways: all,
+        hearts,
+        colour: sheet.one_colour.unwrap_or(Colour::NONE),
+        side: (0.36 * cluster.grid.gap()).max(7.0),
+    }));
+}
+
+/// Straight pieces through the points.
+fn through(points: &[Point]) -> Vec<Course> {
+    points
+        .windows(2)
+        .map(|ends| Course::Arc(ends[0], ends[1], 0.0))
+        .collect()
+}
+
+fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<Way> {
+    let (view, grid, partition) = (cluster.view, &cluster.grid, row.partition.index);
+    let Some((leader, cell)) = row.partition.leader.and_then(|id| Some((id, cluster.cell(row, id)?))) else {
+        return Vec::new();
+    };
+    let copy = |id: BrokerId| {
+        view.replicas
+            .iter()
+            .find(|copy| (copy.partition, copy.broker) == (partition, id))
+    };
+    let runs = |id| {
+        cluster
+            .column(id)
+            .is_some_and(|place| ProcessStatus::from(view.brokers[place].process).runs())
+    };
+    let newest = |id| {
+        copy(id)?
+            .last
+            .last()
+            .map(|record| record.sent_us)
+            .filter(|_| runs(id) && runs(leader))
+    };
+    let (outer, inner) = grid.ways(row.place);
+    // A way meets a cell from below.
+    let port =
+        |cell: Rect, share: f64, y: f64| [y, cell.bottom() + 1.0].map(|y| Point::new(cell.x + share * cell.w, y));
+    let way = |kind, to, courses, passed_us| Way {
+        partition,
+        kind,
+        to,
+        courses,
+        passed_us,
+    };
+    let ([corner, inlet], start) = (port(cell, 0.25, outer), Point::new(grid.producers.right(), outer));
+    let written_us = newest(leader).filter(|_| hold_up(sheet, row).is_none());
+    let mut ways = vec![way(
+        FlightKind::Produce,
+        leader.into(),
+        through(&[start, corner, inlet]),
+        written_us,
+    )];
+    for follower in row.partition.replicas.iter().filter(|id| **id != leader) {
+        let Some(other) = cluster.cell(row, *follower) else {
+            continue;
+        };
+        let ([down, outlet], [corner, inlet]) = (port(cell, 0.45, inner), port(other, 0.45, inner));
+        // A follower that catches up gets old records.
+        let is_behind = copy(*follower)
+            .zip(copy(leader))
+            .is_some_and(|(own, leader)| !own.in_sync && own.log_end < leader.log_end);
+        let copied_us = newest(*follower).filter(|_| !is_cut(view, leader.into(), (*follower).into()));
+        let copied_us = copied_us.map(|at_us| {
+            if is_behind {
+                at_us.max(sheet.now.saturating_sub(LIVE_US - 1))
+            } else {
+                at_us
+            }
+        });
+        ways.push(way(
+            FlightKind::Replicate,
+            (*follower).into(),
+            through(&[outlet, down, corner, inlet]),
+            copied_us,
+        ));
+    }
+    let processed = sheet.run.account().traffic.processed.newest(0);
+    let read_us = processed
+        .filter(|sample| sample.partition == partition)
+        .map(|sample| sample.at_us)
+        .next();
+    let ([down, outlet], end) = (
+        port(cell, 0.6, outer),
+        Point::new(grid.columns[grid.columns.len() - 1].right(), outer),
+    );
+    for (consumer, card) in readers.iter().filter_map(|(consumer, card)| Some(((*consumer)?, card))) {
+        if consumer.owned.iter().any(|owned| owned.partition == partition) {
+            let mut courses = through(&[outlet, down, end]);
+            courses.push(Course::Level(end, Point::new(card.x - 1.0, card.centre().y)));
+            let is_reading = ProcessStatus::from(consumer.process).runs() && runs(leader);
+            ways.push(way(
+                FlightKind::Consume,
+                consumer.node,
+                courses,
+                read_us.filter(|_| is_reading),
+            ));
+        }
+    }
+    ways
+}
+
+impl Movement for Messages {
+    fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
+        under_way
+            .shapes
+            .extend(self.hearts.iter().filter_map(|heart| heart.shape(run.now())));
+        if self.ways.is_empty() {
+            return;
+        }
+        let (mut flights, mut tiles) = (Vec::new(), Vec::new());
+        run.focus().flights(&mut flights);
+        for flight in flights {
+            let own = (flight.partition.index, flight.kind, flight.to);
+            let Some(way) = self.ways.iter().find(|way| (way.partition, way.kind, way.to) == own) else {
+                continue;
+            };
+            let points: Vec<Point> = way.courses.iter().flat_map(|course| course.points()).collect();
+            let progress = run.now().saturating_sub(flight.sent_us) as f64
+                / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;
+            // The records of a batch travel in line, and the last one arrives with the message.
+            let count = (flight.records as usize).clamp(1, MOST_TILES);
+            let step = (1.15 * self.side / way.courses.iter().map(|course| course.span()).sum::<f64>()).min(0.08);
+            let shares = (0..count).map(|place| progress * (1.0 + step * (count - 1) as f64) - step * place as f64);
+            tiles.extend(shares.filter(|share| (0.0..=1.0).contains(share)).map(|share| {
+                let (colour, place) = (self.colour, around(point_along(&points, share), self.side, self.side));
+                Tile::new(
+                    TileId::default(),
+                    KeyMark {
+                        colour,
+                        ..KeyMark::blank()
+                    },
+                    place,
+                )
+            }));
+        }
+        under_way.shapes.extend(draw_tiles(tiles.iter()));
+    }
+}

@@ -1,0 +1,325 @@
+//! The picture and its things in words, for tooltips and for screen readers.
+
+use super::Cluster;
+use super::role::Role;
+use super::rolling::RollingFacts;
+use super::rows::Row;
+use crate::drains;
+use crate::drawing::Sheet;
+use crate::process::ProcessStatus;
+use crate::real_clients::{client_name, producer_names};
+use partitura_draw::Ink;
+use partitura_engine::base::Micros;
+use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, Drains, GroupView, PartitionView, ReplicaView};
+use partitura_engine::sim::Focus;
+use partitura_run::format::{counted, grouped, seconds};
+
+/// The shortest queue of a broker that is reported.
+const QUEUE_TO_SAY_US: Micros = 50_000;
+
+pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&RollingFacts>) {
+    if !sheet.request.wants_words {
+        return;
+    }
+    let view = cluster.view;
+    let (partitions, brokers) = (
+        counted(view.partitions.len() as u64, "partition"),
+        counted(view.brokers.len() as u64, "broker"),
+    );
+    let mut said = vec![format!("At {}: {partitions} on {brokers}.", seconds(view.now_us))];
+    said.extend(cluster.troubles.description());
+    said.extend(rolling.map(|rolling| rolling.sentence(view)));
+    let is_unusual = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) != ProcessStatus::Running;
+    said.extend(
+        view.brokers
+            .iter()
+            .filter(is_unusual)
+            .map(|broker| of_broker(view, broker)),
+    );
+    if view.active_controller.is_none() && !view.controllers.is_empty() {
+        said.push("No active controller: no new leaders.".to_owned());
+    }
+    said.extend(cluster.rows.iter().map(|row| of_row(sheet, cluster, row)));
+    said.push(of_producers(sheet, cluster));
+    if cluster.grid.parts.consumers {
+        said.push(of_group(view));
+        said.extend(
+            view.consumers
+                .iter()
+                .take(cluster.rows.len() + 4)
+                .map(|consumer| of_consumer(sheet, consumer)),
+        );
+    }
+    sheet.drawing.sentences.extend(said);
+}
+
+/// `140 %`.
+pub(super) fn load(permille: u32) -> String {
+    format!("{} %", (permille + 5) / 10)
+}
+
+/// Amber from 80 % of a capacity, where work waits now and then. Red above it, where work waits longer and longer.
+pub(super) fn load_ink(permille: u32) -> Ink {
+    match permille {
+        ..800 => Ink::Soft,
+        800..=1_000 => Ink::Warn,
+        _ => Ink::Bad,
+    }
+}
+
+pub(super) fn is_hot(view: &ClusterView, partition: &PartitionView) -> bool {
+    let even = 1000 / view.partitions.len().max(1) as u32;
+    view.partitions.len() > 1 && partition.sent >= 50 && partition.recent_permille >= (even * 11 / 5).min(900)
+}
+
+/// `rack a`.
+pub(super) fn rack(name: &str) -> String {
+    if name.starts_with("rack") {
+        name.to_owned()
+    } else {
+        format!("rack {name}")
+    }
+}
+
+/// `gen 3`, or `epoch 3` with the consumer protocol.
+pub(super) fn generation(group: &GroupView) -> String {
+    format!(
+        "{} {}",
+        if group.protocol == "consumer" { "epoch" } else { "gen" },
+        group.generation
+    )
+}
+
+pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
+    let status = ProcessStatus::from_broker(broker, view);
+    let place = broker
+        .rack
+        .as_deref()
+        .map(|name| format!(" in {}", rack(name)))
+        .unwrap_or_default();
+    let facts = [
+        status.notice().map(|_| status.broker_words(broker)),
+        Some(format!(
+            "leads {} of this topic",
+            counted(broker.leads.into(), "partition")
+        )),
+        broker.coordinates.then(|| "coordinates the group".to_owned()),
+        broker.disk_bytes_per_s.map(|_| "slow disk".to_owned()),
+        broker
+            .heat_permille
+            .map(|permille| format!("load {} of what it can write", load(permille))),
+        (broker.queue_us >= QUEUE_TO_SAY_US).then(|| format!("new writes wait {}", seconds(broker.queue_us))),
+    ];
+    let office = broker
+        .controller
+        .map(|number| format!(" {}", of_controller(view, number)));
+    let (id, facts) = (
+        view.broker_ids.of(broker.id),
+        Vec::from_iter(facts.into_iter().flatten()),
+    );
+    format!(
+        "Broker {id}{place}: {}.{}",
+        facts.join(", "),
+        office.unwrap_or_default()
+    )
+}
+
+pub(super) fn of_controller(view: &ClusterView, number: u8) -> String {
+    let controller = view.controllers.iter().find(|one| one.number == number);
+    match controller.map(|one| (one, ProcessStatus::from(one.process))) {
+        Some((one, status)) if status.runs() => {
+            let active = if view.active_controller == Some(number) {
+                "the active controller: "
+            } else {
+                ""
+            };
+            format!(
+                "Controller {number} is {active}{} in quorum epoch {}.",
+                one.role.name(),
+                one.epoch
+            )
+        }
+        Some((_, status @ (ProcessStatus::Paused | ProcessStatus::Stopped))) => {
+            format!("Controller {number} is {}.", status.words())
+        }
+        _ => format!("Controller {number} is not running."),
+    }
+}
+
+pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &Row) -> String {
+    let (view, partition) = (cluster.view, row.partition);
+    let leader = partition.leader.map(|broker| view.broker_ids.of(broker));
+    let facts = [
+        Some(leader.map_or("no leader".to_owned(), |id| {
+            format!("led by broker {id} in epoch {}", partition.leader_epoch)
+        })),
+        Some(format!(
+            "{} of {} in sync",
+            partition.isr.len(),
+            partition.replicas.len()
+        )),
+        partition
+            .heat_permille
+            .map(|permille| format!("load {}", load(permille))),
+        partition.reassigning.then(|| "moving to other brokers".to_owned()),
+        is_hot(view, partition).then(|| format!("hot: {} of the latest records", load(partition.recent_permille))),
+        partition
+            .unavailable_since_us
+            .map(|since| format!("no writes for {}", seconds(sheet.now.saturating_sub(since)))),
+        (row.lost > 0).then(|| format!("{} lost", counted(row.lost, "acknowledged record"))),
+    ];
+    let trouble = cluster
+        .troubles
+        .of_partition(partition.index)
+        .map(|trouble| format!(" {}.", trouble.sentence));
+    let facts = Vec::from_iter(facts.into_iter().flatten());
+    format!(
+        "P{}: {}.{}",
+        partition.index,
+        facts.join(", "),
+        trouble.unwrap_or_default()
+    )
+}
+
+pub(super) fn of_copy(
+    view: &ClusterView,
+    partition: &PartitionView,
+    copy: &ReplicaView,
+    role: Role,
+    behind: u64,
+) -> String {
+    let mut said = format!(
+        "P{} on broker {}: {}",
+        copy.partition,
+        view.broker_ids.of(copy.broker),
+        role.row().2
+    );
+    if role.has_crown() {
+        said += &format!(", epoch {}", partition.leader_epoch);
+    } else if behind > 0 {
+        said += &format!(", {behind} behind");
+    }
+    said += &format!(
+        ". Log {} to {}, high watermark {}.",
+        copy.log_start, copy.log_end, copy.high_watermark
+    );
+    if let Some(committed) = partition.committed {
+        said += &format!(
+            " Committed {}: the next record to read after a restart.",
+            grouped(committed)
+        );
+    }
+    match partition.position {
+        Some(position) => said += &format!(" Position {}: the next one to process.", grouped(position)),
+        None if partition.committed.is_some() => said += " No consumer owns it now.",
+        None => {}
+    }
+    if copy.parts_at < copy.log_end {
+        said += &format!(" The leader does not have the last {}.", copy.log_end - copy.parts_at);
+    }
+    if let Some(cut) = &copy.truncated {
+        said += &format!(
+            " Truncated to offset {}: {} deleted.",
+            cut.to,
+            counted(cut.records, "record")
+        );
+    }
+    said
+}
+
+pub(super) fn of_producers(sheet: &Sheet, cluster: &Cluster) -> String {
+    let (world, all) = (sheet.world, &cluster.view.producers);
+    let (who, rate) = match producer_names(world) {
+        Some(names) => (names, world.measured_rate()),
+        None => (counted(all.len() as u64, "producer"), world.rate()),
+    };
+    let blocked = all.iter().filter(|producer| producer.blocked).count();
+    let is_throttled = all.iter().any(|producer| producer.throttled_until_us > Some(sheet.now));
+    let facts = [
+        Some(format!("{who} · {} records/s", grouped(rate.into()))),
+        world
+            .is_record_limit_reached()
+            .then(|| format!("stopped at {} records", grouped(world.setup().limits.records))),
+        perf_test(world),
+        (blocked > 0).then(|| format!("send() blocks in {blocked}")),
+        is_throttled.then(|| "throttled".to_owned()),
+    ];
+    let trouble = cluster
+        .troubles
+        .of_producers()
+        .map(|trouble| format!(" {}.", cluster.troubles.summed_up(trouble)));
+    format!(
+        "Producers: {}.{}",
+        Vec::from_iter(facts.into_iter().flatten()).join(", "),
+        trouble.unwrap_or_default()
+    )
+}
+
+/// The console's performance test while it runs, with its acknowledged records per second since its start.
+fn perf_test(world: Focus) -> Option<String> {
+    let producer = world.console_producer()?;
+    let total = &Some(producer.test()?.report())
+        .filter(|report| !report.has_ended)?
+        .total;
+    let rate = total.records * 1_000_000 / world.now().saturating_sub(total.from_us).max(1);
+    Some(format!(
+        "{} records/s in a perf test · to {}",
+        grouped(rate),
+        producer.topic()
+    ))
+}
+
+/// The other groups of the topic, each with its lag: `billing lag 4`.
+pub(super) fn other_groups(view: &ClusterView) -> Option<String> {
+    let lag = |group: &GroupView| grouped(group.partitions.iter().map(|partition| partition.lag).sum());
+    let others = view.groups.iter().filter(|group| group.id != view.group.id);
+    let others = Vec::from_iter(others.map(|group| format!("{} lag {}", group.id, lag(group))));
+    (!others.is_empty()).then(|| others.join(", "))
+}
+
+pub(super) fn of_group(view: &ClusterView) -> String {
+    let group = &view.group;
+    let state = if group.state.is_empty() {
+        "no coordinator"
+    } else {
+        group.state
+    };
+    let (members, others) = (counted(view.consumers.len() as u64, "consumer"), other_groups(view));
+    let others = others
+        .map(|others| format!(" Other groups on the topic: {others}."))
+        .unwrap_or_default();
+    format!("Group {}: {members}, {state}, {}.{others}", group.id, generation(group))
+}
+
+pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
+    let (number, status) = (consumer.node.number(), ProcessStatus::from_consumer(consumer));
+    let mut owned: Vec<u16> = consumer.owned.iter().map(|owned| owned.partition).collect();
+    owned.sort_unstable();
+    let owns = match owned[..] {
+        [] if consumer.owned_elsewhere > 0 => format!("{} elsewhere", consumer.owned_elsewhere),
+        [] => "nothing".to_owned(),
+        [first, _, _, .., last] if usize::from(last - first) + 1 == owned.len() => format!("P{first}–P{last}"),
+        _ => Vec::from_iter(owned.iter().map(|index| format!("P{index}"))).join(" "),
+    };
+    let real = consumer
+        .client_id
+        .as_ref()
+        .map(|id| format!(", the real client {}", client_name(id)));
+    let state = status.notice().map(|word| format!(", {word}")).unwrap_or_default();
+    let mut said = format!(
+        "Consumer {number}{}: owns {owns}, lag {}{state}.",
+        real.unwrap_or_default(),
+        grouped(consumer.lag)
+    );
+    said.extend(status.consumer_meaning().map(|meaning| format!(" {meaning}")));
+    let late = sheet
+        .shown
+        .drains
+        .iter()
+        .filter(|drain| drain.when != Drains::Empty && owned.contains(&drain.partition));
+    said.extend(
+        late.take(3)
+            .map(|drain| format!(" P{}: {}.", drain.partition, drains::said(drain))),
+    );
+    said
+}

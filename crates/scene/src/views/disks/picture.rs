@@ -1,0 +1,312 @@
+//! Draws the machines: the memory as a chip, the disk as a cylinder, and a lane for each copy.
+
+use super::blocks::{BlockState, RecordBlock};
+use super::lamps;
+use super::level::{DiskLevel, Stratum};
+use super::machine::{CopyLane, CopyRole, Machine, WayToDisk};
+use super::scene::{DisksScene, Receipts};
+use crate::drawing::{Click, Sheet};
+use crate::palette::NO_RECORD;
+use crate::process::ProcessStatus;
+use crate::target::Target;
+use crate::trouble_marks::TroubleMark;
+use partitura_draw::signs::{self, Rule};
+use partitura_draw::{
+    Colour, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, words_at,
+};
+use partitura_run::format::grouped;
+
+/// Below this width, a machine has no space for the names of its parts.
+const NARROW: f64 = 170.0;
+
+pub(in crate::views) fn draw(sheet: &mut Sheet) {
+    if sheet.shown.view.brokers.is_empty() {
+        return sheet.nothing_to_show("No broker is running yet.");
+    }
+    let scene = DisksScene::from_world(sheet.world, sheet.shown, sheet.size);
+    sheet.grow_to(scene.size.1);
+    sheet.say(scene.description());
+    for rack in &scene.racks {
+        let name = words_at(rack.rect.centre().x, rack.rect.bottom() - 9.0, 12.0, &rack.name).middle();
+        sheet.back.extend([
+            Ink::Edge.stroke(2.0).rect(rack.rect, 6.0),
+            Ink::Soft.text(name.fit(rack.rect.w)),
+        ]);
+    }
+    scene
+        .receipts
+        .iter()
+        .for_each(|receipts| draw_receipts(sheet, receipts));
+    scene.machines.iter().for_each(|machine| draw_machine(sheet, machine));
+    for (partition, [from, bend, to]) in &scene.copying {
+        let mut arrow = PathData::default();
+        arrow
+            .add('M', &[from.x, from.y])
+            .add('Q', &[bend.x, bend.y, to.x, to.y]);
+        arrow.add_arrow(*bend, *to, 8.0);
+        sheet
+            .front
+            .push(Ink::Key(colour(Some(*partition))).stroke(2.5).path(arrow));
+    }
+    scene
+        .lamps
+        .iter()
+        .for_each(|(all, room)| lamps::draw(sheet, all, &scene.machines, *room));
+    let legend = words_at(scene.size.0 / 2.0, scene.size.1 - 9.0, 11.0, scene.legend()).middle();
+    sheet.front.push(Ink::Faint.text(legend.fit(scene.size.0)));
+    sheet.trouble_badge(
+        TroubleMark::from_worst(&sheet.shown.marked_troubles()),
+        Point::new(8.0, 9.5),
+    );
+}
+
+/// The colour of a partition, or of the other topics. None is red, which is for a loss.
+fn colour(partition: Option<u16>) -> Colour {
+    Colour::from_rank(partition.map_or(7, |index| [1, 2, 0, 3, 6, 4][usize::from(index % 6)]))
+}
+
+/// `copy` tells apart the lanes of a picture.
+fn tile(block: &RecordBlock, copy: u16, colour: Colour) -> Tile {
+    let id = TileId {
+        subject: NO_RECORD,
+        sequence: block.number as u32,
+        copy,
+    };
+    let look = match block.state {
+        BlockState::InMemory => RecordLook::Uncommitted,
+        BlockState::Stored => RecordLook::Plain,
+        BlockState::Lost => RecordLook::Lost,
+    };
+    Tile::new(
+        id,
+        KeyMark {
+            colour,
+            ..KeyMark::blank()
+        },
+        block.rect,
+    )
+    .looking(look)
+    .along(block.from)
+}
+
+fn draw_receipts(sheet: &mut Sheet, receipts: &Receipts) {
+    let (rect, y) = (receipts.rect, receipts.rect.y + 11.0);
+    let mut shapes = signs::card(rect, false, None);
+    shapes.extend(signs::producer(
+        Point::new(rect.x + 0.42 * rect.h, rect.centre().y),
+        0.26 * rect.h,
+        Ink::Soft,
+    ));
+    shapes.push(Ink::Text.text(words_at(
+        rect.x + 0.8 * rect.h,
+        y,
+        12.0,
+        format!("{} acknowledged", grouped(receipts.acknowledged)),
+    )));
+    let lost = words_at(rect.right() - 10.0, y, 12.0, format!("{} lost", grouped(receipts.lost)))
+        .strong()
+        .end();
+    shapes.extend((receipts.lost > 0).then(|| Ink::Bad.text(lost)));
+    let tiles = Vec::from_iter(receipts.blocks.iter().map(|block| tile(block, 0, colour(Some(0)))));
+    shapes.extend(draw_tiles(tiles.iter()));
+    sheet.layer("receipts", shapes);
+    sheet.target(Target::Producers, rect);
+    let words = format!(
+        "The producers: {} acknowledged, {} lost.",
+        grouped(receipts.acknowledged),
+        grouped(receipts.lost)
+    );
+    sheet.thing("disks-receipts".to_owned(), rect, words, Click::on(Target::Producers));
+}
+
+fn draw_machine(sheet: &mut Sheet, machine: &Machine) {
+    let (places, status, id) = (machine.places, machine.status, format!("machine-{}", machine.broker.0));
+    let mut shapes = match status {
+        ProcessStatus::Running => signs::card(places.frame, false, None),
+        ProcessStatus::Removed => vec![signs::empty_card(places.frame)],
+        _ if status.runs() => signs::card(places.frame, false, Some(status.ink())),
+        _ => signs::dead_card(places.frame, status.ink()),
+    };
+    shapes.extend(head(machine));
+    if status != ProcessStatus::Removed {
+        shapes.extend(places.memory.into_iter().flat_map(|memory| chip(machine, memory)));
+        let bow = (places.disk.w * 0.03).min(6.0);
+        let body = Rect {
+            h: places.disk.h - bow / 2.0,
+            ..places.disk
+        };
+        let [side, whole] = signs::cylinder_paths(body, bow, body.y);
+        let is_full = machine.level.as_ref().is_some_and(|level| level.percent >= 99);
+        shapes.push(Ink::Cell.fill().path(side));
+        shapes.extend(
+            machine
+                .level
+                .iter()
+                .flat_map(|one| level(one, places.disk, machine.has_only_level())),
+        );
+        shapes.push(
+            if is_full {
+                Ink::Bad.stroke(4.0)
+            } else {
+                Ink::Soft.stroke(1.5)
+            }
+            .path(whole),
+        );
+        shapes.extend(
+            machine
+                .lanes
+                .iter()
+                .filter(|_| !machine.has_only_level())
+                .flat_map(lane),
+        );
+    }
+    sheet.layer(&id, shapes);
+    for (lane, place) in machine.lanes.iter().map(|lane| (lane, lane.partition.unwrap_or(255))) {
+        let copy = u16::from(machine.broker.0) << 8 | place;
+        lane.blocks
+            .iter()
+            .for_each(|block| sheet.record(tile(block, copy, colour(lane.partition))));
+    }
+    sheet.target(Target::Broker(machine.broker), places.frame);
+    sheet.thing(
+        id,
+        places.frame,
+        machine.description(),
+        Click::on(Target::Broker(machine.broker)),
+    );
+}
+
+/// A bolt, which is struck out without power. Then the name, and the state or the use of the disk.
+fn head(machine: &Machine) -> Vec<Shape> {
+    const BOLT: [(f64, f64); 6] = [
+        (0.25, -1.0),
+        (-0.62, 0.12),
+        (-0.12, 0.12),
+        (-0.25, 1.0),
+        (0.62, -0.12),
+        (0.12, -0.12),
+    ];
+    let (frame, is_off) = (machine.places.frame, machine.status == ProcessStatus::PoweredOff);
+    let at = Point::new(frame.x + 13.0, frame.y + 13.0);
+    let mut shapes = vec![
+        if is_off { Ink::Edge } else { Ink::Ok }
+            .fill()
+            .path(PathData::figure(at, 8.0, &BOLT).closed()),
+    ];
+    shapes.extend(is_off.then(|| {
+        Ink::Bad
+            .stroke(2.5)
+            .path(PathData::figure(at, 7.0, &[(-1.0, -1.0), (1.0, 1.0)]))
+    }));
+    let full = if frame.w >= NARROW { " full" } else { "" };
+    let used = machine.level.as_ref().map(|level| format!("{} %{full}", level.percent));
+    let ink = if machine.status.notice().is_some() {
+        machine.status.ink()
+    } else {
+        Ink::Soft
+    };
+    let right = frame.right() - if machine.status.is_gone() { 15.0 } else { 6.0 };
+    let notice = machine
+        .status
+        .notice()
+        .or(used)
+        .map(|text| words_at(right, at.y, 11.0, text).end().fit(right - at.x - 28.0));
+    let room = notice.as_ref().map_or(right, |notice| notice.bounds().x) - at.x - 9.0;
+    let name = words_at(at.x + 8.0, at.y, 13.0, &machine.name).strong();
+    shapes.push(Ink::Text.text(name.clone().or(name.text(machine.name.replace("Broker ", "B")), room)));
+    shapes.extend(notice.map(|notice| ink.text(notice)));
+    shapes
+}
+
+/// The memory, and the arrow from there to the disk. The ring around that runs down until the write-back.
+fn chip(machine: &Machine, memory: Rect) -> Vec<Shape> {
+    const ARROW: [(f64, f64); 7] = [
+        (-0.35, -1.0),
+        (0.35, -1.0),
+        (0.35, 0.0),
+        (0.9, 0.0),
+        (0.0, 1.0),
+        (-0.9, 0.0),
+        (-0.35, 0.0),
+    ];
+    let (disk, mut pins) = (machine.places.disk, PathData::default());
+    for y in [memory.y - 1.0, memory.bottom() + 1.0] {
+        pins.add_lines(&[(memory.x + 3.0, y), (memory.right() - 3.0, y)]);
+    }
+    let mut shapes = vec![
+        Ink::Edge.stroke(5.0).flat().dashed().path(pins),
+        Ink::Paper.fill().edged(Ink::Edge, 1.0).rect(memory, 2.0),
+    ];
+    let gap = disk.y - memory.bottom();
+    let (at, radius) = (
+        Point::new(memory.centre().x, memory.bottom() + 0.46 * gap),
+        (0.32 * gap).min(12.0),
+    );
+    if machine.places.frame.w >= NARROW {
+        shapes.push(Ink::Soft.text(words_at(memory.x, memory.bottom() + 11.0, 11.0, "memory")));
+        shapes.push(Ink::Soft.text(words_at(memory.right(), disk.y - 11.0, 11.0, "disk").end()));
+    }
+    let arrow = |ink: Ink, size: f64| ink.fill().path(PathData::figure(at, size, &ARROW).closed());
+    match machine.way_to_disk {
+        Some(WayToDisk::WrittenBack(left)) => shapes.extend(
+            signs::ring(at, radius, left, Ink::Warn)
+                .into_iter()
+                .chain([arrow(Ink::Soft, 0.55 * radius)]),
+        ),
+        Some(WayToDisk::Flushed) => shapes.extend([
+            arrow(Ink::Ok, 1.1 * radius),
+            Ink::Ok.text(words_at(at.x + 1.3 * radius, at.y, 11.0, "fsync").strong()),
+        ]),
+        None => {}
+    }
+    shapes
+}
+
+/// With `is_alone` it stands for the records. Otherwise it is pale, and their blocks are in front of it.
+fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
+    let (opacity, x, mut shapes) = (if is_alone { 1.0 } else { 0.35 }, disk.centre().x, Vec::new());
+    for (kind, place) in &level.strata {
+        match kind {
+            Stratum::Log(partition) => {
+                shapes.push(Ink::Key(colour(*partition)).fill().faded(opacity).rect(*place, 0.0))
+            }
+            Stratum::Deleted => {
+                shapes.push(Ink::Edge.fill().faded(0.45 * opacity).rect(*place, 0.0));
+                let name = words_at(x, place.centre().y, 12.0, "deleted").middle();
+                shapes.extend((is_alone && place.h >= 24.0).then(|| Ink::Text.text(name)));
+            }
+        }
+    }
+    let inflow = PathData::lines(&[(x, disk.y - 6.0), (x, level.surface)]);
+    shapes.extend((is_alone && level.is_filling).then(|| Ink::Soft.stroke(7.0).flat().dashed().path(inflow)));
+    shapes.extend(level.limit.map(|y| {
+        Ink::Text
+            .stroke(2.0)
+            .dashed()
+            .path(PathData::lines(&[(disk.x, y), (disk.right(), y)]))
+    }));
+    shapes
+}
+
+fn lane(lane: &CopyLane) -> Vec<Shape> {
+    let (rect, ink, leads) = (
+        lane.rect,
+        Ink::Key(colour(lane.partition)),
+        lane.role == CopyRole::Leader,
+    );
+    let mut shapes = vec![ink.fill().faded(0.1).rect(rect, 3.0)];
+    shapes.extend((lane.role == CopyRole::CatchingUp).then(|| ink.stroke(1.5).dashed().rect(rect, 3.0)));
+    let (has_both, x, y) = (rect.w >= 44.0, rect.centre().x, rect.bottom() + 10.0);
+    if leads {
+        shapes.push(signs::crown(
+            Point::new(if has_both { x - 11.0 } else { x }, y),
+            rect.w.min(16.0),
+            Rule::Rules,
+        ));
+    }
+    if has_both || (!leads && rect.w >= 20.0) {
+        let name = lane.partition.map_or("…".to_owned(), |index| format!("P{index}"));
+        shapes.push(Ink::Soft.text(words_at(if leads { x + 9.0 } else { x }, y, 11.0, name).middle()));
+    }
+    shapes
+}
