@@ -8,6 +8,7 @@ mod ci;
 #[cfg(test)]
 mod docs;
 mod format;
+mod gallery;
 #[cfg(test)]
 mod modules;
 mod mutants;
@@ -42,6 +43,8 @@ cargo xtask monkey [SEED [ACTIONS | steps]]
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside
 cargo xtask mutants [COUNT [SAMPLE]]
                      change the simulated Kafka in 60 places, one at a time, and see which changes the storms notice
+cargo xtask gallery [LESSON…]
+                     the pictures of all steps on one page, without a browser
 cargo xtask picture  make the animated picture of the README from the built page
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
 cargo xtask ci       check the format and the lints, then all tests, also those with real clients
@@ -78,6 +81,7 @@ fn main() -> ExitCode {
         ["bench"] => bench::bench(None).map(|()| true),
         ["bench", other] => bench::bench(Some(other)).map(|()| true),
         ["mutants", arguments @ ..] => mutants::mutants(arguments).map(|()| true),
+        ["gallery", lessons @ ..] => gallery::gallery(lessons).map(|()| true),
         ["picture"] => picture::picture(),
         ["format"] => format::write().map(|()| true),
         ["ci"] => ci::ci(),
