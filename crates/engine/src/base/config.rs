@@ -4,7 +4,7 @@
 ///
 /// ```text
 /// /// How long a batch waits for more records. Longer means larger batches.
-/// #[setting(620, "linger.ms", Producers, millis(0, HOUR_MS))]
+/// #[setting(620, linger.ms, Producers, millis(0, HOUR_MS))]
 /// pub linger_us: Micros = 5_000,
 /// ```
 ///
@@ -19,6 +19,8 @@
 /// - `per_topic(field)`: a default of the cluster, which a topic overrides with that field of its own;
 /// - `preset(function)`: gives the other settings that a value stands for. Their places must be higher.
 ///
+/// The name also makes a constant, by which code names the setting: `Setting::LINGER_MS`.
+///
 /// Only `setup::setting::catalogue` reads the attribute, so names in it are those of that module. It gets the lines
 /// from the macro that is named after `as`. A field without the attribute cannot be set.
 macro_rules! config {
@@ -27,7 +29,7 @@ macro_rules! config {
         pub struct $Config:ident as $lines:ident {
             $(
                 $(#[doc = $about:literal])+
-                $(#[setting($place:literal, $name:literal, $($setting:tt)+)])?
+                $(#[setting($place:literal, $word:ident $(.$more:ident)*, $($setting:tt)+)])?
                 pub $field:ident: $type:ty = $default:expr,
             )+
         }
@@ -36,7 +38,7 @@ macro_rules! config {
         pub struct $Config {
             $(
                 $(#[doc = $about])+
-                $(#[doc = concat!("\n`", $name, "`")])?
+                $(#[doc = concat!("\n`", stringify!($word), $(".", stringify!($more),)* "`")])?
                 pub $field: $type,
             )+
         }
@@ -49,7 +51,10 @@ macro_rules! config {
 
         macro_rules! $lines {
             ($part:tt) => {
-                &[$(setting!($part $field [$($about)+] $($place, $name, $($setting)+)?)),+]
+                $(setting!($part $field [$($about)+] $($place, $word $($more)*, $($setting)+)?);)+
+            };
+            () => {
+                pastey::paste!(&[$($(Setting::[<$word:upper $(_ $more:upper)*>],)?)+])
             };
         }
         pub(crate) use $lines;

@@ -108,10 +108,10 @@ impl Measure {
 
     /// All measures.
     pub fn all() -> impl Iterator<Item = &'static Measure> + Clone {
-        table::MEASURES.iter()
+        table::MEASURES.iter().copied()
     }
 
-    /// Finds a measure by its name.
+    /// Finds a measure by a name from a text. Code names a measure by its constant, such as [`Measure::LAG`].
     ///
     /// # Errors
     ///

@@ -61,22 +61,22 @@ config! {
         /// Number of brokers. More brokers share the load and survive more failures, but each is another machine to pay
         /// for.
         #[setting(
-            10, "brokers", Cluster, number(1, Limits::MAX_BROKERS as u64),
+            10, brokers, Cluster, number(1, Limits::MAX_BROKERS as u64),
             then(|setup| setup.deal_racks(setup.rack_count()))
         )]
         pub brokers: u8 = 3,
         /// The node.id of each broker, ascending, as in your own cluster. If the list is too short, the next
         /// numbers follow. Without a list, the ids are 1, 2, 3 and so on.
-        #[setting(15, "broker.ids", Cluster, form::<BrokerIds>())]
+        #[setting(15, broker.ids, Cluster, form::<BrokerIds>())]
         pub broker_ids: BrokerIds = BrokerIds::default(),
         /// Number of controllers (controller.quorum.voters). More than half of them must work: of 3 one may fail, of 5
         /// two. Of 2 none may fail, so 2 are worse than 1.
-        #[setting(220, "controllers", Cluster, number(1, Limits::MAX_CONTROLLERS as u64))]
+        #[setting(220, controllers, Cluster, number(1, Limits::MAX_CONTROLLERS as u64))]
         pub controllers: u8 = 1,
         /// Whether a controller shares a process with the broker of its number. That saves machines, but a crash takes
         /// both.
         #[setting(
-            230, "process.roles", Cluster, Choice(&["broker,controller", "controller"]),
+            230, process.roles, Cluster, Choice(&["broker,controller", "controller"]),
             via(|setup| u64::from(!setup.combined), |setup, n| setup.combined = n == 0)
         )]
         pub combined: bool = false,
@@ -87,21 +87,21 @@ config! {
         /// Number of racks that the brokers are spread over; 0 for none. Copies of a partition go to different racks,
         /// so a lost rack does not take them all.
         #[setting(
-            20, "racks", Cluster, number(0, Limits::MAX_BROKERS as u64),
+            20, racks, Cluster, number(0, Limits::MAX_BROKERS as u64),
             via(Setup::rack_count, Setup::deal_racks)
         )]
         pub racks: Vec<String> = Vec::new(),
         /// More topics, by name. Each has producers of its own, and starts with the settings that all topics share.
         // The field has all topics, and at least one.
-        #[setting(35, "more.topics", Topic, form::<MoreTopics>())]
+        #[setting(35, more.topics, Topic, form::<MoreTopics>())]
         pub topics: List<TopicSetup> = List::default(),
         /// More groups: name, consumers and, if it differs, milliseconds of work on each record. Each group reads all
         /// records for itself, and costs the brokers the same fetches again.
         // The field has all groups, and at least one.
-        #[setting(1010, "more.groups", Group, form::<Vec<MoreGroup>>(), then(Setup::share_client_settings))]
+        #[setting(1010, more.groups, Group, form::<Vec<MoreGroup>>(), then(Setup::share_client_settings))]
         pub groups: List<GroupSetup> = List::default(),
         /// Parts on the board that are not connected yet, and do nothing: the kind, the name, and what it will write.
-        #[setting(1015, "unconnected.parts", Group, form::<Vec<LoosePart>>())]
+        #[setting(1015, unconnected.parts, Group, form::<Vec<LoosePart>>())]
         pub loose_parts: Vec<LoosePart> = Vec::new(),
         /// Share consumers with settings of their own, by their number.
         pub own_share_consumers: Vec<(u8, ShareConsumerConfig)> = Vec::new(),
@@ -117,7 +117,7 @@ config! {
         pub commands: Vec<(Micros, Command)> = Vec::new(),
         /// From when the times of the script count. With first-write, they count from the first record of a real
         /// client, however long its program takes to start. That is for partitura serve.
-        #[setting(1990, "script.start", Run, Choice(&["run", "first-write"]))]
+        #[setting(1990, script.start, Run, Choice(&["run", "first-write"]))]
         pub script_waits_for_write: bool = false,
         /// Whether real clients can connect.
         pub serves_clients: bool = false,

@@ -13,26 +13,26 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct TopicSetup as topic_settings {
         /// Name of the topic.
-        #[setting(30, "topic", Topic, Name, inherited(false))]
+        #[setting(30, topic, Topic, Name, inherited(false))]
         pub name: String = String::new(),
         /// Number of partitions. Order holds within a partition, and at most this many consumers of a group have work.
         /// With another number, most keys move.
-        #[setting(40, "partitions", Topic, number(1, Limits::MAX_PARTITIONS as u64))]
+        #[setting(40, partitions, Topic, number(1, Limits::MAX_PARTITIONS as u64))]
         pub partitions: u16 = 4,
         /// Number of copies of each partition. Each copy needs disk space and network traffic.
-        #[setting(50, "replication.factor", Topic, number(1, Limits::MAX_BROKERS as u64))]
+        #[setting(50, replication.factor, Topic, number(1, Limits::MAX_BROKERS as u64))]
         pub replication_factor: u8 = 3,
         /// The brokers of each partition, as for kafka-topics --replica-assignment. The first one leads. Without it, or
         /// with other partitions or copies, the controller places them.
-        #[setting(55, "replica.assignment", Topic, form::<ReplicaAssignment>(), inherited(false))]
+        #[setting(55, replica.assignment, Topic, form::<ReplicaAssignment>(), inherited(false))]
         pub assignment: ReplicaAssignment = ReplicaAssignment::default(),
         /// Number of producers. Each key belongs to one of them, which sends all its records. With 0, only applications
         /// write the topic.
-        #[setting(600, "producers", Producers, number(0, Limits::MAX_PRODUCERS as u64))]
+        #[setting(600, producers, Producers, number(0, Limits::MAX_PRODUCERS as u64))]
         pub producers: u8 = 2,
         /// Who creates the topic. With client, the run starts without it, and the first topic of a real client takes
         /// its place in the picture. That is for partitura serve.
-        #[setting(1995, "created.by", Topic, Choice(&["scenario", "client"]), inherited(false))]
+        #[setting(1995, created.by, Topic, Choice(&["scenario", "client"]), inherited(false))]
         pub is_created_by_client: bool = false,
         /// The settings of its logs.
         pub log: LogConfig = LogConfig::default(),
@@ -43,19 +43,19 @@ config! {
         /// The records that the producers send.
         pub workload: Workload = Workload::default(),
         /// When the producers start.
-        #[setting(480, "start.producers.ms", Workload, millis(0, HOUR_MS))]
+        #[setting(480, start.producers.ms, Workload, millis(0, HOUR_MS))]
         pub producers_start_us: Micros = 0,
         /// Share groups, Kafka's own queue: name and consumers, as workers:3. Each record of a partition goes to one of
         /// the consumers. There is no order, and there can be more consumers than partitions.
-        #[setting(1100, "share.groups", Group, form::<Vec<ShareGroupSetup>>(), inherited(false))]
+        #[setting(1100, share.groups, Group, form::<Vec<ShareGroupSetup>>(), inherited(false))]
         pub share_groups: Vec<ShareGroupSetup> = Vec::new(),
         /// How a share consumer acknowledges records. implicit: the next poll() does it for all of the last one.
         /// explicit: the application does it for each, and can also release or reject one.
-        #[setting(1110, "share.acknowledgement.mode", Consumers, Choice(&["implicit", "explicit"]))]
+        #[setting(1110, share.acknowledgement.mode, Consumers, Choice(&["implicit", "explicit"]))]
         pub acknowledgement_mode: AcknowledgementMode = AcknowledgementMode::Implicit,
         /// Whether a share consumer gets whole batches, or at most max.poll.records. With batch_optimized, one consumer
         /// can get all of a large batch, and the others nothing.
-        #[setting(1150, "share.acquire.mode", Consumers, Choice(&["batch_optimized", "record_limit"]))]
+        #[setting(1150, share.acquire.mode, Consumers, Choice(&["batch_optimized", "record_limit"]))]
         pub acquire_mode: AcquireMode = AcquireMode::default(),
         /// The topic's own `min.insync.replicas`; `None` for that of the cluster.
         pub min_insync_replicas: Option<u8> = None,

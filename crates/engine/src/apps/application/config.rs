@@ -83,44 +83,44 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct ApplicationConfig as application_settings {
         /// How long the application works on each record. If records come faster, the lag grows.
-        #[setting(760, "processing.ms", Consumers, millis(0, HOUR_MS))]
+        #[setting(760, processing.ms, Consumers, millis(0, HOUR_MS))]
         pub processing_us: Micros = 0,
         /// When the application commits: after all records of a poll, so a crash repeats some; after each record, so a
         /// crash repeats at most one, but each record costs a request; or before processing, so a crash loses some.
-        #[setting(900, "commit", Consumers, Choice(&["each-poll", "each-record", "before-processing"]))]
+        #[setting(900, commit, Consumers, Choice(&["each-poll", "each-record", "before-processing"]))]
         pub commit: CommitStrategy = CommitStrategy::EachPoll,
         /// Which offset the application commits: the one after its last record, or the consumer's position. They differ
         /// after a transaction, whose marker takes an offset: then the first leaves a lag of 1.
-        #[setting(885, "committed.offset", Consumers, Choice(&["last-record", "position"]))]
+        #[setting(885, committed.offset, Consumers, Choice(&["last-record", "position"]))]
         pub commits_position: bool = false,
         /// The topics to which the application writes a result for each record, with commas between. Empty for none.
         /// With exactly_once_v2, one transaction has the results in all of them, and the retries and dead letters.
         /// Other applications and the topic's producers may write there, too.
         // Read it with `output_topics`.
-        #[setting(1700, "output.topic", Transactions, TOPIC_NAMES, inherited(false))]
+        #[setting(1700, output.topic, Transactions, TOPIC_NAMES, inherited(false))]
         pub output_topic: String = String::new(),
         /// How results and offsets stay together. at_least_once: it commits after the results are stored, so a crash
         /// repeats some. exactly_once_v2: both are in one transaction. outbox: results go to a table of its database
         /// first, and are published from there, at least once.
-        #[setting(1710, "processing.guarantee", Transactions, Choice(&["at_least_once", "exactly_once_v2", "outbox"]))]
+        #[setting(1710, processing.guarantee, Transactions, Choice(&["at_least_once", "exactly_once_v2", "outbox"]))]
         pub guarantee: Guarantee = Guarantee::AtLeastOnce,
         /// Whether a restarted application keeps its transactional.id. With the same id it aborts its old transaction
         /// at once. With a new one, readers wait until that has timed out.
-        #[setting(1720, "restart.transactional.id", Transactions, Choice(&["same", "new"]))]
+        #[setting(1720, restart.transactional.id, Transactions, Choice(&["same", "new"]))]
         pub has_new_id_at_restart: bool = false,
         /// Its state, and what it does with it.
         pub stream: super::StreamConfig = super::StreamConfig::default(),
         /// With schema.registry: the schema that the application was built with. It fails at a record that lacks one of
         /// its fields. A change during a run deploys a new version of the application.
         #[setting(
-            1835, "consumer.schema", Systems,
+            1835, consumer.schema, Systems,
             Choice(&["first", "optional-field", "required-field", "without-field", "other-type"]),
             live(schema => Command::DeployConsumers(schema))
         )]
         pub schema: crate::wire::Schema = crate::wire::Schema::First,
         /// Whether the application closes its consumer when poll() throws. If not, the consumer still sends heartbeats,
         /// and its partitions are not read until max.poll.interval.ms is over.
-        #[setting(890, "close.on.exception", Consumers, Switch)]
+        #[setting(890, close.on.exception, Consumers, Switch)]
         pub closes_on_exception: bool = true,
         /// What an application does with a record that fails. stop: it tries again forever, and the partition waits.
         /// skip: the record is skipped, and lost. in-place: it tries again after each delay, while later records wait
@@ -129,29 +129,29 @@ config! {
         /// DefaultErrorHandler does. spring-default: Spring with nothing configured, which makes 10 attempts without a
         /// delay, and then skips the record. Kafka Streams does not try again with stop: it ends.
         #[setting(
-            940, "failure.policy", Consumers,
+            940, failure.policy, Consumers,
             Choice(&["stop", "skip", "in-place", "retry-topics", "seek-back", "spring-default"]), inherited(false)
         )]
         pub policy: FailurePolicy = FailurePolicy::Stop,
         /// The waits before the second attempt, the third, and so on: 1000,5000,30000. exponential:1000:3:4 means four
         /// waits from 1 000 ms on, each three times the one before. With retry-topics, each wait has its own topic.
         /// More waits survive a longer outage, but keep a hopeless record longer.
-        #[setting(950, "retry.delays.ms", Consumers, form::<RetryDelays>())]
+        #[setting(950, retry.delays.ms, Consumers, form::<RetryDelays>())]
         pub delays: RetryDelays = RetryDelays::default(),
         /// How much longer or shorter each wait is, at random. So records that failed together do not come back
         /// together.
-        #[setting(960, "retry.jitter.percent", Consumers, number(0, 100))]
+        #[setting(960, retry.jitter.percent, Consumers, number(0, 100))]
         pub jitter_percent: u8 = 0,
         /// With in-place, seek-back and retry-topics: whether a record goes to the dead-letter topic after its last
         /// attempt, where people can look at it and send it back. If not, it is skipped.
-        #[setting(970, "dead.letters", Consumers, Choice(&["off", "on"]))]
+        #[setting(970, dead.letters, Consumers, Choice(&["off", "on"]))]
         pub dead_letters: bool = true,
         /// With retry-topics: whether later records of a key follow the one that is retried, so that they stay in
         /// order. Consumers then have to look up each key, and one failure delays the whole key.
-        #[setting(980, "retry.keep.order", Consumers, Choice(&["off", "on"]))]
+        #[setting(980, retry.keep.order, Consumers, Choice(&["off", "on"]))]
         pub keep_order: bool = false,
         /// With retry-topics: number of consumers of each retry topic.
-        #[setting(990, "retry.consumers", Consumers, number(1, 3))]
+        #[setting(990, retry.consumers, Consumers, number(1, 3))]
         pub retry_consumers: u8 = 1,
         /// The producer and the topics for its retries and dead letters.
         pub copies: super::CopyConfig = super::CopyConfig::default(),

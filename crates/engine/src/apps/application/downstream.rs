@@ -24,28 +24,28 @@ config! {
         /// partition 1. Several have commas between them; none is for none. With crash: in front, such a record kills
         /// the process.
         #[setting(
-            910, "poison", Consumers, form::<Vec<Poison>>(),
+            910, poison, Consumers, form::<Vec<Poison>>(),
             live(rules => Command::Poison(rules)), inherited(false)
         )]
         pub poison: Vec<Poison> = Vec::new(),
         /// Percentage of processing attempts that fail at random. Another attempt may succeed.
         #[setting(
-            920, "failure.percent", Consumers, number(0, 100),
+            920, failure.percent, Consumers, number(0, 100),
             live(n => Command::FailurePercent(n)), inherited(false)
         )]
         pub failure_percent: u8 = 0,
         /// The service that the application calls. While it is down, every attempt fails.
         #[setting(
-            930, "downstream", Consumers, Choice(&["up", "down"]),
+            930, downstream, Consumers, Choice(&["up", "down"]),
             live(down => Command::Downstream { down }), inherited(false)
         )]
         pub down: bool = false,
         /// Whether the sink behind the application recognises repeated records, so that they have no second effect.
         /// That needs a lookup for each record, and memory for all of them.
-        #[setting(1000, "sink.dedup", Consumers, Choice(&["off", "on"]))]
+        #[setting(1000, sink.dedup, Consumers, Choice(&["off", "on"]))]
         pub dedup: bool = false,
         /// The name of the database that the application writes to. The map draws a sink that has a name.
-        #[setting(1005, "sink.name", Consumers, OPTIONAL_NAME, inherited(false))]
+        #[setting(1005, sink.name, Consumers, OPTIONAL_NAME, inherited(false))]
         pub name: String = String::new(),
     }
 }

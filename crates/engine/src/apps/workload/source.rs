@@ -56,7 +56,7 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct Rate as rate_settings {
         /// Records per second, of all producers together. Records that the scenario lists are added.
-        #[setting(440, "rate", Workload, number(0, Limits::MAX_RATE as u64), live(n => Command::Rate(n)))]
+        #[setting(440, rate, Workload, number(0, Limits::MAX_RATE as u64), live(n => Command::Rate(n)))]
         pub per_second: u32 = 0,
         /// Times with another rate.
         pub bursts: Vec<Burst> = Vec::new(),

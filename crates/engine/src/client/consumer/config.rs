@@ -34,88 +34,88 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct ConsumerConfig as consumer_settings {
         /// Name of the group. Its hash picks a partition of __consumer_offsets, whose leader coordinates the group.
-        #[setting(140, "group.id", Group, Name, inherited(false))]
+        #[setting(140, group.id, Group, Name, inherited(false))]
         pub group: GroupId = "readers".into(),
         /// The topics that the group reads. Empty is for the first topic. The group shares out the partitions of all of
         /// them together, so one rebalance concerns them all.
         #[setting(
-            145, "group.topics", Group, form::<Vec<Arc<str>>>(),
+            145, group.topics, Group, form::<Vec<Arc<str>>>(),
             then(Setup::share_client_settings), inherited(false)
         )]
         pub topics: Vec<Arc<str>> = Vec::new(),
         /// Gives the consumers the defaults of a client library: where they begin, what they commit, their timeouts and
         /// their assignor. A setting beside this one wins.
         #[setting(
-            758, "consumer.client", Consumers, Choice(&ClientLibrary::NAMES),
+            758, consumer.client, Consumers, Choice(&ClientLibrary::NAMES),
             preset(ClientLibrary::consumer_defaults)
         )]
         pub library: ClientLibrary = ClientLibrary::None,
         /// Whether a consumer notices that an unclean election has cut the log (KIP-320), and goes back. Without it,
         /// the consumer skips the new records below its old position, and shows no lag. With while-running its commits
         /// have no leader epoch, so it does not notice a cut that happens while it is stopped.
-        #[setting(828, "truncation.detection", Consumers, Choice(&["false", "true", "while-running"]))]
+        #[setting(828, truncation.detection, Consumers, Choice(&["false", "true", "while-running"]))]
         pub truncation_detection: TruncationDetection = TruncationDetection::Always,
         /// How members share the partitions. classic: all join again, and one of them assigns the partitions. consumer
         /// (KIP-848): the coordinator assigns them, and only partitions that move stop. Such a partition has no owner
         /// for up to two heartbeats. streams (KIP-1071) is the same for Kafka Streams.
-        #[setting(1170, "group.protocol", Group, Choice(&["classic", "consumer", "streams"]))]
+        #[setting(1170, group.protocol, Group, Choice(&["classic", "consumer", "streams"]))]
         pub protocol: Protocol = Protocol::Classic,
         /// With group.protocol=consumer: how the coordinator assigns partitions. uniform is even and moves few; range
         /// gives blocks and moves more.
         // `None` leaves the choice to the broker, which takes uniform.
-        #[setting(1180, "group.remote.assignor", Group, Choice(&["uniform", "range"]))]
+        #[setting(1180, group.remote.assignor, Group, Choice(&["uniform", "range"]))]
         pub remote_assignor: Option<ServerAssignor> = None,
         /// How the group shares out partitions: by the first rule that all members know. With cooperative-sticky alone,
         /// members keep their partitions during a rebalance, and only those that move stop; that takes two rebalances.
         /// With any other rule in the list, as in Kafka's default, all members first give up everything.
         // The preferred one first; at least one.
-        #[setting(1050, "partition.assignment.strategy", Consumers, form::<Vec<Strategy>>())]
+        #[setting(1050, partition.assignment.strategy, Consumers, form::<Vec<Strategy>>())]
         pub strategies: Vec<Strategy> = vec![Strategy::Range, Strategy::CooperativeSticky],
         /// Empty: the group rebalances each time a member comes or goes. With worker, consumer 1 is always worker-1,
         /// and so on. After a restart it gets its partitions back without a rebalance. Until it is back or its session
         /// ends, they are not read.
         // KIP-345.
-        #[setting(1060, "group.instance.id", Consumers, OPTIONAL_NAME)]
+        #[setting(1060, group.instance.id, Consumers, OPTIONAL_NAME)]
         pub instance_id: Arc<str> = "".into(),
         /// How long a member may miss heartbeats before it is removed. Shorter finds a crash sooner, but a pause can
         /// look like one.
-        #[setting(800, "session.timeout.ms", Consumers, millis(1, HOUR_MS))]
+        #[setting(800, session.timeout.ms, Consumers, millis(1, HOUR_MS))]
         pub session_timeout_us: Micros = 45_000_000,
         /// How often a member sends a heartbeat to the coordinator. The answer announces a rebalance, so a longer
         /// interval delays it.
-        #[setting(810, "heartbeat.interval.ms", Consumers, millis(1, HOUR_MS))]
+        #[setting(810, heartbeat.interval.ms, Consumers, millis(1, HOUR_MS))]
         pub heartbeat_interval_us: Micros = 3_000_000,
         /// How long the application may work between two polls before it loses its partitions.
-        #[setting(790, "max.poll.interval.ms", Consumers, millis(1, HOUR_MS))]
+        #[setting(790, max.poll.interval.ms, Consumers, millis(1, HOUR_MS))]
         pub max_poll_interval_us: Micros = 300_000_000,
         /// How many records poll() returns at most. More means fewer commits, but more repeats after a crash.
-        #[setting(780, "max.poll.records", Consumers, number(1, INT))]
+        #[setting(780, max.poll.records, Consumers, number(1, INT))]
         pub max_poll_records: u32 = 500,
         /// Where a group starts to read if it has no committed offset. Kafka's default is latest, which skips older
         /// records; here it is earliest. With none, the consumer stops with an exception.
-        #[setting(820, "auto.offset.reset", Consumers, form::<Option<OffsetSpec>>())]
+        #[setting(820, auto.offset.reset, Consumers, form::<Option<OffsetSpec>>())]
         pub auto_offset_reset: Option<OffsetSpec> = Some(OffsetSpec::Earliest),
         /// With read_committed, a consumer gets no aborted record, and nothing behind an open transaction. With
         /// read_uncommitted it gets everything, and sooner.
-        #[setting(825, "isolation.level", Consumers, Choice(&["read_uncommitted", "read_committed"]))]
+        #[setting(825, isolation.level, Consumers, Choice(&["read_uncommitted", "read_committed"]))]
         pub isolation: IsolationLevel = IsolationLevel::ReadUncommitted,
         /// How many bytes a fetch waits for. More saves requests, but delays records when few come.
-        #[setting(830, "fetch.min.bytes", Consumers, number(1, INT))]
+        #[setting(830, fetch.min.bytes, Consumers, number(1, INT))]
         pub fetch_min_bytes: u32 = 1,
         /// How long a broker holds a fetch that finds too little.
-        #[setting(840, "fetch.max.wait.ms", Consumers, millis(0, HOUR_MS))]
+        #[setting(840, fetch.max.wait.ms, Consumers, millis(0, HOUR_MS))]
         pub fetch_max_wait_us: Micros = 500_000,
         /// Largest answer to a consumer's fetch, over all partitions, in bytes.
-        #[setting(850, "fetch.max.bytes", Consumers, number(1, INT))]
+        #[setting(850, fetch.max.bytes, Consumers, number(1, INT))]
         pub fetch_max_bytes: u32 = 52_428_800,
         /// How many bytes of each partition an answer to a consumer has at most.
-        #[setting(860, "max.partition.fetch.bytes", Consumers, number(1, INT))]
+        #[setting(860, max.partition.fetch.bytes, Consumers, number(1, INT))]
         pub max_partition_fetch_bytes: u32 = 1_048_576,
         /// `request.timeout.ms`, as that of the producers. So are the other settings without a name here.
         pub request_timeout_us: Micros = 30_000_000,
         /// How long commitSync() tries before it throws a TimeoutException. The application then continues, and the
         /// next commit stores the offsets.
-        #[setting(770, "default.api.timeout.ms", Consumers, millis(1, HOUR_MS))]
+        #[setting(770, default.api.timeout.ms, Consumers, millis(1, HOUR_MS))]
         pub default_api_timeout_us: Micros = 60_000_000,
         /// How long `close()` tries to commit and to leave: the `timeout` that the application hands to it.
         pub close_timeout_us: Micros = 30_000_000,
@@ -132,11 +132,11 @@ config! {
         /// Whether the consumer itself commits, inside poll(), what earlier polls returned. Kafka's default is true;
         /// here the application commits, as commit says. Records since the last commit are processed again after a
         /// crash.
-        #[setting(870, "enable.auto.commit", Consumers, Switch)]
+        #[setting(870, enable.auto.commit, Consumers, Switch)]
         pub auto_commit: bool = false,
         /// With enable.auto.commit: time between two commits. Longer means fewer requests, but more records are
         /// processed again after a crash.
-        #[setting(880, "auto.commit.interval.ms", Consumers, millis(1, HOUR_MS))]
+        #[setting(880, auto.commit.interval.ms, Consumers, millis(1, HOUR_MS))]
         pub auto_commit_interval_us: Micros = 5_000_000,
         /// Set for the consumer of Kafka Streams. It is assigned tasks: the partitions of one number, of all topics.
         /// And it revokes them only after the application has had its turn to commit.
@@ -145,7 +145,7 @@ config! {
         pub leaves_on_close: bool = true,
         /// The client.id of the consumers; below [[group]] you can write client.id. Consumers with the same id share
         /// one quota. Empty gives each its own, such as consumer-billing-1.
-        #[setting(407, "group.client.id", Consumers, OPTIONAL_NAME)]
+        #[setting(407, group.client.id, Consumers, OPTIONAL_NAME)]
         pub client_id: Arc<str> = "".into(),
         /// Whether the consumer adds its number to `group.instance.id`.
         pub numbers_instance_id: bool = true,
@@ -153,7 +153,7 @@ config! {
         /// runs in rack a, 2 in b, and so on; with own, each names the one that it runs in. It needs
         /// replica.selector.class. Kafka reads it only when a consumer starts.
         // KIP-392.
-        #[setting(867, "client.rack", Consumers, OPTIONAL_NAME, live(rack => Command::ClientRack(rack)))]
+        #[setting(867, client.rack, Consumers, OPTIONAL_NAME, live(rack => Command::ClientRack(rack)))]
         pub rack: Arc<str> = "".into(),
     }
 }

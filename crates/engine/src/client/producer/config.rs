@@ -17,97 +17,97 @@ config! {
         /// Gives the producers the defaults of a client library: acks, idempotence, retries, timeouts and the
         /// partitioner. A setting beside this one wins. Many libraries are less safe than Java's.
         #[setting(
-            348, "producer.client", Producers, Choice(&ClientLibrary::NAMES),
+            348, producer.client, Producers, Choice(&ClientLibrary::NAMES),
             preset(ClientLibrary::producer_defaults)
         )]
         pub library: ClientLibrary = ClientLibrary::None,
         /// Which acknowledgements the producer waits for: none, the leader's, or all in-sync replicas'. With all,
         /// writes take longer. With 0 or 1, acknowledged records can be lost.
-        #[setting(610, "acks", Producers, Choice(&["0", "1", "all"]))]
+        #[setting(610, acks, Producers, Choice(&["0", "1", "all"]))]
         pub acks: Acks = Acks::All,
         /// How long a batch waits for more records. Longer means larger batches and fewer requests, but later records.
         // 5 ms since Kafka 4.0 (KIP-1030).
-        #[setting(620, "linger.ms", Producers, millis(0, HOUR_MS))]
+        #[setting(620, linger.ms, Producers, millis(0, HOUR_MS))]
         pub linger_us: Micros = 5_000,
         /// Largest batch, in bytes; one record always fits. Records without a key stay with a partition until about
         /// this many bytes are sent.
-        #[setting(630, "batch.size", Producers, number(0, 100_000_000))]
+        #[setting(630, batch.size, Producers, number(0, 100_000_000))]
         pub batch_size: u32 = 16_384,
         /// The name by which brokers know the producers. A quota belongs to this name, so producers with the same name
         /// share one quota. Empty for the name of their topic.
-        #[setting(397, "client.id", Producers, OPTIONAL_NAME)]
+        #[setting(397, client.id, Producers, OPTIONAL_NAME)]
         pub client_id: Arc<str> = "".into(),
         /// What the producers show to a broker with security.protocol=SASL_SSL. read-only is a user without an ACL to
         /// write. Each mistake has its own error, and not each error names the mistake.
         #[setting(
-            1925, "credentials", Systems,
+            1925, credentials, Systems,
             Choice(&["valid", "no-password", "wrong-password", "read-only", "expired-certificate"]), inherited(false)
         )]
         pub credentials: crate::wire::Credentials = crate::wire::Credentials::Valid,
         /// How the producer compresses each batch. It saves network and disk, but only in batches of many records.
-        #[setting(632, "compression.type", Producers, Choice(&["none", "gzip", "snappy", "lz4", "zstd"]))]
+        #[setting(632, compression.type, Producers, Choice(&["none", "gzip", "snappy", "lz4", "zstd"]))]
         pub compression: Codec = Codec::None,
         /// What the values look like, which decides how well they compress: small JSON events, large JSON orders, lines
         /// of a log, random bytes, or one repeated letter.
-        #[setting(472, "value.content", Workload, Choice(&["event", "order", "log", "random", "repeated"]))]
+        #[setting(472, value.content, Workload, Choice(&["event", "order", "log", "random", "repeated"]))]
         pub content: Content = Content::Event,
         /// How many bytes may wait in the producer. When the memory is full, send() blocks.
-        #[setting(640, "buffer.memory", Producers, number(0, 1 << 40))]
+        #[setting(640, buffer.memory, Producers, number(0, 1 << 40))]
         pub buffer_memory: u64 = 33_554_432,
         /// How long send() waits for metadata or memory before it fails.
-        #[setting(650, "max.block.ms", Producers, millis(0, HOUR_MS))]
+        #[setting(650, max.block.ms, Producers, millis(0, HOUR_MS))]
         pub max_block_us: Micros = 60_000_000,
         /// Largest request of a producer, in bytes.
-        #[setting(660, "max.request.size", Producers, number(1, INT))]
+        #[setting(660, max.request.size, Producers, number(1, INT))]
         pub max_request_size: u32 = 1_048_576,
         /// How many requests to a broker may be unanswered. More hide the delay of the network. Without idempotence, a
         /// retry can then swap batches.
-        #[setting(670, "max.in.flight.requests.per.connection", Producers, number(1, 1_000))]
+        #[setting(670, max.in.flight.requests.per.connection, Producers, number(1, 1_000))]
         pub max_in_flight: u32 = 5,
         /// How often a batch is sent again. Usually delivery.timeout.ms ends this first.
-        #[setting(680, "retries", Producers, number(0, INT))]
+        #[setting(680, retries, Producers, number(0, INT))]
         pub retries: u32 = 2_147_483_647,
         /// Whether a leader that cannot be reached uses up the retries, as in sarama and kafkajs. Records then fail
         /// during a failover. Java's producer waits without counting, and so does each idempotent one.
-        #[setting(688, "retry.count.unreachable", Producers, Switch)]
+        #[setting(688, retry.count.unreachable, Producers, Switch)]
         pub counts_unreachable: bool = false,
         /// How long producers and consumers wait before they try again; doubled each time.
         // A random fifth more or less (KIP-580).
-        #[setting(690, "retry.backoff.ms", Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(690, retry.backoff.ms, Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
         pub retry_backoff_us: Micros = 100_000,
         /// Longest time that producers and consumers wait before they try again.
-        #[setting(700, "retry.backoff.max.ms", Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(700, retry.backoff.max.ms, Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
         pub retry_backoff_max_us: Micros = 1_000_000,
         /// How long producers and consumers wait for an answer, and a leader for its followers.
-        #[setting(710, "request.timeout.ms", Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(710, request.timeout.ms, Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
         pub request_timeout_us: Micros = 30_000_000,
         /// How long a record may take before it fails, from the first record of its batch on. At least linger.ms plus
         /// request.timeout.ms; the default grows with them.
-        #[setting(720, "delivery.timeout.ms", Producers, millis(1, HOUR_MS))]
+        #[setting(720, delivery.timeout.ms, Producers, millis(1, HOUR_MS))]
         pub delivery_timeout_us: Micros = Self::DELIVERY_TIMEOUT_US,
         /// Whether batches are numbered, so that brokers drop repeats and keep the order. It needs acks=all and
         /// retries. Without them it is off, or refused if you set it to true. It allows at most 5 requests in flight.
         // See `ProducerConfig::is_idempotent`.
-        #[setting(350, "enable.idempotence", Producers, Switch)]
+        #[setting(350, enable.idempotence, Producers, Switch)]
         pub enable_idempotence: bool = true,
         /// How long a client waits before it reconnects to a broker that refused it; doubled each time. Longer spares
         /// the broker, but the client is back later.
         // A random fifth more or less.
-        #[setting(360, "reconnect.backoff.ms", Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(360, reconnect.backoff.ms, Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
         pub reconnect_backoff_us: Micros = 50_000,
         /// Longest time that a client waits before it reconnects.
-        #[setting(370, "reconnect.backoff.max.ms", Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(370, reconnect.backoff.max.ms, Producers, millis(0, HOUR_MS), then(Setup::share_client_settings))]
         pub reconnect_backoff_max_us: Micros = 1_000_000,
         /// How often producers and consumers refresh their metadata when nothing goes wrong. A group can take this long
         /// to notice new partitions.
-        #[setting(730, "metadata.max.age.ms", Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
+        #[setting(730, metadata.max.age.ms, Producers, millis(1, HOUR_MS), then(Setup::share_client_settings))]
         pub metadata_max_age_us: Micros = 300_000_000,
         /// Whether a producer asks for the leaders after a request has timed out. kafkajs does not: it writes to a
         /// silent broker until metadata.max.age.ms is over.
-        #[setting(738, "metadata.after.timeout", Producers, Switch)]
+        #[setting(738, metadata.after.timeout, Producers, Switch)]
         pub refreshes_after_timeout: bool = true,
         /// Whether records without a key go to partitions with short queues more often.
-        #[setting(740, "partitioner.adaptive.partitioning.enable", Producers, Switch)]
+        #[setting(740, partitioner.adaptive.partitioning.enable, Producers, Switch)]
         pub adaptive_partitioning: bool = true,
         /// Which partitioner the producers use; with commas, each has its own, in turn. Two with different hashes put
         /// the same key on two partitions, and its order is lost. round-robin and uniform-sticky ignore keys.
@@ -115,38 +115,38 @@ config! {
         /// does what that client does. prefix:3 and part:|:1 hash only a part of the key, so keys with the same part
         /// stay together.
         // Never empty.
-        #[setting(1020, "partitioner.class", Producers, form::<Vec<PartitionerClass>>())]
+        #[setting(1020, partitioner.class, Producers, form::<Vec<PartitionerClass>>())]
         pub partitioners: Vec<PartitionerClass> = vec![PartitionerClass::default()],
         /// Whether the default partitioner ignores keys: the load is even, but keys have no order. No effect with
         /// another partitioner.class.
-        #[setting(1030, "partitioner.ignore.keys", Producers, Switch)]
+        #[setting(1030, partitioner.ignore.keys, Producers, Switch)]
         pub partitioner_ignore_keys: bool = false,
         /// How long batches may wait for a broker before records without a key avoid it. 0 turns this off: then the
         /// records for its partitions fill the memory.
-        #[setting(1040, "partitioner.availability.timeout.ms", Producers, millis(0, HOUR_MS))]
+        #[setting(1040, partitioner.availability.timeout.ms, Producers, millis(0, HOUR_MS))]
         pub partitioner_availability_timeout_us: Micros = 0,
         /// With an id, the producers write in transactions; each adds its number in its topic to it. An id holds for
         /// the whole cluster: a new producer with the same id fences the old one. Empty for no transactions.
-        #[setting(1500, "transactional.id", Transactions, OPTIONAL_NAME, inherited(false))]
+        #[setting(1500, transactional.id, Transactions, OPTIONAL_NAME, inherited(false))]
         pub transactional_id: Arc<str> = "".into(),
         /// What each producer of a topic adds to transactional.id. With number, the ids are shop-1, shop-2 and so on.
         /// With none, all have the same id, and fence each other.
-        #[setting(1507, "transaction.id.suffix", Transactions, Choice(&["none", "number"]), inherited(false))]
+        #[setting(1507, transaction.id.suffix, Transactions, Choice(&["none", "number"]), inherited(false))]
         pub numbers_transactional_id: bool = true,
         /// How long a transaction may be open, from its first record. Then the coordinator aborts it. Until then,
         /// read_committed consumers wait for it.
-        #[setting(1510, "transaction.timeout.ms", Transactions, millis(1, YEARS_MS))]
+        #[setting(1510, transaction.timeout.ms, Transactions, millis(1, YEARS_MS))]
         pub transaction_timeout_us: Micros = 60_000_000,
         /// Meant for transactions that another system decides (KIP-939). Kafka 4.4 accepts it, and it changes nothing:
         /// the transaction still times out.
-        #[setting(1515, "transaction.two.phase.commit.enable", Transactions, Switch)]
+        #[setting(1515, transaction.two.phase.commit.enable, Transactions, Switch)]
         pub two_phase_commit: bool = false,
         /// How long after its first record the application ends a transaction. Longer needs fewer markers, but readers
         /// wait. With 0 you begin and end transactions yourself.
-        #[setting(1520, "transaction.interval.ms", Transactions, millis(0, HOUR_MS))]
+        #[setting(1520, transaction.interval.ms, Transactions, millis(0, HOUR_MS))]
         pub transaction_interval_us: Micros = 100_000,
         /// Percentage of its transactions that the application aborts instead of committing them.
-        #[setting(1530, "transaction.abort.percent", Transactions, number(0, 100))]
+        #[setting(1530, transaction.abort.percent, Transactions, number(0, 100))]
         pub abort_percent: u8 = 0,
     }
 }

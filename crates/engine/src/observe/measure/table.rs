@@ -2,6 +2,7 @@
 //!
 //! An entry is `name (of, unit) "what it counts" [section "label" better] = reading;`. Without a unit, it is `Count`.
 //! Entries with brackets are compared when two runs are side by side, in this order. `s` is the [`Readings`].
+//! The name also makes a constant, by which code names the measure: `Measure::P99_US`.
 
 use super::readings::runs;
 use super::{Better, Compared, Measure, MeasureScope, Readings, Unit};
@@ -17,13 +18,23 @@ macro_rules! measures {
         $name:ident ($of:ident $(, $unit:ident)?) $about:literal
         $([$section:ident $label:tt $better:ident])? = $read:expr;
     )*) => {
-        pub(super) static MEASURES: &[Measure] = &[$(Measure::new(
-            stringify!($name),
-            (MeasureScope::$of, [$(Unit::$unit,)? Unit::Count][0]),
-            $about,
-            [$(Some(Compared { section: $section, label: $label, better: Better::$better }),)? None][0],
-            |$s: &Readings| Option::<u64>::from($read),
-        ),)*];
+        pastey::paste! {
+            impl Measure {$(
+                #[doc = $about]
+                pub const [<$name:upper>]: &'static Measure = {
+                    // A static, so that all uses of the constant share one copy.
+                    static MEASURE: Measure = Measure::new(
+                        stringify!($name),
+                        (MeasureScope::$of, [$(Unit::$unit,)? Unit::Count][0]),
+                        $about,
+                        [$(Some(Compared { section: $section, label: $label, better: Better::$better }),)? None][0],
+                        |$s: &Readings| Option::<u64>::from($read),
+                    );
+                    &MEASURE
+                };
+            )*}
+            pub(super) static MEASURES: &[&Measure] = &[$(Measure::[<$name:upper>]),*];
+        }
     };
 }
 

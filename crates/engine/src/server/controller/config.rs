@@ -8,11 +8,11 @@ config! {
     pub struct ControllerConfig as controller_settings {
         /// How long a controller waits for votes before it asks again. Shorter finds a leader sooner. If it is too
         /// short, votes are split.
-        #[setting(310, "controller.quorum.election.timeout.ms", Cluster, millis(1, HOUR_MS))]
+        #[setting(310, controller.quorum.election.timeout.ms, Cluster, millis(1, HOUR_MS))]
         pub election_timeout_us: Micros = 1_000_000,
         /// How long the active controller may be silent before the others elect a new one, and the others before it
         /// resigns. Shorter causes elections that are not needed.
-        #[setting(320, "controller.quorum.fetch.timeout.ms", Cluster, millis(1, HOUR_MS))]
+        #[setting(320, controller.quorum.fetch.timeout.ms, Cluster, millis(1, HOUR_MS))]
         pub fetch_timeout_us: Micros = 2_000_000,
         /// `controller.quorum.election.backoff.max.ms`.
         pub election_backoff_max_us: Micros = 1_000_000,
@@ -21,18 +21,18 @@ config! {
         /// How long a broker may miss heartbeats before the controller fences it. Shorter ends an outage sooner, but a
         /// pause can look like a crash.
         #[setting(
-            300, "broker.session.timeout.ms", Cluster, millis(1, HOUR_MS),
+            300, broker.session.timeout.ms, Cluster, millis(1, HOUR_MS),
             then(|setup| setup.broker.session_timeout_us = setup.controller.broker_session_timeout_us)
         )]
         pub broker_session_timeout_us: Micros = 9_000_000,
         /// Whether the controller gives partitions back to their preferred leaders. That evens out the load, but
         /// changes the leader once more.
-        #[setting(270, "auto.leader.rebalance.enable", Cluster, Switch)]
+        #[setting(270, auto.leader.rebalance.enable, Cluster, Switch)]
         pub auto_leader_rebalance: bool = true,
         /// How often the controller looks for partitions to give back to their preferred leaders. Until then, a broker
         /// that came back leads nothing.
         #[setting(
-            280, "leader.imbalance.check.interval.seconds", Cluster, number(1, 3_600),
+            280, leader.imbalance.check.interval.seconds, Cluster, number(1, 3_600),
             via(
                 |setup| setup.controller.leader_imbalance_check_interval_us / 1_000_000,
                 |setup, seconds| setup.controller.leader_imbalance_check_interval_us = seconds * 1_000_000
@@ -42,18 +42,18 @@ config! {
         /// Whether a copy outside the ISR may lead when no copy in it is alive. The partition is back sooner, but the
         /// records that this copy lacks are lost.
         #[setting(
-            240, "unclean.leader.election.enable", Topic, Switch,
+            240, unclean.leader.election.enable, Topic, Switch,
             live(on => Command::Unclean(on)), per_topic(unclean_leader_election)
         )]
         pub unclean_leader_election: bool = false,
         /// How often the controller looks for partitions that need an unclean election. More often ends their outage
         /// sooner.
-        #[setting(250, "unclean.leader.election.interval.ms", Cluster, millis(1, HOUR_MS))]
+        #[setting(250, unclean.leader.election.interval.ms, Cluster, millis(1, HOUR_MS))]
         pub unclean_election_interval_us: Micros = 300_000_000,
         /// Whether the controller remembers copies that left the ISR with every committed record (KIP-966): 0 is off, 1
         /// is on. They may lead without loss. If off, the last copy of the ISR must come back.
         #[setting(
-            260, "eligible.leader.replicas.version", Cluster, Choice(&["0", "1"]),
+            260, eligible.leader.replicas.version, Cluster, Choice(&["0", "1"]),
             live(on => Command::EligibleLeaderReplicas(on))
         )]
         pub eligible_leader_replicas: bool = true,

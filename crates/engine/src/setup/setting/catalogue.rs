@@ -42,11 +42,12 @@ macro_rules! field {
     ([$scope:ident $($path:tt)*]) => { Scope::$scope };
 }
 
-/// Converts one line of [`config`](crate::base::config) to a setting, or to nothing if the field is not a setting.
+/// Converts one line of [`config`](crate::base::config) to a constant of [`Setting`], or to nothing if the field is
+/// not a setting.
 macro_rules! setting {
-    ($part:tt $field:ident [$($about:literal)+]) => { &[] };
+    ($part:tt $field:ident [$($about:literal)+]) => {};
     (
-        $part:tt $field:ident [$($about:literal)+] $place:literal, $name:literal, $area:ident, $kind:expr
+        $part:tt $field:ident [$($about:literal)+] $place:literal, $word:ident $($more:ident)*, $area:ident, $kind:expr
         $(, live($value:ident => $($command:tt)+))?
         $(, then($then:expr))?
         $(, via($read:expr, $write:expr))?
@@ -54,62 +55,81 @@ macro_rules! setting {
         $(, per_topic($own:ident))?
         $(, preset($preset:expr))?
     ) => {
-        &[Setting::new(
-            ($place, $name, Area::$area, $kind, concat!($($about),+)),
-            field!($part),
-            |setup, _index| &field!(setup entry _index $part $field),
-            |setup, _index| &mut field!(setup entry_mut _index $part $field),
-        )
-        $(.live(
-            |command| match command {
-                $($command)+ => Some($value),
-                _ => None,
-            },
-            |setup, _index| {
-                let $value = Clone::clone(&field!(setup entry _index $part $field));
-                $($command)+
-            },
-        ))?
-        $(.then($then))?
-        $(.via($read, $write))?
-        $(.inherited($inherited))?
-        $(.preset($preset))?
-        $(.per_topic(|setup, topic| &setup.topics.entry(topic).$own, |setup, topic| &mut setup.topics.entry_mut(topic).$own))?]
+        pastey::paste!(impl Setting {
+            $(#[doc = $about])+
+            pub const [<$word:upper $(_ $more:upper)*>]: &'static Setting = {
+                const NAME: &str = concat!(stringify!($word) $(, ".", stringify!($more))*);
+                // A static, so that all uses of the constant share one copy.
+                static SETTING: Setting = Setting::new(
+                    ($place, NAME, Area::$area, $kind, concat!($($about),+)),
+                    field!($part),
+                    |setup, _index| &field!(setup entry _index $part $field),
+                    |setup, _index| &mut field!(setup entry_mut _index $part $field),
+                )
+                $(.live(
+                    |command| match command {
+                        $($command)+ => Some($value),
+                        _ => None,
+                    },
+                    |setup, _index| {
+                        let $value = Clone::clone(&field!(setup entry _index $part $field));
+                        $($command)+
+                    },
+                ))?
+                $(.then($then))?
+                $(.via($read, $write))?
+                $(.inherited($inherited))?
+                $(.preset($preset))?
+                $(.per_topic(
+                    |setup, topic| &setup.topics.entry(topic).$own,
+                    |setup, topic| &mut setup.topics.entry_mut(topic).$own,
+                ))?;
+                &SETTING
+            };
+        });
     };
 }
 
-/// The settings of each struct, with their scope and the path to that struct in the setup.
-static PARTS: &[&[&[Setting]]] = &[
-    setup_settings!([Run]),
-    topic_settings!([Topic(topics)]),
-    group_settings!([Group(groups)]),
-    limits_settings!([Run limits]),
-    link_settings!([Run network broker]),
-    broker_settings!([Run broker]),
-    coordinator_settings!([Run broker groups]),
-    transaction_settings!([Run broker groups transactions]),
-    share_settings!([Run broker sharing]),
-    controller_settings!([Run controller]),
-    log_settings!([Topic(topics) log]),
-    producer_settings!([Topic(topics) producer]),
-    consumer_settings!([Group(groups) consumer]),
-    application_settings!([Group(groups) application]),
-    copy_settings!([Group(groups) application copies]),
-    downstream_settings!([Group(groups) downstream]),
-    workload_settings!([Topic(topics) workload]),
-    rate_settings!([Topic(topics) workload rate]),
-    work_queue_settings!([Run work_queue]),
-    stream_settings!([Group(groups) application stream]),
-    systems_settings!([Run systems]),
-    regions_settings!([Run systems regions]),
-    other_brokers_settings!([Run systems others]),
-];
+/// Makes the constants of each struct, and the list of all of them.
+macro_rules! catalogue {
+    ($($lines:ident $part:tt,)+) => {
+        $($lines!($part);)+
+        static PARTS: &[&[&Setting]] = &[$($lines!()),+];
+    };
+}
+
+// The settings of each struct, with their scope and the path to that struct in the setup.
+catalogue! {
+    setup_settings [Run],
+    topic_settings [Topic(topics)],
+    group_settings [Group(groups)],
+    limits_settings [Run limits],
+    link_settings [Run network broker],
+    broker_settings [Run broker],
+    coordinator_settings [Run broker groups],
+    transaction_settings [Run broker groups transactions],
+    share_settings [Run broker sharing],
+    controller_settings [Run controller],
+    log_settings [Topic(topics) log],
+    producer_settings [Topic(topics) producer],
+    consumer_settings [Group(groups) consumer],
+    application_settings [Group(groups) application],
+    copy_settings [Group(groups) application copies],
+    downstream_settings [Group(groups) downstream],
+    workload_settings [Topic(topics) workload],
+    rate_settings [Topic(topics) workload rate],
+    work_queue_settings [Run work_queue],
+    stream_settings [Group(groups) application stream],
+    systems_settings [Run systems],
+    regions_settings [Run systems regions],
+    other_brokers_settings [Run systems others],
+}
 
 /// All settings, sorted by `place`.
 pub(super) fn all() -> &'static [&'static Setting] {
     static ALL: OnceLock<Vec<&Setting>> = OnceLock::new();
     ALL.get_or_init(|| {
-        let mut all: Vec<&Setting> = PARTS.iter().copied().flatten().copied().flatten().collect();
+        let mut all: Vec<&Setting> = PARTS.concat();
         all.sort_by_key(|setting| setting.place);
         all
     })

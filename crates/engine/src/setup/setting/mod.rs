@@ -170,7 +170,7 @@ impl Setting {
         catalogue::all().iter().copied()
     }
 
-    /// Returns the setting with that name.
+    /// Returns the setting with a name from a text. Code names a setting by its constant, such as [`Setting::ACKS`].
     #[must_use]
     pub fn find(name: &str) -> Option<&'static Setting> {
         // Older links and files have another name for this one.
@@ -371,6 +371,20 @@ impl Setting {
         self.kind
             .parse(&spelling::usual(self, value))
             .map_err(|message| format!("{} {message}", self.name))
+    }
+}
+
+/// The name, for lists of properties that also have settings which only a real Kafka knows.
+impl AsRef<str> for Setting {
+    fn as_ref(&self) -> &str {
+        self.name
+    }
+}
+
+/// Writes the name.
+impl fmt::Display for Setting {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name)
     }
 }
 

@@ -25,6 +25,17 @@ impl From<&'static Setting> for ScopedSetting {
     }
 }
 
+impl Setting {
+    /// This setting, for the topic or group with that name.
+    #[must_use]
+    pub fn of(&'static self, name: &str) -> ScopedSetting {
+        ScopedSetting {
+            setting: self,
+            of: Some(name.to_owned()),
+        }
+    }
+}
+
 impl fmt::Display for ScopedSetting {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(of) = &self.of {

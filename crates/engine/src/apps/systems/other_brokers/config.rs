@@ -55,68 +55,68 @@ config! {
     pub struct OtherBrokersConfig as other_brokers_settings {
         /// Whether a model of RabbitMQ gets the records of queue.topic, too. It has as many consumers as that topic's
         /// first group, and they are as slow and crash as those do.
-        #[setting(2000, "rabbitmq.queue", OtherBrokers, Choice(&["off", "on"]))]
+        #[setting(2000, rabbitmq.queue, OtherBrokers, Choice(&["off", "on"]))]
         pub has_rabbitmq: bool = false,
         /// The type of that queue, as in RabbitMQ 4.2. A classic queue delivers a failing message for ever, and has
         /// priorities only with rabbitmq.max.priority. A quorum queue has a delivery limit, and two priorities.
-        #[setting(2003, "rabbitmq.type", OtherBrokers, Choice(&["classic", "quorum"]))]
+        #[setting(2003, rabbitmq.type, OtherBrokers, Choice(&["classic", "quorum"]))]
         pub queue_type: RabbitMqQueueType = RabbitMqQueueType::Classic,
         /// A topic exchange routes a message to the queue if its key matches this, word for word between the dots. A *
         /// stands for one word, and a # for any number of words. It drops all others. Empty is for all keys.
-        #[setting(2005, "rabbitmq.binding.key", OtherBrokers, BINDING_KEY)]
+        #[setting(2005, rabbitmq.binding.key, OtherBrokers, BINDING_KEY)]
         pub binding_key: String = String::new(),
         /// How many messages a consumer may have without an acknowledgement. 0 is no limit, or 2,000 in a quorum
         /// queue: then a slow consumer gets as many as the others, and they wait for it.
-        #[setting(2010, "rabbitmq.prefetch", OtherBrokers, number(0, 65_535))]
+        #[setting(2010, rabbitmq.prefetch, OtherBrokers, number(0, 65_535))]
         pub prefetch: u32 = 0,
         /// The highest priority of a classic queue (x-max-priority). With 0 it ignores the priorities of messages.
-        #[setting(2013, "rabbitmq.max.priority", OtherBrokers, number(0, 255))]
+        #[setting(2013, rabbitmq.max.priority, OtherBrokers, number(0, 255))]
         pub max_priority: u8 = 0,
         /// Messages with this key have a high priority. If the queue has priorities, they overtake the messages in it,
         /// but not those that a consumer has already.
-        #[setting(2015, "rabbitmq.priority.key", OtherBrokers, OPTIONAL_NAME)]
+        #[setting(2015, rabbitmq.priority.key, OtherBrokers, OPTIONAL_NAME)]
         pub priority_key: String = String::new(),
         /// How often a message may come back to a quorum queue. After that it goes to the dead-letter exchange. -1 is
         /// no limit: a rejected message then goes to the end of the queue.
-        #[setting(2020, "rabbitmq.delivery.limit", OtherBrokers, form::<DeliveryLimit>())]
+        #[setting(2020, rabbitmq.delivery.limit, OtherBrokers, form::<DeliveryLimit>())]
         pub delivery_limit: DeliveryLimit = DeliveryLimit::DEFAULT,
         /// A model of Amazon SQS that gets the same records: a standard queue without order, or a FIFO queue with
         /// order for each key and at most 300 messages per second.
-        #[setting(2030, "sqs.queue", OtherBrokers, Choice(&["off", "standard", "fifo"]))]
+        #[setting(2030, sqs.queue, OtherBrokers, Choice(&["off", "standard", "fifo"]))]
         pub sqs: Option<SqsQueueType> = None,
         /// How long SQS hides a message that a consumer has. A message that fails, or whose consumer dies, comes back
         /// only then. If the work takes longer, it is done twice.
-        #[setting(2035, "sqs.visibility.timeout.ms", OtherBrokers, millis(1, 12 * HOUR_MS))]
+        #[setting(2035, sqs.visibility.timeout.ms, OtherBrokers, millis(1, 12 * HOUR_MS))]
         pub visibility_timeout_us: Micros = 30_000_000,
         /// After how many receives a message goes to the dead-letter queue. 0 is never.
-        #[setting(2040, "sqs.max.receive.count", OtherBrokers, number(0, 1_000))]
+        #[setting(2040, sqs.max.receive.count, OtherBrokers, number(0, 1_000))]
         pub max_receive_count: u32 = 0,
         /// The most hidden messages. At this limit SQS delivers nothing more. AWS raises the real limit on request.
-        #[setting(2045, "sqs.in.flight.max", OtherBrokers, number(1, 120_000))]
+        #[setting(2045, sqs.in.flight.max, OtherBrokers, number(1, 120_000))]
         pub in_flight_max: u32 = 120_000,
         /// A model of Apache Pulsar that gets the same records, with one subscription of this type.
-        #[setting(2050, "pulsar.subscription", OtherBrokers, Choice(&["off", "exclusive", "failover", "shared", "key_shared"]))]
+        #[setting(2050, pulsar.subscription, OtherBrokers, Choice(&["off", "exclusive", "failover", "shared", "key_shared"]))]
         pub pulsar: Option<PulsarSubscription> = None,
         /// How many messages a consumer of Pulsar takes in advance. Those wait for it if it is slow.
-        #[setting(2055, "pulsar.receiver.queue.size", OtherBrokers, number(1, 10_000))]
+        #[setting(2055, pulsar.receiver.queue.size, OtherBrokers, number(1, 10_000))]
         pub receiver_queue_size: u32 = 1_000,
         /// When Pulsar delivers a message again after a negative acknowledgement. Later messages do not wait for it.
         /// With exclusive and failover, all unacknowledged messages come again with it.
-        #[setting(2060, "pulsar.negative.ack.delay.ms", OtherBrokers, millis(1, HOUR_MS))]
+        #[setting(2060, pulsar.negative.ack.delay.ms, OtherBrokers, millis(1, HOUR_MS))]
         pub negative_ack_delay_us: Micros = 60_000_000,
         /// Whether Pulsar keeps acknowledged messages, so that they can be read again. Without that it deletes them
         /// when their ledger is closed: after 10 minutes to 4 hours, or when the topic moves to another broker.
-        #[setting(2065, "pulsar.retention", OtherBrokers, Choice(&["off", "on"]))]
+        #[setting(2065, pulsar.retention, OtherBrokers, Choice(&["off", "on"]))]
         pub has_retention: bool = false,
         /// How long each message should wait before its delivery. SQS can do that, and so can Pulsar with shared
         /// and key_shared. Kafka and RabbitMQ deliver at once.
-        #[setting(2070, "delivery.delay.ms", OtherBrokers, millis(0, 900_000))]
+        #[setting(2070, delivery.delay.ms, OtherBrokers, millis(0, 900_000))]
         pub delay_us: Micros = 0,
         /// A move from RabbitMQ to Kafka. queue: producers write only to the queue. shadow: they write to both, and
         /// Kafka's consumers read without effects. switched: Kafka's consumers have the effects. kafka: producers
         /// write only to Kafka.
         #[setting(
-            2080, "migration.step", OtherBrokers, Choice(&["off", "queue", "shadow", "switched", "kafka"]),
+            2080, migration.step, OtherBrokers, Choice(&["off", "queue", "shadow", "switched", "kafka"]),
             live(step => Command::Migration(step))
         )]
         pub migration: MigrationStep = MigrationStep::Off,
@@ -124,7 +124,7 @@ config! {
         /// between the two readers are lost or repeated. by-send-time: the step when it was sent. A change holds for
         /// the steps after it.
         #[setting(
-            2085, "migration.switch", OtherBrokers, Choice(&["at-once", "by-send-time"]),
+            2085, migration.switch, OtherBrokers, Choice(&["at-once", "by-send-time"]),
             live(by_send_time => Command::MigrationSwitch { by_send_time })
         )]
         pub switches_by_send_time: bool = true,
