@@ -5,6 +5,7 @@ use crate::components::button::button;
 use crate::components::form::SelectField;
 use crate::context::RunContext;
 use partitura_design::board::{Choice, ChoiceControl, ChosenValues, Edit, PartId};
+use partitura_engine::setup::Setting;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -52,12 +53,12 @@ fn row(
                 chosen.map(|option| option.values.clone()).unwrap_or_default()
             });
             let value = current.to_string();
-            html! { <SelectField label={*label} name={*setting} options={entries} {value} {on_choose} /> }
+            html! { <SelectField label={*label} name={setting.name} options={entries} {value} {on_choose} /> }
         }
     };
     html! {
-        <div class="board-choice" key={*setting}>
-            <p>{ *label }<code>{ *setting }</code></p>
+        <div class="board-choice" key={setting.name}>
+            <p>{ *label }<code>{ setting.name }</code></p>
             { control }
             if !note.is_empty() { <small>{ note }</small> }
         </div>
@@ -66,7 +67,7 @@ fn row(
 
 fn stepper(
     label: &'static str,
-    setting: &'static str,
+    setting: &'static Setting,
     value: u64,
     most: u64,
     on_choose: &Callback<ChosenValues>,
@@ -82,7 +83,7 @@ fn stepper(
     html! {
         <div class="board-stepper">
             { step("−", "Fewer", value.saturating_sub(1)) }
-            <input inputmode="numeric" aria-label={label} data-field={setting} value={value.to_string()}
+            <input inputmode="numeric" aria-label={label} data-field={setting.name} value={value.to_string()}
                 onchange={on_choose.reform(typed)} />
             { step("+", "More", value + 1) }
         </div>

@@ -62,7 +62,12 @@ impl PageState {
         self.counts.intents += 1;
         let is_change = matches!(
             intent,
-            Intent::Act(_) | Intent::Set(..) | Intent::Play(..) | Intent::Edit(..) | Intent::Compare(_)
+            Intent::Act(_)
+                | Intent::Set(..)
+                | Intent::SetSeed(_)
+                | Intent::Play(..)
+                | Intent::Edit(..)
+                | Intent::Compare(_)
         );
         let is_answer = matches!(intent, Intent::Answer(_));
         let is_revert = matches!(
@@ -70,7 +75,7 @@ impl PageState {
             Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..)
         );
         // A problem with a setting is shown beside it.
-        let is_setting = matches!(intent, Intent::Set(..));
+        let is_setting = matches!(intent, Intent::Set(..) | Intent::SetSeed(_));
         let step = |playback: &Playback| (playback.step_number(), playback.is_asking());
         let topic = |playback: &Playback| playback.run().focus().topic().name.clone();
         let (step_before, topic_before) = (step(&self.playback), topic(&self.playback));

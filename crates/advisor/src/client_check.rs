@@ -13,7 +13,7 @@ pub(crate) fn refusal(client: &Client) -> Option<String> {
     if client.library != ClientLibrary::Java || is_logged {
         return None;
     }
-    let protocol = if settings.value("group.protocol") == Some("consumer") {
+    let protocol = if settings.value(Setting::GROUP_PROTOCOL) == Some("consumer") {
         Protocol::Consumer
     } else {
         Protocol::Classic
@@ -39,7 +39,8 @@ pub(crate) fn refusal(client: &Client) -> Option<String> {
     let problem = problems(&setup)
         .into_iter()
         .find(|problem| !problem.settings.iter().any(is_beyond))?;
-    let is_new = problem.settings.contains(&"enable.idempotence") && settings.get("enable.idempotence").is_none();
+    let is_new = problem.settings.contains(&Setting::ENABLE_IDEMPOTENCE.name)
+        && settings.get(Setting::ENABLE_IDEMPOTENCE).is_none();
     Some(if is_new {
         format!(
             "does not start with Kafka 4.0 or later: {}. Older ones turn idempotence off instead",
@@ -83,7 +84,7 @@ pub(crate) fn playable(name: &str, value: &str) -> String {
 }
 
 /// The value of a setting that is a number, or else Kafka's default.
-pub(crate) fn number_or_default(settings: &Settings, name: &str) -> u64 {
-    let default = || Setting::find(name)?.default().parse().ok();
-    settings.number(name).or_else(default).unwrap_or(0)
+pub(crate) fn number_or_default(settings: &Settings, setting: &Setting) -> u64 {
+    let default = || setting.default().parse().ok();
+    settings.number(setting).or_else(default).unwrap_or(0)
 }

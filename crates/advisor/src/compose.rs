@@ -5,6 +5,7 @@ use crate::failure::zones;
 use crate::report::Report;
 use crate::state::TopicState;
 use crate::words::joined;
+use partitura_engine::setup::Setting;
 
 pub(crate) const IMAGE: &str = "apache/kafka:4.4.0";
 
@@ -20,13 +21,16 @@ pub fn compose_file(report: &Report, topic: &TopicState) -> String {
             "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT".to_owned(),
         ),
     ];
-    let (settings, offsets) = (&report.cluster.brokers.settings, "offsets.topic.replication.factor");
+    let (settings, offsets) = (
+        &report.cluster.brokers.settings,
+        Setting::OFFSETS_TOPIC_REPLICATION_FACTOR,
+    );
     shared.extend(settings.iter().map(|(name, kept)| (name, kept.value.clone())));
     shared.extend(
         settings
             .get(offsets)
             .is_none()
-            .then(|| (offsets, brokers.ids.len().min(3).to_string())),
+            .then(|| (offsets.name, brokers.ids.len().min(3).to_string())),
     );
     let notation = Notation::new(Syntax::Environment, "KAFKA_");
     let service = |name: &str, id: NodeNumber, role: &str, listener: String| {
@@ -34,7 +38,7 @@ pub fn compose_file(report: &Report, topic: &TopicState) -> String {
         let rack = zone.map(|(place, zone)| zone.name.clone().unwrap_or_else(|| format!("zone-{}", place + 1)));
         let own = [
             ("node.id", id.to_string()),
-            ("process.roles", role.to_owned()),
+            (Setting::PROCESS_ROLES.name, role.to_owned()),
             ("listeners", listener),
         ];
         let all = own

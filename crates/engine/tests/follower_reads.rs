@@ -1,7 +1,7 @@
 //! Reading from a follower in the consumer's rack (KIP-392).
 
 use crate::client_ids::{act, world_with};
-use partitura_engine::observe::Readings;
+use partitura_engine::observe::{Measure, Readings};
 use partitura_engine::sim::World;
 use partitura_engine::trace::Fact;
 
@@ -17,7 +17,7 @@ const RACK_AWARE: &str = "replica.selector.class=RackAwareReplicaSelector client
 fn at(world: &mut World, second: u64, measure: &str) -> u64 {
     world.run_until(second * 1_000_000);
     let partition = (measure == "read_replica").then_some(0);
-    Readings::new(world.first()).named(measure, partition)
+    Readings::new(world.first()).value(Measure::named(measure).unwrap(), partition)
 }
 
 #[test]

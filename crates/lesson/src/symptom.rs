@@ -4,6 +4,7 @@ use crate::Scenario;
 use crate::file::error::FieldResult;
 use crate::file::reader::Value;
 use partitura_engine::base::Micros;
+use partitura_engine::observe::Measure;
 use partitura_engine::setup::{decimal, did_you_mean};
 use partitura_engine::trace::{CommandFact, Fact, FenceWhy, ProcessFault};
 use std::fmt;
@@ -45,15 +46,35 @@ impl Symptom {
     ];
 
     /// Its name in files, and the measures that count it.
-    fn entry(self) -> (&'static str, &'static [&'static str]) {
+    fn entry(self) -> (&'static str, &'static [&'static Measure]) {
         match self {
-            Self::Skipped => ("skipped", &["lost_by_group", "skipped_by_reset", "deleted_unread"]),
-            Self::Repeated => ("repeated", &["redelivered", "effects_repeated", "processed_in_both"]),
-            Self::Dropped => ("dropped", &["dropped_records", "unjoined"]),
-            Self::Lag => ("lag", &["lag", "unprocessed"]),
-            Self::Backpressure => ("backpressure", &["backlog", "blocked_ms", "throttled_ms"]),
+            Self::Skipped => (
+                "skipped",
+                &[
+                    Measure::LOST_BY_GROUP,
+                    Measure::SKIPPED_BY_RESET,
+                    Measure::DELETED_UNREAD,
+                ],
+            ),
+            Self::Repeated => (
+                "repeated",
+                &[
+                    Measure::REDELIVERED,
+                    Measure::EFFECTS_REPEATED,
+                    Measure::PROCESSED_IN_BOTH,
+                ],
+            ),
+            Self::Dropped => ("dropped", &[Measure::DROPPED_RECORDS, Measure::UNJOINED]),
+            Self::Lag => ("lag", &[Measure::LAG, Measure::UNPROCESSED]),
+            Self::Backpressure => (
+                "backpressure",
+                &[Measure::BACKLOG, Measure::BLOCKED_MS, Measure::THROTTLED_MS],
+            ),
             Self::Aborted => ("aborted", &[]),
-            Self::Refused => ("refused", &["refused", "failed", "refused_requests"]),
+            Self::Refused => (
+                "refused",
+                &[Measure::REFUSED, Measure::FAILED, Measure::REFUSED_REQUESTS],
+            ),
             Self::Stopped => ("stopped", &[]),
         }
     }
@@ -64,10 +85,12 @@ impl Symptom {
         self.entry().0
     }
 
-    /// The symptom that the measure with that name counts, if any.
+    /// The symptom that the measure counts, if any.
     #[must_use]
-    pub fn of_measure(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|symptom| symptom.entry().1.contains(&name))
+    pub fn of_measure(measure: &Measure) -> Option<Self> {
+        Self::ALL
+            .into_iter()
+            .find(|symptom| symptom.entry().1.contains(&measure))
     }
 
     /// The symptom that an event is, if any.
@@ -160,7 +183,6 @@ impl Scenario {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_engine::observe::Measure;
 
     fn lesson(own: &str, steps: &[&str]) -> Result<Scenario, String> {
         let mut file = format!("format = 1\nid = 'x'\ntitle = 'X'\nsummary = 'X.'\nuntil = 9\n{own}\n");
@@ -184,12 +206,5 @@ mod tests {
         let expected = "11:13: \"skiped\" cannot be intended; did you mean skipped?";
         assert!(error.starts_with(expected), "{error}");
         assert!(lesson("intended = ['lost']", &[]).is_err(), "a loss is always a fault");
-    }
-
-    #[test]
-    fn each_measure_of_a_symptom_exists() {
-        for name in Symptom::ALL.into_iter().flat_map(|symptom| symptom.entry().1) {
-            assert!(Measure::named(name).is_ok(), "{name}");
-        }
     }
 }

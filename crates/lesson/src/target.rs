@@ -120,7 +120,7 @@ impl<'a> Known<'a> {
         };
         match (&selection.topic, &selection.group) {
             (None, None) => return self.at(self.at_us),
-            (Some(topic), Some(name)) if !self.doubts.cover("group.topics") => {
+            (Some(topic), Some(name)) if !self.doubts.cover(Setting::GROUP_TOPICS) => {
                 let group = self.setup.find_group(name);
                 if group.is_some() && selection.find(self.setup).1 != group {
                     faults.add(table.place().error(format!("the group {name} does not read {topic}")));
@@ -162,7 +162,7 @@ impl<'a> Known<'a> {
             .chain(listed)
             .map(String::as_str)
             .collect();
-        if keys.contains(&key) || self.doubts.cover("own.keys") {
+        if keys.contains(&key) || self.doubts.cover(Setting::OWN_KEYS) {
             return Ok(());
         }
         let hint = did_you_mean(key, keys.iter().copied());
@@ -174,7 +174,7 @@ impl<'a> Known<'a> {
 
     /// Highest partition number in the whole run.
     pub(crate) fn last_partition(&self) -> u16 {
-        if self.doubts.cover("partitions") {
+        if self.doubts.cover(Setting::PARTITIONS) {
             return Limits::MAX_PARTITIONS - 1;
         }
         let most = self.added_partitions().map(|(_, count)| count).max();
@@ -191,7 +191,7 @@ impl<'a> Known<'a> {
 
     /// Checks that the partition exists at that time.
     pub(crate) fn check_partition(&self, index: u16) -> Result<(), String> {
-        if index < self.topic().partitions || self.doubts.cover("partitions") {
+        if index < self.topic().partitions || self.doubts.cover(Setting::PARTITIONS) {
             return Ok(());
         }
         let first = self
@@ -231,7 +231,7 @@ impl<'a> Known<'a> {
         let own = prefixes
             .iter()
             .fold(name, |name, prefix| name.strip_prefix(prefix).unwrap_or(name));
-        if names.contains(&own) || self.doubts.cover("more.topics") {
+        if names.contains(&own) || self.doubts.cover(Setting::MORE_TOPICS) {
             return Ok(());
         }
         let hint = did_you_mean(own, names.iter().copied());
@@ -246,7 +246,7 @@ impl<'a> Known<'a> {
     }
 
     /// Checks that a node with that number exists. `setting` is the setting with the number of such nodes.
-    fn check_number(&self, what: &str, n: u8, last: u8, setting: &str) -> Result<(), String> {
+    fn check_number(&self, what: &str, n: u8, last: u8, setting: &Setting) -> Result<(), String> {
         if (1..=last).contains(&n) || self.doubts.cover(setting) {
             return Ok(());
         }
@@ -294,12 +294,12 @@ impl Target {
             }
             Target::Replica(row, broker) => {
                 known.check_row(row)?;
-                known.check_number("broker", *broker, setup.most_brokers(), "brokers")
+                known.check_number("broker", *broker, setup.most_brokers(), Setting::BROKERS)
             }
-            Target::Broker(n) => known.check_number("broker", *n, setup.most_brokers(), "brokers"),
-            Target::Producer(n) => known.check_number("producer", *n, setup.producer_count(), "producers"),
+            Target::Broker(n) => known.check_number("broker", *n, setup.most_brokers(), Setting::BROKERS),
+            Target::Producer(n) => known.check_number("producer", *n, setup.producer_count(), Setting::PRODUCERS),
             // Users can start more consumers during the run.
-            Target::Consumer(n) => known.check_number("consumer", *n, Limits::MAX_CONSUMERS, "consumers"),
+            Target::Consumer(n) => known.check_number("consumer", *n, Limits::MAX_CONSUMERS, Setting::CONSUMERS),
             Target::Key(key) | Target::Record(key, _) => known.check_key(key),
             Target::Part(name) => known.check_part(name),
             Target::Coordinator

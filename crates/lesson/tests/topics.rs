@@ -1,6 +1,6 @@
 //! Runs with several topics and groups.
 
-use partitura_engine::observe::Readings;
+use partitura_engine::observe::{Measure, Readings};
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup, apply_all, parse_action, validate, write_action};
 use partitura_engine::sim::{Focus, Selection, World};
 use partitura_lesson::Scenario;
@@ -162,7 +162,7 @@ fn each_group_has_its_own_failures_and_dead_letters() {
     assert_all_is_read(readers);
     let poisoned = billing.writes().about(world.dictionary().find_key("a").unwrap()).sent;
     assert_eq!((readers.retries().dead, billing.retries().dead), (0, poisoned));
-    assert_eq!(Readings::new(billing).named("lag_elsewhere", None), 0);
+    assert_eq!(Readings::new(billing).value(Measure::LAG_ELSEWHERE, None), 0);
     assert_eq!(billing.retries().tiers[0].topic, "orders-billing-retry-1");
     assert_eq!(on(&world, "payments", "payments-readers").reads().processed, 0);
 }
@@ -187,7 +187,7 @@ fn share_groups_and_the_work_queue_read_their_own_topic() {
     }
     let payments = on(&world, "payments", "billing");
     assert!(world.first().work_queue().is_none());
-    assert_eq!(Readings::new(world.first()).named("queue_processed", None), 0);
+    assert_eq!(Readings::new(world.first()).value(Measure::QUEUE_PROCESSED, None), 0);
     assert_eq!(payments.work_queue().unwrap().counts.processed, payments.writes().sent);
 }
 

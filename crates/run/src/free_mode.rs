@@ -5,7 +5,7 @@ use crate::intent::Intent;
 use crate::link::Link;
 use crate::playback::Playback;
 use partitura_engine::base::Micros;
-use partitura_engine::setup::ScopedSetting;
+use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_lesson::{EMPTY, Speed};
 
 /// The link of the start page and the menus, without its `#`. The scenario itself has no traffic, because it is also
@@ -38,7 +38,7 @@ impl Plan {
     #[must_use]
     pub fn unchanged(&self) -> Self {
         let is_traffic = |(scoped, value): &&(ScopedSetting, String)| {
-            self.scenario.id == EMPTY && scoped.setting.name == "rate" && scoped.of.is_none() && value == RATE
+            self.scenario.id == EMPTY && scoped.setting == Setting::RATE && scoped.of.is_none() && value == RATE
         };
         Self {
             settings: self.settings.iter().filter(is_traffic).cloned().collect(),
@@ -53,7 +53,7 @@ mod tests {
     use crate::Run;
     use crate::link::PagePlace;
     use crate::trouble::Troubles;
-    use partitura_engine::observe::Readings;
+    use partitura_engine::observe::{Measure, Readings};
     use partitura_engine::sim::Selection;
 
     fn open(fragment: &str, may_play: bool) -> Playback {
@@ -78,8 +78,8 @@ mod tests {
         assert!(playback.is_playing() && playback.speed() == Speed::Permille(1_000));
         assert!(Troubles::from_run(playback.run()).is_empty());
         let mut readings = Readings::new(playback.run().focus());
-        assert_eq!(readings.named("consumers_with_work", None), 3);
-        assert!((0..3).all(|index| readings.named("processed", Some(index)) > 0));
+        assert_eq!(readings.value(Measure::CONSUMERS_WITH_WORK, None), 3);
+        assert!((0..3).all(|index| readings.value(Measure::PROCESSED, Some(index)) > 0));
         assert!(!open(FREE_MODE, false).is_playing());
         let at_a_moment = open(&format!("{FREE_MODE};at=1"), true);
         assert_eq!((at_a_moment.is_playing(), at_a_moment.moment()), (false, 1_000_000));

@@ -4,6 +4,7 @@ use crate::guess::Given;
 use crate::landmark::Landmark;
 use crate::{On, Plan, Side};
 use partitura_engine::base::Micros;
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Selection};
 use partitura_lesson::Speed;
 
@@ -38,8 +39,10 @@ pub enum Intent {
     ReleaseScript,
     /// Goes to the result of the last change.
     GoToOutlook,
-    /// Changes a setting, given its name and its value as text. The run restarts unless the setting is live.
-    Set(&'static str, String),
+    /// Changes a setting, given its value as text. The run restarts unless the setting is live.
+    Set(&'static Setting, String),
+    /// Changes the seed, given as text. The run restarts.
+    SetSeed(String),
     /// Executes a command now, in both runs if two are compared.
     Act(Command),
     /// Shows another topic or group.

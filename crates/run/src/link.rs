@@ -187,7 +187,7 @@ fn broker_ids(value: &str, link: &Link) -> BrokerIds {
     }
     let mut setup = Setup::default();
     // A wrong value is reported with the other settings.
-    let _ = Setting::named("broker.ids").and_then(|setting| setting.apply(value, &mut setup));
+    let _ = Setting::BROKER_IDS.apply(value, &mut setup);
     setup.broker_ids
 }
 

@@ -99,10 +99,10 @@ impl Plan {
             self.settings.push((scoped.clone(), value));
             self.settings.sort_by_key(|(changed, _)| changed.order());
         }
-        match scoped.setting.name {
-            "group.protocol" => self.leave_other_protocol(scoped),
-            "more.topics" | "more.groups" => self.forget_removed(&before),
-            _ => {}
+        if scoped.setting == Setting::GROUP_PROTOCOL {
+            self.leave_other_protocol(scoped);
+        } else if [Setting::MORE_TOPICS, Setting::MORE_GROUPS].contains(&scoped.setting) {
+            self.forget_removed(&before);
         }
         // A switch that goes off takes the settings with it that depend on it.
         let still = self.settings_with_effect();

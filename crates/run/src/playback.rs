@@ -328,7 +328,8 @@ impl Playback {
             Intent::NextStep => self.turn_to(self.step + 1),
             Intent::PreviousStep => self.turn_to(self.step.saturating_sub(1)),
             Intent::GoToStep(step) => self.turn_to(step),
-            Intent::Set(name, value) => return self.set(name, &value, self.on()),
+            Intent::Set(setting, value) => return self.set(Some(setting), &value, self.on()),
+            Intent::SetSeed(value) => return self.set(None, &value, self.on()),
             Intent::Act(command) => {
                 // Actions that the person has seen belong to the old future. Those that a link has planned stay.
                 let seen_us = self.furthest();

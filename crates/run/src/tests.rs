@@ -151,12 +151,12 @@ fn a_step_goes_to_its_moment_plays_its_clip_and_pauses() {
 fn after_a_restart_the_playback_goes_back_to_the_same_moment() {
     let mut playback = Playback::new(run());
     watch(&mut playback);
-    let answer = playback.execute(Intent::Set("partitions", "5".into()));
+    let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "5".into()));
     assert_eq!(answer, Answer::Said("Replayed from 00:00 with partitions 5.".into()));
     watch(&mut playback);
     assert_eq!(playback.run().now(), 5 * SECOND);
     assert_eq!(playback.run().focus().view().partitions.len(), 5);
-    let answer = playback.execute(Intent::Set("brokers", "2".into()));
+    let answer = playback.execute(Intent::Set(Setting::BROKERS, "2".into()));
     assert!(matches!(answer, Answer::Refused(_)), "{answer:?}");
     assert!(playback.problems()["brokers"].contains("replication.factor"));
     assert_eq!(playback.run().now(), 5 * SECOND);
@@ -202,7 +202,7 @@ fn the_account_of_a_run_agrees_with_its_counters() {
 fn a_link_opens_the_same_moment_of_the_same_run() {
     let mut playback = Playback::new(run());
     watch(&mut playback);
-    playback.execute(Intent::Set("partitions", "3".into()));
+    playback.execute(Intent::Set(Setting::PARTITIONS, "3".into()));
     watch(&mut playback);
     playback.execute(Intent::Act(Command::Send {
         key: Some("a".into()),
@@ -225,7 +225,7 @@ fn compared(name: &'static str, value: &str) -> Playback {
     let mut playback = Playback::new(run());
     watch(&mut playback);
     assert_eq!(playback.execute(Intent::Compare(None)), Answer::Done);
-    playback.execute(Intent::Set(name, value.to_owned()));
+    playback.execute(Intent::Set(Setting::named(name).unwrap(), value.to_owned()));
     watch(&mut playback);
     playback
 }
@@ -246,7 +246,7 @@ fn a_comparison_begins_with_equal_runs_and_settings_change_the_right_one() {
         digest(playback.run()),
         "nothing differs yet"
     );
-    let answer = playback.execute(Intent::Set("partitions", "6".to_owned()));
+    let answer = playback.execute(Intent::Set(Setting::PARTITIONS, "6".to_owned()));
     assert_eq!(
         answer,
         Answer::Said("Both replayed from 00:00, the right one with partitions 6.".to_owned())
@@ -304,7 +304,7 @@ fn an_action_applies_to_both_runs_and_a_refusal_is_reported() {
 fn a_link_opens_both_runs() {
     let mut playback = compared("partitions", "6");
     playback.execute(Intent::On(On::Left));
-    playback.execute(Intent::Set("rate", "70".to_owned()));
+    playback.execute(Intent::Set(Setting::RATE, "70".to_owned()));
     let link = playback.link();
     let run = Run::open(link.plan(scenario())).unwrap();
     let right = link.right_plan(scenario()).unwrap();

@@ -101,19 +101,18 @@ impl Run {
 }
 
 fn add_group(plan: &mut Plan, name: &str, consumers: u8, topic: &str) -> Result<(), String> {
-    edit_list(plan, "more.groups", &|groups| {
+    edit_list(plan, Setting::MORE_GROUPS, &|groups| {
         groups.push(format!("{name}:{consumers}"));
     })?;
     subscribe(plan, name, topic)
 }
 
 fn subscribe(plan: &mut Plan, group: &str, topics: &str) -> Result<(), String> {
-    plan.set(ScopedSetting::named(&format!("{group}/group.topics"))?, topics)
+    plan.set(Setting::GROUP_TOPICS.of(group), topics)
 }
 
 /// Changes the entries of a setting that is a list.
-fn edit_list(plan: &mut Plan, name: &str, edit: &dyn Fn(&mut Vec<String>)) -> Result<(), String> {
-    let setting = Setting::named(name)?;
+fn edit_list(plan: &mut Plan, setting: &'static Setting, edit: &dyn Fn(&mut Vec<String>)) -> Result<(), String> {
     let mut entries = setting
         .read(&plan.configured()?)
         .split_terminator(',')

@@ -8,6 +8,7 @@ use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, PageState, RunContext, use_run};
 use partitura_engine::base::{EventId, Micros};
+use partitura_engine::observe::Measure;
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::LedgerColumn;
 use partitura_lesson::{Symptom, Symptoms};
@@ -202,7 +203,7 @@ fn head(props: &Shown) -> Vec<TableCell> {
 }
 
 fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> TableRow {
-    let id = format!("ledger-{}", line.id);
+    let id = format!("ledger-{}", line.measure.name);
     let count = match line.column {
         Some(column) => {
             let is_open = props.open == Some(column);
@@ -222,13 +223,13 @@ fn row(props: &Shown, place: usize, line: &'static ResultLine, now: u64) -> Tabl
         }
         None => figure(line, now).class("plain").test_id(id),
     };
-    let is_fault = line.is_fault(now, props.intended) || line.id == "unprocessed" && props.has_growing_lag;
+    let is_fault = line.is_fault(now, props.intended) || line.measure == Measure::UNPROCESSED && props.has_growing_lag;
     let count = count.class(is_fault.then_some("bad"));
     let name = TableCell::heading(html! { <>{ line.name }<small>{ line.about }</small></> });
     let Some(before) = props.kept.as_ref().map(|(kept, _)| kept.figures[place]) else {
         return TableRow::new([name, count]);
     };
-    let first = figure(line, before).test_id(format!("ledger-first-{}", line.id));
+    let first = figure(line, before).test_id(format!("ledger-first-{}", line.measure.name));
     TableRow::new([
         name,
         first,

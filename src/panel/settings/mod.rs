@@ -23,7 +23,7 @@ use partitura_scene::compare::differs::Difference;
 use partitura_scene::panel::lesson_settings::LessonSettings;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::panel::setting_search;
-use partitura_scene::panel::setting_sections::{self as sections, Below, OWN_KEYS, Section, WEIGHTS};
+use partitura_scene::panel::setting_sections::{self as sections, Below, Section};
 use partitura_scene::panel::settings::Values;
 use row::{SettingRow, sides};
 use send::SendForm;
@@ -161,7 +161,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
             }
         }
     });
-    let on_set = props.on_intent.reform(|(name, value)| Intent::Set(name, value));
+    let on_set = props.on_intent.reform(|(setting, value)| Intent::Set(setting, value));
     let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
     let row = |setting: &'static Setting| {
         let value = |values: &BTreeMap<&'static str, String>| values.get(setting.name).cloned().unwrap_or_default();
@@ -184,7 +184,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
     let any_row = |setting: &'static Setting| {
         if props.values.is_design && !Challenge::lets_choose(setting) {
             given(setting, &props.values)
-        } else if setting.name == OWN_KEYS {
+        } else if setting == Setting::OWN_KEYS {
             own_keys(props)
         } else {
             row(setting)
@@ -272,24 +272,26 @@ fn WayToBoard() -> Html {
 }
 
 fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting) -> Html) -> Html {
-    let now = |name| props.values.now.get(name).map_or("", |value| value.as_str());
+    let now = |setting: &Setting| props.values.now.get(setting.name).map_or("", |value| value.as_str());
     match below {
         Below::Nothing => Html::default(),
         Below::OwnKeys => {
-            let is_above = |name| props.lesson.shown.iter().any(|setting| setting.name == name);
-            let weights = Setting::find(WEIGHTS).filter(|_| now("keys") == "weights" && !is_above(WEIGHTS));
+            let is_above = |setting| props.lesson.shown.contains(&setting);
+            let weights = Some(Setting::OWN_WEIGHTS)
+                .filter(|_| now(Setting::KEYS) == "weights" && !is_above(Setting::OWN_WEIGHTS));
             let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
             html! {
                 <>
-                    if !is_above(OWN_KEYS) { { own_keys(props) } }
+                    if !is_above(Setting::OWN_KEYS) { { own_keys(props) } }
                     { for weights.map(row) }
-                    { sides(difference(props, OWN_KEYS), &on_alike) }
+                    { sides(difference(props, Setting::OWN_KEYS.name), &on_alike) }
                 </>
             }
         }
         Below::SendForm => {
-            let partitions = now("partitions").parse().unwrap_or(1);
-            let hashes = now("partitioner.class") == "default" && now("partitioner.ignore.keys") != "true";
+            let partitions = now(Setting::PARTITIONS).parse().unwrap_or(1);
+            let hashes =
+                now(Setting::PARTITIONER_CLASS) == "default" && now(Setting::PARTITIONER_IGNORE_KEYS) != "true";
             html! { <SendForm {partitions} {hashes} on_act={props.on_intent.reform(Intent::Act)} /> }
         }
         Below::Topics => html! { <WayToBoard /> },
@@ -300,9 +302,9 @@ fn below(props: &SettingsListProps, below: Below, row: &dyn Fn(&'static Setting)
 fn own_keys(props: &SettingsListProps) -> Html {
     html! {
         <OwnKeys
-            keys={props.values.now.get(OWN_KEYS).cloned().unwrap_or_default()}
-            problem={props.problems.get(OWN_KEYS).cloned()}
-            on_set={props.on_intent.reform(|(name, value)| Intent::Set(name, value))}
+            keys={props.values.now.get(Setting::OWN_KEYS.name).cloned().unwrap_or_default()}
+            problem={props.problems.get(Setting::OWN_KEYS.name).cloned()}
+            on_set={props.on_intent.reform(|(setting, value)| Intent::Set(setting, value))}
         />
     }
 }
@@ -361,8 +363,8 @@ fn seed(props: &SettingsListProps) -> Html {
     let problem = props.problems.get(SEED).cloned();
     let on_change = props
         .on_intent
-        .reform(|event: Event| Intent::Set(SEED, event.target_unchecked_into::<HtmlInputElement>().value()));
-    let set_to = |seed: u64| props.on_intent.reform(move |_| Intent::Set(SEED, seed.to_string()));
+        .reform(|event: Event| Intent::SetSeed(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let set_to = |seed: u64| props.on_intent.reform(move |_| Intent::SetSeed(seed.to_string()));
     let next = values.seed.wrapping_add(1);
     html! {
         <div class={if values.seed == values.original_seed { "setting" } else { "setting changed" }}>

@@ -14,7 +14,7 @@ pub struct OwnKeysProps {
     /// The reason why the last change was rejected, if it was.
     pub problem: Option<String>,
     /// Called with the setting's name and the new keys.
-    pub on_set: Callback<(&'static str, String)>,
+    pub on_set: Callback<(&'static Setting, String)>,
 }
 
 /// Messages of the field.
@@ -29,8 +29,6 @@ pub enum OwnKeysMsg {
 pub struct OwnKeys {
     draft: Option<String>,
 }
-
-const NAME: &str = "own.keys";
 
 impl Component for OwnKeys {
     type Message = OwnKeysMsg;
@@ -52,7 +50,7 @@ impl Component for OwnKeys {
             OwnKeysMsg::Typed(text) => self.draft = Some(text),
             OwnKeysMsg::Use => {
                 if let Some(draft) = &self.draft {
-                    ctx.props().on_set.emit((NAME, draft.clone()));
+                    ctx.props().on_set.emit((Setting::OWN_KEYS, draft.clone()));
                 }
             }
         }
@@ -118,7 +116,7 @@ impl Component for OwnKeys {
 }
 
 fn count(text: &str) -> Result<usize, String> {
-    let setting = Setting::named(NAME)?;
+    let setting = Setting::OWN_KEYS;
     match setting.command(text)? {
         Command::Keys(keys) if keys.is_empty() => Err("Enter a key.".to_owned()),
         Command::Keys(keys) => Ok(keys.len()),

@@ -30,7 +30,7 @@ pub struct SettingRowProps {
     /// Whether the current step of the lesson points at this setting.
     pub pointed: bool,
     /// Called with the setting's name and its new value.
-    pub on_set: Callback<(&'static str, String)>,
+    pub on_set: Callback<(&'static Setting, String)>,
     /// Both values, if two runs are compared and the values differ.
     pub differs: Option<Difference>,
     /// Called when the user applies the value of one side to both runs.
@@ -105,7 +105,7 @@ impl Component for SettingRow {
                 self.draft = Some(text.clone());
                 self.meant = true;
                 if props.setting.canonical(&text).is_ok() {
-                    props.on_set.emit((props.setting.name, text));
+                    props.on_set.emit((props.setting, text));
                 }
             }
         }
@@ -145,7 +145,7 @@ impl SettingRow {
         let line = |field: Html| {
             html! { <div class="setting-line"><span class="setting-name">{ name.clone() }</span>{ field }</div> }
         };
-        if let Some(forms) = forms_of(setting.name) {
+        if let Some(forms) = forms_of(setting) {
             return self.forms(ctx, id, forms, (shown, wrong), &line);
         }
         match setting.kind {
@@ -227,7 +227,7 @@ impl SettingRow {
                 inputmode={if numeric { "decimal" } else { "text" }}
                 autocomplete="off"
                 spellcheck="false"
-                placeholder={example_of(setting.name)}
+                placeholder={example_of(setting)}
                 data-testid={id.to_owned()}
                 aria-label={setting.name}
                 aria-invalid={wrong.then_some("true")}
@@ -401,7 +401,7 @@ fn facts(props: &SettingRowProps) -> Html {
         (Icon::Replay, "replays up to now")
     };
     let original = props.original.clone();
-    let reset = props.on_set.reform(move |_| (setting.name, original.clone()));
+    let reset = props.on_set.reform(move |_| (setting, original.clone()));
     html! {
         <p class="setting-facts">
             <span class={if setting.is_live() { "when live" } else { "when" }}>{ sign(icon) }{ when }</span>

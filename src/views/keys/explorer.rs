@@ -1,6 +1,7 @@
 //! The state of the view: the typed key, the person's own data, and the figures.
 
 use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
 use partitura_run::intent::Intent;
@@ -24,7 +25,7 @@ pub struct ExplorerProps {
     /// Carries out an intent, and shows the brokers.
     pub on_play: Callback<Intent>,
     /// Plays the run from its start with these settings.
-    pub on_use: Callback<Vec<(&'static str, String)>>,
+    pub on_use: Callback<Vec<(&'static Setting, String)>>,
 }
 
 pub enum ExplorerMsg {

@@ -61,7 +61,7 @@ fn hottest(load: &RunLoad) -> String {
 }
 
 /// Plays the run from its start with the person's own keys; also the run beside it.
-fn play_load(page: &mut PageState, settings: &[(&'static str, String)]) {
+fn play_load(page: &mut PageState, settings: &[(&'static Setting, String)]) {
     let plans = page.playback.runs().iter().map(|(_, run)| with_load(run, settings));
     let mut plans = match plans.collect::<Result<Vec<Plan>, String>>() {
         Ok(plans) => plans.into_iter().map(Box::new),
@@ -80,14 +80,14 @@ fn play_load(page: &mut PageState, settings: &[(&'static str, String)]) {
 }
 
 /// The plan with other settings, and without the actions that would change them again. Returns which value is refused.
-fn with_load(run: &Run, settings: &[(&'static str, String)]) -> Result<Plan, String> {
+fn with_load(run: &Run, settings: &[(&'static Setting, String)]) -> Result<Plan, String> {
     let mut plan = run.plan().clone();
-    for (name, value) in settings {
-        let setting = run.scoped(Setting::named(name)?);
+    for (setting, value) in settings {
+        let scoped = run.scoped(setting);
         plan.actions
-            .retain(|action| setting.value_of(&action.command, run.world().setup()).is_none());
-        let set = plan.set(setting, value);
-        set.map_err(|problem| format!("{name}: {problem}."))?;
+            .retain(|action| scoped.value_of(&action.command, run.world().setup()).is_none());
+        let set = plan.set(scoped, value);
+        set.map_err(|problem| format!("{setting}: {problem}."))?;
     }
     Ok(plan)
 }

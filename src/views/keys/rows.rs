@@ -292,8 +292,8 @@ impl Explorer {
 
     fn play(&self, ctx: &Context<Self>, m: u32) -> Html {
         let run = ctx.props().run.partitions;
-        let most = match Setting::find("partitions").map(|setting| &setting.kind) {
-            Some(SettingKind::Number { max, .. }) => *max as u32,
+        let most = match Setting::PARTITIONS.kind {
+            SettingKind::Number { max, .. } => max as u32,
             _ => run,
         };
         let refused = if m <= run {

@@ -6,6 +6,7 @@ use crate::components::figure::{Figure, FigureForm};
 use crate::components::process_badge::{ProcessBadge, ProcessButton};
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
+use partitura_engine::setup::Setting;
 use partitura_run::intent::Intent;
 use partitura_run::why::node;
 use partitura_scene::palette::RecordMark;
@@ -83,7 +84,12 @@ fn hand(hand: &Hand, on: &Callback<Intent>) -> Html {
 }
 
 /// Renders a note about a feature that this run does not use, with a button that adds it.
-pub(super) fn without(words: &'static str, setting: &'static str, value: &'static str, on: &Callback<Intent>) -> Html {
+pub(super) fn without(
+    words: &'static str,
+    setting: &'static Setting,
+    value: &'static str,
+    on: &Callback<Intent>,
+) -> Html {
     let title = format!("{setting} = {value}");
     let onclick = on.reform(move |_| Intent::Set(setting, value.to_owned()));
     let add = button("quiet", format!("with-{setting}"))

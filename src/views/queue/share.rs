@@ -2,6 +2,7 @@
 
 use super::band::{band, cell, hands, more_partitions, times, without};
 use crate::views::mark_area::mark_area;
+use partitura_engine::setup::Setting;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::sharing::{ShareBand, ShareCell, ShareDoes, ShareRow};
@@ -22,7 +23,7 @@ pub(super) fn shares(bands: &[ShareBand], points: bool, on: &Callback<Intent>) -
     if bands.is_empty() {
         let content = without(
             "This run has no share group, Kafka’s own answer to a queue.",
-            "share.groups",
+            Setting::SHARE_GROUPS,
             "workers:3",
             on,
         );

@@ -4,6 +4,7 @@ use super::band::{band, cell, hands, more_partitions, without};
 use crate::components::button::button;
 use crate::components::figure::Figure;
 use crate::components::trouble_badge::trouble_badge;
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_run::format::grouped;
 use partitura_run::intent::Intent;
@@ -101,7 +102,7 @@ fn groups(scene: &QueueScene, on: &Callback<Intent>) -> Html {
                     <Figure name={format!("{group} processed")} value={*count} value_id={format!("group-{group}")} />
                 }) }
             </dl>
-            if one { { without("One group only. For a second one from the start:", "more.groups", "billing:3", on) } }
+            if one { { without("One group only. For a second one from the start:", Setting::MORE_GROUPS, "billing:3", on) } }
             { now }
         </div>
     }

@@ -2,6 +2,7 @@
 
 use super::band::{band, cell, hands, lane, times, without};
 use crate::components::figure::Figure;
+use partitura_engine::setup::Setting;
 use partitura_run::format::{grouped, seconds};
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::work::{Held, Queued, WorkBand};
@@ -10,7 +11,7 @@ use yew::{Callback, Html, html};
 pub(super) fn work(queue: Option<&WorkBand>, on: &Callback<Intent>) -> Html {
     let content = match queue {
         Some(queue) => lanes(queue, on),
-        None => without("This run has no work queue.", "queue.workers", "3", on),
+        None => without("This run has no work queue.", Setting::QUEUE_WORKERS, "3", on),
     };
     let about = "Each message goes to one worker, and is deleted when that worker acknowledges it.";
     band("work", "Work queue", about, content)
@@ -52,7 +53,7 @@ fn sums(queue: &WorkBand) -> Html {
                 value_id="queue-reappeared"
                 title="not acknowledged within the visibility timeout"
             />
-            <Figure name="visibility timeout" value={seconds(queue.timeout_us)} title="queue.visibility.timeout.ms" />
+            <Figure name="visibility timeout" value={seconds(queue.timeout_us)} title={Setting::QUEUE_VISIBILITY_TIMEOUT_MS.name} />
             if queue.max_receives > 0 || queue.dead_all > 0 {
                 <Figure
                     name="dead letters"

@@ -3,13 +3,14 @@
 use super::Msg;
 use crate::components::button::{button, choice};
 use crate::components::icon::{Icon, sign};
+use partitura_engine::setup::Setting;
 use partitura_run::intent::Intent;
 use partitura_scene::views::retries::switches::{POLICIES, Switches};
 use yew::{Callback, Html, html};
 
 pub(super) fn head(switches: &Switches, is_one: bool, on: &Callback<Msg>) -> Html {
     let policies = POLICIES.map(|(name, ..)| {
-        let set = on.reform(move |_| Msg::Intent(Intent::Set("failure.policy", name.to_owned())));
+        let set = on.reform(move |_| Msg::Intent(Intent::Set(Setting::FAILURE_POLICY, name.to_owned())));
         (name, name == switches.policy, set)
     });
     let about = POLICIES.iter().find(|(name, ..)| *name == switches.policy);
@@ -46,17 +47,17 @@ fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
     html! {
         <ul class="retries-causes" aria-label="Causes of failures">
             if let Some(poison) = &switches.poison {
-                { cause(format!("Poison: {poison}"), "Fix the bug", "mend", "poison", "none") }
+                { cause(format!("Poison: {poison}"), "Fix the bug", "mend", Setting::POISON, "none") }
             }
             if switches.is_down {
-                { cause("The service is down".to_owned(), "Start the service", "downstream-up", "downstream", "up") }
+                { cause("The service is down".to_owned(), "Start the service", "downstream-up", Setting::DOWNSTREAM, "up") }
             }
             if switches.percent > 0 {
                 { cause(
                     format!("{} % of attempts fail", switches.percent),
                     "Stop failures",
                     "percent-off",
-                    "failure.percent",
+                    Setting::FAILURE_PERCENT,
                     "0",
                 ) }
             }
@@ -66,7 +67,7 @@ fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
 
 /// Buttons that make something fail, while nothing has failed.
 pub(super) fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
-    let make = |id: &'static str, text: &'static str, name: &'static str, value: &str| {
+    let make = |id: &'static str, text: &'static str, name: &'static Setting, value: &str| {
         let (title, value) = (format!("{name} = {value}"), value.to_owned());
         let set = on.reform(move |_| Msg::Intent(Intent::Set(name, value.clone())));
         button("quiet", id).screen_only().title(title).on(set).text(text)
@@ -82,10 +83,10 @@ pub(super) fn invitation(switches: &Switches, on: &Callback<Msg>) -> Html {
             if switches.is_calm() {
                 <div>
                     if let Some(poison) = &switches.next_poison {
-                        { make("make-poison", "Poison a record", "poison", poison) }
+                        { make("make-poison", "Poison a record", Setting::POISON, poison) }
                     }
-                    { make("make-failures", "Fail 5 % of attempts", "failure.percent", "5") }
-                    { make("make-outage", "Stop the service", "downstream", "down") }
+                    { make("make-failures", "Fail 5 % of attempts", Setting::FAILURE_PERCENT, "5") }
+                    { make("make-outage", "Stop the service", Setting::DOWNSTREAM, "down") }
                     if switches.policy != "retry-topics" {
                         <span>
                             { "The policy above decides what happens then. " }

@@ -1,5 +1,7 @@
 //! How a file writes its settings, so that a cure can be given in the same way.
 
+use partitura_engine::setup::Setting;
+
 /// The way of one file, or of one part of it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Notation {
@@ -78,7 +80,9 @@ impl Notation {
                 format!("{}{}", self.prefix, name.to_uppercase().replace('.', "_"))
             }
             Syntax::AivenTopic => name.replace('.', "_"),
-            Syntax::Librdkafka if name == "fetch.max.wait.ms" => format!("{}fetch.wait.max.ms", self.prefix),
+            Syntax::Librdkafka if name == Setting::FETCH_MAX_WAIT_MS.name => {
+                format!("{}fetch.wait.max.ms", self.prefix)
+            }
             _ => format!("{}{name}", self.prefix),
         }
     }

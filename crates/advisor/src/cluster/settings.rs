@@ -18,48 +18,51 @@ pub enum Role {
 }
 
 /// Each value of these is a number or one of a few words, so none can be a host or a password.
-const OF_TOPICS: &[&str] = &["min.insync.replicas", "unclean.leader.election.enable"];
+const OF_TOPICS: &[&str] = &[
+    Setting::MIN_INSYNC_REPLICAS.name,
+    Setting::UNCLEAN_LEADER_ELECTION_ENABLE.name,
+];
 const OF_BROKERS: &[&str] = &[
-    "auto.create.topics.enable",
-    "broker.heartbeat.interval.ms",
-    "broker.session.timeout.ms",
-    "controlled.shutdown.enable",
-    "default.replication.factor",
-    "min.insync.replicas",
-    "num.partitions",
-    "offsets.topic.replication.factor",
-    "replica.lag.time.max.ms",
-    "transaction.state.log.min.isr",
-    "transaction.state.log.replication.factor",
-    "unclean.leader.election.enable",
+    Setting::AUTO_CREATE_TOPICS_ENABLE.name,
+    Setting::BROKER_HEARTBEAT_INTERVAL_MS.name,
+    Setting::BROKER_SESSION_TIMEOUT_MS.name,
+    Setting::CONTROLLED_SHUTDOWN_ENABLE.name,
+    Setting::DEFAULT_REPLICATION_FACTOR.name,
+    Setting::MIN_INSYNC_REPLICAS.name,
+    Setting::NUM_PARTITIONS.name,
+    Setting::OFFSETS_TOPIC_REPLICATION_FACTOR.name,
+    Setting::REPLICA_LAG_TIME_MAX_MS.name,
+    Setting::TRANSACTION_STATE_LOG_MIN_ISR.name,
+    Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR.name,
+    Setting::UNCLEAN_LEADER_ELECTION_ENABLE.name,
 ];
 const OF_PRODUCERS: &[&str] = &[
-    "acks",
-    "batch.size",
-    "buffer.memory",
-    "compression.type",
-    "delivery.timeout.ms",
-    "enable.idempotence",
-    "linger.ms",
-    "max.block.ms",
-    "max.in.flight.requests.per.connection",
-    "request.timeout.ms",
-    "retries",
-    "retry.backoff.ms",
+    Setting::ACKS.name,
+    Setting::BATCH_SIZE.name,
+    Setting::BUFFER_MEMORY.name,
+    Setting::COMPRESSION_TYPE.name,
+    Setting::DELIVERY_TIMEOUT_MS.name,
+    Setting::ENABLE_IDEMPOTENCE.name,
+    Setting::LINGER_MS.name,
+    Setting::MAX_BLOCK_MS.name,
+    Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION.name,
+    Setting::REQUEST_TIMEOUT_MS.name,
+    Setting::RETRIES.name,
+    Setting::RETRY_BACKOFF_MS.name,
 ];
 const OF_CONSUMERS: &[&str] = &[
-    "auto.commit.interval.ms",
-    "auto.offset.reset",
-    "enable.auto.commit",
-    "fetch.max.wait.ms",
-    "fetch.min.bytes",
-    "group.protocol",
-    "heartbeat.interval.ms",
-    "isolation.level",
-    "max.poll.interval.ms",
-    "max.poll.records",
-    "partition.assignment.strategy",
-    "session.timeout.ms",
+    Setting::AUTO_COMMIT_INTERVAL_MS.name,
+    Setting::AUTO_OFFSET_RESET.name,
+    Setting::ENABLE_AUTO_COMMIT.name,
+    Setting::FETCH_MAX_WAIT_MS.name,
+    Setting::FETCH_MIN_BYTES.name,
+    Setting::GROUP_PROTOCOL.name,
+    Setting::HEARTBEAT_INTERVAL_MS.name,
+    Setting::ISOLATION_LEVEL.name,
+    Setting::MAX_POLL_INTERVAL_MS.name,
+    Setting::MAX_POLL_RECORDS.name,
+    Setting::PARTITION_ASSIGNMENT_STRATEGY.name,
+    Setting::SESSION_TIMEOUT_MS.name,
 ];
 
 impl Role {
@@ -171,17 +174,17 @@ impl Settings {
     }
 
     /// The value of a setting with its origin.
-    pub fn get(&self, name: &str) -> Option<&SettingValue> {
-        self.values.get(name)
+    pub fn get(&self, name: impl AsRef<str>) -> Option<&SettingValue> {
+        self.values.get(name.as_ref())
     }
 
     /// The value of a setting.
-    pub fn value(&self, name: &str) -> Option<&str> {
+    pub fn value(&self, name: impl AsRef<str>) -> Option<&str> {
         self.get(name).map(|kept| kept.value.as_str())
     }
 
     /// The value of a setting that is a number, without its decimals.
-    pub fn number(&self, name: &str) -> Option<u64> {
+    pub fn number(&self, name: impl AsRef<str>) -> Option<u64> {
         self.value(name)?.split('.').next()?.parse().ok()
     }
 

@@ -10,6 +10,7 @@ use crate::cluster::{Cluster, KafkaVersion, NodeNumber, Settings, ValueOrigin};
 use crate::partition_list::PartitionList;
 use crate::state::{ClusterState, TopicState};
 use crate::words::{self, count, for_count};
+use partitura_engine::setup::Setting;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::mem::discriminant;
@@ -109,24 +110,25 @@ impl Subject {
 }
 
 impl Change {
-    pub(crate) fn with(self, name: &'static str, value: impl Display) -> Self {
-        self.with_if(true, name, value)
+    pub(crate) fn with(self, setting: &Setting, value: impl Display) -> Self {
+        self.with_if(true, setting, value)
     }
 
-    pub(crate) fn with_if(mut self, is_needed: bool, name: &'static str, value: impl Display) -> Self {
-        self.settings.extend(is_needed.then(|| (name, value.to_string())));
+    pub(crate) fn with_if(mut self, is_needed: bool, setting: &Setting, value: impl Display) -> Self {
+        self.settings
+            .extend(is_needed.then(|| (setting.name, value.to_string())));
         self
     }
 
-    pub(crate) fn value(&self, name: &str) -> Option<&str> {
+    pub(crate) fn value(&self, setting: &Setting) -> Option<&str> {
         self.settings
             .iter()
-            .find(|(set, _)| *set == name)
+            .find(|(set, _)| *set == setting.name)
             .map(|(_, value)| value.as_str())
     }
 
-    pub(crate) fn sets(&self, name: &str) -> bool {
-        self.value(name).is_some()
+    pub(crate) fn sets(&self, setting: &Setting) -> bool {
+        self.value(setting).is_some()
     }
 
     pub(crate) fn applied_to(&self, settings: &Settings) -> Settings {

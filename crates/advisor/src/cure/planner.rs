@@ -4,11 +4,12 @@ use super::{Change, Cure, Move, Step, Subject};
 use crate::cluster::NodeNumber;
 use crate::failure::zones;
 use crate::state::{ClusterState, PartitionNow, TopicOrigin, TopicState};
+use partitura_engine::setup::Setting;
 use partitura_engine::wire::effective_min_isr;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-const MINIMUM: &str = "min.insync.replicas";
+const MINIMUM: &Setting = Setting::MIN_INSYNC_REPLICAS;
 
 /// Plans the cures of one rule. It spreads their new copies over the brokers.
 pub(crate) struct Planner<'s> {
@@ -31,7 +32,7 @@ impl<'s> Planner<'s> {
     pub(crate) fn cure(&mut self, subject: Subject, change: &Change) -> Cure {
         let mut cure = Cure::default();
         let offsets_copies = change
-            .value("offsets.topic.replication.factor")
+            .value(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR)
             .and_then(|copies| copies.parse().ok());
         let missing = change
             .copies
@@ -64,7 +65,7 @@ impl<'s> Planner<'s> {
         {
             for partition in &topic.partitions {
                 let needed = topic.needed(partition, self.state.version);
-                if change.sets("acks") && partition.leader.is_some() && partition.isr.len() < needed {
+                if change.sets(Setting::ACKS) && partition.leader.is_some() && partition.isr.len() < needed {
                     cure.would_stop.push(&topic.name, partition.index);
                 }
                 if subject == Subject::Brokers && partition.copies() <= needed {
@@ -94,7 +95,7 @@ impl<'s> Planner<'s> {
         let mut settings: Vec<Step> = settings(subject, change, exists).collect();
         let set_minimum = |value: usize| Step::Set {
             subject,
-            name: MINIMUM,
+            name: MINIMUM.name,
             value: value.to_string(),
             is_dynamic: true,
         };

@@ -46,7 +46,7 @@ impl Cure {
                     right.act(now_ms, stage.alter(name, value));
                     now_ms += STEP_MS;
                 }
-                Step::Set { name, value, .. } => right.set(&format!("{}/{name}", stage.topic), value),
+                Step::Set { name, value, .. } => right.set_named(&format!("{}/{name}", stage.topic), value),
             }
         }
         let is_repaired = self.steps.iter().any(|step| matches!(step, Step::Repair { .. }));

@@ -8,6 +8,7 @@ use crate::report::Report;
 use crate::risk::Risk;
 use crate::state::TopicState;
 use crate::words::{self, joined};
+use partitura_engine::setup::Setting;
 
 /// How the commands name the cluster.
 pub(crate) const SERVER: &str = r#"--bootstrap-server "$BOOTSTRAP""#;
@@ -200,7 +201,7 @@ fn reassignment(report: &Report, topic: &TopicState, copies: usize, moves: &[Mov
 fn declared_copies(report: &Report, topic: &TopicState, copies: usize, exists: bool) -> Parts {
     let Some(pasted) = report.cluster.topics.get(&topic.name) else {
         let value = copies.to_string();
-        return super::settings::of_brokers(report, &[("default.replication.factor", &value)]);
+        return super::settings::of_brokers(report, &[(Setting::DEFAULT_REPLICATION_FACTOR.name, &value)]);
     };
     let (name, notation) = (&topic.name, &pasted.settings.notation);
     let block = |copies: Option<u32>| notation.copies_block(copies?).map(Block::Code);

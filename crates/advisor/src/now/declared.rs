@@ -5,12 +5,13 @@ use crate::client_check::number_or_default;
 use crate::cluster::Cluster;
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::{and_list, copies, count, for_count};
+use partitura_engine::setup::Setting;
 
 /// A topic that the brokers create for themselves.
 struct InternalTopic {
     name: &'static str,
-    copies: &'static str,
-    minimum: &'static str,
+    copies: &'static Setting,
+    minimum: &'static Setting,
     /// What needs it.
     users: &'static str,
     /// Whether each cluster needs it.
@@ -20,15 +21,15 @@ struct InternalTopic {
 const INTERNAL_TOPICS: [InternalTopic; 2] = [
     InternalTopic {
         name: OFFSETS_TOPIC,
-        copies: "offsets.topic.replication.factor",
-        minimum: "min.insync.replicas",
+        copies: Setting::OFFSETS_TOPIC_REPLICATION_FACTOR,
+        minimum: Setting::MIN_INSYNC_REPLICAS,
         users: "consumer group",
         is_essential: true,
     },
     InternalTopic {
         name: "__transaction_state",
-        copies: "transaction.state.log.replication.factor",
-        minimum: "transaction.state.log.min.isr",
+        copies: Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR,
+        minimum: Setting::TRANSACTION_STATE_LOG_MIN_ISR,
         users: "transaction",
         is_essential: false,
     },
@@ -126,7 +127,10 @@ fn difference(cluster: &Cluster, topic: &TopicState) -> Option<String> {
     let declared = cluster.topics.get(&topic.name)?.declared.as_ref()?;
     let number = |number: Option<u32>| number.map(|number| number.to_string());
     let setting = |name| declared.settings.value(name).map(str::to_owned);
-    let (minimum, unclean) = ("min.insync.replicas", "unclean.leader.election.enable");
+    let (minimum, unclean) = (
+        Setting::MIN_INSYNC_REPLICAS.name,
+        Setting::UNCLEAN_LEADER_ELECTION_ENABLE.name,
+    );
     let both = [
         (
             "partitions",

@@ -5,6 +5,8 @@ use crate::cluster::{KafkaVersion, NodeNumber, Role};
 use crate::instructions::{Block, Instructions, SERVER, describe_topic, shell};
 use crate::stage::READY_MS;
 use crate::words::{and_list, count, for_count, rounded};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::Setting;
 use partitura_run::format::seconds;
 use partitura_run::trial::{PartitionReading, Reading, TrialOutcome, Writes};
 
@@ -76,7 +78,7 @@ impl Ends<'_> {
                     .load
                     .and_then(|load| load.rates.as_ref()?.member_limit)
                     .is_some();
-                let skipped = self.more("skipped_by_reset");
+                let skipped = self.more(Measure::SKIPPED_BY_RESET);
                 let warning = format!(
                     "The group skips {} records of the new partitions, because of auto.offset.reset=latest.",
                     rounded(skipped)
@@ -91,7 +93,7 @@ impl Ends<'_> {
     }
 
     /// How many more real records a measure has counted in the changed run.
-    fn more(&self, measure: &str) -> f64 {
+    fn more(&self, measure: &Measure) -> f64 {
         self.after.figure(measure).saturating_sub(self.before.figure(measure)) as f64 * self.run.traffic.factor
     }
 
@@ -121,7 +123,8 @@ impl Ends<'_> {
             "until {} back",
             for_count(brokers.len(), "the broker is", "the brokers are")
         );
-        if self.after.figure("active_controller") == 0 || !self.run.report.state.brokers.has_controller_without(brokers)
+        if self.after.figure(Measure::ACTIVE_CONTROLLER) == 0
+            || !self.run.report.state.brokers.has_controller_without(brokers)
         {
             sentences.push(format!(
                 "The controllers have no majority, so no leader is elected {until}."
@@ -143,7 +146,7 @@ impl Ends<'_> {
                 .run
                 .report
                 .client(Role::Producer)
-                .and_then(|client| client.settings.value("acks"));
+                .and_then(|client| client.settings.value(Setting::ACKS));
             if let Some(acks) = acks.filter(|acks| *acks != "all") {
                 sentences.push(format!(
                     "Your producer has acks={acks}, so it still writes. Consumers see none of that until then."
@@ -195,17 +198,17 @@ impl Ends<'_> {
         if let Some((which, number)) =
             self.partitions(|before, after| after.leader.is_some() && after.lost > before.lost)
         {
-            let (lose, records) = (for_count(number, "loses", "lose"), rounded(self.more("lost")));
+            let (lose, records) = (for_count(number, "loses", "lose"), rounded(self.more(Measure::LOST)));
             sentences.push(format!(
                 "{which} {lose} acknowledged records that the new leader did not have: {records} in this run."
             ));
         } else if self.partitions(is_unclean).is_none() {
             sentences.push("No acknowledged record is lost in this run.".to_owned());
         }
-        if self.more("failed") > 0.0 {
+        if self.more(Measure::FAILED) > 0.0 {
             sentences.push(format!(
                 "Records that fail in this run: {}.",
-                rounded(self.more("failed"))
+                rounded(self.more(Measure::FAILED))
             ));
         }
         sentences
@@ -213,8 +216,8 @@ impl Ends<'_> {
 
     fn about_restart(&self) -> Vec<String> {
         let (restarted, unwell) = (
-            self.after.figure("restarted_brokers"),
-            self.before.figure("under_replicated"),
+            self.after.figure(Measure::RESTARTED_BROKERS),
+            self.before.figure(Measure::UNDER_REPLICATED),
         );
         if unwell > 0 && restarted == 0 {
             let partitions = count(unwell as usize, "partition");
@@ -266,7 +269,7 @@ impl Ends<'_> {
                 );
             }
         }
-        if self.after.figure("lag") < self.before.figure("lag") {
+        if self.after.figure(Measure::LAG) < self.before.figure(Measure::LAG) {
             "That helps."
         } else {
             "That does not help."
@@ -276,8 +279,8 @@ impl Ends<'_> {
 
     fn about_lag(&self) -> String {
         let traffic = &self.run.traffic;
-        let lag = |end: &Reading| rounded(end.figure("lag") as f64 * traffic.factor + traffic.lag_left_out());
-        let again = self.more("redelivered");
+        let lag = |end: &Reading| rounded(end.figure(Measure::LAG) as f64 * traffic.factor + traffic.lag_left_out());
+        let again = self.more(Measure::REDELIVERED);
         let again = if again > 0.0 {
             format!(" Records that are processed twice: {}.", rounded(again))
         } else {

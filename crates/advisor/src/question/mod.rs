@@ -12,7 +12,7 @@ use crate::risk::SLOW_MS;
 use crate::stage::{Cast, READY_MS, Stage, Traffic, keys_for, millionths, set_all, set_producer};
 use crate::state::{PartitionNow, TopicState};
 use crate::words::joined;
-use partitura_engine::setup::Limits;
+use partitura_engine::setup::{Limits, Setting};
 use partitura_run::link::Task;
 use partitura_run::trial::{Script, Trial};
 use std::cmp::Reverse;
@@ -21,10 +21,10 @@ use std::cmp::Reverse;
 const CHANGE_MS: u64 = READY_MS + 1_000;
 /// The settings of the brokers that a failure depends on.
 const OF_FAILURES: [&str; 4] = [
-    "broker.heartbeat.interval.ms",
-    "broker.session.timeout.ms",
-    "controlled.shutdown.enable",
-    "replica.lag.time.max.ms",
+    Setting::BROKER_HEARTBEAT_INTERVAL_MS.name,
+    Setting::BROKER_SESSION_TIMEOUT_MS.name,
+    Setting::CONTROLLED_SHUTDOWN_ENABLE.name,
+    Setting::REPLICA_LAG_TIME_MAX_MS.name,
 ];
 
 /// A question about a topic.
@@ -237,19 +237,19 @@ impl<'r> TopicRun<'r> {
         if let Some(consumer) = self.report.client(Role::Consumer) {
             set_all(&mut script, &consumer.settings, |_| true);
             // The bounds of a session are settings of the brokers, and the real ones allow this consumer.
-            script.set("group.min.session.timeout.ms", 1);
-            script.set("group.max.session.timeout.ms", 3_600_000);
+            script.set(Setting::GROUP_MIN_SESSION_TIMEOUT_MS, 1);
+            script.set(Setting::GROUP_MAX_SESSION_TIMEOUT_MS, 3_600_000);
             if consumer.commits_each_record {
-                script.set("commit", "each-record");
+                script.set(Setting::COMMIT, "each-record");
             }
         }
         self.traffic.set(&mut script);
         let weights = shares.map(|shares| shares.iter().copied().map(millionths).collect::<Vec<_>>());
         if let Some(weights) = &weights {
-            script.set("own.keys", keys_for(weights.len()).join(","));
-            script.set("own.weights", joined(weights, ","));
+            script.set(Setting::OWN_KEYS, keys_for(weights.len()).join(","));
+            script.set(Setting::OWN_WEIGHTS, joined(weights, ","));
             // Clients learn of new partitions within 5 s here, instead of 5 minutes.
-            script.set("metadata.max.age.ms", 5_000);
+            script.set(Setting::METADATA_MAX_AGE_MS, 5_000);
         }
         self.traffic
             .fill_lag(&mut script, weights.as_ref().unwrap_or(&self.traffic.weights));
@@ -261,8 +261,10 @@ impl<'r> TopicRun<'r> {
         match what_if {
             WhatIf::Failure(brokers) => {
                 self.stage.act_on(script, CHANGE_MS, "crash", brokers);
-                let session_ms =
-                    crate::client_check::number_or_default(&self.report.cluster.brokers.settings, OF_FAILURES[1]);
+                let session_ms = crate::client_check::number_or_default(
+                    &self.report.cluster.brokers.settings,
+                    Setting::BROKER_SESSION_TIMEOUT_MS,
+                );
                 // Each failed broker can be elected once before it is fenced, and a controller may have to be elected
                 // first.
                 return CHANGE_MS + session_ms.min(300_000) + 25_000;
@@ -272,7 +274,7 @@ impl<'r> TopicRun<'r> {
                 return CHANGE_MS + 5_000 + 16_000 * self.stage.brokers.len() as u64;
             }
             WhatIf::Partitions(more) => script.act(CHANGE_MS, format!("add-partitions:{more}")),
-            WhatIf::Consumers(more) => script.set("consumers", more),
+            WhatIf::Consumers(more) => script.set(Setting::CONSUMERS, more),
             WhatIf::SlowDatabase => self.traffic.set_work(script, SLOW_MS as f64),
         }
         READY_MS + 60_000

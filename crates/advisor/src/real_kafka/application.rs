@@ -3,7 +3,7 @@
 use super::values::Values;
 use crate::words::joined;
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Guarantee, Role};
-use partitura_engine::setup::{GroupSetup, Setup};
+use partitura_engine::setup::{GroupSetup, Setting, Setup};
 
 /// An application with results commits by itself, because they must be stored before its offsets.
 pub(super) fn commits_automatically(group: &GroupSetup) -> bool {
@@ -15,7 +15,7 @@ pub(super) fn duties(setup: &Setup, group: usize, values: &Values) -> Vec<String
     let own = &setup.groups[group];
     let dedup = "Store the id of each record with its effect, and skip a record whose id is there.";
     let repair = || {
-        let millis = values.get("order.timeout.ms");
+        let millis = values.get(Setting::ORDER_TIMEOUT_MS);
         format!("Hold a record until all earlier ones about the same thing are there, for at most {millis} ms.")
     };
     let mut duties: Vec<String> = [operation(own, values), output(own, values), commit(own, values)]
@@ -30,24 +30,24 @@ pub(super) fn duties(setup: &Setup, group: usize, values: &Values) -> Vec<String
         duties.push("Send the counts of all keys of one subject to the same partition, for their merge.".to_owned());
     }
     duties.extend(failures(setup, group, values));
-    duties.extend(values.changed("sink.dedup").map(|_| dedup.to_owned()));
-    duties.extend(values.changed("order.repair").map(|_| repair()));
+    duties.extend(values.changed(Setting::SINK_DEDUP).map(|_| dedup.to_owned()));
+    duties.extend(values.changed(Setting::ORDER_REPAIR).map(|_| repair()));
     duties
 }
 
 fn operation(group: &GroupSetup, values: &Values) -> Option<String> {
     let stream = &group.application.stream;
-    Some(match values.changed("stream.operation")?.as_str() {
+    Some(match values.changed(Setting::STREAM_OPERATION)?.as_str() {
         "count" if stream.window_us > 0 => {
-            let [size, grace] = ["window.size.ms", "window.grace.ms"].map(|name| values.get(name));
+            let [size, grace] = [Setting::WINDOW_SIZE_MS, Setting::WINDOW_GRACE_MS].map(|name| values.get(name));
             let emit = values
-                .changed("window.emit")
+                .changed(Setting::WINDOW_EMIT)
                 .map(|how| format!(" Emit only the final count, with {how}."));
             let emit = emit.unwrap_or_default();
             format!("Count the records of each key in windows of {size} ms, with a grace period of {grace} ms.{emit}")
         }
         "count" => "Count the records of each key.".to_owned(),
-        "join" => format!("Join each record with the table {}.", values.get("join.table")),
+        "join" => format!("Join each record with the table {}.", values.get(Setting::JOIN_TABLE)),
         "merge" => "Keep the latest count of each salted or compound key, and add up those of one subject.".to_owned(),
         "repartition" => "Give each record what it is about as its key.".to_owned(),
         "map" => "Keep the key of each record.".to_owned(),
@@ -59,7 +59,7 @@ fn output(group: &GroupSetup, values: &Values) -> Option<String> {
     let application = &group.application;
     let is_streams = application.stream.is_kafka_streams();
     let topics: Vec<&str> = application.output_topics().collect();
-    values.skip(&["output.topic", "processing.guarantee"]);
+    values.skip(&[Setting::OUTPUT_TOPIC, Setting::PROCESSING_GUARANTEE]);
     let how = match application.guarantee {
         Guarantee::Outbox => " Store them in an outbox table first, and publish them from there.",
         _ if is_streams => "",
@@ -72,10 +72,10 @@ fn output(group: &GroupSetup, values: &Values) -> Option<String> {
 fn commit(group: &GroupSetup, values: &Values) -> Option<String> {
     let application = &group.application;
     let has_output = application.has_output();
-    values.skip(&["commit"]);
+    values.skip(&[Setting::COMMIT]);
     if application.stream.is_kafka_streams() {
         return values
-            .changed("leave.group.on.close")
+            .changed(Setting::LEAVE_GROUP_ON_CLOSE)
             .map(|_| "Close it with the option to leave the group.".to_owned());
     }
     let when = match application.commit {
@@ -93,7 +93,7 @@ fn failures(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
     let own = &setup.groups[group];
     let application = &own.application;
     let is_streams = application.stream.is_kafka_streams();
-    values.skip(&["failure.policy", "retry.delays.ms", "dead.letters"]);
+    values.skip(&[Setting::FAILURE_POLICY, Setting::RETRY_DELAYS_MS, Setting::DEAD_LETTERS]);
     let wait = |attempts: u32| Some(format!("{} ms", application.delays.after(attempts)?.div_ceil(1_000)));
     let waits = joined((1..).map_while(wait), ", ");
     let mut duties = vec![match application.policy {
@@ -133,9 +133,9 @@ fn failures(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
     } else if application.tiers() > 0 || application.policy.blocks_consumer() {
         duties.push("After the last attempt, skip the record.".to_owned());
     }
-    let jitter = values.changed("retry.jitter.percent");
+    let jitter = values.changed(Setting::RETRY_JITTER_PERCENT);
     duties.extend(jitter.map(|percent| format!("Make each wait up to {percent} % longer or shorter, at random.")));
-    if application.tiers() > 0 && values.changed("retry.keep.order").is_some() {
+    if application.tiers() > 0 && values.changed(Setting::RETRY_KEEP_ORDER).is_some() {
         duties.push("While a record is retried, send the later records of its key after it.".to_owned());
     }
     duties

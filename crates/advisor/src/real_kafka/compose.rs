@@ -7,64 +7,64 @@ use crate::cluster::{Notation, Syntax};
 use crate::compose::IMAGE;
 use crate::words::joined;
 use partitura_engine::base::BrokerId;
-use partitura_engine::setup::Setup;
+use partitura_engine::setup::{Setting, Setup};
 
 /// The ports in the containers: for other containers, and for the quorum.
 const INTERNAL_PORT: u16 = 19092;
 const CONTROLLER_PORT: u16 = 19093;
 
 /// The settings of brokers and controllers. The simulator has Kafka's default for each.
-const OF_SERVERS: &[&str] = &[
-    "message.max.bytes",
-    "num.partitions",
-    "default.replication.factor",
-    "auto.create.topics.enable",
-    "replica.fetch.wait.max.ms",
-    "replica.fetch.min.bytes",
-    "replica.fetch.max.bytes",
-    "replica.fetch.response.max.bytes",
-    "replica.fetch.backoff.ms",
-    "replica.lag.time.max.ms",
-    "replica.socket.timeout.ms",
-    "broker.heartbeat.interval.ms",
-    "broker.session.timeout.ms",
-    "controlled.shutdown.enable",
-    "quota.window.num",
-    "quota.window.size.seconds",
-    "log.retention.check.interval.ms",
-    "log.initial.task.delay.ms",
-    "log.flush.interval.messages",
-    "log.flush.interval.ms",
-    "log.flush.scheduler.interval.ms",
-    "log.cleaner.backoff.ms",
-    "controller.quorum.election.timeout.ms",
-    "controller.quorum.fetch.timeout.ms",
-    "auto.leader.rebalance.enable",
-    "leader.imbalance.check.interval.seconds",
-    "unclean.leader.election.interval.ms",
-    "group.initial.rebalance.delay.ms",
-    "group.min.session.timeout.ms",
-    "group.max.session.timeout.ms",
-    "group.max.size",
-    "group.consumer.assignment.interval.ms",
-    "group.share.delivery.count.limit",
-    "offsets.topic.num.partitions",
-    "offsets.topic.segment.bytes",
-    "offsets.retention.minutes",
-    "offsets.retention.check.interval.ms",
-    "transaction.max.timeout.ms",
-    "transaction.abort.timed.out.transaction.cleanup.interval.ms",
-    "transactional.id.expiration.ms",
-    "transaction.remove.expired.transaction.cleanup.interval.ms",
-    "transaction.state.log.num.partitions",
+const OF_SERVERS: &[&Setting] = &[
+    Setting::MESSAGE_MAX_BYTES,
+    Setting::NUM_PARTITIONS,
+    Setting::DEFAULT_REPLICATION_FACTOR,
+    Setting::AUTO_CREATE_TOPICS_ENABLE,
+    Setting::REPLICA_FETCH_WAIT_MAX_MS,
+    Setting::REPLICA_FETCH_MIN_BYTES,
+    Setting::REPLICA_FETCH_MAX_BYTES,
+    Setting::REPLICA_FETCH_RESPONSE_MAX_BYTES,
+    Setting::REPLICA_FETCH_BACKOFF_MS,
+    Setting::REPLICA_LAG_TIME_MAX_MS,
+    Setting::REPLICA_SOCKET_TIMEOUT_MS,
+    Setting::BROKER_HEARTBEAT_INTERVAL_MS,
+    Setting::BROKER_SESSION_TIMEOUT_MS,
+    Setting::CONTROLLED_SHUTDOWN_ENABLE,
+    Setting::QUOTA_WINDOW_NUM,
+    Setting::QUOTA_WINDOW_SIZE_SECONDS,
+    Setting::LOG_RETENTION_CHECK_INTERVAL_MS,
+    Setting::LOG_INITIAL_TASK_DELAY_MS,
+    Setting::LOG_FLUSH_INTERVAL_MESSAGES,
+    Setting::LOG_FLUSH_INTERVAL_MS,
+    Setting::LOG_FLUSH_SCHEDULER_INTERVAL_MS,
+    Setting::LOG_CLEANER_BACKOFF_MS,
+    Setting::CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS,
+    Setting::CONTROLLER_QUORUM_FETCH_TIMEOUT_MS,
+    Setting::AUTO_LEADER_REBALANCE_ENABLE,
+    Setting::LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS,
+    Setting::UNCLEAN_LEADER_ELECTION_INTERVAL_MS,
+    Setting::GROUP_INITIAL_REBALANCE_DELAY_MS,
+    Setting::GROUP_MIN_SESSION_TIMEOUT_MS,
+    Setting::GROUP_MAX_SESSION_TIMEOUT_MS,
+    Setting::GROUP_MAX_SIZE,
+    Setting::GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS,
+    Setting::GROUP_SHARE_DELIVERY_COUNT_LIMIT,
+    Setting::OFFSETS_TOPIC_NUM_PARTITIONS,
+    Setting::OFFSETS_TOPIC_SEGMENT_BYTES,
+    Setting::OFFSETS_RETENTION_MINUTES,
+    Setting::OFFSETS_RETENTION_CHECK_INTERVAL_MS,
+    Setting::TRANSACTION_MAX_TIMEOUT_MS,
+    Setting::TRANSACTION_ABORT_TIMED_OUT_TRANSACTION_CLEANUP_INTERVAL_MS,
+    Setting::TRANSACTIONAL_ID_EXPIRATION_MS,
+    Setting::TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS,
+    Setting::TRANSACTION_STATE_LOG_NUM_PARTITIONS,
 ];
 
-/// Settings that a broker accepts only between two others: the parts of the name around `min` or `max`, and the
-/// defaults of these two (`GroupCoordinatorConfig`, `ShareGroupConfig`).
-const BOUNDED: [(&str, &str, [u64; 2]); 3] = [
-    ("group.consumer", "session.timeout.ms", [45_000, 60_000]),
-    ("group.consumer", "heartbeat.interval.ms", [5_000, 15_000]),
-    ("group.share", "record.lock.duration.ms", [15_000, 60_000]),
+/// Times that a broker accepts only between two others, with the defaults of these (`GroupCoordinatorConfig`,
+/// `ShareGroupConfig`). Their names have `min` or `max` after the second word.
+const BOUNDED: [(&Setting, [u64; 2]); 3] = [
+    (Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS, [45_000, 60_000]),
+    (Setting::GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS, [5_000, 15_000]),
+    (Setting::GROUP_SHARE_RECORD_LOCK_DURATION_MS, [15_000, 60_000]),
 ];
 
 type Settings = Vec<(String, String)>;
@@ -101,7 +101,13 @@ pub(super) fn file(setup: &Setup) -> DesignFile {
     for names in [
         topics::OF_SHARE_GROUPS,
         topics::QUOTAS,
-        &["brokers", "broker.ids", "racks", "controllers", "process.roles"],
+        &[
+            Setting::BROKERS,
+            Setting::BROKER_IDS,
+            Setting::RACKS,
+            Setting::CONTROLLERS,
+            Setting::PROCESS_ROLES,
+        ],
     ] {
         values.skip(names);
     }
@@ -151,16 +157,16 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &Values) -> Settings {
     ];
     // Kafka cannot create its own topics with more copies than brokers.
     let number = |name| values.get(name).parse().unwrap_or(u8::MAX).min(setup.brokers);
-    let log_copies = number("transaction.state.log.replication.factor");
+    let log_copies = number(Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR);
     let internal = [
         (
-            "offsets.topic.replication.factor",
-            number("offsets.topic.replication.factor"),
+            Setting::OFFSETS_TOPIC_REPLICATION_FACTOR.name,
+            number(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR),
         ),
-        ("transaction.state.log.replication.factor", log_copies),
+        (Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR.name, log_copies),
         (
-            "transaction.state.log.min.isr",
-            number("transaction.state.log.min.isr").min(log_copies),
+            Setting::TRANSACTION_STATE_LOG_MIN_ISR.name,
+            number(Setting::TRANSACTION_STATE_LOG_MIN_ISR).min(log_copies),
         ),
         ("share.coordinator.state.topic.replication.factor", setup.brokers.min(3)),
         ("share.coordinator.state.topic.min.isr", setup.brokers.min(2)),
@@ -171,16 +177,16 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &Values) -> Settings {
             .iter()
             .flat_map(|names| values.all_changed(names)),
     );
-    let selector = values.changed("replica.selector.class");
+    let selector = values.changed(Setting::REPLICA_SELECTOR_CLASS);
     all.extend(selector.map(|class| {
         (
-            "replica.selector.class",
+            Setting::REPLICA_SELECTOR_CLASS.name,
             format!("org.apache.kafka.common.replica.{class}"),
         )
     }));
     let mut all: Settings = all.into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
-    for (start, end, [least, most]) in BOUNDED {
-        let Some(value) = values.changed(&format!("{start}.{end}")) else {
+    for (setting, [least, most]) in BOUNDED {
+        let Some(value) = values.changed(setting) else {
             continue;
         };
         let bound = match value.parse::<u64>() {
@@ -188,8 +194,12 @@ fn shared_settings(setup: &Setup, nodes: &[Node], values: &Values) -> Settings {
             Ok(millis) if millis > most => Some("max"),
             _ => None,
         };
-        all.extend(bound.map(|bound| (format!("{start}.{bound}.{end}"), value.clone())));
-        all.push((format!("{start}.{end}"), value));
+        if let Some(bound) = bound {
+            let mut words: Vec<&str> = setting.name.split('.').collect();
+            words.insert(2, bound);
+            all.push((words.join("."), value.clone()));
+        }
+        all.push((setting.to_string(), value));
     }
     all
 }
@@ -233,7 +243,7 @@ fn service(lines: &mut Lines, setup: &Setup, node: &Node) {
     }
     let first = [
         ("node.id", node.id.to_string()),
-        ("process.roles", roles.join(",")),
+        (Setting::PROCESS_ROLES.name, roles.join(",")),
         ("listeners", listeners.join(",")),
     ];
     lines.line("    environment:\n      <<: *shared");

@@ -11,20 +11,20 @@ use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
 use partitura_engine::setup::{Setting, Setup};
 
 /// The settings of a consumer that Kafka Streams passes on. The simulator has Kafka's default for each.
-const OF_FETCHING: &[&str] = &[
-    "max.poll.interval.ms",
-    "fetch.min.bytes",
-    "fetch.max.wait.ms",
-    "fetch.max.bytes",
-    "max.partition.fetch.bytes",
-    "default.api.timeout.ms",
-    "session.timeout.ms",
-    "heartbeat.interval.ms",
+const OF_FETCHING: &[&Setting] = &[
+    Setting::MAX_POLL_INTERVAL_MS,
+    Setting::FETCH_MIN_BYTES,
+    Setting::FETCH_MAX_WAIT_MS,
+    Setting::FETCH_MAX_BYTES,
+    Setting::MAX_PARTITION_FETCH_BYTES,
+    Setting::DEFAULT_API_TIMEOUT_MS,
+    Setting::SESSION_TIMEOUT_MS,
+    Setting::HEARTBEAT_INTERVAL_MS,
 ];
-const OF_STREAMS: &[&str] = &[
-    "statestore.cache.max.bytes",
-    "max.task.idle.ms",
-    "errors.dead.letter.queue.topic.name",
+const OF_STREAMS: &[&Setting] = &[
+    Setting::STATESTORE_CACHE_MAX_BYTES,
+    Setting::MAX_TASK_IDLE_MS,
+    Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME,
 ];
 const SERIALIZATION: &str = "org.apache.kafka.common.serialization";
 
@@ -77,11 +77,11 @@ pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
         lines.comment(&format!("- {duty}"));
     }
     values.skip(&[
-        "consumers",
-        "group.topics",
-        "retry.producer",
-        "retry.max.message.bytes",
-        "dead.letter.max.message.bytes",
+        Setting::CONSUMERS,
+        Setting::GROUP_TOPICS,
+        Setting::RETRY_PRODUCER,
+        Setting::RETRY_MAX_MESSAGE_BYTES,
+        Setting::DEAD_LETTER_MAX_MESSAGE_BYTES,
     ]);
     values.list_the_rest(&mut lines);
     let has_producer = application.sends_on() || application.has_output() && !is_streams;
@@ -96,37 +96,41 @@ pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
 fn deserializers(lines: &mut Lines) {
     for part in ["key", "value"] {
         lines.set(
-            &format!("{part}.deserializer"),
+            format!("{part}.deserializer"),
             format_args!("{SERIALIZATION}.StringDeserializer"),
         );
     }
 }
 
 /// The changed settings among these that the group's protocol allows.
-fn allowed(values: &Values, names: &[&'static str], protocol: Protocol) -> Vec<(&'static str, String)> {
-    let mut changed = values.all_changed(names);
-    changed.retain(|(name, _)| Setting::find(name).is_some_and(|setting| !setting.is_refused_with(protocol)));
+fn allowed(values: &Values, settings: &[&'static Setting], protocol: Protocol) -> Vec<(&'static str, String)> {
+    let mut changed = values.all_changed(settings);
+    changed.retain(|(name, _)| {
+        settings
+            .iter()
+            .any(|setting| setting.name == *name && !setting.is_refused_with(protocol))
+    });
     changed
 }
 
 fn consumer(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
     let own = &setup.groups[group];
     let protocol = own.consumer.protocol;
-    lines.set("group.id", own.name());
+    lines.set(Setting::GROUP_ID, own.name());
     deserializers(lines);
     // For these two, the simulator's default is not Kafka's.
-    lines.set("auto.offset.reset", values.get("auto.offset.reset"));
-    lines.set("enable.auto.commit", application::commits_automatically(own));
-    values.skip(&["enable.auto.commit"]);
+    lines.set(Setting::AUTO_OFFSET_RESET, values.get(Setting::AUTO_OFFSET_RESET));
+    lines.set(Setting::ENABLE_AUTO_COMMIT, application::commits_automatically(own));
+    values.skip(&[Setting::ENABLE_AUTO_COMMIT]);
     if protocol == Protocol::Consumer {
-        lines.set("group.protocol", values.get("group.protocol"));
+        lines.set(Setting::GROUP_PROTOCOL, values.get(Setting::GROUP_PROTOCOL));
     }
     let own_names = [
-        "auto.commit.interval.ms",
-        "isolation.level",
-        "max.poll.records",
-        "partition.assignment.strategy",
-        "group.remote.assignor",
+        Setting::AUTO_COMMIT_INTERVAL_MS,
+        Setting::ISOLATION_LEVEL,
+        Setting::MAX_POLL_RECORDS,
+        Setting::PARTITION_ASSIGNMENT_STRATEGY,
+        Setting::GROUP_REMOTE_ASSIGNOR,
     ];
     for (name, value) in [&own_names, OF_FETCHING]
         .iter()
@@ -144,13 +148,13 @@ fn streams(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
     lines.set("application.id", own.name());
     for part in ["key", "value"] {
         lines.set(
-            &format!("default.{part}.serde"),
+            format!("default.{part}.serde"),
             format_args!("{SERIALIZATION}.Serdes$StringSerde"),
         );
     }
-    lines.set("replication.factor", of_topic.get("replication.factor"));
+    lines.set(Setting::REPLICATION_FACTOR, of_topic.get(Setting::REPLICATION_FACTOR));
     lines.set(
-        "processing.guarantee",
+        Setting::PROCESSING_GUARANTEE,
         if is_exactly_once {
             "exactly_once_v2"
         } else {
@@ -158,10 +162,10 @@ fn streams(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
         },
     );
     let commit_us = application.stream.commit_interval(application.guarantee);
-    lines.set("commit.interval.ms", commit_us.div_ceil(1_000));
-    values.skip(&["commit.interval.ms", "kafka.streams"]);
+    lines.set(Setting::COMMIT_INTERVAL_MS, commit_us.div_ceil(1_000));
+    values.skip(&[Setting::COMMIT_INTERVAL_MS, Setting::KAFKA_STREAMS]);
     if protocol == Protocol::Streams {
-        lines.set("group.protocol", values.get("group.protocol"));
+        lines.set(Setting::GROUP_PROTOCOL, values.get(Setting::GROUP_PROTOCOL));
     }
     values
         .all_changed(OF_STREAMS)
@@ -172,43 +176,43 @@ fn streams(lines: &mut Lines, setup: &Setup, group: usize, values: &Values) {
         lines.set("processing.exception.handler", handler);
     }
     // For these, Kafka Streams has other defaults than the clients.
-    for name in ["auto.offset.reset", "max.poll.records"] {
-        lines.set(&format!("main.consumer.{name}"), values.get(name));
+    for name in [Setting::AUTO_OFFSET_RESET, Setting::MAX_POLL_RECORDS] {
+        lines.set(format!("main.consumer.{name}"), values.get(name));
     }
-    lines.set("producer.linger.ms", of_topic.get("linger.ms"));
+    lines.set("producer.linger.ms", of_topic.get(Setting::LINGER_MS));
     if is_exactly_once {
         lines.set(
             "producer.transaction.timeout.ms",
-            of_topic.get("transaction.timeout.ms"),
+            of_topic.get(Setting::TRANSACTION_TIMEOUT_MS),
         );
     }
     let isolation = values
-        .all_changed(&["isolation.level"])
+        .all_changed(&[Setting::ISOLATION_LEVEL])
         .into_iter()
         .filter(|_| !is_exactly_once);
     for (name, value) in allowed(values, OF_FETCHING, protocol).into_iter().chain(isolation) {
-        lines.set(&format!("main.consumer.{name}"), value);
+        lines.set(format!("main.consumer.{name}"), value);
     }
     for (name, value) in of_topic.all_changed(OF_SENDING) {
-        lines.set(&format!("producer.{name}"), value);
+        lines.set(format!("producer.{name}"), value);
     }
 }
 
 /// The settings that say who a consumer is, and where. `prefix` is in front of those of the consumer itself.
 fn identity(lines: &mut Lines, setup: &Setup, prefix: &str, values: &Values) {
-    if let Some(id) = values.changed("group.client.id") {
-        lines.set("client.id", id);
+    if let Some(id) = values.changed(Setting::GROUP_CLIENT_ID) {
+        lines.set(Setting::CLIENT_ID, id);
     }
-    if let Some(id) = values.changed("group.instance.id") {
+    if let Some(id) = values.changed(Setting::GROUP_INSTANCE_ID) {
         lines.paragraph("Each instance needs its own id, and keeps it after a restart.");
-        lines.set(&format!("{prefix}group.instance.id"), format_args!("{id}-1"));
+        lines.set(format!("{prefix}group.instance.id"), format_args!("{id}-1"));
     }
-    if let Some(mut rack) = values.changed("client.rack") {
+    if let Some(mut rack) = values.changed(Setting::CLIENT_RACK) {
         if rack == ConsumerConfig::OWN_RACK {
             lines.paragraph("Each instance names the rack that it runs in.");
             rack = setup.racks.first().cloned().unwrap_or_default();
         }
-        lines.set(&format!("{prefix}client.rack"), rack);
+        lines.set(format!("{prefix}client.rack"), rack);
     }
 }
 
@@ -222,16 +226,16 @@ pub(super) fn of_share_groups(setup: &Setup) -> impl Iterator<Item = DesignFile>
         let instances = crate::words::count(group.consumers.into(), "instance");
         lines.comment(&format!("Run a KafkaShareConsumer in {instances}."));
         lines.set("bootstrap.servers", bootstrap_servers(setup));
-        lines.set("group.id", name);
+        lines.set(Setting::GROUP_ID, name);
         deserializers(&mut lines);
-        let mut changed =
-            Values::of_topic(setup, topic).all_changed(&["share.acknowledgement.mode", "share.acquire.mode"]);
+        let mut changed = Values::of_topic(setup, topic)
+            .all_changed(&[Setting::SHARE_ACKNOWLEDGEMENT_MODE, Setting::SHARE_ACQUIRE_MODE]);
         // Its members run the application of the topic's first group.
         let first = setup.groups_of(topic).next();
         changed.extend(
             first
                 .iter()
-                .flat_map(|group| Values::of_group(setup, *group).all_changed(&["max.poll.records"])),
+                .flat_map(|group| Values::of_group(setup, *group).all_changed(&[Setting::MAX_POLL_RECORDS])),
         );
         changed.iter().for_each(|(name, value)| lines.set(name, value));
         lines.into_file(format!("share-consumer-{name}"))

@@ -29,7 +29,7 @@ impl Lines {
     }
 
     /// A line of a `.properties` file.
-    pub(super) fn set(&mut self, name: &str, value: impl Display) {
+    pub(super) fn set(&mut self, name: impl Display, value: impl Display) {
         self.line(format_args!("{name}={value}"));
     }
 

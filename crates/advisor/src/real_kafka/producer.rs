@@ -8,44 +8,44 @@ use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::setup::{Setting, Setup};
 
 /// The settings that producers and consumers share (`CommonClientConfigs`). A group has those of its first topic.
-pub(super) const OF_ALL_CLIENTS: &[&str] = &[
-    "request.timeout.ms",
-    "retry.backoff.ms",
-    "retry.backoff.max.ms",
-    "reconnect.backoff.ms",
-    "reconnect.backoff.max.ms",
-    "metadata.max.age.ms",
+pub(super) const OF_ALL_CLIENTS: &[&Setting] = &[
+    Setting::REQUEST_TIMEOUT_MS,
+    Setting::RETRY_BACKOFF_MS,
+    Setting::RETRY_BACKOFF_MAX_MS,
+    Setting::RECONNECT_BACKOFF_MS,
+    Setting::RECONNECT_BACKOFF_MAX_MS,
+    Setting::METADATA_MAX_AGE_MS,
 ];
 /// The settings of how a producer sends. The simulator has Kafka's default for each.
-pub(super) const OF_SENDING: &[&str] = &[
-    "batch.size",
-    "compression.type",
-    "buffer.memory",
-    "max.block.ms",
-    "max.request.size",
+pub(super) const OF_SENDING: &[&Setting] = &[
+    Setting::BATCH_SIZE,
+    Setting::COMPRESSION_TYPE,
+    Setting::BUFFER_MEMORY,
+    Setting::MAX_BLOCK_MS,
+    Setting::MAX_REQUEST_SIZE,
 ];
-const OF_RETRIES_AND_PARTITIONS: &[&str] = &[
-    "retries",
-    "max.in.flight.requests.per.connection",
-    "partitioner.ignore.keys",
-    "partitioner.adaptive.partitioning.enable",
-    "partitioner.availability.timeout.ms",
+const OF_RETRIES_AND_PARTITIONS: &[&Setting] = &[
+    Setting::RETRIES,
+    Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
+    Setting::PARTITIONER_IGNORE_KEYS,
+    Setting::PARTITIONER_ADAPTIVE_PARTITIONING_ENABLE,
+    Setting::PARTITIONER_AVAILABILITY_TIMEOUT_MS,
 ];
 /// `create-topics.sh` and the files of the share groups have these.
-const OF_OTHER_FILES: &[&str] = &[
-    "partitions",
-    "replication.factor",
-    "replica.assignment",
-    "share.groups",
-    "share.acknowledgement.mode",
-    "share.acquire.mode",
+const OF_OTHER_FILES: &[&Setting] = &[
+    Setting::PARTITIONS,
+    Setting::REPLICATION_FACTOR,
+    Setting::REPLICA_ASSIGNMENT,
+    Setting::SHARE_GROUPS,
+    Setting::SHARE_ACKNOWLEDGEMENT_MODE,
+    Setting::SHARE_ACQUIRE_MODE,
 ];
 
 /// Whether producers of its own write the topic. Those of a topic that an application writes count only if they send.
 pub(super) fn has_producers(setup: &Setup, topic: usize) -> bool {
     let own = &setup.topics[topic];
     let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
-    let is_silent = Values::of_topic(setup, topic).get("rate") == "0"
+    let is_silent = Values::of_topic(setup, topic).get(Setting::RATE) == "0"
         && own.workload.rate.bursts.is_empty()
         && own.workload.listed.is_empty();
     own.producers > 0 && !(is_silent && written.any(|name| name == own.name))
@@ -55,25 +55,25 @@ pub(super) fn of_topic(setup: &Setup, topic: usize) -> DesignFile {
     let (own, values) = (&setup.topics[topic], Values::of_topic(setup, topic));
     let mut lines = Lines::new("", format!("The settings of the producers of {}.", own.name));
     settings(&mut lines, setup, &own.producer, &values);
-    if let Some(id) = values.changed("transactional.id") {
-        let is_numbered = values.get("transaction.id.suffix") == "number";
+    if let Some(id) = values.changed(Setting::TRANSACTIONAL_ID) {
+        let is_numbered = values.get(Setting::TRANSACTION_ID_SUFFIX) == "number";
         transactions(
             &mut lines,
             &format!("{id}{}", if is_numbered { "-1" } else { "" }),
             &values,
         );
-        lines.comment(&match values.get("transaction.interval.ms").as_str() {
+        lines.comment(&match values.get(Setting::TRANSACTION_INTERVAL_MS).as_str() {
             "0" => "The application must begin and end each transaction.".to_owned(),
             millis => format!("The application must commit each transaction {millis} ms after its first record."),
         });
     }
     lines.paragraph(&format!("The application must {}", key_rule(&own.workload.key)));
-    if let Some(limits) = values.changed("send.limit") {
+    if let Some(limits) = values.changed(Setting::SEND_LIMIT) {
         lines.comment(&format!(
             "It must send at most this many records a second about these keys: {limits}"
         ));
     }
-    for names in [topics::OF_LOG, topics::OF_REPLICATION, OF_OTHER_FILES, &["key"]] {
+    for names in [topics::OF_LOG, topics::OF_REPLICATION, OF_OTHER_FILES, &[Setting::KEY]] {
         values.skip(names);
     }
     values.list_the_rest(&mut lines);
@@ -87,15 +87,15 @@ pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> D
     let mut alone = Setup::new(0, "topic");
     alone.topics[0].producer = setup.topics[topic].producer.clone();
     alone.topics[0].producer.client_id = own.consumer.client_id.clone();
-    let mut changes = vec![("acks", "all")];
+    let mut changes = vec![(Setting::ACKS, "all")];
     if !own.application.has_output() {
         // The application calls flush() after each copy.
-        changes.push(("linger.ms", "0"));
+        changes.push((Setting::LINGER_MS, "0"));
         let overrides = own.application.copies.producer.0.iter();
-        changes.extend(overrides.map(|(name, value)| (*name, value.as_str())));
+        changes.extend(overrides.filter_map(|(name, value)| Some((Setting::find(name)?, value.as_str()))));
     }
-    for (name, value) in changes {
-        let applied = Setting::named(name).and_then(|setting| setting.apply(value, &mut alone));
+    for (setting, value) in changes {
+        let applied = setting.apply(value, &mut alone);
         debug_assert_eq!(applied, Ok(()), "the form of retry.producer has checked the value");
     }
     if is_transactional {
@@ -116,7 +116,10 @@ pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> D
 }
 
 fn settings(lines: &mut Lines, setup: &Setup, config: &ProducerConfig, values: &Values) {
-    if let Some(library) = values.changed("producer.client").filter(|library| library != "java") {
+    if let Some(library) = values
+        .changed(Setting::PRODUCER_CLIENT)
+        .filter(|library| library != "java")
+    {
         lines.comment(&format!(
             "These are the names of the Java client, with the values of {library}."
         ));
@@ -124,16 +127,16 @@ fn settings(lines: &mut Lines, setup: &Setup, config: &ProducerConfig, values: &
     lines.set("bootstrap.servers", bootstrap_servers(setup));
     for part in ["key", "value"] {
         lines.set(
-            &format!("{part}.serializer"),
+            format!("{part}.serializer"),
             "org.apache.kafka.common.serialization.StringSerializer",
         );
     }
-    lines.set("acks", values.get("acks"));
+    lines.set(Setting::ACKS, values.get(Setting::ACKS));
     // Kafka refuses an explicit `true` that the other settings do not allow.
-    lines.set("enable.idempotence", config.is_idempotent());
-    values.skip(&["enable.idempotence", "delivery.timeout.ms"]);
+    lines.set(Setting::ENABLE_IDEMPOTENCE, config.is_idempotent());
+    values.skip(&[Setting::ENABLE_IDEMPOTENCE, Setting::DELIVERY_TIMEOUT_MS]);
     for names in [
-        &["client.id", "linger.ms"],
+        &[Setting::CLIENT_ID, Setting::LINGER_MS],
         OF_SENDING,
         OF_RETRIES_AND_PARTITIONS,
         OF_ALL_CLIENTS,
@@ -149,14 +152,14 @@ fn settings(lines: &mut Lines, setup: &Setup, config: &ProducerConfig, values: &
             .map(|us| us.div_ceil(1_000))
             .sum();
         lines.set(
-            "delivery.timeout.ms",
+            Setting::DELIVERY_TIMEOUT_MS,
             config.delivery_timeout().div_ceil(1_000).max(least),
         );
     }
-    match values.changed("partitioner.class").as_deref() {
+    match values.changed(Setting::PARTITIONER_CLASS).as_deref() {
         None => {}
         Some("round-robin") => lines.set(
-            "partitioner.class",
+            Setting::PARTITIONER_CLASS,
             "org.apache.kafka.clients.producer.RoundRobinPartitioner",
         ),
         Some(other) => lines.paragraph(&format!(
@@ -170,8 +173,8 @@ fn transactions(lines: &mut Lines, id: &str, values: &Values) {
     lines.paragraph(
         "A producer fences the one before it with the same id. So each needs its own, also after a restart.",
     );
-    lines.set("transactional.id", id);
-    let changed = values.all_changed(&["transaction.timeout.ms"]);
+    lines.set(Setting::TRANSACTIONAL_ID, id);
+    let changed = values.all_changed(&[Setting::TRANSACTION_TIMEOUT_MS]);
     changed.iter().for_each(|(name, value)| lines.set(name, value));
 }
 

@@ -7,42 +7,46 @@ use crate::instructions::SERVER;
 use crate::words::joined;
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::share::DEAD_LETTER_PREFIX;
-use partitura_engine::setup::Setup;
+use partitura_engine::setup::{Setting, Setup};
 use shell_words::quote;
 
 pub(super) const NAME: &str = "create-topics.sh";
 
 /// The configs of a log. The simulator has Kafka's default for each.
-pub(super) const OF_LOG: &[&str] = &[
-    "cleanup.policy",
-    "retention.ms",
-    "retention.bytes",
-    "file.delete.delay.ms",
-    "segment.bytes",
-    "internal.segment.bytes",
-    "segment.ms",
-    "flush.messages",
-    "flush.ms",
-    "segment.index.bytes",
-    "index.interval.bytes",
-    "min.cleanable.dirty.ratio",
-    "min.compaction.lag.ms",
-    "max.compaction.lag.ms",
-    "delete.retention.ms",
-    "log.compression.type",
-    "max.message.bytes",
-    "max.decompressed.message.bytes",
-    "message.timestamp.type",
-    "message.timestamp.before.max.ms",
-    "message.timestamp.after.max.ms",
+pub(super) const OF_LOG: &[&Setting] = &[
+    Setting::CLEANUP_POLICY,
+    Setting::RETENTION_MS,
+    Setting::RETENTION_BYTES,
+    Setting::FILE_DELETE_DELAY_MS,
+    Setting::SEGMENT_BYTES,
+    Setting::INTERNAL_SEGMENT_BYTES,
+    Setting::SEGMENT_MS,
+    Setting::FLUSH_MESSAGES,
+    Setting::FLUSH_MS,
+    Setting::SEGMENT_INDEX_BYTES,
+    Setting::INDEX_INTERVAL_BYTES,
+    Setting::MIN_CLEANABLE_DIRTY_RATIO,
+    Setting::MIN_COMPACTION_LAG_MS,
+    Setting::MAX_COMPACTION_LAG_MS,
+    Setting::DELETE_RETENTION_MS,
+    Setting::LOG_COMPRESSION_TYPE,
+    Setting::MAX_MESSAGE_BYTES,
+    Setting::MAX_DECOMPRESSED_MESSAGE_BYTES,
+    Setting::MESSAGE_TIMESTAMP_TYPE,
+    Setting::MESSAGE_TIMESTAMP_BEFORE_MAX_MS,
+    Setting::MESSAGE_TIMESTAMP_AFTER_MAX_MS,
 ];
 /// The configs of a topic for which the cluster has a default of its own.
-pub(super) const OF_REPLICATION: &[&str] = &["min.insync.replicas", "unclean.leader.election.enable"];
+pub(super) const OF_REPLICATION: &[&Setting] = &[Setting::MIN_INSYNC_REPLICAS, Setting::UNCLEAN_LEADER_ELECTION_ENABLE];
 /// The configs of a share group.
-pub(super) const OF_SHARE_GROUPS: &[&str] = &["share.auto.offset.reset", "share.isolation.level", DEAD_LETTERS];
+pub(super) const OF_SHARE_GROUPS: &[&Setting] = &[
+    Setting::SHARE_AUTO_OFFSET_RESET,
+    Setting::SHARE_ISOLATION_LEVEL,
+    DEAD_LETTERS,
+];
 /// The default quotas of clients.
-pub(super) const QUOTAS: &[&str] = &["producer_byte_rate", "consumer_byte_rate"];
-const DEAD_LETTERS: &str = "errors.deadletterqueue.topic.name";
+pub(super) const QUOTAS: &[&Setting] = &[Setting::PRODUCER_BYTE_RATE, Setting::CONSUMER_BYTE_RATE];
+const DEAD_LETTERS: &Setting = Setting::ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
 
 type Configs = Vec<(&'static str, String)>;
 
@@ -95,8 +99,8 @@ fn replication(setup: &Setup, topic: usize) -> Configs {
     let (own, cluster) = (Values::of_topic(setup, topic), Values::of_cluster(setup));
     let needed = OF_REPLICATION
         .iter()
-        .filter(|name| own.changed(name).or(cluster.changed(name)).is_some());
-    needed.map(|name| (*name, own.get(name))).collect()
+        .filter(|setting| own.changed(setting).or(cluster.changed(setting)).is_some());
+    needed.map(|setting| (setting.name, own.get(setting))).collect()
 }
 
 /// The retry topics and the dead-letter topic of a group. They are like its first topic, but keep each record.
@@ -107,9 +111,9 @@ fn side_topics(lines: &mut Lines, setup: &Setup, group: usize) {
     }
     for role in own.side_roles() {
         let limit = own.application.copies.limit_for(role).map(|bytes| bytes.to_string());
-        let limit = limit.or_else(|| Values::of_topic(setup, like).changed("max.message.bytes"));
+        let limit = limit.or_else(|| Values::of_topic(setup, like).changed(Setting::MAX_MESSAGE_BYTES));
         let mut configs = replication(setup, like);
-        configs.extend(limit.map(|bytes| ("max.message.bytes", bytes)));
+        configs.extend(limit.map(|bytes| (Setting::MAX_MESSAGE_BYTES.name, bytes)));
         create(lines, &setup.topic_for(group, role), &size(setup, like), &configs);
     }
 }

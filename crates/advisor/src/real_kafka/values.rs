@@ -9,7 +9,7 @@ pub(super) struct Values<'a> {
     setup: &'a Setup,
     scope: Scope,
     index: Option<usize>,
-    read: RefCell<Vec<&'static str>>,
+    read: RefCell<Vec<&'static Setting>>,
 }
 
 impl<'a> Values<'a> {
@@ -36,9 +36,8 @@ impl<'a> Values<'a> {
     }
 
     /// The value of a setting of this scope. Kafka takes only whole milliseconds, so a part of one is rounded up.
-    pub(super) fn get(&self, name: &str) -> String {
-        let setting = setting(name);
-        self.read.borrow_mut().push(setting.name);
+    pub(super) fn get(&self, setting: &'static Setting) -> String {
+        self.read.borrow_mut().push(setting);
         let value = setting.read_of(self.index, self.setup);
         match (setting.kind, value.parse::<f64>()) {
             (SettingKind::Millis { .. }, Ok(millis)) => millis.ceil().to_string(),
@@ -47,28 +46,28 @@ impl<'a> Values<'a> {
     }
 
     /// The same, unless it is the default.
-    pub(super) fn changed(&self, name: &str) -> Option<String> {
-        Some(self.get(name)).filter(|value| *value != setting(name).default())
+    pub(super) fn changed(&self, setting: &'static Setting) -> Option<String> {
+        Some(self.get(setting)).filter(|value| *value != setting.default())
     }
 
-    /// Those of the names whose values are not the default.
-    pub(super) fn all_changed(&self, names: &[&'static str]) -> Vec<(&'static str, String)> {
-        names
+    /// The names and values of those whose values are not the default.
+    pub(super) fn all_changed(&self, settings: &[&'static Setting]) -> Vec<(&'static str, String)> {
+        settings
             .iter()
-            .filter_map(|name| Some((*name, self.changed(name)?)))
+            .filter_map(|setting| Some((setting.name, self.changed(setting)?)))
             .collect()
     }
 
     /// Leaves these out of [`Self::list_the_rest`], because another file has them.
-    pub(super) fn skip(&self, names: &[&'static str]) {
-        self.read.borrow_mut().extend(names);
+    pub(super) fn skip(&self, settings: &[&'static Setting]) {
+        self.read.borrow_mut().extend(settings);
     }
 
     /// Adds a comment with the changed settings that were not read, so that no setting is dropped without a word.
     pub(super) fn list_the_rest(&self, lines: &mut Lines) {
         let is_left = |setting: &&Setting| {
             let is_a_list = setting.is_name() || setting.name.starts_with("own.") || setting.name.starts_with("more.");
-            setting.scope() == self.scope && !is_a_list && !self.read.borrow().contains(&setting.name)
+            setting.scope() == self.scope && !is_a_list && !self.read.borrow().contains(setting)
         };
         let rest = Setting::all().filter(is_left).filter_map(|setting| {
             let value = setting.read_of(self.index, self.setup);
@@ -82,8 +81,4 @@ impl<'a> Values<'a> {
             ));
         }
     }
-}
-
-fn setting(name: &str) -> &'static Setting {
-    Setting::find(name).expect("invariant exported-names-exist: a test exports every lesson")
 }

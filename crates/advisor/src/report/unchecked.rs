@@ -4,6 +4,7 @@ use super::Report;
 use crate::cluster::{Client, Role};
 use crate::state::{OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::and_list;
+use partitura_engine::setup::Setting;
 
 impl Report {
     /// A sentence for each thing that the answers do not cover.
@@ -24,7 +25,8 @@ impl Report {
         };
         let is_described = state.topics.iter().any(|topic| topic.origin == TopicOrigin::Described);
         let knows_offsets = state.topic(OFFSETS_TOPIC).is_some() || cluster.brokers.is_declared;
-        let without_reset = clients(Role::Consumer).any(|client| client.settings.get("auto.offset.reset").is_none());
+        let without_reset =
+            clients(Role::Consumer).any(|client| client.settings.get(Setting::AUTO_OFFSET_RESET).is_none());
         let say = |is_open: bool, sentence: &str| is_open.then(|| sentence.to_owned());
         let sentences = [
             say(

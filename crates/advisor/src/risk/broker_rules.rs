@@ -2,8 +2,10 @@
 
 use super::rule::{Check, Harm, Rule, Sign};
 use crate::cure::Change;
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::Setting;
 
-pub(super) const OFFSETS_COPIES: &str = "offsets.topic.replication.factor";
+pub(super) const OFFSETS_COPIES: &Setting = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
 
 pub(super) static RULES: [Rule; 3] = [
     Rule {
@@ -11,14 +13,17 @@ pub(super) static RULES: [Rule; 3] = [
         story: "A leader is killed.",
         harm: Harm::new("stopped writes for more than 11 s", Sign::Stops(11)),
         check: Check::Brokers(|brokers| {
-            let is_long = brokers.number("broker.session.timeout.ms")? > 12_000;
-            let change = Change::default().with("broker.session.timeout.ms", 9_000);
+            let is_long = brokers.number(Setting::BROKER_SESSION_TIMEOUT_MS)? > 12_000;
+            let change = Change::default().with(Setting::BROKER_SESSION_TIMEOUT_MS, 9_000);
             // A session must outlast several heartbeats.
-            let is_rare = brokers.number("broker.heartbeat.interval.ms") > Some(3_000);
-            is_long.then(|| change.with_if(is_rare, "broker.heartbeat.interval.ms", 2_000))
+            let is_rare = brokers.number(Setting::BROKER_HEARTBEAT_INTERVAL_MS) > Some(3_000);
+            is_long.then(|| change.with_if(is_rare, Setting::BROKER_HEARTBEAT_INTERVAL_MS, 2_000))
         }),
         trouble: |moment| {
-            moment.with_broker_settings(&["broker.session.timeout.ms", "broker.heartbeat.interval.ms"]);
+            moment.with_broker_settings(&[
+                Setting::BROKER_SESSION_TIMEOUT_MS,
+                Setting::BROKER_HEARTBEAT_INTERVAL_MS,
+            ]);
             moment.act(0, "crash", &moment.replicas[..1]);
             13
         },
@@ -29,11 +34,11 @@ pub(super) static RULES: [Rule; 3] = [
         story: "One broker stops, as in each upgrade.",
         harm: Harm::STOPPED,
         check: Check::Brokers(|brokers| {
-            let is_off = brokers.value("controlled.shutdown.enable")? == "false";
-            is_off.then(|| Change::default().with("controlled.shutdown.enable", true))
+            let is_off = brokers.value(Setting::CONTROLLED_SHUTDOWN_ENABLE)? == "false";
+            is_off.then(|| Change::default().with(Setting::CONTROLLED_SHUTDOWN_ENABLE, true))
         }),
         trouble: |moment| {
-            moment.with_broker_settings(&["controlled.shutdown.enable"]);
+            moment.with_broker_settings(&[Setting::CONTROLLED_SHUTDOWN_ENABLE]);
             moment.act(0, "stop", &moment.replicas[..1]);
             5
         },
@@ -42,15 +47,18 @@ pub(super) static RULES: [Rule; 3] = [
     Rule {
         title: "The offsets topic has one copy",
         story: "One of three brokers stops. Sometimes it is the one that coordinates the group.",
-        harm: Harm::new("stopped the commits of the whole group", Sign::Above("lag_ms", 5_000)),
+        harm: Harm::new(
+            "stopped the commits of the whole group",
+            Sign::Above(Measure::LAG_MS, 5_000),
+        ),
         check: Check::Brokers(|brokers| {
             // The topic has the brokers' minimum. With 3, three copies would stop at each restart, too.
-            let needs_all = brokers.number("min.insync.replicas") > Some(2);
+            let needs_all = brokers.number(Setting::MIN_INSYNC_REPLICAS) > Some(2);
             let change = Change::default().with(OFFSETS_COPIES, 3);
-            (brokers.number(OFFSETS_COPIES)? == 1).then(|| change.with_if(needs_all, "min.insync.replicas", 2))
+            (brokers.number(OFFSETS_COPIES)? == 1).then(|| change.with_if(needs_all, Setting::MIN_INSYNC_REPLICAS, 2))
         }),
         trouble: |moment| {
-            moment.with_broker_settings(&[OFFSETS_COPIES, "min.insync.replicas"]);
+            moment.with_broker_settings(&[OFFSETS_COPIES, Setting::MIN_INSYNC_REPLICAS]);
             moment.act(0, "stop", &moment.replicas[..1]);
             8
         },

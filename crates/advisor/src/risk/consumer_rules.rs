@@ -5,6 +5,8 @@ use crate::client_check::number_or_default;
 use crate::cluster::{ClientLibrary, Role, Settings};
 use crate::cure::Change;
 use crate::stage::{keys_for, set_all};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::Setting;
 
 /// The time that a slow database needs for one record.
 pub(crate) const SLOW_MS: u64 = 50;
@@ -14,18 +16,18 @@ pub(super) static RULES: [Rule; 3] = [
         title: "max.poll.records does not fit into max.poll.interval.ms",
         story: "The consumer has a backlog, and its database needs 50 ms for each record. The runs are shorter than \
                 yours would be: a poll takes the same share of the interval.",
-        harm: Harm::new("processed records again", Sign::Grows("redelivered")),
+        harm: Harm::new("processed records again", Sign::Grows(Measure::REDELIVERED)),
         check: Check::Client(Role::Consumer, |client, _| {
             let (records, fitting) = poll_and_limit(&client.settings);
             // librdkafka hands out one record at a time.
             let is_too_many = records > fitting && client.library == ClientLibrary::Java;
             let change = match fitting / 2 {
-                0 => Change::default().with("max.poll.interval.ms", 300_000).with_if(
+                0 => Change::default().with(Setting::MAX_POLL_INTERVAL_MS, 300_000).with_if(
                     records > 500,
-                    "max.poll.records",
+                    Setting::MAX_POLL_RECORDS,
                     500,
                 ),
-                half => Change::default().with("max.poll.records", half.min(500)),
+                half => Change::default().with(Setting::MAX_POLL_RECORDS, half.min(500)),
             };
             is_too_many.then_some(change)
         }),
@@ -34,15 +36,15 @@ pub(super) static RULES: [Rule; 3] = [
             let (records, fitting) = poll_and_limit(moment.client);
             let script = &mut *moment.script;
             script.set(
-                "max.poll.records",
+                Setting::MAX_POLL_RECORDS,
                 records.saturating_mul(100).div_ceil(fitting.max(1)).clamp(1, 250),
             );
-            script.set("max.poll.interval.ms", 2_000);
-            script.set("processing.ms", 20);
-            script.set("consumers", 1);
-            script.set("start.consumers.ms", moment.at_ms);
-            script.set("rate", 150);
-            script.set("linger.ms", 500);
+            script.set(Setting::MAX_POLL_INTERVAL_MS, 2_000);
+            script.set(Setting::PROCESSING_MS, 20);
+            script.set(Setting::CONSUMERS, 1);
+            script.set(Setting::START_CONSUMERS_MS, moment.at_ms);
+            script.set(Setting::RATE, 150);
+            script.set(Setting::LINGER_MS, 500);
             script.act(moment.at_ms, "rate:0");
             14
         },
@@ -51,18 +53,18 @@ pub(super) static RULES: [Rule; 3] = [
     Rule {
         title: "auto.offset.reset=latest",
         story: "The topic gets more partitions, and the producers learn of them before the group.",
-        harm: Harm::loss("skipped records that the group never reads", "skipped_by_reset"),
+        harm: Harm::loss("skipped records that the group never reads", Measure::SKIPPED_BY_RESET),
         check: Check::Client(Role::Consumer, |client, _| {
-            let is_latest = client.settings.value("auto.offset.reset")? == "latest";
-            is_latest.then(|| Change::default().with("auto.offset.reset", "earliest"))
+            let is_latest = client.settings.value(Setting::AUTO_OFFSET_RESET)? == "latest";
+            is_latest.then(|| Change::default().with(Setting::AUTO_OFFSET_RESET, "earliest"))
         }),
         trouble: |moment| {
             let script = &mut *moment.script;
-            set_all(script, moment.client, |name| name == "auto.offset.reset");
+            set_all(script, moment.client, |name| name == Setting::AUTO_OFFSET_RESET.name);
             // Clients refresh their metadata every 5 s here instead of every 5 minutes, each from its own start.
-            script.set("metadata.max.age.ms", 5_000);
-            script.set("start.consumers.ms", 2_000 + moment.turn * 245);
-            script.set("own.keys", keys_for(6).join(","));
+            script.set(Setting::METADATA_MAX_AGE_MS, 5_000);
+            script.set(Setting::START_CONSUMERS_MS, 2_000 + moment.turn * 245);
+            script.set(Setting::OWN_KEYS, keys_for(6).join(","));
             script.act(moment.at_ms, "add-partitions:6");
             14
         },
@@ -74,23 +76,25 @@ pub(super) static RULES: [Rule; 3] = [
                 rate, or else at 100 a second.",
         harm: Harm::new(
             "delayed half of the records by more than 100 ms",
-            Sign::Above("p50_us", 100_000),
+            Sign::Above(Measure::P50_US, 100_000),
         ),
         check: Check::Client(Role::Consumer, |client, _| {
-            let is_large = client.settings.number("fetch.min.bytes")? > 1_000;
-            is_large.then(|| Change::default().with("fetch.min.bytes", 1))
+            let is_large = client.settings.number(Setting::FETCH_MIN_BYTES)? > 1_000;
+            is_large.then(|| Change::default().with(Setting::FETCH_MIN_BYTES, 1))
         }),
         trouble: |moment| {
             let real = moment.real_rate.unwrap_or(100.0).max(1.0);
             let (rate, bytes) = (
                 real.min(100.0),
-                number_or_default(moment.client, "fetch.min.bytes").min(1 << 30),
+                number_or_default(moment.client, Setting::FETCH_MIN_BYTES).min(1 << 30),
             );
-            set_all(moment.script, moment.client, |name| name == "fetch.max.wait.ms");
-            moment.script.set("rate", rate.round());
+            set_all(moment.script, moment.client, |name| {
+                name == Setting::FETCH_MAX_WAIT_MS.name
+            });
+            moment.script.set(Setting::RATE, rate.round());
             moment
                 .script
-                .set("fetch.min.bytes", (bytes as f64 * rate / real).ceil().max(1.0));
+                .set(Setting::FETCH_MIN_BYTES, (bytes as f64 * rate / real).ceil().max(1.0));
             3
         },
         remark: None,
@@ -99,6 +103,9 @@ pub(super) static RULES: [Rule; 3] = [
 
 /// The records of one poll, and how many of them a slow database gets through between two polls.
 fn poll_and_limit(settings: &Settings) -> (u64, u64) {
-    let interval_ms = number_or_default(settings, "max.poll.interval.ms");
-    (number_or_default(settings, "max.poll.records"), interval_ms / SLOW_MS)
+    let interval_ms = number_or_default(settings, Setting::MAX_POLL_INTERVAL_MS);
+    (
+        number_or_default(settings, Setting::MAX_POLL_RECORDS),
+        interval_ms / SLOW_MS,
+    )
 }

@@ -15,6 +15,7 @@ use crate::cure::{Change, Cure, Planner, Subject};
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::{self, and_list};
 use broker_rules::OFFSETS_COPIES;
+use partitura_engine::setup::Setting;
 use partitura_run::format::capitalised;
 
 impl Rule {
@@ -137,12 +138,12 @@ fn offsets_topic(state: &ClusterState) -> Option<(usize, &TopicState)> {
 pub(crate) fn broker_settings(cluster: &Cluster, state: &ClusterState) -> Settings {
     let mut settings = cluster.brokers.settings.clone();
     if let Some((_, topic)) = offsets_topic(state) {
-        for (name, value) in [
+        for (setting, value) in [
             (OFFSETS_COPIES, topic.fewest_copies()),
-            ("min.insync.replicas", topic.minimum()),
+            (Setting::MIN_INSYNC_REPLICAS, topic.minimum()),
         ] {
             // A number is always kept.
-            let _ = settings.set(name, name, &value.to_string(), ValueOrigin::Printed);
+            let _ = settings.set(setting.name, setting.name, &value.to_string(), ValueOrigin::Printed);
         }
     }
     settings

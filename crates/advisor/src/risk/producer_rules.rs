@@ -6,10 +6,12 @@ use crate::cluster::{Role, Settings};
 use crate::cure::Change;
 use crate::words::joined;
 use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::Setting;
 
-const DELIVERY: &str = "delivery.timeout.ms";
-const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
-const SESSION: &str = "broker.session.timeout.ms";
+const DELIVERY: &Setting = Setting::DELIVERY_TIMEOUT_MS;
+const IN_FLIGHT: &Setting = Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
+const SESSION: &Setting = Setting::BROKER_SESSION_TIMEOUT_MS;
 
 pub(super) static RULES: [Rule; 5] = [
     Rule {
@@ -17,14 +19,14 @@ pub(super) static RULES: [Rule; 5] = [
         story: "The followers are a moment behind, and the leader is killed.",
         harm: Harm::LOST,
         check: Check::Client(Role::Producer, |client, _| {
-            (client.settings.value("acks")? != "all").then(|| Change::default().with("acks", "all"))
+            (client.settings.value(Setting::ACKS)? != "all").then(|| Change::default().with(Setting::ACKS, "all"))
         }),
         trouble: |moment| {
             let (leader, followers) = moment.replicas.split_at(1);
             let followers = joined(followers.iter().map(|id| format!("b{id}")), ",");
-            moment.script.set("rate", 200);
+            moment.script.set(Setting::RATE, 200);
             // A follower that is quicker than the batches come waits at the leader, and gets each at once.
-            let delay_ms = number_or_default(moment.client, "linger.ms").min(1_000) + 100;
+            let delay_ms = number_or_default(moment.client, Setting::LINGER_MS).min(1_000) + 100;
             moment.script.act(
                 moment.at_ms - 3_000,
                 format!("impair:b{}:{followers}:{delay_ms}:0", leader[0]),
@@ -37,7 +39,7 @@ pub(super) static RULES: [Rule; 5] = [
     Rule {
         title: "The producer is not idempotent",
         story: "The answers of a leader do not reach the producer until its request times out.",
-        harm: Harm::new("stored records twice", Sign::Grows("duplicated")),
+        harm: Harm::new("stored records twice", Sign::Grows(Measure::DUPLICATED)),
         check: Check::Client(Role::Producer, |client, _| {
             can_duplicate(&client.settings).then(|| with_idempotence(Change::default(), &client.settings))
         }),
@@ -46,11 +48,11 @@ pub(super) static RULES: [Rule; 5] = [
             let timeout_ms = (number_or_default(moment.client, DELIVERY) / 4).clamp(1, 2_000);
             let given = moment
                 .script
-                .value("request.timeout.ms")
+                .value(Setting::REQUEST_TIMEOUT_MS)
                 .and_then(|given| given.parse().ok());
             moment
                 .script
-                .set("request.timeout.ms", timeout_ms.min(given.unwrap_or(u64::MAX)));
+                .set(Setting::REQUEST_TIMEOUT_MS, timeout_ms.min(given.unwrap_or(u64::MAX)));
             moment
                 .script
                 .act(moment.at_ms, format!("cut-one-way:b{}:p", moment.replicas[0]));
@@ -67,7 +69,7 @@ pub(super) static RULES: [Rule; 5] = [
             has_few_retries(&client.settings).then(|| patience(&client.settings, brokers))
         }),
         trouble: |moment| {
-            moment.script.set("acks", "all");
+            moment.script.set(Setting::ACKS, "all");
             moment.act(0, "stop", &moment.replicas[1..]);
             moment.act(8_000, "start", &moment.replicas[1..]);
             13
@@ -97,7 +99,7 @@ pub(super) static RULES: [Rule; 5] = [
         story: "Nothing fails. Both write the same keys.",
         harm: Harm::new(
             "put the records of one key into two partitions, where they have no order",
-            Sign::Above("keys_spread", 0),
+            Sign::Above(Measure::KEYS_SPREAD, 0),
         ),
         check: Check::TwoHashes,
         trouble: |moment| {
@@ -106,9 +108,11 @@ pub(super) static RULES: [Rule; 5] = [
             } else {
                 "consistent_random"
             };
-            moment.script.set("subjects", "all");
-            moment.script.set("own.keys", "anna,ben,carla,dora,emil,fred");
-            moment.script.set("partitioner.class", format!("default,{second}"));
+            moment.script.set(Setting::SUBJECTS, "all");
+            moment.script.set(Setting::OWN_KEYS, "anna,ben,carla,dora,emil,fred");
+            moment
+                .script
+                .set(Setting::PARTITIONER_CLASS, format!("default,{second}"));
             1
         },
         remark: Some("The keys of these producers change their partitions once. Let the consumers catch up first."),
@@ -116,20 +120,24 @@ pub(super) static RULES: [Rule; 5] = [
 ];
 
 fn can_duplicate(settings: &Settings) -> bool {
-    settings.value("acks") != Some("0") && settings.value("retries") != Some("0") && !is_idempotent(settings)
+    settings.value(Setting::ACKS) != Some("0")
+        && settings.value(Setting::RETRIES) != Some("0")
+        && !is_idempotent(settings)
 }
 
 /// Adds idempotence, and what it needs.
 fn with_idempotence(change: Change, settings: &Settings) -> Change {
     let has_many = settings.number(IN_FLIGHT) > Some(ProducerConfig::MOST_IN_FLIGHT.into());
-    let change = change
-        .with("enable.idempotence", true)
-        .with_if(settings.value("acks") == Some("1"), "acks", "all");
+    let change = change.with(Setting::ENABLE_IDEMPOTENCE, true).with_if(
+        settings.value(Setting::ACKS) == Some("1"),
+        Setting::ACKS,
+        "all",
+    );
     change.with_if(has_many, IN_FLIGHT, ProducerConfig::MOST_IN_FLIGHT)
 }
 
 fn has_few_retries(settings: &Settings) -> bool {
-    settings.number("retries").is_some_and(|retries| retries < 100)
+    settings.number(Setting::RETRIES).is_some_and(|retries| retries < 100)
 }
 
 /// A failover takes the brokers' session timeout, and then the time until the producer learns of the new leader.
@@ -143,7 +151,7 @@ fn patience(settings: &Settings, brokers: &Settings) -> Change {
     let timeout_ms = number_or_default(brokers, SESSION)
         .saturating_mul(2)
         .clamp(120_000, i32::MAX as u64);
-    let change = Change::default().with_if(has_few_retries(settings), "retries", i32::MAX);
+    let change = Change::default().with_if(has_few_retries(settings), Setting::RETRIES, i32::MAX);
     let change = change.with_if(has_short_timeout(settings, brokers), DELIVERY, timeout_ms);
     // The first retries must not bring duplicates.
     if !can_duplicate(settings) && can_duplicate(&change.applied_to(settings)) {

@@ -3,6 +3,8 @@
 use crate::cluster::{Client, NodeNumber, Role, Settings};
 use crate::cure::Change;
 use crate::state::{PartitionNow, TopicState};
+use partitura_engine::observe::Measure;
+use partitura_engine::setup::Setting;
 use partitura_run::trial::{Reading, Script};
 
 /// A setting that can do harm.
@@ -62,8 +64,10 @@ impl Moment<'_> {
     }
 
     /// Gives the run these settings of the brokers.
-    pub(crate) fn with_broker_settings(&mut self, names: &[&str]) {
-        crate::stage::set_all(self.script, self.brokers, |name| names.contains(&name));
+    pub(crate) fn with_broker_settings(&mut self, settings: &[&Setting]) {
+        crate::stage::set_all(self.script, self.brokers, |name| {
+            settings.iter().any(|setting| setting.name == name)
+        });
     }
 }
 
@@ -80,16 +84,16 @@ pub struct Harm {
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Sign {
     /// This measure grows during the story.
-    Grows(&'static str),
+    Grows(&'static Measure),
     /// This measure ends above a value.
-    Above(&'static str, u64),
+    Above(&'static Measure, u64),
     /// A partition cannot be written for more than this many seconds.
     Stops(u64),
 }
 
 impl Harm {
-    pub(crate) const LOST: Self = Self::loss("lost acknowledged records", "lost");
-    pub(crate) const FAILED: Self = Self::new("failed to send records", Sign::Grows("failed"));
+    pub(crate) const LOST: Self = Self::loss("lost acknowledged records", Measure::LOST);
+    pub(crate) const FAILED: Self = Self::new("failed to send records", Sign::Grows(Measure::FAILED));
     pub(crate) const STOPPED: Self = Self::new("stopped writes for more than 3 s", Sign::Stops(3));
 
     pub(crate) const fn new(words: &'static str, sign: Sign) -> Self {
@@ -100,7 +104,7 @@ impl Harm {
         }
     }
 
-    pub(crate) const fn loss(words: &'static str, measure: &'static str) -> Self {
+    pub(crate) const fn loss(words: &'static str, measure: &'static Measure) -> Self {
         Self {
             words,
             loses_records: true,

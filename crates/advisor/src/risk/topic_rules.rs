@@ -3,6 +3,7 @@
 use super::rule::{Check, Harm, Rule};
 use crate::cure::Change;
 use crate::state::TopicState;
+use partitura_engine::setup::Setting;
 
 pub(super) static RULES: [Rule; 4] = [
     Rule {
@@ -60,12 +61,12 @@ pub(super) static RULES: [Rule; 4] = [
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.is_unclean && partition.copies() > 1,
-            cure: |_| Change::default().with("unclean.leader.election.enable", false),
+            cure: |_| Change::default().with(Setting::UNCLEAN_LEADER_ELECTION_ENABLE, false),
         },
         trouble: |moment| {
             let (others, follower) = moment.replicas.split_at(moment.replicas.len() - 1);
             // The controller looks for such elections every five minutes.
-            moment.script.set("unclean.leader.election.interval.ms", 1_000);
+            moment.script.set(Setting::UNCLEAN_LEADER_ELECTION_INTERVAL_MS, 1_000);
             moment.act(0, "stop", follower);
             moment.act(3_000, "stop", others);
             moment.act(4_000, "start", follower);
@@ -88,6 +89,6 @@ pub(crate) fn sound(topic: &TopicState) -> Change {
     if topic.min_isr == Some(minimum as u32) {
         change
     } else {
-        change.with("min.insync.replicas", minimum)
+        change.with(Setting::MIN_INSYNC_REPLICAS, minimum)
     }
 }

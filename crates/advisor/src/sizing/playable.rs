@@ -4,6 +4,7 @@ use super::inputs::SizingInputs;
 use super::numbers::{bytes, number, whole};
 use super::size::ClusterSize;
 use partitura_engine::base::Limits;
+use partitura_engine::setup::Setting;
 use partitura_run::format::{counted, grouped};
 use partitura_run::link::Task;
 use partitura_run::trial::Script;
@@ -93,36 +94,42 @@ impl PlayableRun {
     /// The first setting that the simulator refuses.
     pub fn fragment(&self) -> Result<String, String> {
         let mut script = Script::default();
-        for (name, value) in self.settings() {
-            script.set(name, value);
+        for (setting, value) in self.settings() {
+            script.set(setting, value);
         }
         script.link(None, OPENS_AT_US, &self.task())
     }
 
-    fn settings(&self) -> [(&'static str, String); 12] {
+    fn settings(&self) -> [(&'static Setting, String); 12] {
         let given = &self.size.inputs;
         // A poll lasts about a second at most. So slow consumers stay far from `max.poll.interval.ms`.
         let poll_records = (1000.0 / given.processing_ms).clamp(1.0, 500.0).floor();
         [
-            ("brokers", self.brokers().to_string()),
-            ("partitions", self.size.partitions.to_string()),
-            ("consumers", self.size.consumers.to_string()),
-            ("rate", given.rate.to_string()),
-            ("replication.factor", given.copies.to_string()),
-            ("min.insync.replicas", (given.copies - 1.0).clamp(1.0, 2.0).to_string()),
-            ("value.bytes", whole(given.record_bytes / given.compression).to_string()),
+            (Setting::BROKERS, self.brokers().to_string()),
+            (Setting::PARTITIONS, self.size.partitions.to_string()),
+            (Setting::CONSUMERS, self.size.consumers.to_string()),
+            (Setting::RATE, given.rate.to_string()),
+            (Setting::REPLICATION_FACTOR, given.copies.to_string()),
             (
-                "processing.ms",
+                Setting::MIN_INSYNC_REPLICAS,
+                (given.copies - 1.0).clamp(1.0, 2.0).to_string(),
+            ),
+            (
+                Setting::VALUE_BYTES,
+                whole(given.record_bytes / given.compression).to_string(),
+            ),
+            (
+                Setting::PROCESSING_MS,
                 ((given.processing_ms * 1000.0).round() / 1000.0).to_string(),
             ),
-            ("max.poll.records", poll_records.to_string()),
+            (Setting::MAX_POLL_RECORDS, poll_records.to_string()),
             (
-                "broker.bytes.per.second",
+                Setting::BROKER_BYTES_PER_SECOND,
                 (given.disk_mb_per_s * 1e6).round().to_string(),
             ),
             // The formulas assume an even load. Keys and sticky batches do not give one.
-            ("key", "none".to_owned()),
-            ("partitioner.class", "round-robin".to_owned()),
+            (Setting::KEY, "none".to_owned()),
+            (Setting::PARTITIONER_CLASS, "round-robin".to_owned()),
         ]
     }
 

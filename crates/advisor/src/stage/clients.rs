@@ -3,12 +3,13 @@
 use crate::client_check::{is_idempotent, number_or_default, playable};
 use crate::cluster::Settings;
 use partitura_engine::client::producer::ProducerConfig;
+use partitura_engine::setup::Setting;
 use partitura_run::trial::Script;
 
 /// Sets those of the settings that `is_played` names, as near as the simulator allows.
 pub(crate) fn set_all(script: &mut Script, settings: &Settings, is_played: impl Fn(&str) -> bool) {
     for (name, kept) in settings.iter().filter(|(name, _)| is_played(name)) {
-        script.set(name, playable(name, &kept.value));
+        script.set_named(name, playable(name, &kept.value));
     }
 }
 
@@ -16,24 +17,24 @@ pub(crate) fn set_all(script: &mut Script, settings: &Settings, is_played: impl 
 /// their partners are made to fit.
 pub(crate) fn set_producer(script: &mut Script, settings: &Settings) {
     set_all(script, settings, |_| true);
-    let number = |name| {
-        playable(name, &number_or_default(settings, name).to_string())
+    let number = |setting: &Setting| {
+        playable(setting.name, &number_or_default(settings, setting).to_string())
             .parse()
             .unwrap_or(0u64)
     };
     let is_idempotent = is_idempotent(settings);
-    script.set("enable.idempotence", is_idempotent);
+    script.set(Setting::ENABLE_IDEMPOTENCE, is_idempotent);
     if is_idempotent {
-        let name = "max.in.flight.requests.per.connection";
-        script.set(name, number(name).min(ProducerConfig::MOST_IN_FLIGHT.into()));
+        let setting = Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
+        script.set(setting, number(setting).min(ProducerConfig::MOST_IN_FLIGHT.into()));
     }
-    if settings.get("delivery.timeout.ms").is_some() {
-        let delivery = number("delivery.timeout.ms");
-        let linger = number("linger.ms").min(delivery / 2);
-        script.set("linger.ms", linger);
+    if settings.get(Setting::DELIVERY_TIMEOUT_MS).is_some() {
+        let delivery = number(Setting::DELIVERY_TIMEOUT_MS);
+        let linger = number(Setting::LINGER_MS).min(delivery / 2);
+        script.set(Setting::LINGER_MS, linger);
         script.set(
-            "request.timeout.ms",
-            number("request.timeout.ms").min(delivery - linger),
+            Setting::REQUEST_TIMEOUT_MS,
+            number(Setting::REQUEST_TIMEOUT_MS).min(delivery - linger),
         );
     }
 }

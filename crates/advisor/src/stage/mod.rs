@@ -11,7 +11,7 @@ pub(crate) use traffic::{Traffic, keys_for, millionths};
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, PartitionNow, Quorum, TopicState};
 use crate::words::joined;
-use partitura_engine::setup::Limits;
+use partitura_engine::setup::{Limits, Setting};
 use partitura_run::Plan;
 use partitura_run::trial::Script;
 use std::collections::BTreeSet;
@@ -130,30 +130,30 @@ impl Stage {
         for controller in (1..=size).rev().take(silent.len()) {
             script.act(CLIENTS_MS + 1_000, format!("stop:ctrl{controller}"));
         }
-        script.set("brokers", self.brokers.len());
-        script.set("broker.ids", joined(&self.brokers, ","));
-        script.set("controllers", size);
+        script.set(Setting::BROKERS, self.brokers.len());
+        script.set(Setting::BROKER_IDS, joined(&self.brokers, ","));
+        script.set(Setting::CONTROLLERS, size);
         script.set(
-            "process.roles",
+            Setting::PROCESS_ROLES,
             if is_combined { "broker,controller" } else { "controller" },
         );
-        script.set("offsets.topic.num.partitions", 1);
-        script.set("offsets.topic.replication.factor", self.brokers.len().min(3));
-        script.set("min.insync.replicas", 1);
+        script.set(Setting::OFFSETS_TOPIC_NUM_PARTITIONS, 1);
+        script.set(Setting::OFFSETS_TOPIC_REPLICATION_FACTOR, self.brokers.len().min(3));
+        script.set(Setting::MIN_INSYNC_REPLICAS, 1);
         Ok(())
     }
 
     fn set_topic(&mut self, topic: &TopicState) {
         let (name, script) = (&self.topic, &mut self.script);
-        script.set("topic", name);
-        script.set("partitions", self.partitions.len());
-        script.set(&format!("{name}/min.insync.replicas"), playable_minimum(topic));
-        script.set(&format!("{name}/unclean.leader.election.enable"), topic.is_unclean);
-        script.set("consumers", self.partitions.len().min(2));
-        script.set("start.consumers.ms", CLIENTS_MS);
-        script.set("start.producers.ms", CLIENTS_MS + 1_000);
-        script.set("rate", 30);
-        script.set("own.keys", keys_for(self.partitions.len()).join(","));
+        script.set(Setting::TOPIC, name);
+        script.set(Setting::PARTITIONS, self.partitions.len());
+        script.set(Setting::MIN_INSYNC_REPLICAS.of(name), playable_minimum(topic));
+        script.set(Setting::UNCLEAN_LEADER_ELECTION_ENABLE.of(name), topic.is_unclean);
+        script.set(Setting::CONSUMERS, self.partitions.len().min(2));
+        script.set(Setting::START_CONSUMERS_MS, CLIENTS_MS);
+        script.set(Setting::START_PRODUCERS_MS, CLIENTS_MS + 1_000);
+        script.set(Setting::RATE, 30);
+        script.set(Setting::OWN_KEYS, keys_for(self.partitions.len()).join(","));
         let replicas: Vec<Vec<NodeNumber>> = self.partitions.iter().map(present::leader_first).collect();
         place(script, &replicas);
     }
@@ -180,9 +180,9 @@ impl Stage {
 pub(crate) fn place(script: &mut Script, replicas: &[Vec<NodeNumber>]) {
     // Kafka creates no topic with unequal numbers of copies. So the others come by a reassignment.
     let fewest = replicas.iter().map(Vec::len).min().unwrap_or(1);
-    script.set("replication.factor", fewest);
+    script.set(Setting::REPLICATION_FACTOR, fewest);
     script.set(
-        "replica.assignment",
+        Setting::REPLICA_ASSIGNMENT,
         joined(replicas.iter().map(|own| joined(&own[..fewest], ":")), ","),
     );
     for (number, own) in replicas.iter().enumerate().filter(|(_, own)| own.len() > fewest) {

@@ -3,6 +3,7 @@
 use super::{READY_MS, Stage, playable_minimum};
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, PartitionNow, TopicState};
+use partitura_engine::setup::Setting;
 use partitura_run::trial::{Reading, Script};
 
 const FALL_BEHIND_MS: u64 = 8_100;
@@ -56,7 +57,7 @@ impl Stage {
         if self.partitions.iter().any(|partition| !partition.is_healthy()) && topic.minimum() > 1 {
             script.act(
                 FALL_BEHIND_MS + 500,
-                self.alter("min.insync.replicas", playable_minimum(topic)),
+                self.alter(Setting::MIN_INSYNC_REPLICAS.name, playable_minimum(topic)),
             );
         }
         self.fall_behind(&mut script, FALL_BEHIND_MS + 600, true);

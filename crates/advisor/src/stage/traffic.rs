@@ -52,7 +52,7 @@ impl Traffic {
         let total: f64 = real.iter().sum();
         let factor = (total / MOST_RATE).max(1.0);
         let members = load.and_then(|load| load.members).filter(|members| *members > 0);
-        let is_name = |name: &&str| Setting::find("group.id").is_some_and(|setting| setting.canonical(name).is_ok());
+        let is_name = |name: &&str| Setting::GROUP_ID.canonical(name).is_ok();
         Self {
             factor,
             rate: (total / factor).round().max(1.0) as u32,
@@ -80,20 +80,21 @@ impl Traffic {
 
     /// Sets the rates and the consumers. Call it after the settings of the consumer, because it scales some of them.
     pub(crate) fn set(&self, script: &mut Script) {
-        script.set("group.id", &self.group);
-        script.set("consumers", self.consumers);
-        script.set("rate", self.rate);
-        script.set("keys", "weights");
-        script.set("own.weights", joined(&self.weights, ","));
+        script.set(Setting::GROUP_ID, &self.group);
+        script.set(Setting::CONSUMERS, self.consumers);
+        script.set(Setting::RATE, self.rate);
+        script.set(Setting::KEYS, "weights");
+        script.set(Setting::OWN_WEIGHTS, joined(&self.weights, ","));
         self.set_work(script, self.work_ms);
         if self.factor > 1.0 {
-            for name in ["max.poll.records", "fetch.min.bytes", "max.partition.fetch.bytes"] {
-                let real = script
-                    .value(name)
-                    .map(str::to_owned)
-                    .or_else(|| Setting::find(name).map(Setting::default));
-                let real: f64 = real.and_then(|value| value.parse().ok()).unwrap_or(1.0);
-                script.set(name, (real / self.factor).ceil());
+            for setting in [
+                Setting::MAX_POLL_RECORDS,
+                Setting::FETCH_MIN_BYTES,
+                Setting::MAX_PARTITION_FETCH_BYTES,
+            ] {
+                let real = script.value(setting).map_or_else(|| setting.default(), str::to_owned);
+                let real: f64 = real.parse().unwrap_or(1.0);
+                script.set(setting, (real / self.factor).ceil());
             }
         }
     }
@@ -101,7 +102,7 @@ impl Traffic {
     /// Sets the time that a consumer needs for a real record.
     pub(crate) fn set_work(&self, script: &mut Script, real_ms: f64) {
         script.set(
-            "processing.ms",
+            Setting::PROCESSING_MS,
             format!("{:.3}", (real_ms * self.factor).min(3_600_000.0)),
         );
     }
@@ -119,7 +120,7 @@ impl Traffic {
             self.lags[key % partitions] as f64 / lag * *weight as f64 / of_partition(key)
         };
         let filling = weights.iter().enumerate().map(|key| (1e6 * share(key)).round());
-        script.set("start.consumers.ms", READY_MS - 1_000);
+        script.set(Setting::START_CONSUMERS_MS, READY_MS - 1_000);
         script.act(CLIENTS_MS, format!("reset-offsets:{}:earliest", self.group));
         script.act(FILL_MS, format!("own.weights:{}", joined(filling, ",")));
         script.act(FILL_MS, format!("rate:{}", (records / 2.0).ceil()));

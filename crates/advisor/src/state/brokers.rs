@@ -1,6 +1,7 @@
 //! Which brokers there are, which of them are down, and which are controllers, too.
 
 use crate::cluster::{Cluster, Leader, NodeNumber};
+use partitura_engine::setup::Setting;
 use std::collections::BTreeMap;
 
 /// The most brokers that are made up for a file that states only their number.
@@ -88,7 +89,7 @@ impl BrokerStates {
         let most_copies = cluster.topics.values().filter_map(|topic| topic.replication_factor);
         let by_default = known
             .settings
-            .number("default.replication.factor")
+            .number(Setting::DEFAULT_REPLICATION_FACTOR)
             .map(|copies| copies as u32);
         let enough = most_copies.chain(by_default).fold(3, u32::max);
         let wanted = count

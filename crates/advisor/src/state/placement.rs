@@ -5,12 +5,13 @@ use crate::cluster::{Cluster, KafkaVersion, Notation, Topic};
 use partitura_engine::base::grown;
 use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
+use partitura_engine::setup::Setting;
 
 /// The most copies that are placed for one topic, and for all. Of a larger topic, only the first partitions are
 /// counted.
 const MOST_COPIES: u32 = 30_000;
 const MOST_COPIES_IN_ALL: u32 = 600_000;
-const MINIMUM: &str = "min.insync.replicas";
+const MINIMUM: &Setting = Setting::MIN_INSYNC_REPLICAS;
 
 pub(super) fn topics(cluster: &Cluster, brokers: &BrokerStates) -> Vec<TopicState> {
     let mut placer = Placer::new(cluster, brokers);
@@ -27,8 +28,8 @@ pub(super) fn topics(cluster: &Cluster, brokers: &BrokerStates) -> Vec<TopicStat
 /// a person chooses them. Then it has as many as a person would.
 fn stand_in(cluster: &Cluster, brokers: &BrokerStates) -> Topic {
     let settings = &cluster.brokers.settings;
-    let is_by_hand = settings.value("auto.create.topics.enable") == Some("false")
-        && settings.get("default.replication.factor").is_none();
+    let is_by_hand = settings.value(Setting::AUTO_CREATE_TOPICS_ENABLE) == Some("false")
+        && settings.get(Setting::DEFAULT_REPLICATION_FACTOR).is_none();
     Topic {
         replication_factor: brokers.count.filter(|_| is_by_hand).map(|count| count.min(3)),
         ..Topic::new("new-topic", Notation::default())
@@ -94,7 +95,7 @@ impl<'c> Placer<'c> {
             } else {
                 or_default(MINIMUM, has_defaults || topic.has_all_settings)
             },
-            is_unclean: value("unclean.leader.election.enable").is_some_and(|kept| kept.value == "true"),
+            is_unclean: value(Setting::UNCLEAN_LEADER_ELECTION_ENABLE).is_some_and(|kept| kept.value == "true"),
             knows_isr: is_described && topic.partitions.iter().all(|partition| partition.isr.is_some()),
         };
         if is_described {
@@ -112,10 +113,12 @@ impl<'c> Placer<'c> {
         state.origin = TopicOrigin::Declared;
         // Beside described topics, one without partitions is known only from its settings, and exists with any copies.
         if self.cluster.topics.values().all(|other| other.partitions.is_empty()) {
-            state.partition_count = state.partition_count.or(or_default("num.partitions", has_defaults));
+            state.partition_count = state
+                .partition_count
+                .or(or_default(Setting::NUM_PARTITIONS, has_defaults));
             state.replication_factor = state
                 .replication_factor
-                .or(or_default("default.replication.factor", has_defaults));
+                .or(or_default(Setting::DEFAULT_REPLICATION_FACTOR, has_defaults));
         }
         let sound = state.min_isr.unwrap_or(0).saturating_add(1).max(3);
         state.partitions = self.place(

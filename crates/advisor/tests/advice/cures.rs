@@ -4,6 +4,7 @@ use crate::{assert_has, cure, describe, file, prove, report, risk, sound};
 use partitura_advisor::Report;
 use partitura_advisor::cure::Step;
 use partitura_advisor::proof::Standing;
+use partitura_engine::setup::Setting;
 
 const EVERY_COPY: &str = "min.insync.replicas needs every copy";
 const MINIMUM_OF_ONE: &str = "min.insync.replicas=1";
@@ -290,7 +291,7 @@ fn each_kind_of_cure_of_a_risk_is_played() {
         assert_eq!(
             proof
                 .trials()
-                .filter(|trial| trial.script.value("topic") == Some(topic))
+                .filter(|trial| trial.script.value(Setting::TOPIC) == Some(topic))
                 .count(),
             20
         );

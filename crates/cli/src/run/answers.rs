@@ -5,6 +5,7 @@ use super::outcome::{Group, Outcome, Refused, Regions};
 use super::summary::Partition;
 use anstyle::{AnsiColor, Style};
 use partitura_engine::base::Micros;
+use partitura_engine::setup::Setting;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::trace::RecordFate;
 
@@ -227,7 +228,7 @@ fn rare(outcome: &Outcome) -> impl Iterator<Item = Answer> {
     let dropped = outcome.dropped_before_send;
     let stopped = outcome.record_limit_reached.then(|| Answer {
         name: "stopped early".to_owned(),
-        value: "records.max".to_owned(),
+        value: Setting::RECORDS_MAX.name.to_owned(),
         is_quiet: false,
         about: "the producers stopped there".to_owned(),
         each: Vec::new(),
@@ -303,10 +304,10 @@ fn reasons(refused: &[Refused]) -> String {
         let words = match refused.reason {
             "REQUEST_TIMED_OUT" => "not acknowledged in time (REQUEST_TIMED_OUT)",
             "TRANSACTION_ABORTABLE" => "dropped with their transaction",
-            "max.block.ms" => "send() blocked for max.block.ms",
-            "max.request.size" => "larger than max.request.size",
-            "partitioner.class" => "without a key, which the partitioner needs",
-            "credentials" => "whose credentials the broker has refused",
+            name if name == Setting::MAX_BLOCK_MS.name => "send() blocked for max.block.ms",
+            name if name == Setting::MAX_REQUEST_SIZE.name => "larger than max.request.size",
+            name if name == Setting::PARTITIONER_CLASS.name => "without a key, which the partitioner needs",
+            name if name == Setting::CREDENTIALS.name => "whose credentials the broker has refused",
             error => error,
         };
         format!("{} {words}", refused.records)

@@ -5,8 +5,8 @@ use super::fatal_errors::EndedProcess;
 use partitura_engine::apps::application::NeverRead;
 use partitura_engine::apps::application::{Destination, Role};
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
-use partitura_engine::observe::{GroupReads, Readings};
-use partitura_engine::setup::{Scope, write_action_for};
+use partitura_engine::observe::{GroupReads, Measure, Readings};
+use partitura_engine::setup::{Scope, Setting, write_action_for};
 use partitura_engine::sim::{Command, Focus, NotDone, Selection, World};
 use partitura_engine::trace::FateCounts;
 use serde::Serialize;
@@ -176,7 +176,7 @@ impl Outcome {
     pub(super) fn of(world: Focus) -> Self {
         let origin = world.origin();
         let mut readings = Readings::new(origin);
-        let mut read = |name| readings.named(name, None);
+        let mut read = |measure| readings.value(measure, None);
         let groups: Vec<Group> = world.group_reads().iter().map(Group::of).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
         let partitions = origin.view().partitions.into_iter();
@@ -240,8 +240,8 @@ impl Outcome {
             all_refused_requests: refused(&mut not_done()) + if is_first { unlisted } else { 0 },
             refused_requests: not_done().filter_map(|one| Request::of(one, ids)).collect(),
             actions_without_effect: not_done().filter_map(|one| Action::of(one, ids)).collect(),
-            dropped_before_send: read("dropped"),
-            given_up_by_share_groups: read("share_rejected") + read("share_archived"),
+            dropped_before_send: read(Measure::DROPPED),
+            given_up_by_share_groups: read(Measure::SHARE_REJECTED) + read(Measure::SHARE_ARCHIVED),
             skipped: world.groups().map(|group| group.reads().retries.skipped).sum(),
             blocked_by_copy: world.groups().flat_map(BlockedByCopy::all_in).collect(),
             calls_that_threw: thrown
@@ -256,7 +256,7 @@ impl Outcome {
             late_records: streams().map(|stream| stream.late).sum(),
             incomplete_records: streams().map(|stream| stream.incomplete).sum(),
             unjoined: streams().map(|stream| stream.unjoined).sum(),
-            missing_events: if has_service { read("missing_events") } else { 0 },
+            missing_events: if has_service { read(Measure::MISSING_EVENTS) } else { 0 },
             topic_deleted: origin.is_deleted(),
             record_limit_reached: world.is_record_limit_reached(),
             groups,
@@ -292,10 +292,10 @@ fn refused_because(world: Focus) -> Vec<Refused> {
         records: *records,
     });
     let never_sent = [
-        ("max.block.ms", counters.send_timed_out),
-        ("max.request.size", counters.too_large),
-        ("partitioner.class", counters.key_required),
-        ("credentials", counters.unauthenticated),
+        (Setting::MAX_BLOCK_MS.name, counters.send_timed_out),
+        (Setting::MAX_REQUEST_SIZE.name, counters.too_large),
+        (Setting::PARTITIONER_CLASS.name, counters.key_required),
+        (Setting::CREDENTIALS.name, counters.unauthenticated),
     ];
     let never_sent = never_sent.into_iter().filter(|(_, records)| *records > 0);
     let never_sent = never_sent.map(|(reason, records)| Refused {

@@ -109,19 +109,19 @@ impl Topic {
         let origin = world.origin();
         let mut readings = Readings::new(origin);
         let partitions = origin.view().partitions.into_iter().map(|row| {
-            let mut read = |name| readings.named(name, Some(row.index));
+            let mut read = |measure| readings.value(measure, Some(row.index));
             Partition {
                 partition: row.index,
                 leader: row.leader.map(|broker| world.setup().broker_ids.of(broker)),
-                records: read("sent") + read("written_by_applications"),
-                share_permille: read("share"),
-                log_end: read("log_end"),
-                high_watermark: read("high_watermark"),
-                consumed: read("processed"),
-                lag: read("lag"),
-                lost: read("lost"),
-                stored_twice: read("duplicated"),
-                refused: read("refused"),
+                records: read(Measure::SENT) + read(Measure::WRITTEN_BY_APPLICATIONS),
+                share_permille: read(Measure::SHARE),
+                log_end: read(Measure::LOG_END),
+                high_watermark: read(Measure::HIGH_WATERMARK),
+                consumed: read(Measure::PROCESSED),
+                lag: read(Measure::LAG),
+                lost: read(Measure::LOST),
+                stored_twice: read(Measure::DUPLICATED),
+                refused: read(Measure::REFUSED),
                 longest_unwritable: Unwritable::of(origin, row.index),
             }
         });
@@ -133,18 +133,18 @@ impl Topic {
                 partition.share_permille = (partition.records * 1_000 + all / 2) / all.max(1);
             }
         }
-        let mut read = |name| readings.named(name, None);
+        let mut read = |measure| readings.value(measure, None);
         Self {
             topic: world.topic().name.clone(),
-            produced: read("sent"),
-            acknowledged: read("acknowledged"),
-            failed: read("failed"),
-            retried: read("retried"),
-            consumed: read("processed"),
-            out_of_order: read("out_of_order"),
-            lag: read("lag"),
-            written_by_applications: read("written_by_applications"),
-            stored: read("stored"),
+            produced: read(Measure::SENT),
+            acknowledged: read(Measure::ACKNOWLEDGED),
+            failed: read(Measure::FAILED),
+            retried: read(Measure::RETRIED),
+            consumed: read(Measure::PROCESSED),
+            out_of_order: read(Measure::OUT_OF_ORDER),
+            lag: read(Measure::LAG),
+            written_by_applications: read(Measure::WRITTEN_BY_APPLICATIONS),
+            stored: read(Measure::STORED),
             partitions,
 
             outcome: Outcome::of(world),

@@ -3,6 +3,7 @@
 use super::answers::{answers, listed, millis};
 use super::summary::{Summary, Topic};
 use crate::table;
+use partitura_engine::observe::Measure;
 use partitura_engine::setup::decimal::format_seconds;
 
 /// Writes the whole summary, with colours.
@@ -51,8 +52,8 @@ fn figures(summary: &Summary) -> String {
     for note in &summary.notes {
         text.push_str(&format!("note: {note}\n"));
     }
-    let ended = ["transactions_committed", "transactions_aborted"]
-        .map(|name| summary.first.observables.get(name).copied().unwrap_or(0));
+    let ended = [Measure::TRANSACTIONS_COMMITTED, Measure::TRANSACTIONS_ABORTED]
+        .map(|measure| summary.first.observables.get(measure.name).copied().unwrap_or(0));
     let transactions = [
         ("transactions", (ended[0] + ended[1]).to_string()),
         ("of them aborted", ended[1].to_string()),

@@ -22,13 +22,13 @@ const SHIPPED: [(&str, &str); 5] = shipped!(
 );
 
 /// The settings that cannot be above the number of brokers.
-const COPIES: [&str; 6] = [
-    "replication.factor",
-    "default.replication.factor",
-    "min.insync.replicas",
-    "offsets.topic.replication.factor",
-    "transaction.state.log.replication.factor",
-    "transaction.state.log.min.isr",
+const COPIES: [&Setting; 6] = [
+    Setting::REPLICATION_FACTOR,
+    Setting::DEFAULT_REPLICATION_FACTOR,
+    Setting::MIN_INSYNC_REPLICAS,
+    Setting::OFFSETS_TOPIC_REPLICATION_FACTOR,
+    Setting::TRANSACTION_STATE_LOG_REPLICATION_FACTOR,
+    Setting::TRANSACTION_STATE_LOG_MIN_ISR,
 ];
 
 /// Returns the scenario's text, and the names and values of the settings that differ from it.
@@ -58,19 +58,16 @@ pub(super) fn read(
         .setup;
     let mut settings = Vec::new();
     if let Some(brokers) = brokers {
-        let is_above = |name: &&str| {
-            ScopedSetting::named(name)
-                .is_ok_and(|setting| setting.read(&setup).parse().is_ok_and(|copies: u8| copies > brokers))
-        };
+        let is_above = |setting: &&Setting| setting.read(&setup).parse().is_ok_and(|copies: u8| copies > brokers);
         settings.extend(
-            ["brokers"]
+            [Setting::BROKERS]
                 .into_iter()
                 .chain(COPIES.into_iter().filter(is_above))
-                .map(|name| (name.to_owned(), brokers.to_string())),
+                .map(|setting| (setting.to_string(), brokers.to_string())),
         );
     }
     let creates_topics = setup.topics.iter().any(|topic| !topic.is_created_by_client)
-        || changes.iter().any(|change| change.contains("created.by"));
+        || changes.iter().any(|change| change.contains(Setting::CREATED_BY.name));
     for change in changes {
         let bad = |message: String| Failure::BadInput(format!("--set {change}: {message}"));
         let (name, value) = change
@@ -92,9 +89,11 @@ pub(super) fn read(
 
 /// What to use instead of a setting that only counts when the scenario creates a topic.
 fn instead_of(setting: &Setting) -> Option<&'static str> {
-    match setting.name {
-        "partitions" => Some("Use num.partitions"),
-        "replication.factor" | "replica.assignment" => Some("Use default.replication.factor"),
+    match setting {
+        _ if setting == Setting::PARTITIONS => Some("Use num.partitions"),
+        _ if [Setting::REPLICATION_FACTOR, Setting::REPLICA_ASSIGNMENT].contains(&setting) => {
+            Some("Use default.replication.factor")
+        }
         _ if setting.area == Area::Log && setting.scope() == Scope::Topic => {
             Some("Give it to the topic, as with kafka-topics --config")
         }

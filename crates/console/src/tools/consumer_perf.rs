@@ -9,6 +9,7 @@ use crate::job::Job;
 use crate::thrown::{Outcome, Stop, usage};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{EventId, Micros, NodeId, Random};
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fact, Fields, ProcessFault};
 
@@ -66,7 +67,7 @@ fn run(call: &mut Call) -> Outcome {
         "Warning:",
     )?;
     let mut fields = simulated(call, &given, PROPERTIES)?;
-    fields.0.retain(|(name, _)| name != "group.id");
+    fields.0.retain(|(name, _)| name != Setting::GROUP_ID.name);
     let mut random = Random::named(
         call.world().setup().seed,
         &format!("perf {}", call.world().consumer_count()),
@@ -87,9 +88,9 @@ fn run(call: &mut Call) -> Outcome {
     topics(call, &client)?
         .iter()
         .for_each(|topic| fields.set("topic", topic));
-    fields.set("client.id", &"perf-consumer-client");
+    fields.set(Setting::CLIENT_ID, &"perf-consumer-client");
     fields.set(
-        "auto.offset.reset",
+        Setting::AUTO_OFFSET_RESET,
         &if call.options.has("from-latest") {
             "latest"
         } else {

@@ -12,7 +12,7 @@ pub struct Choice {
     /// What is decided.
     pub label: &'static str,
     /// The name of its main setting.
-    pub setting: &'static str,
+    pub setting: &'static Setting,
     /// What follows from its present value, in whole sentences. It is empty if the label says enough.
     pub note: String,
     /// How it is decided.
@@ -63,16 +63,13 @@ pub(super) struct Chooser<'r> {
 
 impl Chooser<'_> {
     /// The value at this moment, after the actions of the person.
-    pub(super) fn value(&self, name: &str) -> String {
-        let Some(setting) = Setting::find(name) else {
-            return String::new();
-        };
+    pub(super) fn value(&self, setting: &'static Setting) -> String {
         let names = self.setup.names(setting.scope());
         let of = (setting.scope() != Scope::Run).then(|| names[self.home].to_owned());
         self.run.value_of(&ScopedSetting { setting, of })
     }
 
-    pub(super) fn number(&self, label: &'static str, setting: &'static str, most: u64) -> Choice {
+    pub(super) fn number(&self, label: &'static str, setting: &'static Setting, most: u64) -> Choice {
         let value = self.value(setting).parse().unwrap_or(0);
         Choice {
             label,
@@ -82,7 +79,7 @@ impl Chooser<'_> {
         }
     }
 
-    pub(super) fn times(&self, label: &'static str, setting: &'static str, millis: &[u64]) -> Choice {
+    pub(super) fn times(&self, label: &'static str, setting: &'static Setting, millis: &[u64]) -> Choice {
         let entry = |ms: &u64| {
             (
                 if *ms == 0 { "0 s".to_owned() } else { delay(ms * 1_000) },
@@ -95,7 +92,7 @@ impl Chooser<'_> {
     pub(super) fn list(
         &self,
         label: &'static str,
-        setting: &'static str,
+        setting: &'static Setting,
         entries: &[(impl AsRef<str>, impl AsRef<str>)],
     ) -> Choice {
         let options = entries.iter();
@@ -105,7 +102,12 @@ impl Chooser<'_> {
 
     pub(super) fn one_of(&self, label: &'static str, mut options: Vec<ChoiceOption>) -> Choice {
         let setting = options[0].values[0].0;
-        let is_current = |option: &ChoiceOption| option.values.iter().all(|(name, value)| self.value(name) == *value);
+        let is_current = |option: &ChoiceOption| {
+            option
+                .values
+                .iter()
+                .all(|(setting, value)| self.value(setting) == *value)
+        };
         let current = options.iter().position(is_current).unwrap_or_else(|| {
             let value = self.value(setting);
             options.push(option(&value, &[(setting, &value)]));
@@ -120,12 +122,12 @@ impl Chooser<'_> {
     }
 }
 
-pub(super) fn option(label: &str, values: &[(&'static str, &str)]) -> ChoiceOption {
+pub(super) fn option(label: &str, values: &[(&'static Setting, &str)]) -> ChoiceOption {
     ChoiceOption {
         label: label.to_owned(),
         values: values
             .iter()
-            .map(|(name, value)| (*name, (*value).to_owned()))
+            .map(|(setting, value)| (*setting, (*value).to_owned()))
             .collect(),
     }
 }

@@ -30,8 +30,7 @@ impl Choice {
             Some(PartKind::StreamStep) => chooser.of_stream_step(),
             Some(PartKind::Database) => chooser.of_database(),
         };
-        let is_free = |choice: &Choice| Setting::find(choice.setting).is_some_and(Challenge::lets_choose);
-        choices.retain(|choice| chooser.challenge.is_none() || is_free(choice));
+        choices.retain(|choice| chooser.challenge.is_none() || Challenge::lets_choose(choice.setting));
         choices
     }
 }
@@ -40,8 +39,8 @@ impl Chooser<'_> {
     fn of_cluster(&self) -> Vec<Choice> {
         let racks = [("none", "0"), ("two", "2"), ("three", "3")];
         vec![
-            self.number("Brokers", "brokers", Limits::MAX_BROKERS.into()),
-            self.list("Racks", "racks", &racks),
+            self.number("Brokers", Setting::BROKERS, Limits::MAX_BROKERS.into()),
+            self.list("Racks", Setting::RACKS, &racks),
         ]
     }
 
@@ -59,7 +58,7 @@ impl Chooser<'_> {
             )
         }));
         keys.push(("none".to_owned(), "none".to_owned()));
-        self.list("Key", "key", &keys)
+        self.list("Key", Setting::KEY, &keys)
     }
 
     fn of_producers(&self) -> Vec<Choice> {
@@ -73,16 +72,16 @@ impl Chooser<'_> {
         let mut choices = vec![
             self.key(),
             self.acks(),
-            self.list("Records", "rate", &rates),
-            self.list("How often each subject comes", "keys", &spread),
+            self.list("Records", Setting::RATE, &rates),
+            self.list("How often each subject comes", Setting::KEYS, &spread),
         ];
         // Kafka turns idempotence off without acks=all.
-        if self.value("acks") == "all" {
-            choices.push(self.list("A record that is sent again", "enable.idempotence", &repeats));
+        if self.value(Setting::ACKS) == "all" {
+            choices.push(self.list("A record that is sent again", Setting::ENABLE_IDEMPOTENCE, &repeats));
         }
         choices.push(self.times(
             "Give up on a silent broker after",
-            "request.timeout.ms",
+            Setting::REQUEST_TIMEOUT_MS,
             &[30_000, 5_000, 2_000],
         ));
         choices
@@ -94,7 +93,7 @@ impl Chooser<'_> {
             ("the leader has it", "1"),
             ("it is sent", "0"),
         ];
-        self.list("A write counts when", "acks", &acks)
+        self.list("A write counts when", Setting::ACKS, &acks)
     }
 
     fn of_service(&self) -> Vec<Choice> {
@@ -103,10 +102,10 @@ impl Chooser<'_> {
             ("Kafka, then its database", "kafka-first"),
             ("an outbox, which Connect copies", "outbox"),
         ];
-        let mut choices = vec![self.list("It writes", "service.writes", &writes)];
-        if self.value("service.writes") == "outbox" {
+        let mut choices = vec![self.list("It writes", Setting::SERVICE_WRITES, &writes)];
+        if self.value(Setting::SERVICE_WRITES) == "outbox" {
             let label = "Connect saves its place every";
-            choices.push(self.times(label, "offset.flush.interval.ms", &[60_000, 5_000, 1_000]));
+            choices.push(self.times(label, Setting::OFFSET_FLUSH_INTERVAL_MS, &[60_000, 5_000, 1_000]));
         } else {
             choices.push(self.acks());
         }
@@ -115,7 +114,10 @@ impl Chooser<'_> {
 
     fn of_topic(&self) -> Vec<Choice> {
         let keep = |label: &str, policy: &str, retention: &str| {
-            option(label, &[("cleanup.policy", policy), ("retention.ms", retention)])
+            option(
+                label,
+                &[(Setting::CLEANUP_POLICY, policy), (Setting::RETENTION_MS, retention)],
+            )
         };
         let keep = vec![
             keep("for 7 days", "delete", "604800000"),
@@ -125,9 +127,9 @@ impl Chooser<'_> {
         ];
         let copies = self.setup.topics[self.home].replication_factor;
         let choices = [
-            self.number("Partitions", "partitions", Limits::MAX_PARTITIONS.into()),
-            self.number("Copies", "replication.factor", self.setup.brokers.into()),
-            self.number("Copies that a write needs", "min.insync.replicas", copies.into()),
+            self.number("Partitions", Setting::PARTITIONS, Limits::MAX_PARTITIONS.into()),
+            self.number("Copies", Setting::REPLICATION_FACTOR, self.setup.brokers.into()),
+            self.number("Copies that a write needs", Setting::MIN_INSYNC_REPLICAS, copies.into()),
             self.one_of("Keep records", keep),
         ];
         // It is a setting of the producers, but people look for it here.
@@ -137,11 +139,14 @@ impl Chooser<'_> {
 
     fn of_consumers(&self) -> Vec<Choice> {
         let application = &self.setup.groups[self.home].application;
-        let policy = |label: &str, policy: &str| option(label, &[("failure.policy", policy)]);
+        let policy = |label: &str, policy: &str| option(label, &[(Setting::FAILURE_POLICY, policy)]);
         let retry_topics = |label: &str, keeps_order: &str| {
             option(
                 label,
-                &[("failure.policy", "retry-topics"), ("retry.keep.order", keeps_order)],
+                &[
+                    (Setting::FAILURE_POLICY, "retry-topics"),
+                    (Setting::RETRY_KEEP_ORDER, keeps_order),
+                ],
             )
         };
         let policies = vec![
@@ -159,15 +164,15 @@ impl Chooser<'_> {
         ];
         let polls = ["500", "10", "1"].map(|records| (records, records));
         let mut choices = vec![
-            self.number("Consumers", "consumers", Limits::MAX_CONSUMERS.into()),
+            self.number("Consumers", Setting::CONSUMERS, Limits::MAX_CONSUMERS.into()),
             self.one_of("If a record fails", policies),
         ];
-        let waits = self.list("Wait between attempts", "retry.delays.ms", &waits);
+        let waits = self.list("Wait between attempts", Setting::RETRY_DELAYS_MS, &waits);
         choices.extend(application.sends_on().then(|| waits.clone()));
         choices.extend(self.isolation());
         let (is_slow, poll) = (
             application.processing_us >= 100_000,
-            self.list("Records in one poll", "max.poll.records", &polls),
+            self.list("Records in one poll", Setting::MAX_POLL_RECORDS, &polls),
         );
         choices.extend(is_slow.then(|| poll.clone()));
         choices.extend(self.session());
@@ -175,7 +180,8 @@ impl Chooser<'_> {
         choices.extend((!is_slow).then_some(poll));
         choices.extend((application.policy == FailurePolicy::Stop).then_some(waits));
         choices.extend(
-            (application.tiers() > 0).then(|| self.number("Consumers of each retry topic", "retry.consumers", 3)),
+            (application.tiers() > 0)
+                .then(|| self.number("Consumers of each retry topic", Setting::RETRY_CONSUMERS, 3)),
         );
         choices
     }
@@ -189,8 +195,8 @@ impl Chooser<'_> {
             ("passes records on", "map"),
         ];
         let mut choices = vec![
-            self.list("What it does", "stream.operation", &operations),
-            self.number("Instances", "consumers", Limits::MAX_CONSUMERS.into()),
+            self.list("What it does", Setting::STREAM_OPERATION, &operations),
+            self.number("Instances", Setting::CONSUMERS, Limits::MAX_CONSUMERS.into()),
         ];
         let (counts, is_count) = (stream.has_counts(), stream.operation == Operation::Count);
         if is_count && stream.window_us > 0 {
@@ -200,10 +206,10 @@ impl Chooser<'_> {
             ];
             choices.push(self.times(
                 "Wait for late records",
-                "window.grace.ms",
+                Setting::WINDOW_GRACE_MS,
                 &[0, 2_000, 5_000, 10_000, 30_000],
             ));
-            choices.push(self.list("Write a count", "window.emit", &emits));
+            choices.push(self.list("Write a count", Setting::WINDOW_EMIT, &emits));
         }
         if stream.is_kafka_streams() {
             let label = if counts {
@@ -211,34 +217,42 @@ impl Chooser<'_> {
             } else {
                 "Commit every"
             };
-            choices.push(self.times(label, "commit.interval.ms", &[30_000, 5_000, 1_000, 200]));
+            choices.push(self.times(label, Setting::COMMIT_INTERVAL_MS, &[30_000, 5_000, 1_000, 200]));
         }
         let policies = [("end the step", "stop"), ("skip it", "skip")];
-        choices.push(self.list("If a record fails", "failure.policy", &policies));
+        choices.push(self.list("If a record fails", Setting::FAILURE_POLICY, &policies));
         choices.extend(self.guarantee().into_iter().chain(self.session()));
         choices.extend(
             self.isolation()
-                .filter(|_| self.value("processing.guarantee") != "exactly_once_v2"),
+                .filter(|_| self.value(Setting::PROCESSING_GUARANTEE) != "exactly_once_v2"),
         );
-        choices.extend(is_count.then(|| self.times("Windows of", "window.size.ms", &[0, 5_000, 60_000])));
+        choices.extend(is_count.then(|| self.times("Windows of", Setting::WINDOW_SIZE_MS, &[0, 5_000, 60_000])));
         choices
     }
 
     fn of_database(&self) -> Vec<Choice> {
         let repeats = [("is written twice", "off"), ("is recognised and ignored", "on")];
         vec![
-            self.list("A record that comes twice", "sink.dedup", &repeats),
-            self.times("A write takes", "processing.ms", &[0, 1, 10, 100]),
+            self.list("A record that comes twice", Setting::SINK_DEDUP, &repeats),
+            self.times("A write takes", Setting::PROCESSING_MS, &[0, 1, 10, 100]),
         ]
     }
 
     fn commit(&self) -> Choice {
-        let by_hand = |label: &str, when: &str| option(label, &[("commit", when), ("enable.auto.commit", "false")]);
+        let by_hand = |label: &str, when: &str| {
+            option(
+                label,
+                &[(Setting::COMMIT, when), (Setting::ENABLE_AUTO_COMMIT, "false")],
+            )
+        };
         let options = vec![
             by_hand("after the records of a poll", "each-poll"),
             by_hand("after each record", "each-record"),
             by_hand("before the work", "before-processing"),
-            option("by a timer", &[("commit", "each-poll"), ("enable.auto.commit", "true")]),
+            option(
+                "by a timer",
+                &[(Setting::COMMIT, "each-poll"), (Setting::ENABLE_AUTO_COMMIT, "true")],
+            ),
         ];
         self.one_of("Commit", options)
     }
@@ -250,7 +264,7 @@ impl Chooser<'_> {
             ("are in a transaction", "exactly_once_v2"),
         ];
         let mut outputs = self.setup.groups[self.home].application.output_topics();
-        (outputs.next()).map(|_| self.list("Its results", "processing.guarantee", &guarantees))
+        (outputs.next()).map(|_| self.list("Its results", Setting::PROCESSING_GUARANTEE, &guarantees))
     }
 
     /// Only for a group that reads what is written in transactions.
@@ -263,20 +277,20 @@ impl Chooser<'_> {
         let levels = [("are read", "read_uncommitted"), ("are left out", "read_committed")];
         writers
             .any(|writer| writer.guarantee == Guarantee::ExactlyOnce && writer.output_topics().any(is_input))
-            .then(|| self.list("Aborted records", "isolation.level", &levels))
+            .then(|| self.list("Aborted records", Setting::ISOLATION_LEVEL, &levels))
     }
 
     /// The other protocols leave it to the broker.
     fn session(&self) -> Option<Choice> {
         let timeout = |session: u64, heartbeat: u64| {
             let values = [session, heartbeat].map(|ms| ms.to_string());
-            let names = ["session.timeout.ms", "heartbeat.interval.ms"];
+            let settings = [Setting::SESSION_TIMEOUT_MS, Setting::HEARTBEAT_INTERVAL_MS];
             ChoiceOption {
                 label: delay(session * 1_000),
-                values: names.into_iter().zip(values).collect(),
+                values: settings.into_iter().zip(values).collect(),
             }
         };
         let options = vec![timeout(45_000, 3_000), timeout(10_000, 3_000), timeout(6_000, 2_000)];
-        (self.value("group.protocol") == "classic").then(|| self.one_of("A crash is noticed after", options))
+        (self.value(Setting::GROUP_PROTOCOL) == "classic").then(|| self.one_of("A crash is noticed after", options))
     }
 }

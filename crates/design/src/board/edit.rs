@@ -12,7 +12,7 @@ use std::rc::Rc;
 const LONGEST_NAME: usize = 40;
 
 /// Names of settings with their values.
-pub type ChosenValues = Vec<(&'static str, String)>;
+pub type ChosenValues = Vec<(&'static Setting, String)>;
 
 /// A change of the design.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,7 +40,10 @@ impl Edit {
             Self::Remove(id) => format!("the removal of {}", id.name),
             Self::Connect(Connection { from, to }, _) => format!("the connection from {} to {}", from.name, to.name),
             Self::Disconnect(Connection { from, to }) => format!("the cut between {} and {}", from.name, to.name),
-            Self::Choose(_, values) => format!("the change of {}", values.first().map_or("nothing", |(name, _)| name)),
+            Self::Choose(_, values) => format!(
+                "the change of {}",
+                values.first().map_or("nothing", |(setting, _)| setting.name)
+            ),
         }
     }
 
@@ -142,8 +145,7 @@ impl Board {
                 if let Some(id) = id.as_ref().filter(|id| self.part(id).is_none() || !self.is_in_run(id)) {
                     return Err(format!("Connect {} first.", id.name));
                 }
-                for (name, value) in values {
-                    let setting = Setting::named(name)?;
+                for (setting, value) in values {
                     changes.chosen.push((setting, setting.canonical(value)?));
                 }
                 changes.chosen_for.clone_from(id);
@@ -153,9 +155,7 @@ impl Board {
     }
 
     fn check_name(&self, name: &str) -> Result<(), String> {
-        let is_legal = Setting::named("topic")?
-            .canonical(name)
-            .is_ok_and(|legal| legal == name);
+        let is_legal = Setting::TOPIC.canonical(name).is_ok_and(|legal| legal == name);
         if !is_legal || name.len() > LONGEST_NAME {
             return Err(format!(
                 "A name has 1 to {LONGEST_NAME} letters, digits, dots, underscores or hyphens."

@@ -2,16 +2,17 @@
 
 use super::choice::Chooser;
 use partitura_engine::base::Micros;
+use partitura_engine::setup::Setting;
 use partitura_run::format::{counted, delay, grouped};
 
 impl Chooser<'_> {
     /// The note on the present value of a setting; empty for most.
-    pub(super) fn note(&self, setting: &str) -> String {
+    pub(super) fn note(&self, setting: &Setting) -> String {
         let note = match setting {
-            "key" => Some(self.on_key()),
-            "consumers" => Some(self.on_consumers()),
-            "sink.dedup" => self.on_dedup(),
-            "retry.delays.ms" => self.on_waits(),
+            _ if setting == Setting::KEY => Some(self.on_key()),
+            _ if setting == Setting::CONSUMERS => Some(self.on_consumers()),
+            _ if setting == Setting::SINK_DEDUP => self.on_dedup(),
+            _ if setting == Setting::RETRY_DELAYS_MS => self.on_waits(),
             _ => None,
         };
         note.unwrap_or_default()
@@ -19,7 +20,7 @@ impl Chooser<'_> {
 
     fn on_key(&self) -> String {
         let subject = self.challenge.map_or("subject", |challenge| &challenge.subject);
-        match self.value("key").as_str() {
+        match self.value(Setting::KEY).as_str() {
             "subject" => format!("One {subject} stays in one partition, and in order."),
             "none" => "Producers fill one partition after the other, so there is no order. A record still says \
                              what it is about, but a stream step counts only by key."

@@ -7,11 +7,11 @@ use partitura_run::plan::{configured, with_script};
 use partitura_run::{Action, Plan};
 
 /// Settings whose value is the name of a topic, and that are no connection.
-const OF_TOPICS: [&str; 4] = [
-    "join.table",
-    "errors.dead.letter.queue.topic.name",
-    "mirror.topic",
-    "queue.topic",
+const OF_TOPICS: [&Setting; 4] = [
+    Setting::JOIN_TABLE,
+    Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME,
+    Setting::MIRROR_TOPIC,
+    Setting::QUEUE_TOPIC,
 ];
 
 /// What an edit changes beside the parts and their connections.
@@ -31,7 +31,7 @@ struct Slot<'b> {
     /// The source of a topic, or the database of a group.
     attached: Option<&'b BoardPart>,
     /// The values that follow from the board.
-    drawn: Vec<(&'static str, String)>,
+    drawn: Vec<(&'static Setting, String)>,
 }
 
 impl Slot<'_> {
@@ -47,13 +47,13 @@ impl Slot<'_> {
         let chosen = changes
             .value_of(setting)
             .filter(|_| self.has(changes.chosen_for.as_ref()));
-        let drawn = self.drawn.iter().find(|(name, _)| *name == setting.name);
+        let drawn = self.drawn.iter().find(|(own, _)| *own == setting);
         if let Some(value) = chosen.or(drawn.map(|(_, value)| value)) {
             return value.clone();
         }
         let is_attached = match setting.scope() {
             Scope::Topic => matches!(setting.area, Area::Producers | Area::Workload | Area::Transactions),
-            _ => setting.name == "sink.dedup",
+            _ => setting == Setting::SINK_DEDUP,
         };
         let owner = self.attached.filter(|_| is_attached).or(self.part);
         changes.with_new_name(
@@ -75,9 +75,7 @@ impl Changes {
 
     fn with_new_name(&self, setting: &Setting, value: String) -> String {
         match &self.renamed {
-            Some((old, new))
-                if old.kind == PartKind::Topic && old.name == value && OF_TOPICS.contains(&setting.name) =>
-            {
+            Some((old, new)) if old.kind == PartKind::Topic && old.name == value && OF_TOPICS.contains(&setting) => {
                 new.name.clone()
             }
             _ => value,
@@ -105,7 +103,7 @@ impl Board {
         let lists = self.lists(&topics, &groups, old, changes);
         let shared = configured(&plan.scenario, &plan.settings, plan.seed)?;
         for setting in Setting::all().filter(|setting| setting.scope() == Scope::Run || setting.is_name()) {
-            let listed = lists.iter().find(|(name, _)| *name == setting.name);
+            let listed = lists.iter().find(|(own, _)| *own == setting);
             let value = listed.map(|(_, value)| value).or(changes.value_of(setting)).cloned();
             let value = value.unwrap_or_else(|| changes.with_new_name(setting, setting.read(old)));
             if is_free(&setting) && (listed.is_some() || value != setting.read(&shared)) {
@@ -150,13 +148,13 @@ impl Board {
                 Some(source) if source.id.kind == PartKind::Producers => {
                     let is_renamed = changes.renamed.as_ref().is_some_and(|(_, new)| *new == source.id);
                     if source.home != topic.home || source.home.is_none() || is_renamed {
-                        drawn.push(("client.id", source.id.name.clone()));
+                        drawn.push((Setting::CLIENT_ID, source.id.name.clone()));
                     }
                     if source.home.is_none() {
-                        drawn.extend([("producers", "1".to_owned()), ("rate", "20".to_owned())]);
+                        drawn.extend([(Setting::PRODUCERS, "1".to_owned()), (Setting::RATE, "20".to_owned())]);
                     }
                 }
-                _ => drawn.extend([("producers", "0".to_owned()), ("rate", "0".to_owned())]),
+                _ => drawn.extend([(Setting::PRODUCERS, "0".to_owned()), (Setting::RATE, "0".to_owned())]),
             }
             (drawn, source)
         };
@@ -183,15 +181,15 @@ impl Board {
             let database = written(PartKind::Database).next().and_then(|id| self.part(id));
             let inputs = Some(joined(self.inputs(&group.id))).filter(|inputs| inputs != first_topic);
             let mut drawn = vec![
-                ("group.topics", inputs.unwrap_or_default()),
-                ("output.topic", joined(written(PartKind::Topic))),
-                ("sink.name", joined(written(PartKind::Database))),
+                (Setting::GROUP_TOPICS, inputs.unwrap_or_default()),
+                (Setting::OUTPUT_TOPIC, joined(written(PartKind::Topic))),
+                (Setting::SINK_NAME, joined(written(PartKind::Database))),
             ];
-            drawn.extend(database.is_none().then(|| ("sink.dedup", "off".to_owned())));
+            drawn.extend(database.is_none().then(|| (Setting::SINK_DEDUP, "off".to_owned())));
             if group.home.is_none() {
                 let is_step = group.id.kind == PartKind::StreamStep;
-                drawn.push(("consumers", "1".to_owned()));
-                drawn.extend(is_step.then(|| ("stream.operation", "count".to_owned())));
+                drawn.push((Setting::CONSUMERS, "1".to_owned()));
+                drawn.extend(is_step.then(|| (Setting::STREAM_OPERATION, "count".to_owned())));
             }
             Slot {
                 name: group.id.name.clone(),
@@ -206,18 +204,26 @@ impl Board {
                 name: format!("{first_topic}-readers"),
                 part: None,
                 attached: None,
-                drawn: vec![("consumers", "0".to_owned()), ("sink.dedup", "off".to_owned())],
+                drawn: vec![
+                    (Setting::CONSUMERS, "0".to_owned()),
+                    (Setting::SINK_DEDUP, "off".to_owned()),
+                ],
             });
         }
         slots
     }
 
     /// The settings that list the parts.
-    fn lists(&self, topics: &[Slot], groups: &[Slot], old: &Setup, changes: &Changes) -> Vec<(&'static str, String)> {
-        let consumers = Setting::find("consumers");
-        let more_groups = groups[1..].iter().filter_map(|slot| {
-            let consumers = slot.value(consumers?, old, changes);
-            Some(format!("{}:{consumers}", slot.name))
+    fn lists(
+        &self,
+        topics: &[Slot],
+        groups: &[Slot],
+        old: &Setup,
+        changes: &Changes,
+    ) -> Vec<(&'static Setting, String)> {
+        let more_groups = groups[1..].iter().map(|slot| {
+            let consumers = slot.value(Setting::CONSUMERS, old, changes);
+            format!("{}:{consumers}", slot.name)
         });
         let loose = self
             .parts
@@ -230,15 +236,15 @@ impl Board {
         let service = self.connections.iter().filter(|one| one.from.kind == PartKind::Service);
         let list = |entries: Vec<String>| entries.join(",");
         vec![
-            ("topic", topics[0].name.clone()),
+            (Setting::TOPIC, topics[0].name.clone()),
             (
-                "more.topics",
+                Setting::MORE_TOPICS,
                 list(topics[1..].iter().map(|slot| slot.name.clone()).collect()),
             ),
-            ("group.id", groups[0].name.clone()),
-            ("more.groups", list(more_groups.collect())),
-            ("unconnected.parts", list(loose.collect())),
-            ("service.topic", joined(service.map(|connection| &connection.to))),
+            (Setting::GROUP_ID, groups[0].name.clone()),
+            (Setting::MORE_GROUPS, list(more_groups.collect())),
+            (Setting::UNCONNECTED_PARTS, list(loose.collect())),
+            (Setting::SERVICE_TOPIC, joined(service.map(|connection| &connection.to))),
         ]
     }
 }

@@ -49,7 +49,7 @@ impl Cast {
                 })
             }
             TroubleAction::BrokenRecord => {
-                let poison = Setting::named("poison")?.command(&format!("key:{BROKEN_KEY}"))?;
+                let poison = Setting::POISON.command(&format!("key:{BROKEN_KEY}"))?;
                 let send = Command::Send {
                     key: Some(BROKEN_KEY.to_owned()),
                     value: "?".to_owned(),

@@ -7,6 +7,7 @@ use super::way::{Way, read, the_group, the_topic};
 use partitura_engine::apps::application::{Emit, FailurePolicy, Operation};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
 use partitura_lesson::challenge::{DatabaseNeed, Flaw};
@@ -58,14 +59,14 @@ fn of_repeats(way: &Way) -> String {
         let is_blind = group.group().consumer.isolation == IsolationLevel::ReadUncommitted;
         let mut writers = setup.writers_of(group.topic);
         let has_transactions = writers.any(|writer| setup.groups[writer].application.has_transactions());
-        is_blind && has_transactions && read(**group, "transactions_aborted") > 0
+        is_blind && has_transactions && read(**group, Measure::TRANSACTIONS_ABORTED) > 0
     };
     let at_source = |measure| way.topics.first().map_or(0, |source| read(*source, measure));
-    let repeat = if setup.systems.service_writes == ServiceWrites::Outbox && at_source("events_repeated") > 0 {
+    let repeat = if setup.systems.service_writes == ServiceWrites::Outbox && at_source(Measure::EVENTS_REPEATED) > 0 {
         "Connect copies events again after a crash".to_owned()
-    } else if at_source("duplicated") > 0 {
+    } else if at_source(Measure::DUPLICATED) > 0 {
         "producers without idempotence have sent them again".to_owned()
-    } else if let Some(group) = groups.iter().rfind(|group| read(**group, "redelivered") > 0) {
+    } else if let Some(group) = groups.iter().rfind(|group| read(**group, Measure::REDELIVERED) > 0) {
         format!("{} reads again what it had not committed", the_group(*group))
     } else if let Some(group) = way.groups.iter().rfind(reads_aborted) {
         format!("{} reads the records of an aborted transaction", the_group(*group))
@@ -80,10 +81,10 @@ fn of_disorder(way: &Way) -> String {
     let overtakes = |group: &&Focus| {
         let application = &group.group().application;
         let moves_aside = application.policy == FailurePolicy::RetryTopics && !application.keep_order;
-        moves_aside && read(**group, "failed_attempts") > 0
+        moves_aside && read(**group, Measure::FAILED_ATTEMPTS) > 0
     };
-    let resends = |topic: &Focus| !topic.topic().producer.is_idempotent() && read(*topic, "retried") > 0;
-    if let Some(topic) = way.topics.iter().find(|topic| read(**topic, "keys_spread") > 0) {
+    let resends = |topic: &Focus| !topic.topic().producer.is_idempotent() && read(*topic, Measure::RETRIED) > 0;
+    if let Some(topic) = way.topics.iter().find(|topic| read(**topic, Measure::KEYS_SPREAD) > 0) {
         let why = match way.design.setup.topics[way.design.source()].workload.key {
             KeyRule::None => "without a key".to_owned(),
             KeyRule::Salt { .. } => "with a salt".to_owned(),

@@ -7,6 +7,7 @@ use super::way::{Way, has_broken_record, read, the_group, the_topic};
 use super::words::retry_waits;
 use partitura_engine::apps::application::{CommitStrategy, Operation};
 use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Acks;
 use partitura_lesson::challenge::DatabaseNeed;
@@ -63,7 +64,7 @@ fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<String> {
             "each {subject} has several keys, and no step merges their counts"
         ))
     } else {
-        let step = the_group(*counts().find(|step| read(**step, "keys_spread") > 0)?);
+        let step = the_group(*counts().find(|step| read(**step, Measure::KEYS_SPREAD) > 0)?);
         Some(format!(
             "{step} counts one {subject} in several partitions, and no step merges these counts"
         ))
@@ -72,8 +73,8 @@ fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<String> {
 
 fn of_service(source: Focus) -> Option<String> {
     let is_direct = source.service().is_some() && source.connect().is_none();
-    let is_available = read(source, "offline") + read(source, "under_min_isr") == 0;
-    (is_direct && is_available && read(source, "only_in_database") > read(source, "lost"))
+    let is_available = read(source, Measure::OFFLINE) + read(source, Measure::UNDER_MIN_ISR) == 0;
+    (is_direct && is_available && read(source, Measure::ONLY_IN_DATABASE) > read(source, Measure::LOST))
         .then(|| "the service has written the row, and the event has never followed".to_owned())
 }
 
@@ -82,7 +83,7 @@ fn of_copies(way: &Way, focus: Focus) -> Option<String> {
     let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
     let offline = view.partitions.iter().find(|row| row.offline);
     let (least, acks) = (way.design.least_copies(focus.topic), way.design.acks(focus.topic));
-    let has_lost = read(focus, "lost") > 0;
+    let has_lost = read(focus, Measure::LOST) > 0;
     if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
         Some(format!("{topic} has one copy, and its broker is gone"))
     } else if let Some(row) = offline.filter(|row| !row.replicas.iter().any(|id| focus.is_running((*id).into()))) {
@@ -104,7 +105,7 @@ fn of_copies(way: &Way, focus: Focus) -> Option<String> {
 }
 
 fn of_refusals(focus: Focus) -> Option<String> {
-    let (refused, setup) = (read(focus, "refused"), focus.topic());
+    let (refused, setup) = (read(focus, Measure::REFUSED), focus.topic());
     let is_keyless = setup.log.cleanup.compact && setup.workload.key == KeyRule::None;
     (refused > 0).then(|| match is_keyless {
         true => format!("{} is compacted, and refuses records without a key", the_topic(focus)),
@@ -119,14 +120,16 @@ fn of_failures(focus: Focus) -> Option<String> {
     let gives_up = format!("{group} gives up after {} of retries", delay(waits_us));
     let mut ended = focus.fatal_errors().iter().map(|errors| errors.node);
     if ended.any(|node| focus.application_of(node) == Some(focus.group)) {
-        Some(match read(focus, "processed") + read(focus, "failed_attempts") {
-            0 => format!("{group} ends with an error before it has read anything"),
-            _ if broken > 0 => format!("{group} ends at a record that it cannot process"),
-            _ => format!("{group} ends with an error"),
-        })
-    } else if read(focus, "dead_letters") > broken {
+        Some(
+            match read(focus, Measure::PROCESSED) + read(focus, Measure::FAILED_ATTEMPTS) {
+                0 => format!("{group} ends with an error before it has read anything"),
+                _ if broken > 0 => format!("{group} ends at a record that it cannot process"),
+                _ => format!("{group} ends with an error"),
+            },
+        )
+    } else if read(focus, Measure::DEAD_LETTERS) > broken {
         Some(format!("{gives_up}, and they end as dead letters"))
-    } else if read(focus, "skipped") <= broken {
+    } else if read(focus, Measure::SKIPPED) <= broken {
         None
     } else if waits_us > 0 {
         Some(format!("{gives_up}, and skips them"))
@@ -139,7 +142,7 @@ fn of_failures(focus: Focus) -> Option<String> {
 fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<String> {
     let (group, topic, setup) = (the_group(focus), the_topic(focus), focus.group());
     let is_compacted = focus.topic().log.cleanup.compact && !way.design.has_counts(focus.topic);
-    if read(focus, "deleted_unread") + read(focus, "skipped_by_reset") > 0 {
+    if read(focus, Measure::DELETED_UNREAD) + read(focus, Measure::SKIPPED_BY_RESET) > 0 {
         let has_deleted = (0..focus.topic().partitions).any(|index| {
             let leader = focus.leader_of(index);
             leader.is_some_and(|leader| leader.log().start() > 0)
@@ -148,7 +151,9 @@ fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<String> {
             true => format!("the retention of {topic} has deleted them before {group} read them"),
             false => format!("{group} had no committed offset, and has started behind them (auto.offset.reset)"),
         })
-    } else if is_compacted && read(focus, "stored") < read(focus, "sent") + read(focus, "written_by_applications") {
+    } else if is_compacted
+        && read(focus, Measure::STORED) < read(focus, Measure::SENT) + read(focus, Measure::WRITTEN_BY_APPLICATIONS)
+    {
         let challenge = &way.design.challenge;
         let (record, subject) = (&challenge.record, &challenge.subject);
         Some(format!(
@@ -157,7 +162,7 @@ fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<String> {
     } else if setup.application.commit == CommitStrategy::BeforeProcessing && end.has_restarted(focus.group) {
         Some(format!("{group} commits before the work, and has crashed in it"))
     } else {
-        (read(focus, "lost_by_group") > 0)
+        (read(focus, Measure::LOST_BY_GROUP) > 0)
             .then(|| format!("{group} has committed past records that it had not processed"))
     }
 }
@@ -167,8 +172,8 @@ fn of_counts(way: &Way, focus: Focus) -> Option<String> {
     let (group, stream) = (the_group(focus), &focus.group().application.stream);
     let workload = &way.design.setup.topics[way.design.source()].workload;
     let (late, grace) = (delay(workload.late_us), delay(stream.grace_us));
-    if read(focus, "late_records") == 0 {
-        let is_wrong = stream.has_counts() && read(focus, "miscounted") > 0;
+    if read(focus, Measure::LATE_RECORDS) == 0 {
+        let is_wrong = stream.has_counts() && read(focus, Measure::MISCOUNTED) > 0;
         is_wrong.then(|| format!("{group} has not got its counts back after a rebalance (state.restore)"))
     } else if workload.late_percent > 0 && workload.late_us > stream.grace_us {
         Some(format!(

@@ -6,6 +6,7 @@ use super::cast::Cast;
 use super::deliveries::Deliveries;
 use super::way::{members_and_consumers, read};
 use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::observe::Measure;
 use partitura_engine::setup::check_nodes;
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
@@ -139,7 +140,7 @@ impl Playing {
         self.restarts.is_empty()
             && groups.all(|focus| {
                 let (members, consumers) = members_and_consumers(focus);
-                members == consumers && read(focus, "group_stable") > 0
+                members == consumers && read(focus, Measure::GROUP_STABLE) > 0
             })
     }
 

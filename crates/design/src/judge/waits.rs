@@ -6,6 +6,7 @@ use super::words::{retry_waits, retry_waits_in_words};
 use partitura_engine::apps::application::{Emit, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::client::consumer::Protocol;
+use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
 use partitura_run::format::{counted, delay};
 
@@ -62,7 +63,7 @@ fn of_writes(focus: Focus) -> Option<String> {
     }
     let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
     let is_lingering = of_linger(focus).is_some();
-    (has_dead_broker && !is_lingering && read(focus, "waiting") > u64::from(focus.rate()) / 2 + 1).then(|| {
+    (has_dead_broker && !is_lingering && read(focus, Measure::WAITING) > u64::from(focus.rate()) / 2 + 1).then(|| {
         let timeout = delay(focus.topic().producer.request_timeout_us);
         format!("the producers wait {timeout} for a broker that is silent (request.timeout.ms)")
     })
@@ -70,7 +71,11 @@ fn of_writes(focus: Focus) -> Option<String> {
 
 /// Kafka's own topics take no writes, because too few brokers are left.
 fn of_commits(focus: Focus) -> Option<String> {
-    let (group, broker, left) = (the_group(focus), &focus.setup().broker, read(focus, "live_brokers"));
+    let (group, broker, left) = (
+        the_group(focus),
+        &focus.setup().broker,
+        read(focus, Measure::LIVE_BROKERS),
+    );
     let transactions = broker.groups.transactions.min_insync_replicas;
     let offsets = broker.min_insync_replicas.min(focus.setup().brokers);
     let (what, least) = match focus.group().application.has_transactions() {
@@ -87,11 +92,11 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<String> {
     let (group, consumer) = (the_group(focus), &focus.group().consumer);
     let (members, consumers) = members_and_consumers(focus);
     let poll_us = focus.group().application.processing_us * u64::from(consumer.max_poll_records);
-    let is_stable = read(focus, "group_stable") > 0;
-    if read(focus, "unprocessed") == 0 {
+    let is_stable = read(focus, Measure::GROUP_STABLE) > 0;
+    if read(focus, Measure::UNPROCESSED) == 0 {
         None
     } else if poll_us > consumer.max_poll_interval_us
-        && (members < consumers || !has_crashed && read(focus, "redelivered") > 0)
+        && (members < consumers || !has_crashed && read(focus, Measure::REDELIVERED) > 0)
     {
         let interval = delay(consumer.max_poll_interval_us);
         Some(format!(
@@ -113,10 +118,10 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<String> {
 fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
     let (group, application) = (the_group(focus), &focus.group().application);
     let (waits, words) = (retry_waits(application), retry_waits_in_words(application));
-    let (failures, all_us) = (read(focus, "failed_attempts"), waits.iter().sum::<Micros>());
+    let (failures, all_us) = (read(focus, Measure::FAILED_ATTEMPTS), waits.iter().sum::<Micros>());
     let behind = format!("the {} behind it wait", way.records());
     match application.policy {
-        FailurePolicy::RetryTopics => (read(focus, "in_retry") > 0 && !has_broken_record(focus.world()))
+        FailurePolicy::RetryTopics => (read(focus, Measure::IN_RETRY) > 0 && !has_broken_record(focus.world()))
             .then(|| (all_us, format!("they wait in the retry topics of {group}, for {words}"))),
         _ if failures == 0 || waits.is_empty() => None,
         FailurePolicy::Stop if has_broken_record(focus.world()) => {
@@ -173,5 +178,6 @@ fn of_linger(source: Focus) -> Option<Hold> {
 }
 
 fn of_transactions(focus: Focus) -> Option<String> {
-    (read(focus, "unstable") > 0).then(|| format!("{} waits for a transaction that is still open", the_group(focus)))
+    (read(focus, Measure::UNSTABLE) > 0)
+        .then(|| format!("{} waits for a transaction that is still open", the_group(focus)))
 }

@@ -61,8 +61,7 @@ impl<'a> Way<'a> {
 }
 
 /// A measure of the whole run.
-pub(super) fn read(focus: Focus, name: &str) -> u64 {
-    let measure = Measure::named(name).expect("invariant measure-exists: the judge names only those of the table");
+pub(super) fn read(focus: Focus, measure: &Measure) -> u64 {
     measure.read(focus, None, None)
 }
 

@@ -4,92 +4,102 @@ use super::{Challenge, DatabaseNeed};
 use partitura_engine::apps::workload::{Rate, Workload};
 use partitura_engine::setup::{Setting, Setup};
 
-/// The settings of a design. A name that ends with a dot stands for all that begin with it.
-const CHOSEN: &[&str] = &[
+/// The settings of a design.
+const CHOSEN: &[&Setting] = &[
     // The parts, and how they are connected.
-    "brokers",
-    "topic",
-    "more.topics",
-    "group.id",
-    "more.groups",
-    "unconnected.parts",
-    "producers",
-    "group.topics",
-    "output.topic",
-    "sink.",
-    "service.topic",
+    Setting::BROKERS,
+    Setting::TOPIC,
+    Setting::MORE_TOPICS,
+    Setting::GROUP_ID,
+    Setting::MORE_GROUPS,
+    Setting::UNCONNECTED_PARTS,
+    Setting::PRODUCERS,
+    Setting::GROUP_TOPICS,
+    Setting::OUTPUT_TOPIC,
+    Setting::SINK_DEDUP,
+    Setting::SINK_NAME,
+    Setting::SERVICE_TOPIC,
     // Topics.
-    "partitions",
-    "replication.factor",
-    "min.insync.replicas",
-    "unclean.leader.election.enable",
-    "cleanup.policy",
-    "retention.",
-    "flush.",
+    Setting::PARTITIONS,
+    Setting::REPLICATION_FACTOR,
+    Setting::MIN_INSYNC_REPLICAS,
+    Setting::UNCLEAN_LEADER_ELECTION_ENABLE,
+    Setting::CLEANUP_POLICY,
+    Setting::RETENTION_BYTES,
+    Setting::RETENTION_MS,
+    Setting::FLUSH_MESSAGES,
+    Setting::FLUSH_MS,
     // Producers. None of these can make send() block, which would slow the workload down.
-    "key",
-    "acks",
-    "enable.idempotence",
-    "linger.ms",
-    "compression.type",
-    "max.in.flight.requests.per.connection",
-    "retries",
-    "request.timeout.ms",
-    "delivery.timeout.ms",
-    "metadata.max.age.ms",
-    "partitioner.",
-    "service.writes",
-    "offset.flush.interval.ms",
+    Setting::KEY,
+    Setting::ACKS,
+    Setting::ENABLE_IDEMPOTENCE,
+    Setting::LINGER_MS,
+    Setting::COMPRESSION_TYPE,
+    Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION,
+    Setting::RETRIES,
+    Setting::REQUEST_TIMEOUT_MS,
+    Setting::DELIVERY_TIMEOUT_MS,
+    Setting::METADATA_MAX_AGE_MS,
+    Setting::PARTITIONER_ADAPTIVE_PARTITIONING_ENABLE,
+    Setting::PARTITIONER_AVAILABILITY_TIMEOUT_MS,
+    Setting::PARTITIONER_CLASS,
+    Setting::PARTITIONER_IGNORE_KEYS,
+    Setting::SERVICE_WRITES,
+    Setting::OFFSET_FLUSH_INTERVAL_MS,
     // Consumers.
-    "consumers",
-    "commit",
-    "enable.auto.commit",
-    "auto.commit.interval.ms",
-    "auto.offset.reset",
-    "isolation.level",
-    "max.poll.",
-    "fetch.",
-    "session.timeout.ms",
-    "heartbeat.interval.ms",
-    "group.instance.id",
-    "group.protocol",
-    "group.remote.assignor",
-    "partition.assignment.strategy",
-    "failure.policy",
-    "retry.backoff.",
-    "retry.delays.ms",
-    "retry.jitter.percent",
-    "retry.keep.order",
-    "retry.consumers",
-    "dead.letters",
+    Setting::CONSUMERS,
+    Setting::COMMIT,
+    Setting::ENABLE_AUTO_COMMIT,
+    Setting::AUTO_COMMIT_INTERVAL_MS,
+    Setting::AUTO_OFFSET_RESET,
+    Setting::ISOLATION_LEVEL,
+    Setting::MAX_POLL_INTERVAL_MS,
+    Setting::MAX_POLL_RECORDS,
+    Setting::FETCH_MAX_BYTES,
+    Setting::FETCH_MAX_WAIT_MS,
+    Setting::FETCH_MIN_BYTES,
+    Setting::SESSION_TIMEOUT_MS,
+    Setting::HEARTBEAT_INTERVAL_MS,
+    Setting::GROUP_INSTANCE_ID,
+    Setting::GROUP_PROTOCOL,
+    Setting::GROUP_REMOTE_ASSIGNOR,
+    Setting::PARTITION_ASSIGNMENT_STRATEGY,
+    Setting::FAILURE_POLICY,
+    Setting::RETRY_BACKOFF_MAX_MS,
+    Setting::RETRY_BACKOFF_MS,
+    Setting::RETRY_DELAYS_MS,
+    Setting::RETRY_JITTER_PERCENT,
+    Setting::RETRY_KEEP_ORDER,
+    Setting::RETRY_CONSUMERS,
+    Setting::DEAD_LETTERS,
     // Stream steps.
-    "stream.operation",
-    "kafka.streams",
-    "processing.guarantee",
-    "state.restore",
-    "commit.interval.ms",
-    "statestore.cache.max.bytes",
-    "window.grace.ms",
-    "window.emit",
-    "leave.group.on.close",
-    "errors.dead.letter.queue.topic.name",
+    Setting::STREAM_OPERATION,
+    Setting::KAFKA_STREAMS,
+    Setting::PROCESSING_GUARANTEE,
+    Setting::STATE_RESTORE,
+    Setting::COMMIT_INTERVAL_MS,
+    Setting::STATESTORE_CACHE_MAX_BYTES,
+    Setting::WINDOW_GRACE_MS,
+    Setting::WINDOW_EMIT,
+    Setting::LEAVE_GROUP_ON_CLOSE,
+    Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME,
 ];
 
 /// The times that a challenge shortens, so that a run of seconds shows what takes Kafka minutes or days.
-const SHORTENED: &[&str] = &[
-    "segment.ms",
-    "log.retention.check.interval.ms",
-    "log.initial.task.delay.ms",
-    "log.cleaner.backoff.ms",
-    "replica.lag.time.max.ms",
-    "group.initial.rebalance.delay.ms",
-    "group.consumer.heartbeat.interval.ms",
+const SHORTENED: &[&Setting] = &[
+    Setting::SEGMENT_MS,
+    Setting::LOG_RETENTION_CHECK_INTERVAL_MS,
+    Setting::LOG_INITIAL_TASK_DELAY_MS,
+    Setting::LOG_CLEANER_BACKOFF_MS,
+    Setting::REPLICA_LAG_TIME_MAX_MS,
+    Setting::GROUP_INITIAL_REBALANCE_DELAY_MS,
+    Setting::GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
 ];
 
 impl Challenge {
     /// Gives the times that challenges shorten Kafka's defaults again. A real cluster should not have the short ones.
     pub fn restore_real_times(setup: &mut Setup) {
-        for setting in Setting::all().filter(|setting| SHORTENED.contains(&setting.name)) {
+        for setting in SHORTENED {
             let applied = setting.apply(&setting.default(), setup);
             debug_assert_eq!(applied, Ok(()), "a default is a value of its setting");
         }
@@ -98,8 +108,7 @@ impl Challenge {
     /// Whether a design may have a value of its own for a setting.
     #[must_use]
     pub fn lets_choose(setting: &Setting) -> bool {
-        let name = setting.name;
-        (CHOSEN.iter()).any(|own| *own == name || own.ends_with('.') && name.starts_with(own))
+        CHOSEN.contains(&setting)
     }
 
     /// The same with a message.

@@ -169,7 +169,7 @@ fn read_database(mut table: Table, faults: &mut Faults) -> Result<ChallengeDatab
     table.only(&["name", "needs", "window_ms", "write_ms", "dedup_ms"], faults);
     let name = table.read("name", faults, |value| {
         let text = value.line()?;
-        let name = Setting::named("sink.name").and_then(|setting| setting.canonical(text));
+        let name = Setting::SINK_NAME.canonical(text);
         name.map_err(|message| value.error(message))
     });
     let write_us = table.read("write_ms", faults, read_millis);

@@ -15,7 +15,13 @@ pub const BROKEN_KEY: &str = "broken";
 const LONGEST_US: Micros = 600_000_000;
 const MOST_STEPS: usize = 50;
 /// The settings that a trouble can change. The others belong to the design.
-const SETTINGS: [&str; 5] = ["rate", "keys", "service.rate", "failure.percent", "downstream"];
+const SETTINGS: [&Setting; 5] = [
+    Setting::RATE,
+    Setting::KEYS,
+    Setting::SERVICE_RATE,
+    Setting::FAILURE_PERCENT,
+    Setting::DOWNSTREAM,
+];
 
 /// A trouble.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -182,12 +188,19 @@ fn read_action(value: &Value, setup: &Setup) -> FieldResult<TroubleAction> {
 
 fn read_setting(value: &Value, setup: &Setup) -> FieldResult<TroubleAction> {
     let setting = named(value)?.setting;
-    if !SETTINGS.contains(&value.name()) {
-        return Err(value.name_error(format!("a trouble can only set {}", SETTINGS.join(", "))));
+    if !SETTINGS.iter().any(|own| own.name == value.name()) {
+        return Err(value.name_error(format!(
+            "a trouble can only set {}",
+            SETTINGS.map(|own| own.name).join(", ")
+        )));
     }
-    match (setting.name, setup.systems.service_topic.is_empty()) {
-        ("rate" | "keys", false) => Err(value.name_error("the source is a service: set service.rate".to_owned())),
-        ("service.rate", true) => Err(value.name_error("the source is no service: set rate".to_owned())),
+    match setup.systems.service_topic.is_empty() {
+        false if [Setting::RATE, Setting::KEYS].contains(&setting) => {
+            Err(value.name_error("the source is a service: set service.rate".to_owned()))
+        }
+        true if setting == Setting::SERVICE_RATE => {
+            Err(value.name_error("the source is no service: set rate".to_owned()))
+        }
         _ => Ok(TroubleAction::Set(setting, text_of(setting, value)?)),
     }
 }

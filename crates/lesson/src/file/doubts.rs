@@ -1,7 +1,7 @@
 //! Settings whose intended value is unknown because of a mistake in the file. They suppress messages about mistakes
 //! that only follow from another one.
 
-use partitura_engine::setup::meant;
+use partitura_engine::setup::{Setting, meant};
 
 /// The settings that may have been meant to have another value.
 #[derive(Debug, Clone, Default)]
@@ -23,19 +23,19 @@ impl Doubts {
 
     /// Adds the settings that an unreadable part of the script may change: it can add keys and partitions.
     pub(crate) fn add_script(&mut self) {
-        self.settings.extend(["own.keys", "partitions"]);
+        self.settings.extend([Setting::OWN_KEYS.name, Setting::PARTITIONS.name]);
     }
 
     /// Adds the settings that an unreadable action may change.
     pub(crate) fn add_action(&mut self, action: &str) {
-        if matches!(meant(action), Some("add-partitions" | "own.keys") | None) {
+        if meant(action).is_none_or(|name| ["add-partitions", Setting::OWN_KEYS.name].contains(&name)) {
             self.add_script();
         }
     }
 
     /// Returns whether the setting may have been meant to have another value.
-    pub(crate) fn cover(&self, setting: &str) -> bool {
-        self.all || self.settings.contains(&setting)
+    pub(crate) fn cover(&self, setting: impl AsRef<str>) -> bool {
+        self.all || self.settings.contains(&setting.as_ref())
     }
 }
 

@@ -15,16 +15,16 @@ pub(crate) fn read<'a>(
     (doubts, faults): (&mut Doubts, &mut Faults),
 ) -> Vec<Value<'a>> {
     let (what, first, list, most) = match scope {
-        Scope::Topic => ("a topic", "topic", "more.topics", Limits::MAX_TOPICS),
-        _ => ("a group", "group.id", "more.groups", Limits::MAX_GROUPS),
+        Scope::Topic => ("a topic", Setting::TOPIC, Setting::MORE_TOPICS, Limits::MAX_TOPICS),
+        _ => ("a group", Setting::GROUP_ID, Setting::MORE_GROUPS, Limits::MAX_GROUPS),
     };
     let (kind, mut own) = (scope.name(), Vec::new());
-    let (Some(value), Some(first)) = (root.get(kind), Setting::find(first)) else {
+    let Some(value) = root.get(kind) else {
         return own;
     };
     let Ok(tables) = value.tables(what) else {
         faults.add(value.name_error(format!("write each {kind} as a table below a line [[{kind}]]")));
-        doubts.add(list);
+        doubts.add(list.name);
         return own;
     };
     let mut is_first = settings.iter().all(|value| value.name() != first.name);
@@ -49,12 +49,12 @@ pub(crate) fn read<'a>(
         });
         is_first = false;
         let Ok(name) = name else {
-            doubts.add(list);
+            doubts.add(list.name);
             continue;
         };
         for value in table.dotted_fields().into_iter().filter(|value| value.name() != "name") {
             // Kafka has this name for both kinds of client.
-            let is_of_consumer = scope == Scope::Group && value.name() == "client.id";
+            let is_of_consumer = scope == Scope::Group && value.name() == Setting::CLIENT_ID.name;
             let value = if is_of_consumer { value.below("group") } else { value };
             match Setting::find(value.name()).and_then(|setting| misplaced(setting, scope)) {
                 Some(message) => _ = faults.add(value.name_error(message)),
@@ -91,9 +91,14 @@ pub(crate) fn read_name(
     doubts: &Doubts,
     faults: &mut Faults,
 ) -> Result<Option<String>, Told> {
-    let is_in_doubt = ["topic", "more.topics", "group.id", "more.groups"]
-        .iter()
-        .any(|setting| doubts.cover(setting));
+    let is_in_doubt = [
+        Setting::TOPIC,
+        Setting::MORE_TOPICS,
+        Setting::GROUP_ID,
+        Setting::MORE_GROUPS,
+    ]
+    .iter()
+    .any(|setting| doubts.cover(setting));
     table.read_if_there(scope.name(), faults, |value| {
         match find_named(scope, value.line()?, names) {
             Err(message) if !is_in_doubt => Err(value.error(message)),

@@ -74,7 +74,7 @@ pub(crate) fn take_misplaced(values: &mut Vec<Value>, faults: &mut Faults) -> Ve
 pub(crate) fn text_of(setting: &Setting, value: &Value) -> FieldResult<String> {
     let text = if (matches!(setting.kind, SettingKind::Keys) || setting.name.ends_with(".topics")) && value.is_list() {
         keys_of(setting, value)?
-    } else if setting.name == "broker.ids" && value.is_list() {
+    } else if setting == Setting::BROKER_IDS && value.is_list() {
         value
             .list()?
             .iter()

@@ -2,7 +2,7 @@
 
 use super::{Action, Link, Versus, ViewId, versus};
 use partitura_engine::base::{BrokerIds, Micros};
-use partitura_engine::setup::write_action_for;
+use partitura_engine::setup::{Setting, write_action_for};
 use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -100,7 +100,7 @@ fn actions(text: &mut String, side: &str, link: &Link, actions: &[Action]) {
     let chosen = link
         .settings
         .iter()
-        .find(|(scoped, _)| scoped.setting.name == "broker.ids");
+        .find(|(scoped, _)| scoped.setting == Setting::BROKER_IDS);
     let ids = &super::broker_ids(chosen.map_or("", |(_, ids)| ids), link);
     for Action { at_us, command } in actions {
         let _ = write!(text, ";{side}@{}={}", seconds(*at_us), action(command, ids));

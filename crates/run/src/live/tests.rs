@@ -3,7 +3,7 @@ use crate::intent::Intent;
 use crate::journal::JournalHeader;
 use crate::playback::{Answer, Playback};
 use partitura_engine::base::BrokerId;
-use partitura_engine::setup::parse_action;
+use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::World;
 use partitura_engine::wire::{ExternalInput, ExternalRequest, SocketId};
 
@@ -94,7 +94,7 @@ fn an_action_goes_to_the_server_and_nothing_else_changes_the_run() {
     playback.execute(Intent::Act(parse_action("crash:b1").unwrap()));
     for intent in [
         Intent::Compare(None),
-        Intent::Set("brokers", "5".into()),
+        Intent::Set(Setting::BROKERS, "5".into()),
         Intent::Forget,
     ] {
         assert_eq!(playback.execute(intent), Answer::Refused(Run::ONLY_ONCE.to_owned()));

@@ -8,19 +8,21 @@ use partitura_engine::setup::Setting;
 impl Playback {
     pub(super) fn alike(&mut self, name: &'static str, side: Side) -> Answer {
         let run = self.runs.or_left(side);
-        let value = match Setting::find(name) {
+        let setting = Setting::find(name);
+        let value = match setting {
             Some(setting) => run.value(setting),
             None => run.plan().seed.to_string(),
         };
-        self.set(name, &value, On::from(side.other()))
+        self.set(setting, &value, On::from(side.other()))
     }
 
-    pub(super) fn set(&mut self, name: &'static str, value: &str, on: On) -> Answer {
+    /// Changes a setting, or without one the seed.
+    pub(super) fn set(&mut self, setting: Option<&'static Setting>, value: &str, on: On) -> Answer {
+        let name = setting.map_or(SEED, |setting| setting.name);
         self.problems.remove(name);
         let said = format!("with {name} {}", value.trim());
-        let answer = match Setting::find(name) {
-            None if name == SEED => self.change(on, |run| run.set_seed(value), &said),
-            None => Answer::Refused(format!("There is no setting {name}.")),
+        let answer = match setting {
+            None => self.change(on, |run| run.set_seed(value), &said),
             Some(setting) => self.change(on, |run| run.set(setting, value), &said),
         };
         if let Answer::Refused(problem) = &answer {

@@ -320,11 +320,11 @@ fn each_kind_of_change_can_be_undone_and_redone() {
     };
     for intent in [
         Intent::Act(parse_action("crash:b1").unwrap()),
-        Intent::Set("rate", "10".into()),
-        Intent::Set("partitions", "5".into()),
-        Intent::Set("seed", "77".into()),
+        Intent::Set(Setting::RATE, "10".into()),
+        Intent::Set(Setting::PARTITIONS, "5".into()),
+        Intent::SetSeed("77".into()),
         Intent::Compare(None),
-        Intent::Set("acks", "1".into()),
+        Intent::Set(Setting::ACKS, "1".into()),
         Intent::Keep(Side::Right),
         with_more_topics("payments"),
         with_more_topics("payments,refunds"),
@@ -335,7 +335,7 @@ fn each_kind_of_change_can_be_undone_and_redone() {
         versions.push(all(&playback));
     }
     assert!(matches!(
-        does(&mut playback, Intent::Set("rate", "x".into())),
+        does(&mut playback, Intent::Set(Setting::RATE, "x".into())),
         Answer::Refused(_)
     ));
     assert_eq!(playback.next_change(UndoDirection::Undo), Some("Reset all"));
@@ -370,7 +370,7 @@ fn a_branch_starts_on_either_side_and_after_another_topic_was_shown() {
     does(&mut playback, Intent::GoTo(4 * SECOND));
     let topic = Some("payments".to_owned());
     does(&mut playback, Intent::Show(Selection { topic, group: None }));
-    does(&mut playback, Intent::Set("rate", "5".into()));
+    does(&mut playback, Intent::Set(Setting::RATE, "5".into()));
     let [lane] = &playback.lanes()[..] else { panic!() };
     assert_eq!((lane.from_us, lane.until_us), (4 * SECOND, 9 * SECOND));
 }

@@ -169,7 +169,9 @@ impl Playback {
     fn words_for(&self, intent: &Intent) -> Option<String> {
         let words = match intent {
             Intent::Act(command) => return Some(self.run().words_for(command)),
-            Intent::Set(name, _) | Intent::Alike(name, _) => return Some(format!("the change of {name}")),
+            Intent::Set(setting, _) => return Some(format!("the change of {setting}")),
+            Intent::SetSeed(_) => return Some(format!("the change of {}", crate::plan::SEED)),
+            Intent::Alike(name, _) => return Some(format!("the change of {name}")),
             Intent::Play(_, what) => return Some(format!("the run with {what}")),
             Intent::Edit(_, what) => return Some(what.clone()),
             Intent::Watch(.., what) => return Some(format!("the run “{what}”")),

@@ -56,8 +56,7 @@ impl Reading {
         let numbers = |brokers: &[BrokerId]| brokers.iter().map(|broker| ids.of(*broker)).collect();
         let partition = |(partition, sampled_us): (&PartitionView, Micros)| {
             let leader = partition.leader.filter(runs);
-            let figure =
-                |name| Measure::named(name).map_or(0, |measure| measure.read(focus, Some(partition.index), None));
+            let figure = |measure: &Measure| measure.read(focus, Some(partition.index), None);
             // Samples miss a short stop, and the end of a long one. The account is exact, but has only the longest.
             let longest = focus.longest_outage(partition.index);
             let longest = longest.filter(|outage| outage.from_us >= stops.from_us);
@@ -72,8 +71,8 @@ impl Reading {
                     Some(_) => Writes::Accepted,
                 },
                 stopped_us: sampled_us.max(longest.map_or(0, |outage| outage.lasted_us)),
-                high_watermark: figure("high_watermark"),
-                lost: figure("lost"),
+                high_watermark: figure(Measure::HIGH_WATERMARK),
+                lost: figure(Measure::LOST),
             }
         };
         let figures = Measure::of_run(focus).into_iter();
@@ -88,9 +87,9 @@ impl Reading {
         }
     }
 
-    /// The value of a measure; 0 if the run does not have it.
-    pub fn figure(&self, name: &str) -> u64 {
-        self.figures.get(name).copied().unwrap_or(0)
+    /// The value of a measure; 0 for one that only a partition or a key has.
+    pub fn figure(&self, measure: &Measure) -> u64 {
+        self.figures.get(measure.name).copied().unwrap_or(0)
     }
 
     /// The longest time since the reading before in which any partition could not be written.

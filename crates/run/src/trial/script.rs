@@ -3,7 +3,7 @@
 use crate::link::{Link, Task};
 use crate::{Action, Plan};
 use partitura_engine::base::Micros;
-use partitura_engine::setup::{ScopedSetting, parse_action_for};
+use partitura_engine::setup::{ScopedSetting, Setting, parse_action_for};
 use partitura_lesson::{EMPTY, Scenario};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
@@ -21,15 +21,20 @@ pub struct Script {
 }
 
 impl Script {
-    /// Sets a value, such as that of `acks` or of `orders/min.insync.replicas`.
-    pub fn set(&mut self, name: &str, value: impl std::fmt::Display) {
+    /// Sets a value, for all topics and groups or for one.
+    pub fn set(&mut self, setting: impl Into<ScopedSetting>, value: impl std::fmt::Display) {
+        self.set_named(&setting.into().to_string(), value);
+    }
+
+    /// The same for a name from a text, such as `acks` or `orders/min.insync.replicas`. [`Script::plan`] checks it.
+    pub fn set_named(&mut self, name: &str, value: impl std::fmt::Display) {
         self.settings.retain(|(known, _)| known != name);
         self.settings.push((name.to_owned(), value.to_string()));
     }
 
     /// The value that was set.
-    pub fn value(&self, name: &str) -> Option<&str> {
-        let found = self.settings.iter().find(|(known, _)| known == name);
+    pub fn value(&self, setting: &Setting) -> Option<&str> {
+        let found = self.settings.iter().find(|(known, _)| known == setting.name);
         found.map(|(_, value)| value.as_str())
     }
 

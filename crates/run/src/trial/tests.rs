@@ -1,13 +1,14 @@
 use super::*;
 use crate::link::{Link, Task};
+use partitura_engine::observe::Measure;
 
 fn script() -> Script {
     let mut script = Script::default();
-    script.set("orders/min.insync.replicas", 3);
-    script.set("topic", "orders");
-    script.set("broker.ids", "11,12,16");
-    script.set("process.roles", "controller");
-    script.set("rate", 20);
+    script.set_named("orders/min.insync.replicas", 3);
+    script.set_named("topic", "orders");
+    script.set_named("broker.ids", "11,12,16");
+    script.set_named("process.roles", "controller");
+    script.set_named("rate", 20);
     script.act(8_000, "start:b12");
     script.act(5_000, "stop:b12");
     script
@@ -30,7 +31,10 @@ fn a_stop_counts_only_between_its_two_readings() {
     assert!(!readings[1].partitions[0].isr.contains(&12));
     assert!((1_800_000..=2_000_000).contains(&readings[1].stopped_us()));
     assert!((1_000_000..5_000_000).contains(&readings[2].stopped_us()));
-    assert_eq!((readings[3].stopped_us(), readings[3].figure("live_brokers")), (0, 3));
+    assert_eq!(
+        (readings[3].stopped_us(), readings[3].figure(Measure::LIVE_BROKERS)),
+        (0, 3)
+    );
 }
 
 #[test]
@@ -41,7 +45,7 @@ fn a_wrong_part_is_an_error_and_not_left_out() {
         ("luck", "1", "no such"),
     ] {
         let mut script = script();
-        script.set(name, value);
+        script.set_named(name, value);
         assert!(script.plan().unwrap_err().contains(named));
     }
     let mut script = script();
@@ -52,7 +56,7 @@ fn a_wrong_part_is_an_error_and_not_left_out() {
 #[test]
 fn the_link_has_both_runs() {
     let mut right = script();
-    right.set("orders/min.insync.replicas", 1);
+    right.set_named("orders/min.insync.replicas", 1);
     right.act(6_000, "crash:b16");
     let fragment = script().link(Some(&right), 9_000_000, &Task::default()).unwrap();
     let (link, problems) = Link::parse(&fragment);

@@ -133,10 +133,9 @@ fn reads(worlds: [Focus; 2]) -> ComparedRow {
     const ABOUT: &str = "Partitions with records about the busiest key. To add them up, all of these must be read.";
     let busiest = most(worlds[0], |world, key| world.writes().about(key).sent);
     let key = busiest.map(|(key, _)| &**worlds[0].dictionary().key_text(key));
-    let measure = Measure::named("partitions_of_key").ok();
     let cells = worlds.map(|world| {
         let known = key.filter(|key| world.dictionary().find_key(key).is_some());
-        let partitions = known.and_then(|key| Some(measure?.read(world, None, Some(key))));
+        let partitions = known.map(|key| Measure::PARTITIONS_OF_KEY.read(world, None, Some(key)));
         cell(partitions, Unit::Count)
     });
     let about = key.map_or_else(|| ABOUT.to_owned(), |key| format!("{ABOUT} The key is {key}."));

@@ -2,13 +2,13 @@
 
 use super::result::Trial;
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::setup::{Scope, ScopedSetting, Setting};
+use partitura_engine::setup::{Scope, Setting};
 use partitura_engine::sim::Focus;
 use partitura_run::Run;
 use partitura_run::trouble::{Bottleneck, BottleneckCause};
 
-/// Names of settings, with their new values.
-type Changes = Vec<(&'static str, String)>;
+/// Settings, with their new values.
+type Changes = Vec<(&'static Setting, String)>;
 
 /// Enough keys for each subject that a hash spreads them evenly.
 const SALT: &str = "salt:256";
@@ -21,10 +21,13 @@ pub(super) fn cures(run: &Run, bottleneck: &Bottleneck) -> Vec<Trial> {
         BottleneckCause::TooFewConsumers => {
             let topics = focus.setup().topics_of(focus.group).into_iter();
             let most = topics.map(|topic| focus.on_topic(topic).partition_count()).max();
-            [most.map(|most| vec![("consumers", most.to_string())]), faster(focus)]
+            [
+                most.map(|most| vec![(Setting::CONSUMERS, most.to_string())]),
+                faster(focus),
+            ]
         }
         BottleneckCause::Blocked | BottleneckCause::Retries => {
-            [Some(vec![("failure.policy", "retry-topics".to_owned())]), None]
+            [Some(vec![(Setting::FAILURE_POLICY, "retry-topics".to_owned())]), None]
         }
         BottleneckCause::Brokers => [more_brokers(focus), None],
         _ => [None, None],
@@ -53,15 +56,15 @@ fn spread(focus: Focus) -> Option<Changes> {
         return None;
     }
     let count = factor(heats(focus).sum()).max(focus.partition_count().into());
-    let salt = (*focus.key_rule() != KeyRule::None).then(|| ("key", SALT.to_owned()));
-    let sizes = ["partitions", "consumers"].map(|name| (name, count.to_string()));
+    let salt = (*focus.key_rule() != KeyRule::None).then(|| (Setting::KEY, SALT.to_owned()));
+    let sizes = [Setting::PARTITIONS, Setting::CONSUMERS].map(|setting| (setting, count.to_string()));
     Some(salt.into_iter().chain(sizes).collect())
 }
 
 fn faster(focus: Focus) -> Option<Changes> {
     let each_us = focus.group().application.processing_us / factor(heats(focus).max()?);
     Some(vec![(
-        "processing.ms",
+        Setting::PROCESSING_MS,
         format!("{}.{:03}", each_us / 1_000, each_us % 1_000),
     )])
 }
@@ -77,8 +80,8 @@ fn more_brokers(focus: Focus) -> Option<Changes> {
     let brokers = u64::from(focus.setup().brokers) * factor(heat.into());
     let partitions = brokers.max(focus.partition_count().into());
     Some(vec![
-        ("brokers", brokers.to_string()),
-        ("partitions", partitions.to_string()),
+        (Setting::BROKERS, brokers.to_string()),
+        (Setting::PARTITIONS, partitions.to_string()),
     ])
 }
 
@@ -86,21 +89,16 @@ fn more_brokers(focus: Focus) -> Option<Changes> {
 fn trial(run: &Run, focus: Focus, changes: Changes) -> Option<Trial> {
     let is_shown = (run.focus().topic, run.focus().group) == (focus.topic, focus.group);
     let (mut settings, mut after, mut before) = (Vec::new(), Vec::new(), Vec::new());
-    for (name, value) in changes {
-        let setting = Setting::find(name)?;
-        let named = |name: &str| ScopedSetting {
-            setting,
-            of: Some(name.to_owned()),
-        };
+    for (setting, value) in changes {
         let scoped = match setting.scope() {
-            Scope::Topic if !is_shown => named(&focus.topic().name),
-            Scope::Group if !is_shown => named(focus.group().name()),
+            Scope::Topic if !is_shown => setting.of(&focus.topic().name),
+            Scope::Group if !is_shown => setting.of(focus.group().name()),
             _ => run.scoped(setting),
         };
         let (value, now) = (setting.canonical(&value).ok()?, run.value_of(&scoped));
         if value != now {
-            after.push(format!("{name}={value}"));
-            before.push(format!("{name}={now}"));
+            after.push(format!("{setting}={value}"));
+            before.push(format!("{setting}={now}"));
             settings.push((scoped, value));
         }
     }

@@ -120,15 +120,15 @@ fn changed(run: &Run) -> Vec<ScopedSetting> {
         .topics
         .iter()
         .filter(|topic| !topic.workload.rate.bursts.is_empty());
-    all.extend(bursting.filter_map(|topic| ScopedSetting::named(&format!("{}/rate", topic.name)).ok()));
+    all.extend(bursting.map(|topic| Setting::RATE.of(&topic.name)));
     all
 }
 
 /// The setting that an action changes, or that gives the same result from the start.
 fn setting_of(command: &Command, setup: &Setup) -> Option<ScopedSetting> {
     let (name, setting) = match command.split() {
-        (name, Command::AddPartitions(_)) => (name, Setting::find("partitions")?),
-        (_, Command::Group { group, .. }) => (Some(&**group), Setting::find("consumers")?),
+        (name, Command::AddPartitions(_)) => (name, Setting::PARTITIONS),
+        (_, Command::Group { group, .. }) => (Some(&**group), Setting::CONSUMERS),
         (name, action) => (name, Setting::of_command(action)?.0),
     };
     // An action without a name is only for the first topic or group.

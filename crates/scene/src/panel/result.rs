@@ -3,7 +3,7 @@
 use crate::palette::Palette;
 use partitura_draw::KeyMark;
 use partitura_engine::base::{EventId, Micros};
-use partitura_engine::observe::{MergedSubject, Readings};
+use partitura_engine::observe::{Measure, MergedSubject, Readings};
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::LedgerColumn;
@@ -17,8 +17,8 @@ use std::rc::Rc;
 
 /// A line of the ledger: a measure and its texts in this panel.
 pub struct ResultLine {
-    /// The measure's id.
-    pub id: &'static str,
+    /// What it counts.
+    pub measure: &'static Measure,
     /// The label of the line.
     pub name: &'static str,
     /// A short explanation of the count.
@@ -30,11 +30,11 @@ pub struct ResultLine {
 }
 
 macro_rules! lines {
-    ($($id:ident $name:tt $about:tt $column:expr, $is_bad:literal;)*) => {
+    ($($measure:ident $name:tt $about:tt $column:expr, $is_bad:literal;)*) => {
         /// The lines in display order: the outcome of the records, then records that the shown group
         /// processed twice or never, then those of two regions, then rare ones.
         pub const LINES: &[ResultLine] = &[$(ResultLine {
-            id: stringify!($id),
+            measure: Measure::$measure,
             name: $name,
             about: $about,
             column: $column,
@@ -44,44 +44,44 @@ macro_rules! lines {
 }
 
 lines! {
-    sent "sent" "accepted by send()" Some(LedgerColumn::Sent), false;
-    acknowledged "acknowledged" "the producer counts them as stored" Some(LedgerColumn::Acknowledged), false;
-    refused (Refused.words()) (Refused.about()) Some(LedgerColumn::Refused), true;
-    retried_records "retried by producers" "sent more than once, not counting consumers’ retries"
+    SENT "sent" "accepted by send()" Some(LedgerColumn::Sent), false;
+    ACKNOWLEDGED "acknowledged" "the producer counts them as stored" Some(LedgerColumn::Acknowledged), false;
+    REFUSED (Refused.words()) (Refused.about()) Some(LedgerColumn::Refused), true;
+    RETRIED_RECORDS "retried by producers" "sent more than once, not counting consumers’ retries"
         Some(LedgerColumn::Retried), false;
-    duplicated (StoredTwice.words()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;
-    lost (Lost.words()) (Lost.about()) Some(LedgerColumn::Lost), true;
-    unprocessed "lag" "stored, and not processed yet" None, false;
-    p99_us "delay" "99 of 100 are processed this soon after send()" None, false;
-    effects "took effect" "each counted once" None, false;
-    redelivered (ProcessedTwice.words()) (ProcessedTwice.about()) None, true;
-    effects_repeated "took effect twice" "sink.dedup prevents this" None, true;
-    lost_by_group "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
-    dead_letters (InDeadLetters.words()) (InDeadLetters.about()) None, false;
-    processed_in_both "processed in both regions" "repeated after a failover" None, true;
-    not_mirrored "only in east" "MirrorMaker has not copied them yet" None, false;
-    aborted_mirrored "aborted, but copied" "plain records in the other region" None, true;
-    not_mirrored_from_west "only in west" "MirrorMaker has not copied them yet" None, false;
-    never_mirrored "never copied" "deleted before MirrorMaker copied them" None, true;
-    mirrored_lost "lost in the copy" "acknowledged to MirrorMaker, and not in the log" None, true;
-    deleted_unread "deleted unread" "the group has not reached them yet" None, true;
-    dropped_records "dropped by the stream" "late, or without a key or a value" None, true;
-    unjoined "not joined" "the table had no row for them" None, true;
-    missing_events "only in the database" "rows without an event in the topic" None, true;
-    fatal_errors "ended by an error" "processes, for example with a full disk" None, true;
+    DUPLICATED (StoredTwice.words()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;
+    LOST (Lost.words()) (Lost.about()) Some(LedgerColumn::Lost), true;
+    UNPROCESSED "lag" "stored, and not processed yet" None, false;
+    P99_US "delay" "99 of 100 are processed this soon after send()" None, false;
+    EFFECTS "took effect" "each counted once" None, false;
+    REDELIVERED (ProcessedTwice.words()) (ProcessedTwice.about()) None, true;
+    EFFECTS_REPEATED "took effect twice" "sink.dedup prevents this" None, true;
+    LOST_BY_GROUP "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
+    DEAD_LETTERS (InDeadLetters.words()) (InDeadLetters.about()) None, false;
+    PROCESSED_IN_BOTH "processed in both regions" "repeated after a failover" None, true;
+    NOT_MIRRORED "only in east" "MirrorMaker has not copied them yet" None, false;
+    ABORTED_MIRRORED "aborted, but copied" "plain records in the other region" None, true;
+    NOT_MIRRORED_FROM_WEST "only in west" "MirrorMaker has not copied them yet" None, false;
+    NEVER_MIRRORED "never copied" "deleted before MirrorMaker copied them" None, true;
+    MIRRORED_LOST "lost in the copy" "acknowledged to MirrorMaker, and not in the log" None, true;
+    DELETED_UNREAD "deleted unread" "the group has not reached them yet" None, true;
+    DROPPED_RECORDS "dropped by the stream" "late, or without a key or a value" None, true;
+    UNJOINED "not joined" "the table had no row for them" None, true;
+    MISSING_EVENTS "only in the database" "rows without an event in the topic" None, true;
+    FATAL_ERRORS "ended by an error" "processes, for example with a full disk" None, true;
 }
 
 impl ResultLine {
     /// Whether that count is drawn in red.
     #[must_use]
     pub fn is_fault(&self, count: u64, intended: Symptoms) -> bool {
-        self.is_bad && count > 0 && !intended.has(Symptom::of_measure(self.id))
+        self.is_bad && count > 0 && !intended.has(Symptom::of_measure(self.measure))
     }
 
     /// A figure of this line, or a difference of two, with its unit.
     #[must_use]
     pub fn written(&self, figure: u64) -> String {
-        if self.id == "p99_us" {
+        if self.measure == Measure::P99_US {
             lasted(figure)
         } else {
             grouped(figure)
@@ -91,20 +91,29 @@ impl ResultLine {
     /// Whether only a simulated application can tell its figure.
     #[must_use]
     pub fn needs_application(&self) -> bool {
-        matches!(
-            self.id,
-            "p99_us" | "effects" | "redelivered" | "effects_repeated" | "lost_by_group"
-        )
+        [
+            Measure::P99_US,
+            Measure::EFFECTS,
+            Measure::REDELIVERED,
+            Measure::EFFECTS_REPEATED,
+            Measure::LOST_BY_GROUP,
+        ]
+        .contains(&self.measure)
     }
 
     /// Whether the line is shown although its count is 0.
     #[must_use]
     pub fn is_always_shown(&self, has_regions: bool) -> bool {
-        match self.id {
-            "processed_in_both" | "not_mirrored" | "aborted_mirrored" => has_regions,
-            "unprocessed" | "p99_us" | "effects" | "redelivered" | "effects_repeated" | "lost_by_group" => true,
-            _ => self.column.is_some(),
+        if [
+            Measure::PROCESSED_IN_BOTH,
+            Measure::NOT_MIRRORED,
+            Measure::ABORTED_MIRRORED,
+        ]
+        .contains(&self.measure)
+        {
+            return has_regions;
         }
+        self.measure == Measure::UNPROCESSED || self.needs_application() || self.column.is_some()
     }
 }
 
@@ -116,8 +125,8 @@ pub type ResultFigures = [u64; LINES.len()];
 pub fn figures(world: Focus) -> ResultFigures {
     let (mut of_origin, mut readings) = (Readings::new(world.origin()), Readings::new(world));
     std::array::from_fn(|place| match &LINES[place] {
-        line if line.column.is_some() => of_origin.named(line.id, None),
-        line => readings.named(line.id, None),
+        line if line.column.is_some() => of_origin.value(line.measure, None),
+        line => readings.value(line.measure, None),
     })
 }
 
@@ -289,11 +298,11 @@ fn plain(text: &Text) -> String {
 }
 
 /// Settings offered as trials, the best-known one first.
-const TRIED: [(&str, &[&str]); 4] = [
-    ("acks", &["1", "0", "all"]),
-    ("min.insync.replicas", &["1", "2", "3"]),
-    ("unclean.leader.election.enable", &["true", "false"]),
-    ("enable.idempotence", &["false", "true"]),
+const TRIED: [(&Setting, &[&str]); 4] = [
+    (Setting::ACKS, &["1", "0", "all"]),
+    (Setting::MIN_INSYNC_REPLICAS, &["1", "2", "3"]),
+    (Setting::UNCLEAN_LEADER_ELECTION_ENABLE, &["true", "false"]),
+    (Setting::ENABLE_IDEMPOTENCE, &["false", "true"]),
 ];
 
 /// The variants of the scenario.
@@ -329,14 +338,13 @@ pub fn trials(first: &Plan, shown: &Run, bottleneck: Option<&Bottleneck>) -> Vec
         trials.extend(super::cures::cures(shown, bottleneck).into_iter().filter(is_playable));
         return trials;
     }
-    for (name, values) in TRIED {
-        let Some(setting) = Setting::find(name) else { continue };
+    for (setting, values) in TRIED {
         let scoped = shown.scoped(setting);
         let now = scoped.read(&setup);
         let fits = |value: &&&str| **value != now && setting.canonical(value).is_ok();
         trials.extend(values.iter().filter(fits).map(|value| Trial {
-            title: format!("{name}={value}"),
-            before: format!("{name}={now}"),
+            title: format!("{setting}={value}"),
+            before: format!("{setting}={now}"),
             settings: vec![(scoped.clone(), (*value).to_owned())],
             actions: Vec::new(),
             about: String::new(),

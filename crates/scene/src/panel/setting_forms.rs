@@ -1,20 +1,22 @@
 //! Settings whose value has one of several forms, such as a name or a name with a number.
 
+use partitura_engine::setup::Setting;
+
 /// Pairs of an example value and its description. An example with a colon or a comma stands for all values of its form.
 /// The last pair stands for all values that are not listed.
 pub type Forms = &'static [(&'static str, &'static str)];
 
 /// The forms of a setting's value. `None` if there is only one form.
 #[must_use]
-pub fn forms_of(name: &str) -> Option<Forms> {
-    match name {
-        "key" => Some(&[
+pub fn forms_of(setting: &Setting) -> Option<Forms> {
+    match setting {
+        _ if setting == Setting::KEY => Some(&[
             ("subject", "the subject"),
             ("none", "none"),
             ("salt:8", "salted"),
             ("compound:region:6", "compound"),
         ]),
-        "partitioner.class" => Some(&[
+        _ if setting == Setting::PARTITIONER_CLASS => Some(&[
             ("default", "Kafka’s default"),
             ("round-robin", "round-robin"),
             ("uniform-sticky", "uniform sticky (2.4)"),
@@ -32,7 +34,7 @@ pub fn forms_of(name: &str) -> Option<Forms> {
             ("part:|:1", "part of the key"),
             ("default,consistent_random", "another client, or several"),
         ]),
-        "partition.assignment.strategy" => Some(&[
+        _ if setting == Setting::PARTITION_ASSIGNMENT_STRATEGY => Some(&[
             ("range,cooperative-sticky", "Kafka’s default"),
             ("range", "range"),
             ("roundrobin", "roundrobin"),
@@ -40,20 +42,22 @@ pub fn forms_of(name: &str) -> Option<Forms> {
             ("cooperative-sticky", "cooperative-sticky"),
             ("cooperative-sticky,range", "another list"),
         ]),
-        "retry.delays.ms" => Some(&[("exponential:1000:3:4", "exponential"), ("1000,5000,30000", "a list")]),
+        _ if setting == Setting::RETRY_DELAYS_MS => {
+            Some(&[("exponential:1000:3:4", "exponential"), ("1000,5000,30000", "a list")])
+        }
         _ => None,
     }
 }
 
 /// An example value to show in an empty field.
 #[must_use]
-pub fn example_of(name: &str) -> Option<&'static str> {
-    match name {
-        "more.groups" => Some("billing:2"),
-        "share.groups" => Some("workers:3"),
-        "group.instance.id" => Some("worker"),
-        "send.limit" => Some("ad-1:100"),
-        "retry.producer" => Some("max.request.size:2000000"),
+pub fn example_of(setting: &Setting) -> Option<&'static str> {
+    match setting {
+        _ if setting == Setting::MORE_GROUPS => Some("billing:2"),
+        _ if setting == Setting::SHARE_GROUPS => Some("workers:3"),
+        _ if setting == Setting::GROUP_INSTANCE_ID => Some("worker"),
+        _ if setting == Setting::SEND_LIMIT => Some("ad-1:100"),
+        _ if setting == Setting::RETRY_PRODUCER => Some("max.request.size:2000000"),
         _ => None,
     }
 }
@@ -81,9 +85,9 @@ mod tests {
     fn every_example_of_a_form_is_valid_and_recognised_as_that_form() {
         let mut seen = 0;
         for setting in Setting::all() {
-            for (place, (form, _)) in forms_of(setting.name).unwrap_or_default().iter().enumerate() {
+            for (place, (form, _)) in forms_of(setting).unwrap_or_default().iter().enumerate() {
                 assert_eq!(setting.canonical(form).as_deref(), Ok(*form), "{}", setting.name);
-                assert_eq!(place_of(form, forms_of(setting.name).unwrap_or_default()), place);
+                assert_eq!(place_of(form, forms_of(setting).unwrap_or_default()), place);
                 seen += 1;
             }
         }
@@ -92,7 +96,7 @@ mod tests {
 
     #[test]
     fn every_example_is_a_value_of_its_setting() {
-        let examples = Setting::all().filter_map(|s| Some((s, example_of(s.name)?)));
+        let examples = Setting::all().filter_map(|s| Some((s, example_of(s)?)));
         let read = examples.map(|(setting, example)| setting.canonical(example).as_deref() == Ok(example));
         assert_eq!(read.collect::<Vec<_>>(), [true; 5]);
     }
@@ -100,7 +104,7 @@ mod tests {
     #[test]
     fn a_changed_number_keeps_the_form_of_the_value() {
         let words = |name, value| {
-            let forms = forms_of(name).unwrap_or_default();
+            let forms = forms_of(Setting::named(name).unwrap()).unwrap_or_default();
             forms[place_of(value, forms)].1
         };
         assert_eq!(words("key", "salt:12"), "salted");

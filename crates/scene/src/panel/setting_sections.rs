@@ -9,7 +9,7 @@ pub struct Section {
     /// The text of the heading.
     pub title: &'static str,
     /// The names of the settings, most important first.
-    pub names: &'static [&'static str],
+    pub settings: &'static [&'static Setting],
     /// The extra content below the settings.
     pub below: Below,
 }
@@ -29,15 +29,10 @@ pub enum Below {
     Seed,
 }
 
-/// Not listed as a row, because [`Below::OwnKeys`] has a field for it.
-pub const OWN_KEYS: &str = "own.keys";
-/// Not listed as a row. Shown below the user's own keys if their distribution uses weights.
-pub const WEIGHTS: &str = "own.weights";
-
-const fn section(title: &'static str, names: &'static [&'static str]) -> Section {
+const fn section(title: &'static str, settings: &'static [&'static Setting]) -> Section {
     Section {
         title,
-        names,
+        settings,
         below: Below::Nothing,
     }
 }
@@ -46,69 +41,74 @@ const fn section(title: &'static str, names: &'static [&'static str]) -> Section
 const ALWAYS: [Section; 8] = [
     Section {
         title: "Cluster and topic",
-        names: &["brokers", "partitions", "replication.factor", "min.insync.replicas"],
+        settings: &[
+            Setting::BROKERS,
+            Setting::PARTITIONS,
+            Setting::REPLICATION_FACTOR,
+            Setting::MIN_INSYNC_REPLICAS,
+        ],
         below: Below::Topics,
     },
     Section {
         title: "Traffic",
-        names: &["rate", "key", "keys"],
+        settings: &[Setting::RATE, Setting::KEY, Setting::KEYS],
         below: Below::OwnKeys,
     },
     Section {
         title: "Single record",
-        names: &[],
+        settings: &[],
         below: Below::SendForm,
     },
     section(
         "Consumer group",
         &[
-            "consumers",
-            "consumer.client",
-            "processing.ms",
-            "commit",
-            "group.protocol",
-            "partition.assignment.strategy",
-            "order.repair",
+            Setting::CONSUMERS,
+            Setting::CONSUMER_CLIENT,
+            Setting::PROCESSING_MS,
+            Setting::COMMIT,
+            Setting::GROUP_PROTOCOL,
+            Setting::PARTITION_ASSIGNMENT_STRATEGY,
+            Setting::ORDER_REPAIR,
         ],
     ),
     section(
         "Producers",
         &[
-            "producers",
-            "producer.client",
-            "acks",
-            "enable.idempotence",
-            "partitioner.class",
-            "linger.ms",
-            "batch.size",
+            Setting::PRODUCERS,
+            Setting::PRODUCER_CLIENT,
+            Setting::ACKS,
+            Setting::ENABLE_IDEMPOTENCE,
+            Setting::PARTITIONER_CLASS,
+            Setting::LINGER_MS,
+            Setting::BATCH_SIZE,
         ],
     ),
     section(
         "Capacity and limits",
         &[
-            "broker.records.per.second",
-            "broker.bytes.per.second",
-            "buffer.memory",
-            "source",
-            "send.limit",
-            "producer_byte_rate",
-            "consumer_byte_rate",
-            "client.id",
+            Setting::BROKER_RECORDS_PER_SECOND,
+            Setting::BROKER_BYTES_PER_SECOND,
+            Setting::BUFFER_MEMORY,
+            Setting::SOURCE,
+            Setting::SEND_LIMIT,
+            Setting::PRODUCER_BYTE_RATE,
+            Setting::CONSUMER_BYTE_RATE,
+            Setting::CLIENT_ID,
         ],
     ),
     section(
         "Broker failures",
         &[
-            "unclean.leader.election.enable",
-            "broker.session.timeout.ms",
-            "replica.lag.time.max.ms",
-            "controllers",
-            "process.roles",
+            Setting::UNCLEAN_LEADER_ELECTION_ENABLE,
+            Setting::BROKER_SESSION_TIMEOUT_MS,
+            Setting::REPLICA_LAG_TIME_MAX_MS,
+            Setting::CONTROLLERS,
+            Setting::PROCESS_ROLES,
         ],
     ),
     Section {
         title: "Random seed",
-        names: &[],
+        settings: &[],
         below: Below::Seed,
     },
 ];
@@ -117,48 +117,53 @@ const SYSTEM: [Section; 5] = [
     section(
         "Running it",
         &[
-            "alerts",
-            "restart.order",
-            "disk.bytes",
-            "security.protocol",
-            "credentials",
+            Setting::ALERTS,
+            Setting::RESTART_ORDER,
+            Setting::DISK_BYTES,
+            Setting::SECURITY_PROTOCOL,
+            Setting::CREDENTIALS,
         ],
     ),
     section(
         "Other brokers",
         &[
-            "rabbitmq.queue",
-            "rabbitmq.type",
-            "rabbitmq.prefetch",
-            "sqs.queue",
-            "pulsar.subscription",
-            "delivery.delay.ms",
-            "migration.step",
-            "migration.switch",
+            Setting::RABBITMQ_QUEUE,
+            Setting::RABBITMQ_TYPE,
+            Setting::RABBITMQ_PREFETCH,
+            Setting::SQS_QUEUE,
+            Setting::PULSAR_SUBSCRIPTION,
+            Setting::DELIVERY_DELAY_MS,
+            Setting::MIGRATION_STEP,
+            Setting::MIGRATION_SWITCH,
         ],
     ),
     section(
         "A service with a database",
         &[
-            "service.topic",
-            "service.writes",
-            "schema.registry",
-            "schema.compatibility.level",
-            "service.schema",
+            Setting::SERVICE_TOPIC,
+            Setting::SERVICE_WRITES,
+            Setting::SCHEMA_REGISTRY,
+            Setting::SCHEMA_COMPATIBILITY_LEVEL,
+            Setting::SERVICE_SCHEMA,
         ],
     ),
     section(
         "Stream processing",
-        &["stream.operation", "state.restore", "window.size.ms", "window.grace.ms"],
+        &[
+            Setting::STREAM_OPERATION,
+            Setting::STATE_RESTORE,
+            Setting::WINDOW_SIZE_MS,
+            Setting::WINDOW_GRACE_MS,
+        ],
     ),
     section(
         "Two regions",
         &[
-            "mirror.topic",
-            "mirror.direction",
-            "mirror.latency.ms",
-            "sync.group.offsets.enabled",
-            "east.consumer.isolation.level",
+            Setting::MIRROR_TOPIC,
+            Setting::MIRROR_DIRECTION,
+            Setting::MIRROR_LATENCY_MS,
+            Setting::SYNC_GROUP_OFFSETS_ENABLED,
+            Setting::EAST_CONSUMER_ISOLATION_LEVEL,
         ],
     ),
 ];
@@ -167,29 +172,34 @@ const LOG: [Section; 3] = [
     section(
         "Retention and compaction",
         &[
-            "cleanup.policy",
-            "retention.ms",
-            "retention.bytes",
-            "segment.ms",
-            "log.retention.check.interval.ms",
-            "min.cleanable.dirty.ratio",
-            "delete.retention.ms",
+            Setting::CLEANUP_POLICY,
+            Setting::RETENTION_MS,
+            Setting::RETENTION_BYTES,
+            Setting::SEGMENT_MS,
+            Setting::LOG_RETENTION_CHECK_INTERVAL_MS,
+            Setting::MIN_CLEANABLE_DIRTY_RATIO,
+            Setting::DELETE_RETENTION_MS,
         ],
     ),
     section(
         "Transactions",
         &[
-            "transactional.id",
-            "transaction.interval.ms",
-            "transaction.abort.percent",
-            "isolation.level",
-            "output.topic",
-            "processing.guarantee",
+            Setting::TRANSACTIONAL_ID,
+            Setting::TRANSACTION_INTERVAL_MS,
+            Setting::TRANSACTION_ABORT_PERCENT,
+            Setting::ISOLATION_LEVEL,
+            Setting::OUTPUT_TOPIC,
+            Setting::PROCESSING_GUARANTEE,
         ],
     ),
     section(
         "Batches",
-        &["linger.ms", "batch.size", "compression.type", "value.content"],
+        &[
+            Setting::LINGER_MS,
+            Setting::BATCH_SIZE,
+            Setting::COMPRESSION_TYPE,
+            Setting::VALUE_CONTENT,
+        ],
     ),
 ];
 
@@ -197,68 +207,83 @@ const GROUPS: [Section; 2] = [
     section(
         "Membership and assignment",
         &[
-            "consumers",
-            "processing.ms",
-            "group.protocol",
-            "partition.assignment.strategy",
-            "group.remote.assignor",
-            "group.instance.id",
-            "session.timeout.ms",
-            "heartbeat.interval.ms",
-            "max.poll.interval.ms",
-            "max.poll.records",
-            "group.topics",
-            "more.groups",
+            Setting::CONSUMERS,
+            Setting::PROCESSING_MS,
+            Setting::GROUP_PROTOCOL,
+            Setting::PARTITION_ASSIGNMENT_STRATEGY,
+            Setting::GROUP_REMOTE_ASSIGNOR,
+            Setting::GROUP_INSTANCE_ID,
+            Setting::SESSION_TIMEOUT_MS,
+            Setting::HEARTBEAT_INTERVAL_MS,
+            Setting::MAX_POLL_INTERVAL_MS,
+            Setting::MAX_POLL_RECORDS,
+            Setting::GROUP_TOPICS,
+            Setting::MORE_GROUPS,
         ],
     ),
     section(
         "Commits and order",
         &[
-            "commit",
-            "enable.auto.commit",
-            "auto.commit.interval.ms",
-            "auto.offset.reset",
-            "order.repair",
+            Setting::COMMIT,
+            Setting::ENABLE_AUTO_COMMIT,
+            Setting::AUTO_COMMIT_INTERVAL_MS,
+            Setting::AUTO_OFFSET_RESET,
+            Setting::ORDER_REPAIR,
         ],
     ),
 ];
 
 const RETRIES: [Section; 2] = [
-    section("Failures", &["poison", "failure.percent", "downstream"]),
+    section(
+        "Failures",
+        &[Setting::POISON, Setting::FAILURE_PERCENT, Setting::DOWNSTREAM],
+    ),
     section(
         "Error handling",
         &[
-            "failure.policy",
-            "retry.delays.ms",
-            "retry.jitter.percent",
-            "retry.keep.order",
-            "retry.consumers",
-            "dead.letters",
-            "sink.dedup",
-            "commit",
+            Setting::FAILURE_POLICY,
+            Setting::RETRY_DELAYS_MS,
+            Setting::RETRY_JITTER_PERCENT,
+            Setting::RETRY_KEEP_ORDER,
+            Setting::RETRY_CONSUMERS,
+            Setting::DEAD_LETTERS,
+            Setting::SINK_DEDUP,
+            Setting::COMMIT,
         ],
     ),
 ];
 
 const DISKS: [Section; 1] = [section(
     "From memory to the disk",
-    &["flush.messages", "disk.flush.ms", "vm.dirty_expire_centisecs", "racks"],
+    &[
+        Setting::FLUSH_MESSAGES,
+        Setting::DISK_FLUSH_MS,
+        Setting::VM_DIRTY_EXPIRE_CENTISECS,
+        Setting::RACKS,
+    ],
 )];
 
 const QUEUE: [Section; 3] = [
     section(
         "Work queue",
-        &["queue.workers", "queue.visibility.timeout.ms", "queue.max.receives"],
+        &[
+            Setting::QUEUE_WORKERS,
+            Setting::QUEUE_VISIBILITY_TIMEOUT_MS,
+            Setting::QUEUE_MAX_RECEIVES,
+        ],
     ),
-    section("Groups on the topic", &["consumers", "more.groups", "processing.ms"]),
+    section(
+        "Groups on the topic",
+        &[Setting::CONSUMERS, Setting::MORE_GROUPS, Setting::PROCESSING_MS],
+    ),
     section(
         "Share groups",
         &[
-            "share.groups",
-            "share.acknowledgement.mode",
-            "share.auto.offset.reset",
-            "group.share.record.lock.duration.ms",
-            "group.share.delivery.count.limit",
+            Setting::SHARE_GROUPS,
+            Setting::SHARE_ACKNOWLEDGEMENT_MODE,
+            Setting::SHARE_AUTO_OFFSET_RESET,
+            Setting::GROUP_SHARE_RECORD_LOCK_DURATION_MS,
+            Setting::GROUP_SHARE_DELIVERY_COUNT_LIMIT,
         ],
     ),
 ];
@@ -267,23 +292,27 @@ const CLIENTS: [Section; 3] = [
     section(
         "Quotas",
         &[
-            "client.id",
-            "producer_byte_rate",
-            "group.client.id",
-            "consumer_byte_rate",
+            Setting::CLIENT_ID,
+            Setting::PRODUCER_BYTE_RATE,
+            Setting::GROUP_CLIENT_ID,
+            Setting::CONSUMER_BYTE_RATE,
         ],
     ),
     section(
         "Transactional ids",
-        &["transactional.id", "transaction.id.suffix", "transaction.interval.ms"],
+        &[
+            Setting::TRANSACTIONAL_ID,
+            Setting::TRANSACTION_ID_SUFFIX,
+            Setting::TRANSACTION_INTERVAL_MS,
+        ],
     ),
     section(
         "Zones",
         &[
-            "racks",
-            "replica.selector.class",
-            "client.rack",
-            "replica.fetch.wait.max.ms",
+            Setting::RACKS,
+            Setting::REPLICA_SELECTOR_CLASS,
+            Setting::CLIENT_RACK,
+            Setting::REPLICA_FETCH_WAIT_MAX_MS,
         ],
     ),
 ];
@@ -316,21 +345,18 @@ pub fn of(view_id: ViewId) -> impl Iterator<Item = &'static Section> {
 
 /// The settings of a section in a view. A setting appears only in the first section that lists it.
 pub fn rows(section: &'static Section, view_id: ViewId) -> impl Iterator<Item = &'static Setting> {
-    let names = section.names.iter().copied();
-    names
-        .filter(move |name| {
-            of(view_id)
-                .find(|s| s.names.contains(name))
-                .is_some_and(|first| first.title == section.title)
-        })
-        .filter_map(Setting::find)
+    section.settings.iter().copied().filter(move |setting| {
+        of(view_id)
+            .find(|s| s.settings.contains(setting))
+            .is_some_and(|first| first.title == section.title)
+    })
 }
 
 /// The settings that no section of the view lists, by area. Empty areas are left out.
 pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'static Setting>)> {
     let is_left = move |setting: &&Setting| {
-        let has_a_form = [OWN_KEYS, WEIGHTS].contains(&setting.name);
-        !has_a_form && of(view_id).all(|section| !section.names.contains(&setting.name))
+        let has_a_form = [Setting::OWN_KEYS, Setting::OWN_WEIGHTS].contains(setting);
+        !has_a_form && of(view_id).all(|section| !section.settings.contains(setting))
     };
     AREAS.iter().filter_map(move |(area, title)| {
         let rest: Vec<_> = Setting::all().filter(|s| s.area == *area).filter(is_left).collect();
@@ -360,20 +386,11 @@ mod tests {
         for view_id in ViewId::ALL {
             let mut names: Vec<&str> = of(view_id).flat_map(|s| rows(s, view_id)).map(|s| s.name).collect();
             names.extend(others(view_id).flat_map(|(_, rest)| rest).map(|s| s.name));
-            names.extend([OWN_KEYS, WEIGHTS]);
+            names.extend([Setting::OWN_KEYS.name, Setting::OWN_WEIGHTS.name]);
             names.sort_unstable();
             let mut all: Vec<&str> = Setting::all().map(|s| s.name).collect();
             all.sort_unstable();
             assert_eq!(names, all, "{view_id:?}");
-        }
-    }
-
-    #[test]
-    fn every_name_is_in_the_catalogue() {
-        for section in ViewId::ALL.into_iter().flat_map(of) {
-            for name in section.names {
-                assert!(Setting::find(name).is_some(), "{name}");
-            }
         }
     }
 

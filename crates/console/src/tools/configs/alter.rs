@@ -5,6 +5,7 @@ use super::{Entity, illegal, listeners, resource};
 use crate::call::Call;
 use crate::hash_order::{joined, twice};
 use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
@@ -148,7 +149,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
     let definition = ConfigDefinition::of_groups()
         .find(|definition| definition.name == name)
         .ok_or_else(unknown)?;
-    if name == "share.auto.offset.reset"
+    if name == Setting::SHARE_AUTO_OFFSET_RESET.name
         && value
             .strip_prefix("by_duration:")
             .and_then(crate::clock::parse_duration)
@@ -159,7 +160,7 @@ fn check_group_config(name: &str, value: &str) -> Result<String, Thrown> {
     definition
         .check(name, value)
         .map_err(|message| match definition.bounds() {
-            _ if name == "share.auto.offset.reset" => Thrown::config(&format!(
+            _ if name == Setting::SHARE_AUTO_OFFSET_RESET.name => Thrown::config(&format!(
                 "Invalid value {value} for configuration {name}: Invalid value `{value}` for configuration {name}. \
                  The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'."
             )),
@@ -200,7 +201,7 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
         .unwrap_or(call.world().setup().controller.eligible_leader_replicas);
     let minimum = changes
         .iter()
-        .find(|(name, _)| *name == "min.insync.replicas" && has_elr);
+        .find(|(name, _)| *name == Setting::MIN_INSYNC_REPLICAS.name && has_elr);
     let checked = minimum.map_or(Ok(()), |(_, value)| check_minimum_with_elr(id, value.is_none()));
     Ok(checked.map_err(|refusal| Thrown::from_refusal(refusal).in_future())?)
 }

@@ -11,6 +11,7 @@ use crate::thrown::{Outcome, Stop, Thrown, usage};
 use format::Formatter;
 pub(super) use format::{MADE_UP, Shown};
 use partitura_engine::base::Random;
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::check_topic_name;
 use reading::ConsoleReader;
@@ -91,22 +92,22 @@ fn run(call: &mut Call) -> Outcome {
     )?;
     let group = group(call, &mut given)?;
     let mut fields = simulated(call, &given, PROPERTIES)?;
-    fields.0.retain(|(name, _)| name != "group.id");
+    fields.0.retain(|(name, _)| name != Setting::GROUP_ID.name);
     let of_classic = [
-        "partition.assignment.strategy",
-        "heartbeat.interval.ms",
-        "session.timeout.ms",
+        Setting::PARTITION_ASSIGNMENT_STRATEGY.name,
+        Setting::HEARTBEAT_INTERVAL_MS.name,
+        Setting::SESSION_TIMEOUT_MS.name,
     ];
     let of_classic = joined(of_classic.iter().filter(|name| fields.get(name).is_some()), ", ");
-    if fields.get("group.protocol") == Some("consumer") && !of_classic.is_empty() {
+    if fields.get(Setting::GROUP_PROTOCOL) == Some("consumer") && !of_classic.is_empty() {
         return Err(Thrown::config(&format!("{of_classic} cannot be set when group.protocol=CONSUMER")).into());
     }
     let client = format!(
         "Consumer clientId={}, groupId={group}",
-        fields.get("client.id").unwrap_or("console-consumer")
+        fields.get(Setting::CLIENT_ID).unwrap_or("console-consumer")
     );
     call.connect_as(&client, "Failed to construct kafka consumer")?;
-    if position.0.is_empty() && fields.get("group.protocol") != Some("consumer") {
+    if position.0.is_empty() && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
         call.err("The consumer rebalance protocol (KIP-848) is production-ready! Set group.protocol=consumer to try it out. See https://kafka.apache.org/documentation/#consumer_rebalance_protocol");
     }
     let most = call
@@ -141,7 +142,7 @@ fn refusal(call: &Call, group: &str, fields: &Fields) -> Option<Thrown> {
     if fields.get("partition").is_some() {
         None
     } else if fields
-        .number("session.timeout.ms")
+        .number(Setting::SESSION_TIMEOUT_MS)
         .is_some_and(|ms| !allowed.contains(&ms))
     {
         let message = "The session timeout is not within the range allowed by the broker (as configured by group.min.session.timeout.ms and group.max.session.timeout.ms).";
@@ -193,29 +194,33 @@ fn position(call: &Call) -> Outcome<Fields> {
 /// Adds the options that stand for properties. Returns the group: without one, a random name that commits nothing.
 fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
     if call.options.has("from-beginning") {
-        if let Some(other) = properties.get("auto.offset.reset").filter(|value| *value != "earliest") {
+        if let Some(other) = properties
+            .get(Setting::AUTO_OFFSET_RESET)
+            .filter(|value| *value != "earliest")
+        {
             let line = format!(
                 "Can't simultaneously specify --from-beginning and 'auto.offset.reset={other}', please remove one option"
             );
             return Err(super::client::fail(call, &line));
         }
-        properties.set("auto.offset.reset", &"earliest");
+        properties.set(Setting::AUTO_OFFSET_RESET, &"earliest");
     }
     call.options
         .value("isolation-level")?
         .into_iter()
-        .for_each(|level| properties.set("isolation.level", &level));
+        .for_each(|level| properties.set(Setting::ISOLATION_LEVEL, &level));
     for (name, value) in &mut properties.0 {
-        match (&**name, value.as_deref().unwrap_or_default()) {
-            ("group.protocol", other) if !matches!(&*other.to_ascii_lowercase(), "classic" | "consumer") => {
+        let is_protocol = name == Setting::GROUP_PROTOCOL.name;
+        match value.as_deref().unwrap_or_default() {
+            other if is_protocol && !matches!(&*other.to_ascii_lowercase(), "classic" | "consumer") => {
                 let why = "String must be one of (case insensitive): CONSUMER, CLASSIC";
                 return Err(Thrown::config(&format!(
                     "Invalid value {other} for configuration group.protocol: {why}"
                 ))
                 .into());
             }
-            ("group.protocol", protocol) => *value = Some(protocol.to_ascii_lowercase()),
-            ("partition.assignment.strategy", class) => {
+            protocol if is_protocol => *value = Some(protocol.to_ascii_lowercase()),
+            class if name == Setting::PARTITION_ASSIGNMENT_STRATEGY.name => {
                 let name = class
                     .split(',')
                     .next()
@@ -232,7 +237,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
     }
     match (
         call.options.value("group")?,
-        properties.get("group.id").map(str::to_owned),
+        properties.get(Setting::GROUP_ID).map(str::to_owned),
     ) {
         (Some(first), Some(second)) if first != second => usage(&format!(
             "The group ids provided in different places (directly using '--group', via '--consumer-property', or via '--consumer.config') do not match. Detected group ids: '{first}', '{second}'"
@@ -247,8 +252,8 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
         .into()),
         (Some(group), _) | (_, Some(group)) => Ok(group),
         (None, None) => {
-            if properties.get("enable.auto.commit").is_none() {
-                properties.set("enable.auto.commit", &false);
+            if properties.get(Setting::ENABLE_AUTO_COMMIT).is_none() {
+                properties.set(Setting::ENABLE_AUTO_COMMIT, &false);
             }
             let mut random = Random::named(
                 call.world().setup().seed,

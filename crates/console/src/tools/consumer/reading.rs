@@ -6,6 +6,7 @@ use crate::call::Call;
 use crate::job::Job;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::{EventId, Micros, NodeId};
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fact, Fields, ProcessFault};
 
@@ -78,7 +79,7 @@ impl ConsoleReader {
         self.consumer = Some(call.world().consumer_count() as u8);
         call.run.show(topic, Some(&self.group));
         // The engine keeps the dead letters of share groups beside their topic.
-        if self.fields.get("auto.offset.reset") != Some("earliest") {
+        if self.fields.get(Setting::AUTO_OFFSET_RESET) != Some("earliest") {
             self.letters = call.world().dead_letters(topic).len();
         }
         Ok(())
@@ -147,7 +148,7 @@ impl ConsoleReader {
     }
 
     fn explain(&mut self, call: &Call) {
-        let is_latest = self.fields.get("auto.offset.reset").is_none() && self.fields.get("offset").is_none();
+        let is_latest = self.fields.get(Setting::AUTO_OFFSET_RESET).is_none() && self.fields.get("offset").is_none();
         if !std::mem::replace(&mut self.has_explained, true) && is_latest {
             call.note("This consumer prints only new records. --from-beginning also prints those that are there.");
         }

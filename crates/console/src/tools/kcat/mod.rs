@@ -12,6 +12,7 @@ use crate::shell::Flags;
 use crate::subcommands::Syntax;
 use crate::thrown::{Outcome, Stop, usage};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::OffsetSpec;
 
@@ -103,12 +104,12 @@ fn print_offset(call: &Call, query: &str) -> Outcome {
 /// Sends with the console producer, set to librdkafka's defaults.
 fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
     let (mut properties, mut reader, mut each) = (Fields::default(), Fields::default(), Fields::default());
-    properties.set("linger.ms", &5);
-    properties.set("enable.idempotence", &false);
+    properties.set(Setting::LINGER_MS, &5);
+    properties.set(Setting::ENABLE_IDEMPOTENCE, &false);
     flags
         .value('z')
         .iter()
-        .for_each(|codec| properties.set("compression.type", codec));
+        .for_each(|codec| properties.set(Setting::COMPRESSION_TYPE, codec));
     if let Some(separator) = flags.value('K') {
         reader.set("parse.key", &true);
         reader.set("ignore.error", &true);

@@ -7,6 +7,7 @@ use super::client::{fail, properties, simulated};
 use super::{Tool, misread_with_help};
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::Fields;
 pub(super) use sending::Sending;
 
@@ -61,13 +62,13 @@ max.request.size INT _ 0..";
 /// Options that stand for a property.
 const SHORT: [(&str, &str); 8] = [
     ("request-required-acks", "acks"),
-    ("timeout", "linger.ms"),
-    ("request-timeout-ms", "request.timeout.ms"),
+    ("timeout", Setting::LINGER_MS.name),
+    ("request-timeout-ms", Setting::REQUEST_TIMEOUT_MS.name),
     ("message-send-max-retries", "retries"),
-    ("retry-backoff-ms", "retry.backoff.ms"),
-    ("max-block-ms", "max.block.ms"),
-    ("batch-size", "batch.size"),
-    ("max-partition-memory-bytes", "batch.size"),
+    ("retry-backoff-ms", Setting::RETRY_BACKOFF_MS.name),
+    ("max-block-ms", Setting::MAX_BLOCK_MS.name),
+    ("batch-size", Setting::BATCH_SIZE.name),
+    ("max-partition-memory-bytes", Setting::BATCH_SIZE.name),
 ];
 
 const CLIENT: &str = "Producer clientId=console-producer";
@@ -95,7 +96,7 @@ fn run(call: &mut Call) -> Outcome {
     {
         return Err(Thrown::new("java.lang.ClassNotFoundException", &class).into());
     }
-    if given.get("transactional.id").is_some() {
+    if given.get(Setting::TRANSACTIONAL_ID).is_some() {
         call.note("The console producer never begins a transaction. Leave out transactional.id.");
         let partition = format!("{}-0", call.options.text("topic")?);
         let message =
@@ -111,13 +112,13 @@ fn run(call: &mut Call) -> Outcome {
             .into_iter()
             .for_each(|value| given.set(name, &value));
     }
-    if given.get("compression.type").is_some() {
-        given.0.retain(|(name, _)| name != "compression.type");
+    if given.get(Setting::COMPRESSION_TYPE).is_some() {
+        given.0.retain(|(name, _)| name != Setting::COMPRESSION_TYPE.name);
         call.note("The tool ignores the property compression.type. Only --compression-codec counts.");
     }
     if call.options.has("compression-codec") {
         given.set(
-            "compression.type",
+            Setting::COMPRESSION_TYPE,
             &call.options.value("compression-codec")?.unwrap_or("gzip".to_owned()),
         );
     }
@@ -131,7 +132,7 @@ fn run(call: &mut Call) -> Outcome {
 pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<Thrown> {
     let (bytes, most) = (
         value_bytes + 88,
-        properties.number("max.request.size").unwrap_or(1_048_576),
+        properties.number(Setting::MAX_REQUEST_SIZE).unwrap_or(1_048_576),
     );
     let message = format!(
         "The message is {bytes} bytes when serialized which is larger than {most}, which is the value of the \
@@ -143,16 +144,16 @@ pub(super) fn too_large(value_bytes: u64, properties: &Fields) -> Option<Thrown>
 /// The checks of `ProducerConfig` and `KafkaProducer` that concern several properties. It takes the tool's defaults for
 /// two of them.
 pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64; 2]) -> Outcome {
-    if fields.get("enable.idempotence") == Some("true") && matches!(fields.get("acks"), Some("0" | "1")) {
+    if fields.get(Setting::ENABLE_IDEMPOTENCE) == Some("true") && matches!(fields.get(Setting::ACKS), Some("0" | "1")) {
         let message =
             "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.";
         return Err(Thrown::config(message).into());
     }
-    let is_idempotent = fields.get("enable.idempotence") != Some("false")
-        && !matches!(fields.get("acks"), Some("0" | "1"))
-        && fields.number("retries") != Some(0);
+    let is_idempotent = fields.get(Setting::ENABLE_IDEMPOTENCE) != Some("false")
+        && !matches!(fields.get(Setting::ACKS), Some("0" | "1"))
+        && fields.number(Setting::RETRIES) != Some(0);
     if let Some(requests @ 6..) = fields
-        .number("max.in.flight.requests.per.connection")
+        .number(Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION)
         .filter(|_| is_idempotent)
     {
         let message = format!(
@@ -162,11 +163,11 @@ pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64;
         return Err(Thrown::config(&message).into());
     }
     let least = fields
-        .number("linger.ms")
+        .number(Setting::LINGER_MS)
         .unwrap_or(linger_ms)
-        .saturating_add(fields.number("request.timeout.ms").unwrap_or(timeout_ms));
+        .saturating_add(fields.number(Setting::REQUEST_TIMEOUT_MS).unwrap_or(timeout_ms));
     if fields
-        .number("delivery.timeout.ms")
+        .number(Setting::DELIVERY_TIMEOUT_MS)
         .is_some_and(|timeout| timeout < least)
     {
         let cause =

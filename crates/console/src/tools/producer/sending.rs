@@ -9,6 +9,7 @@ use partitura_engine::apps::systems::ConsoleProducer;
 use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, System};
 use partitura_engine::client::producer::partitioner_class::ByKey;
 use partitura_engine::log::Record;
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fact, Fields};
 use partitura_engine::wire::check_topic_name;
 use partitura_engine::wire::key_is_required;
@@ -133,7 +134,7 @@ impl Sending {
         let is_late = |sent_us: &mut Micros| call.world().now() >= *sent_us + LONG_LINGER_MS * 1_000;
         let is_long = self
             .properties
-            .number("linger.ms")
+            .number(Setting::LINGER_MS)
             .is_some_and(|ms| ms > LONG_LINGER_MS);
         if !is_long || self.sent_us.take_if(is_late).is_none() {
             return Ok(());
@@ -157,7 +158,7 @@ impl Sending {
     /// Logs the retries and the failures since the last time.
     fn log_news(&mut self, call: &Call) {
         let world = call.world();
-        let retries = self.properties.number("retries").unwrap_or(3);
+        let retries = self.properties.number(Setting::RETRIES).unwrap_or(3);
         for event in world
             .trace()
             .since(self.seen.0)
@@ -217,7 +218,7 @@ impl Sending {
                 &format!(
                     "Topic {} not present in metadata after {} ms.",
                     self.topic,
-                    ms("max.block.ms", 60_000)
+                    ms(Setting::MAX_BLOCK_MS.name, 60_000)
                 ),
             ),
             ErrorCode::RequestTimedOut if !self.last.1 => Thrown::api(
@@ -225,7 +226,7 @@ impl Sending {
                 &format!(
                     "Expiring 1 record(s) for {partition}:{} ms has passed since batch creation. The request has not \
                      been sent, or no server response has been received yet.",
-                    ms("delivery.timeout.ms", 120_000) + 1
+                    ms(Setting::DELIVERY_TIMEOUT_MS.name, 120_000) + 1
                 ),
             ),
             ErrorCode::MessageTooLarge if let Some(own) = too_large(record.value_bytes.into(), &self.properties) => own,

@@ -13,6 +13,7 @@ use crate::thrown::{Outcome, Stop, Thrown};
 use measuring::Measuring;
 use partitura_engine::apps::systems::PerfTest;
 use partitura_engine::base::Limits;
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::check_topic_name;
 
@@ -65,14 +66,14 @@ fn run(call: &mut Call) -> Outcome {
     check(call, &fields, [5, 30_000])?;
     let mut client = format!(
         "Producer clientId={}",
-        given.get("client.id").unwrap_or("perf-producer-client")
+        given.get(Setting::CLIENT_ID).unwrap_or("perf-producer-client")
     );
     let duration_ms = call.options.number("transaction-duration-ms")?;
     if let Some(id) = given
-        .get("transactional.id")
+        .get(Setting::TRANSACTIONAL_ID)
         .or(duration_ms.map(|_| "performance-producer"))
     {
-        fields.set("transactional.id", &id);
+        fields.set(Setting::TRANSACTIONAL_ID, &id);
         fields.set("transaction.duration.ms", &duration_ms.unwrap_or(3_000));
         client += &format!(", transactionalId={id}");
     }
@@ -87,7 +88,10 @@ fn run(call: &mut Call) -> Outcome {
     if call.options.has("print-metrics") {
         call.note("The producer's metrics are not simulated, so --print-metrics prints nothing.");
     }
-    if fields.get("compression.type").is_some_and(|codec| codec != "none") {
+    if fields
+        .get(Setting::COMPRESSION_TYPE)
+        .is_some_and(|codec| codec != "none")
+    {
         call.note(
             "Here the values are random bytes, which hardly compress. The real tool sends random capital letters.",
         );
@@ -129,7 +133,7 @@ fn properties(call: &Call) -> Outcome<Fields> {
     }
     for (option, name) in [
         ("bootstrap-server", "bootstrap.servers"),
-        ("transactional-id", "transactional.id"),
+        ("transactional-id", Setting::TRANSACTIONAL_ID.name),
     ] {
         call.options
             .value(option)?

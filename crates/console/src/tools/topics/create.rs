@@ -7,6 +7,7 @@ use crate::thrown::{Outcome, Thrown};
 use crate::tools::configs::{check_together, check_topic_config, note_if_not_simulated};
 use crate::tools::json::operation;
 use partitura_engine::base::ErrorCode;
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminRefusal, check_new_partitions, check_new_topic};
 
@@ -51,7 +52,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         return Err(Thrown::api(exception, &refusal.message.unwrap_or_default()).into());
     }
     let mut fields = placed(call, &replicas)?;
-    for (field, number) in [("partitions", partitions), ("replication.factor", copies)] {
+    for (field, number) in [(Setting::PARTITIONS, partitions), (Setting::REPLICATION_FACTOR, copies)] {
         number.into_iter().for_each(|number| fields.set(field, &number));
     }
     fields.0.extend(configs.0.clone());
@@ -62,7 +63,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
     note_if_not_simulated(call, &format!("topics/{name}"), &configs);
     let copies = replicas.first().map_or(copies, |first| first.len() as i64);
     if configs
-        .number("min.insync.replicas")
+        .number(Setting::MIN_INSYNC_REPLICAS)
         .is_some_and(|minimum| minimum as i64 > copies)
     {
         call.note(&format!(

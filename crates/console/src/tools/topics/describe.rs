@@ -6,6 +6,7 @@ use crate::hash_order::{joined, topics_by_hash};
 use crate::thrown::{Outcome, Thrown};
 use crate::tools::configs::topic_configs;
 use crate::tools::uuid;
+use partitura_engine::setup::Setting;
 use partitura_engine::wire::PartitionState;
 
 pub(super) fn describe(call: &Call) -> Outcome {
@@ -23,7 +24,9 @@ pub(super) fn describe(call: &Call) -> Outcome {
     let mut dead_leader = None;
     for topic in &topics {
         let (configs, partitions) = (topic_configs(call, topic), call.partitions(topic));
-        let minimum = configs.iter().find(|config| config.name == "min.insync.replicas");
+        let minimum = configs
+            .iter()
+            .find(|config| config.name == Setting::MIN_INSYNC_REPLICAS.name);
         let minimum = minimum.and_then(|config| config.value.parse().ok()).unwrap_or(1);
         let changed = configs.iter().filter(|config| !config.is_default());
         let changed = joined(changed.map(|config| format!("{}={}", config.name, config.value)), ",");

@@ -38,7 +38,7 @@ fn build(mut plan: Plan, orders: &str) -> Result<Plan, String> {
             [from, "/", to] => Edit::Disconnect(Direction::Out.connection(&id(&plan, from), &id(&plan, to))),
             [name, "=", new] => Edit::Rename(id(&plan, name), new.to_owned()),
             [name, setting, value] => {
-                let setting = ScopedSetting::named(setting)?.setting.name;
+                let setting = ScopedSetting::named(setting)?.setting;
                 Edit::Choose(Some(id(&plan, name)), vec![(setting, value.to_owned())])
             }
             _ => panic!("{order}"),
@@ -220,8 +220,8 @@ fn each_option_of_each_choice_is_a_value_of_its_setting() {
                 let ChoiceControl::List { options, .. } = choice.control else {
                     continue;
                 };
-                for (name, value) in options.into_iter().flat_map(|option| option.values) {
-                    assert_eq!(ScopedSetting::named(name).unwrap().setting.canonical(&value), Ok(value));
+                for (setting, value) in options.into_iter().flat_map(|option| option.values) {
+                    assert_eq!(setting.canonical(&value), Ok(value));
                 }
             }
         }

@@ -1,7 +1,7 @@
 //! A run to which the board has added a second topic.
 
 use crate::board::{Connection, Edit, PartId, PartKind};
-use partitura_engine::setup::{Scope, parse_action};
+use partitura_engine::setup::{Scope, Setting, parse_action};
 use partitura_engine::sim::{Command, Selection};
 use partitura_lesson::Scenario;
 use partitura_run::intent::Intent;
@@ -21,7 +21,7 @@ fn edit(playback: &mut Playback, edit: &Edit) {
 }
 
 fn set(playback: &mut Playback, name: &'static str, value: &str) {
-    want(playback, Intent::Set(name, value.to_owned()));
+    want(playback, Intent::Set(Setting::named(name).unwrap(), value.to_owned()));
 }
 
 fn show_group(playback: &mut Playback, name: &str) {

@@ -45,13 +45,10 @@ impl<'w> Readings<'w> {
         }
     }
 
-    /// Value of a measure by its name, for the run or a partition. 0 if there is none.
+    /// Value of a measure for the run or a partition, as [`Readings::get`] has it. 0 if there is none.
     #[must_use]
-    pub fn named(&mut self, name: &str, partition: Option<u16>) -> u64 {
-        let measure = Measure::all().find(|measure| measure.name == name);
-        debug_assert!(measure.is_some(), "no measure is called {name}");
-        let value = measure.and_then(|measure| self.get(measure, partition, None));
-        value.unwrap_or(0)
+    pub fn value(&mut self, measure: &Measure, partition: Option<u16>) -> u64 {
+        self.get(measure, partition, None).unwrap_or(0)
     }
 
     /// Value for a partition, a key (or the key's partition), or the run. Times are in microseconds, also if files use

@@ -36,8 +36,8 @@ pub struct Fields(pub Vec<(String, Option<String>)>);
 
 impl Fields {
     /// Adds a name with a value.
-    pub fn set(&mut self, name: &str, value: &dyn std::fmt::Display) {
-        self.0.push((name.to_owned(), Some(value.to_string())));
+    pub fn set(&mut self, name: impl AsRef<str>, value: &dyn std::fmt::Display) {
+        self.0.push((name.as_ref().to_owned(), Some(value.to_string())));
     }
 
     /// The fields as configs of a resource, such as `topics/orders`.
@@ -61,12 +61,12 @@ impl Fields {
     }
 
     /// The last value with that name.
-    pub fn get(&self, name: &str) -> Option<&str> {
-        self.iter().rfind(|(known, _)| *known == name)?.1
+    pub fn get(&self, name: impl AsRef<str>) -> Option<&str> {
+        self.iter().rfind(|(known, _)| *known == name.as_ref())?.1
     }
 
     /// The same as a whole number; `None` for any other text.
-    pub fn number(&self, name: &str) -> Option<u64> {
+    pub fn number(&self, name: impl AsRef<str>) -> Option<u64> {
         self.get(name)?.parse().ok()
     }
 }

@@ -109,7 +109,7 @@ impl Run {
                 };
                 let adds = |action: &Action| matches!(action.command.split().1, Command::AddPartitions(_));
                 plan.actions.retain(|action| !adds(action));
-                self.set_in(plan, Setting::named("partitions")?, &count.to_string())
+                self.set_in(plan, Setting::PARTITIONS, &count.to_string())
             }
         }
     }

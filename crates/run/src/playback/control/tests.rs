@@ -206,7 +206,7 @@ fn a_link_opens_the_control_as_it_was() {
 fn any_other_change_leaves_the_story() {
     let mut page = Page::with_control(RATE);
     page.choose(0);
-    page.does(Intent::Set("consumers", "1".to_owned()));
+    page.does(Intent::Set(Setting::CONSUMERS, "1".to_owned()));
     assert!(page.playback.is_off_the_story() && page.playback.control().is_none());
 }
 

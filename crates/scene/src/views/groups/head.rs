@@ -53,9 +53,7 @@ pub fn figures(
     let mut standing = figure("state", "State", state, members);
     standing.is_bad = !matches!(group.state, "Stable" | "");
     let assignor = if is_modern {
-        Setting::find("group.remote.assignor")
-            .map(|setting| run.value(setting))
-            .unwrap_or_default()
+        run.value(Setting::GROUP_REMOTE_ASSIGNOR)
     } else {
         assignor_of(run)
     };
@@ -133,9 +131,6 @@ fn stopped(history: &GroupHistory, now: Micros) -> GroupFigure {
     }
 }
 
-const PROTOCOL: &str = "group.protocol";
-const STRATEGY: &str = "partition.assignment.strategy";
-
 /// An assignor, or the protocol of KIP-848.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Rival {
@@ -176,9 +171,7 @@ const KIP_848: &str = "KIP-848";
 
 /// The four classic assignors and KIP-848, in a fixed order. The run uses one of them.
 pub fn rivals(run: &Run) -> Vec<Rival> {
-    let (Some(protocol), Some(strategy)) = (Setting::find(PROTOCOL), Setting::find(STRATEGY)) else {
-        return Vec::new();
-    };
+    let (protocol, strategy) = (Setting::GROUP_PROTOCOL, Setting::PARTITION_ASSIGNMENT_STRATEGY);
     let now = if run.value(protocol) == "consumer" {
         KIP_848.to_owned()
     } else {
@@ -204,9 +197,7 @@ pub fn rivals(run: &Run) -> Vec<Rival> {
 
 /// The first assignor in the list. All members have the same list.
 pub fn assignor_of(run: &Run) -> String {
-    let listed = Setting::find(STRATEGY)
-        .map(|setting| run.value(setting))
-        .unwrap_or_default();
+    let listed = run.value(Setting::PARTITION_ASSIGNMENT_STRATEGY);
     listed.split(',').next().unwrap_or_default().to_owned()
 }
 

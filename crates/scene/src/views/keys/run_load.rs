@@ -19,7 +19,12 @@ pub struct MadeFor {
 }
 
 /// Besides the keys.
-const SETTINGS: [&str; 4] = ["keys", "key", "own.weights", "partitioner.class"];
+const SETTINGS: [&Setting; 4] = [
+    Setting::KEYS,
+    Setting::KEY,
+    Setting::OWN_WEIGHTS,
+    Setting::PARTITIONER_CLASS,
+];
 
 /// The keys of a run, weighted as its workload chooses them.
 #[derive(Debug, Clone)]
@@ -44,10 +49,6 @@ impl PartialEq for RunLoad {
     }
 }
 
-fn value(run: &Run, name: &str) -> String {
-    Setting::find(name).map_or_else(String::new, |setting| run.value(setting))
-}
-
 impl MadeFor {
     /// `run` is the number of the run on the screen.
     pub fn from_run(run: &Run, run_number: u64, partitions: u32) -> Self {
@@ -56,7 +57,7 @@ impl MadeFor {
             run: run_number,
             partitions,
             keys: world.keys().to_vec(),
-            settings: SETTINGS.iter().map(|name| value(run, name)).collect(),
+            settings: SETTINGS.iter().map(|name| run.value(name)).collect(),
             letters: world.known_keys().len(),
         }
     }

@@ -11,27 +11,27 @@ use partitura_run::format::{capitalised, counted, grouped};
 const MOST_KEYS: usize = 1_000;
 
 /// The settings that make these keys the workload.
-pub fn settings(import: &Import, partitions: Option<u32>) -> Vec<(&'static str, String)> {
+pub fn settings(import: &Import, partitions: Option<u32>) -> Vec<(&'static Setting, String)> {
     let made = workload(import, MOST_KEYS);
     let mut settings = vec![
-        ("own.keys", made.own_keys()),
-        ("own.weights", made.own_weights()),
-        ("keys", "weights".to_owned()),
-        ("key", "subject".to_owned()),
+        (Setting::OWN_KEYS, made.own_keys()),
+        (Setting::OWN_WEIGHTS, made.own_weights()),
+        (Setting::KEYS, "weights".to_owned()),
+        (Setting::KEY, "subject".to_owned()),
     ];
     if let Some(rate) = made.rows_per_s {
-        settings.push(("rate", within("rate", rate)));
+        settings.push((Setting::RATE, within(Setting::RATE, rate)));
     }
     if let Some(partitions) = partitions {
-        settings.push(("partitions", within("partitions", u64::from(partitions))));
+        settings.push((Setting::PARTITIONS, within(Setting::PARTITIONS, u64::from(partitions))));
     }
     settings
 }
 
 /// Clamps a number to the limits of a setting.
-fn within(name: &str, n: u64) -> String {
-    match Setting::find(name).map(|setting| &setting.kind) {
-        Some(SettingKind::Number { min, max }) => n.clamp(*min, *max),
+fn within(setting: &Setting, n: u64) -> String {
+    match setting.kind {
+        SettingKind::Number { min, max } => n.clamp(min, max),
         _ => n,
     }
     .to_string()
@@ -188,7 +188,7 @@ mod tests {
         let value = |name: &str| {
             settings
                 .iter()
-                .find(|(of, _)| *of == name)
+                .find(|(of, _)| of.name == name)
                 .map(|(_, value)| value.as_str())
         };
         assert_eq!((value("own.keys"), value("own.weights")), (Some("a\nb\n"), Some("3,1")));
@@ -201,7 +201,7 @@ mod tests {
 
     #[test]
     fn numbers_are_clamped_to_the_limits_of_a_run() {
-        assert_eq!(within("partitions", 256), "128");
+        assert_eq!(within(Setting::PARTITIONS, 256), "128");
     }
 
     #[test]

@@ -5,7 +5,7 @@ use super::sharing::ShareBand;
 use super::topic::TopicBand;
 use super::work::WorkBand;
 use partitura_engine::base::Micros;
-use partitura_engine::observe::Readings;
+use partitura_engine::observe::{Measure, Readings};
 use partitura_run::Run;
 use partitura_run::format::{counted, grouped, seconds};
 
@@ -63,7 +63,7 @@ fn until(left_us: Micros, otherwise: String) -> String {
 #[must_use]
 pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> Vec<QueueFigureRow> {
     let mut readings = Readings::new(run.focus());
-    let mut read = |name| readings.named(name, None);
+    let mut read = |measure| readings.value(measure, None);
     let row = |id, name, why, figures: [QueueFigure; 3]| {
         let [queue, stream, share] = figures;
         QueueFigureRow {
@@ -92,9 +92,19 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
             "A queue repeats the message that a dead worker had. A group repeats all records after its last commit. A share \
              group repeats the records that a dead member had.",
             [
-                ("queue_redelivered", "done again: ", "queue_processed_again", ""),
-                ("redelivered", "of ", "processed", " processed"),
-                ("share_acquired_again", "done again: ", "share_processed_again", ""),
+                (
+                    Measure::QUEUE_REDELIVERED,
+                    "done again: ",
+                    Measure::QUEUE_PROCESSED_AGAIN,
+                    "",
+                ),
+                (Measure::REDELIVERED, "of ", Measure::PROCESSED, " processed"),
+                (
+                    Measure::SHARE_ACQUIRED_AGAIN,
+                    "done again: ",
+                    Measure::SHARE_PROCESSED_AGAIN,
+                    "",
+                ),
             ]
             .map(|(name, before, noted, after)| bad(read(name), format!("{before}{}{after}", grouped(read(noted))))),
         ),
@@ -103,8 +113,12 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
             "Order broken per key",
             "One consumer reads a partition from front to back, so a key keeps its order. Where several share the records, \
              one can overtake another.",
-            ["queue_out_of_order", "out_of_order", "share_out_of_order"]
-                .map(|name| bad(read(name), "after a later one".to_owned())),
+            [
+                Measure::QUEUE_OUT_OF_ORDER,
+                Measure::OUT_OF_ORDER,
+                Measure::SHARE_OUT_OF_ORDER,
+            ]
+            .map(|name| bad(read(name), "after a later one".to_owned())),
         ),
         row(
             "oldest",
@@ -113,12 +127,12 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
             [
                 (
                     work.map_or(0, |band| band.oldest_us),
-                    read("queue_ready") + read("queue_in_flight"),
+                    read(Measure::QUEUE_READY) + read(Measure::QUEUE_IN_FLIGHT),
                 ),
-                (read("lag_ms"), read("lag")),
+                (read(Measure::LAG_MS), read(Measure::LAG)),
                 (
                     shares.iter().map(|band| band.oldest_us).max().unwrap_or(0),
-                    read("share_lag"),
+                    read(Measure::SHARE_LAG),
                 ),
             ]
             .map(|(us, count)| {
@@ -132,14 +146,14 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
             "A dead worker hides one message until its visibility timeout. A dead consumer’s partitions wait until its \
              session times out. A dead share member’s records come back at once, or when their locks end. Records that only \
              it would read wait for its session timeout.",
-            held(run, work, (topic.held, read("unowned_ms")), shares),
+            held(run, work, (topic.held, read(Measure::UNOWNED_MS)), shares),
         ),
         row(
             "replay",
             "Can be read again",
             "A queue deletes what is acknowledged. A topic keeps its records: set the offset back, and read again.",
             [
-                plain("0", &(grouped(read("queue_deleted")) + " deleted")),
+                plain("0", &(grouped(read(Measure::QUEUE_DELETED)) + " deleted")),
                 plain(&kept, "all, from the beginning"),
                 plain(&kept, "all: the topic is the same"),
             ],
@@ -149,7 +163,7 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
             "A second app gets",
             "Two apps on one queue share its messages. On a topic, each group reads all records at its own pace.",
             [
-                plain(&grouped(read("queue_ready")), "what the first has not taken"),
+                plain(&grouped(read(Measure::QUEUE_READY)), "what the first has not taken"),
                 of_all.clone(),
                 of_all,
             ],

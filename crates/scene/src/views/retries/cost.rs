@@ -4,7 +4,7 @@ use super::standing::StandRow;
 use crate::panel::result::Trial;
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::TopicId;
-use partitura_engine::observe::{Readings, RetriesView};
+use partitura_engine::observe::{Measure, Readings, RetriesView};
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::RecordFate;
 use partitura_run::Run;
@@ -28,8 +28,13 @@ pub struct Cost {
 pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
     let (world, tally, failed) = (run.focus(), &run.account().retries, &retries.counters);
     let mut readings = Readings::new(world);
-    let [out_of_order, repeated, ignored, skipped] =
-        ["out_of_order", "effects_repeated", "effects_ignored", "skipped"].map(|name| readings.named(name, None));
+    let [out_of_order, repeated, ignored, skipped] = [
+        Measure::OUT_OF_ORDER,
+        Measure::EFFECTS_REPEATED,
+        Measure::EFFECTS_IGNORED,
+        Measure::SKIPPED,
+    ]
+    .map(|measure| readings.value(measure, None));
     let waiting: u64 = stands.iter().map(|stands| stands.behind).sum();
     let longest = match tally.longest_wait_us() {
         0 => "behind a failed record (head-of-line blocking)".to_owned(),
@@ -84,9 +89,7 @@ fn again_words(repeated: u64, ignored: u64) -> String {
 #[must_use]
 pub fn trials(run: &Run) -> Vec<Trial> {
     let application = &run.focus().group().application;
-    let (Some(policy), Some(order)) = (Setting::find("failure.policy"), Setting::find("retry.keep.order")) else {
-        return Vec::new();
-    };
+    let (policy, order) = (Setting::FAILURE_POLICY, Setting::RETRY_KEEP_ORDER);
     let now = super::switches::POLICIES
         .iter()
         .find(|(_, policy, _)| *policy == application.policy);

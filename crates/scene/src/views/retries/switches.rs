@@ -65,20 +65,15 @@ const LESSONS: [(&str, &str); 3] = [
 impl Switches {
     /// Reads the settings as they are at this moment of the run.
     pub fn from_run(run: &Run, view: &ClusterView) -> Self {
-        let value = |name: &str| {
-            Setting::find(name)
-                .map(|setting| run.value(setting))
-                .unwrap_or_default()
-        };
         let application = &run.focus().group().application;
         let policy = POLICIES.iter().find(|(_, policy, _)| *policy == application.policy);
-        let poison = value("poison");
+        let poison = run.value(Setting::POISON);
         Self {
             policy: policy.map_or("", |(name, ..)| name),
             has_dead_letters: application.has_dead_letters(),
             poison: (poison != "none" && !poison.is_empty()).then_some(poison),
-            percent: value("failure.percent").parse().unwrap_or(0),
-            is_down: value("downstream") == "down",
+            percent: run.value(Setting::FAILURE_PERCENT).parse().unwrap_or(0),
+            is_down: run.value(Setting::DOWNSTREAM) == "down",
             next_poison: next_poison(view),
             lessons: LESSONS
                 .into_iter()
