@@ -18,6 +18,8 @@ mod picture;
 mod run;
 mod rust;
 mod serve;
+#[cfg(test)]
+mod setting_names;
 mod site;
 #[cfg(test)]
 mod source;

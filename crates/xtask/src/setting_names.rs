@@ -1,0 +1,41 @@
+//! Tests that code above the engine names settings and measures by their constants, which the compiler checks.
+
+use crate::source::{self, Source};
+use std::collections::BTreeSet;
+
+/// Where a name may be a string: below the catalogue, in the storms that write scenarios, and in foreign text.
+const STRINGS_ALLOWED: [&str; 4] = [
+    "crates/engine/",
+    "crates/check/",
+    "crates/advisor/src/read/",
+    "crates/serve/src/api/",
+];
+
+/// Calls that look a name up at run time. They are for names from a text.
+const LOOKUPS: [&str; 3] = ["Setting::find(\"", "Setting::named(\"", "Measure::named(\""];
+
+/// The names in `#[setting(620, linger.ms, …)]`. Those of one word are left out, because they are common words, too.
+fn declared(source: &Source) -> impl Iterator<Item = &str> {
+    let attributes = source.text.split("#[setting(").skip(1);
+    let names = attributes.filter_map(|attribute| Some(attribute.split(',').nth(1)?.trim()));
+    names.filter(|name| name.contains('.'))
+}
+
+#[test]
+fn no_setting_or_measure_is_named_by_a_string() {
+    let sources = source::all().unwrap();
+    let of_engine = sources.iter().filter(|one| one.path.starts_with("crates/engine/"));
+    let names: BTreeSet<&str> = of_engine.flat_map(declared).collect();
+    assert!(names.contains("max.poll.records"));
+    let mut found = Vec::new();
+    for source in sources.iter().filter(|source| !source.is_test()) {
+        if STRINGS_ALLOWED.iter().any(|folder| source.path.starts_with(folder)) {
+            continue;
+        }
+        let code = source.code();
+        let strings = code.split('"').filter(|text| names.contains(text));
+        let lookups = LOOKUPS.into_iter().filter(|call| code.contains(call));
+        found.extend(strings.chain(lookups).map(|text| format!("{}: {text}", source.path)));
+    }
+    assert_eq!(found, Vec::<String>::new(), "write Setting::LINGER_MS or Measure::LAG");
+}
