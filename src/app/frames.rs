@@ -12,9 +12,9 @@ use crate::timeline::Playhead;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
-use partitura_run::format::clock;
 use partitura_run::playback::Playback;
 use partitura_run::turns::{FrameTimes, Motion, Turns};
+use partitura_words::clock_us;
 use std::cell::{Cell, RefCell};
 use std::fmt::Display;
 use std::rc::Rc;
@@ -193,7 +193,7 @@ fn write_clock(nodes: &ClockNodes, now: Micros, is_due: bool, drawn: &mut Drawn)
     let node = nodes.moment.get();
     if (is_due && drawn.now != Some(now)) || drawn.clock != node {
         (drawn.now, drawn.clock) = (Some(now), node);
-        let (moment, micros) = clock(now);
+        let (moment, micros) = clock_us(now);
         for (place, text) in [(&nodes.moment, &moment), (&nodes.micros, &micros)] {
             // A new text node would make the browser check each `:has()` again.
             if let Some(node) = place.get() {

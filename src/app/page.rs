@@ -17,9 +17,9 @@ use crate::views::{KeysView, Picture};
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_run::Side;
-use partitura_run::format::moment;
 use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
+use partitura_words::clock_ms;
 use wasm_bindgen::JsCast;
 use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
@@ -143,7 +143,7 @@ fn Seeking() -> Html {
             if let Some(sought) = playback.sought() {
                 <span>{ format!("Looking for {sought}") }</span>
             } else {
-                <span>{ "Going to " }<span class="mono">{ moment(seek.to) }</span></span>
+                <span>{ "Going to " }<span class="mono">{ clock_ms(seek.to) }</span></span>
             }
             <progress max={whole.to_string()} value={done.to_string()} aria-label="Progress"></progress>
             { button("quiet", "").on(stop).text("Stop here") }

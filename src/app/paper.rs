@@ -6,7 +6,7 @@ use crate::components::theme::Theme;
 use crate::context::{Pace, use_run};
 use crate::lesson::{LessonText, Task};
 use gloo::events::EventListener;
-use partitura_run::format::moment;
+use partitura_words::clock_ms;
 use std::pin::pin;
 use std::task;
 use yew::platform::spawn_local;
@@ -55,7 +55,7 @@ pub(super) fn Paper() -> Html {
         <div class={if page.playback.is_comparing() { "paper" } else { "paper of-one" }}>
             <h1>
                 { scenario.question.as_ref().unwrap_or(&scenario.title) }
-                <small>{ "Partitura · " }{ moment(run.now()) }</small>
+                <small>{ "Partitura · " }{ clock_ms(run.now()) }</small>
             </h1>
             <div class="paper-step"><Task /><LessonText /></div>
             <ComparisonTable />

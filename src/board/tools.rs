@@ -4,7 +4,7 @@ use super::open_card;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_design::board::{Board, Edit, PartKind};
-use partitura_run::format::counted;
+use partitura_words::counted;
 use yew::prelude::*;
 
 const KINDS: [(PartKind, &str); 5] = [

@@ -1,7 +1,7 @@
 //! The line above a picture: what is wrong now, or what has just happened.
 
-use partitura_run::format::short_moment;
 use partitura_scene::status_line::StatusLine;
+use partitura_words::clock_s;
 use yew::{Html, classes, html};
 
 /// With `has_time`, it says when its event happened.
@@ -11,7 +11,7 @@ pub fn status_line(line: &StatusLine, has_time: bool) -> Html {
             <p class={classes!("caption-text", line.tone.name())} data-testid="caption">
                 <i aria-hidden="true"></i><strong class="tabular">{ &line.text }</strong>
                 if let Some(news) = line.beside.as_ref().filter(|_| has_time) { <small class="beside">{ news }</small> }
-                if let Some(at_us) = line.at_us.filter(|_| has_time) { <small class="mono">{ short_moment(at_us) }</small> }
+                if let Some(at_us) = line.at_us.filter(|_| has_time) { <small class="mono">{ clock_s(at_us) }</small> }
             </p>
             <p class="visually-hidden" role="status">{ &line.announcement }</p>
         </>

@@ -7,7 +7,7 @@ use gloo::utils::{document, window};
 use partitura_lesson::question_of;
 use partitura_library::handbook::{Chapter, HandbookAddress, Moment, Section};
 use partitura_library::lesson_address;
-use partitura_run::format::shortened;
+use partitura_words::shortened;
 use std::rc::Rc;
 use yew::prelude::*;
 

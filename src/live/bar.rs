@@ -4,9 +4,9 @@ use super::connection::ServerState;
 use crate::components::button::button;
 use crate::context::{Pace, PageState, address, use_run};
 use partitura_engine::base::Micros;
-use partitura_run::format::{counted, seconds};
 use partitura_run::intent::Intent;
 use partitura_run::live::Feed;
+use partitura_words::{counted, seconds_down};
 use yew::prelude::*;
 use yewdux::prelude::*;
 
@@ -41,7 +41,7 @@ pub fn LiveBar() -> Html {
         Some(problem) => ("broken", "Not live", problem),
         None if feed.is_none() => ("connecting", "Connecting", String::new()),
         None if !playback.is_at_present() => ("past", "Earlier", "Your clients carry on.".to_owned()),
-        None if behind_us > NEAR_US => ("behind", "Catching up", format!("{} behind", seconds(behind_us))),
+        None if behind_us > NEAR_US => ("behind", "Catching up", format!("{} behind", seconds_down(behind_us))),
         None => ("now", "Live", "Real clients. Pause stops only the picture.".to_owned()),
     };
     let to_now = button("quiet", "live-now").on(context.on_intent().reform(|_| Intent::GoToPresent));

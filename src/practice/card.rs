@@ -4,11 +4,12 @@
 use super::parts::{go_to, prose};
 use super::progress::{ProgressHandle, ProgressMsg};
 use super::shortcut::ShortcutButton;
-use super::timer::{Countdown, minutes_and_seconds};
+use super::timer::Countdown;
 use crate::site::use_first_focus;
 use partitura_lesson::practice::{
     InterviewQuestion, OpenCard, PracticeAddress, PracticePage, PracticeSection, Proof, QuestionSubject,
 };
+use partitura_words::clock_s;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -39,7 +40,7 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
             <div class="practice-about">
                 <p>{ format!("{} · {} · {}", position(props, subject), subject.title, question.level.name()) }</p>
                 if seconds > 0 && card.revealed {
-                    <p>{ format!("You took {}", minutes_and_seconds(card.used_seconds())) }</p>
+                    <p>{ format!("You took {}", clock_s(card.used_seconds() * 1_000_000)) }</p>
                 } else if seconds > 0 {
                     <Countdown key={id.as_str()} {seconds} used_seconds={card.used_seconds()} {on_tick} />
                 }

@@ -5,7 +5,7 @@ use super::parts::{ChoiceList, go_to, subject_options};
 use super::progress::{ProgressHandle, ProgressMsg};
 use crate::site::use_first_focus;
 use partitura_lesson::practice::{Level, PracticeMemory, PracticePage, QuestionStatus, QuestionSubject, RoundOptions};
-use partitura_run::format::counted;
+use partitura_words::counted;
 use std::collections::BTreeSet;
 use web_sys::Element;
 use yew::prelude::*;

@@ -19,7 +19,7 @@ use card::QuestionCard;
 use cheat_sheet::CheatSheetPage;
 use home::PracticeHome;
 use partitura_lesson::practice::{OpenedProof, PracticeAddress, PracticePage, QuestionBank};
-use partitura_run::format::shortened;
+use partitura_words::shortened;
 use progress::{ProgressHandle, ProgressMsg, use_progress};
 use proof_bar::ProofBar;
 use result::RoundResult;

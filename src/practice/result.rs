@@ -5,7 +5,7 @@ use super::list::question_list;
 use super::progress::{ProgressHandle, ProgressMsg};
 use crate::site::use_first_focus;
 use partitura_lesson::practice::{PracticePage, Round};
-use partitura_run::format::counted;
+use partitura_words::counted;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]

@@ -4,14 +4,10 @@ use crate::browser::now_ms;
 use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
 use gloo::utils::document;
+use partitura_words::clock_s;
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// Writes whole seconds as `1:05`.
-pub fn minutes_and_seconds(seconds: u64) -> String {
-    format!("{}:{:02}", seconds / 60, seconds % 60)
-}
 
 #[derive(PartialEq, Properties)]
 pub struct CountdownProps {
@@ -43,7 +39,7 @@ pub fn Countdown(props: &CountdownProps) -> Html {
         <>
             <p class="practice-timer">
                 <span role="status">if left == 0 { { "Time is up" } }</span>
-                <b role="timer" aria-label="Time left">{ minutes_and_seconds(left) }</b>
+                <b role="timer" aria-label="Time left">{ clock_s(left * 1_000_000) }</b>
             </p>
             <progress max={props.seconds.to_string()} value={left.to_string()} aria-hidden="true" />
         </>

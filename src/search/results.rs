@@ -2,7 +2,7 @@
 
 use super::index::Coverage;
 use partitura_library::search::{Hit, HitKind, SearchResults};
-use partitura_run::format::{counted, shortened};
+use partitura_words::{counted, shortened};
 use yew::prelude::*;
 
 /// Offered when nothing is found.

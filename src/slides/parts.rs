@@ -8,12 +8,12 @@ use crate::components::status_line::status_line;
 use crate::components::transport;
 use crate::lesson::{control, text};
 use partitura_lesson::{Ask, Text};
-use partitura_run::format::short_moment;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Troubles;
 use partitura_scene::slides::beat::Beat;
 use partitura_scene::status_line::StatusLine;
+use partitura_words::clock_s;
 use yew::{Callback, Html, html};
 
 /// The question that waits for an answer.
@@ -87,7 +87,7 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
             };
             format!("{} of {} · {title}", playback.step_number() + 1, scenario.steps.len())
         }
-        None => short_moment(playback.run().now()),
+        None => clock_s(playback.run().now()),
     };
     html! {
         <footer class="slide-foot">

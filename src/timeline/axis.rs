@@ -10,11 +10,11 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, MarkKind};
-use partitura_run::format::{counted, grouped, moment, rate, short_moment};
 use partitura_run::history::Mark;
 use partitura_run::intent::Intent;
 use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place, place_marks, ticks};
 use partitura_scene::timeline::scene::TimelineScene;
+use partitura_words::{clock_ms, clock_s, counted, grouped};
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::Array;
@@ -136,7 +136,7 @@ impl Axis {
         const TICK_PX: f64 = 74.0;
         let tick = |at: Micros| {
             let place = format!("left: {:.3}%", percent(at, span));
-            html! { <li key={at} style={place}>{ short_moment(at) }</li> }
+            html! { <li key={at} style={place}>{ clock_s(at) }</li> }
         };
         let ticks = ticks(span, (self.width / TICK_PX) as u64);
         html! { <ol class="ticks" aria-hidden="true">{ for ticks.into_iter().map(tick) }</ol> }
@@ -154,7 +154,7 @@ impl Axis {
             free = x + STATION_PX;
             let open = index == props.step;
             let title = title.as_deref().unwrap_or("a question");
-            let label = format!("Step {}: {title}, at {}", index + 1, moment(*at));
+            let label = format!("Step {}: {title}, at {}", index + 1, clock_ms(*at));
             let station = button(if open { "station on" } else { "station" }, "")
                 .title(label.clone())
                 .label(label)
@@ -182,7 +182,7 @@ fn scrubber(props: &AxisProps) -> Html {
             step="any"
             value={percent(props.shown.now_us, props.shown.span_us).to_string()}
             aria-label="Moment of the run"
-            aria-valuetext={moment(props.shown.now_us)}
+            aria-valuetext={clock_ms(props.shown.now_us)}
             data-testid="scrubber"
             oninput={on_input}
         />
@@ -204,7 +204,7 @@ fn head(figures: &TimelineScene, tools: Html) -> Html {
             { tools }
             <p class="ticker mono" title={figures.last_event.clone()}>{ figures.last_event.clone() }</p>
             <p class="legend">
-                { curve("key area", "throughput ", rate(figures.per_second) + "/s") }
+                { curve("key area", "throughput ", grouped(figures.per_second) + "/s") }
                 { curve("key line", "lag ", grouped(figures.lag)) }
                 if figures.beside.is_some() {
                     <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span>
@@ -250,7 +250,7 @@ fn mark(placed: &PlacedMark, props: &AxisProps) -> Html {
     } else {
         String::new()
     };
-    let title = format!("{}: {}{more} ({word})", moment(mark.at_us), mark.label);
+    let title = format!("{}: {}{more} ({word})", clock_ms(mark.at_us), mark.label);
     // What has not happened yet has no causes, so a click goes there.
     let (planned, at_us) = (mark.at_us > props.shown.now_us, mark.at_us);
     let onclick = match mark.event {

@@ -2,16 +2,16 @@
 
 use crate::components::button::button;
 use partitura_engine::base::Micros;
-use partitura_run::format::moment;
 use partitura_run::history::Mark;
 use partitura_run::intent::Intent;
 use partitura_run::playback::BranchLane;
 use partitura_scene::timeline::layout::percent;
+use partitura_words::clock_ms;
 use yew::{Callback, Html, html};
 
 pub(super) fn view(lanes: &[BranchLane], span: Micros, on_intent: &Callback<Intent>) -> Html {
     let dot = |mark: &Mark| {
-        let title = format!("{}: {}", moment(mark.at_us), mark.label);
+        let title = format!("{}: {}", clock_ms(mark.at_us), mark.label);
         html! { <i class={super::axis::look_of(mark.kind).2} style={format!("left: {:.3}%", percent(mark.at_us, span))} {title}></i> }
     };
     let lane = |(number, lane): (usize, &BranchLane)| {

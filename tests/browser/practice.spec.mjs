@@ -41,9 +41,9 @@ test("a round has a timer, and a missed question comes back until it was known t
   await expectAccessible(page);
   await button(page, "Start a round of 5 questions").click();
 
-  await expect(page.getByRole("timer")).toHaveText("0:30");
+  await expect(page.getByRole("timer")).toHaveText("00:30");
   await frames(page, 20);
-  await expect(page.getByRole("timer")).toHaveText("0:28");
+  await expect(page.getByRole("timer")).toHaveText("00:28");
   await pass(page, 30_000);
   await expect(page.getByText("Time is up")).toBeVisible();
   await expect(page.getByText("You could say")).toBeHidden();
@@ -52,7 +52,7 @@ test("a round has a timer, and a missed question comes back until it was known t
   await button(page, "Reveal the answer").click();
   await link(page, "Show me").click();
   await link(page, "Back to the question").click();
-  await expect(page.getByText("You took 0:32")).toBeVisible();
+  await expect(page.getByText("You took 00:32")).toBeVisible();
   await button(page, "I missed it").click();
   const later = [];
   for (let turn = 0; turn < 5; turn++) later.push(await answer(page, true));

@@ -4,8 +4,8 @@ use crate::cluster::{NodeNumber, Notation, Syntax};
 use crate::failure::zones;
 use crate::report::Report;
 use crate::state::TopicState;
-use crate::words::joined;
 use partitura_engine::setup::Setting;
+use partitura_words::joined;
 
 pub(crate) const IMAGE: &str = "apache/kafka:4.4.0";
 

@@ -1,8 +1,8 @@
 //! How a group keeps up with a topic: its lag, and after two readings its rates.
 
 use crate::cluster::{Cluster, Group, GroupState, OffsetTable, PartitionOffsets};
-use crate::words::{and_list, count, for_count, rounded};
-use partitura_run::format::grouped;
+use crate::words::{and_list, count, rounded};
+use partitura_words::{for_count, grouped};
 use std::collections::BTreeMap;
 
 /// The seconds between two readings, unless a text or the person says otherwise. The offered commands wait this long.

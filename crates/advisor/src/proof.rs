@@ -7,9 +7,10 @@ use crate::report::Report;
 use crate::risk::{Case, Check, Moment, Risk, Rule, broker_settings};
 use crate::stage::{Cast, READY_MS, Stage, can_be_reached, leader_first, set_producer};
 use crate::state::{ClusterState, PartitionNow, TopicState};
-use crate::words::{self, count};
+use crate::words::count;
 use partitura_run::link::Task;
 use partitura_run::trial::{Reading, Trial, TrialOutcome};
+use partitura_words::joined;
 
 /// The number of pairs. Each has another seed, and its trouble comes at another moment.
 pub const RUNS: usize = 20;
@@ -77,7 +78,7 @@ impl Report {
             .iter()
             .zip(verdicts)
             .filter(|(_, verdict)| !verdict.is_confirmed());
-        let others = words::joined(others.map(|(risk, _)| risk.rule.title), "; ");
+        let others = joined(others.map(|(risk, _)| risk.rule.title), "; ");
         let others = if others.is_empty() {
             others
         } else {

@@ -3,7 +3,8 @@
 use crate::cluster::Cluster;
 use crate::read::{Paste, Refusal, read};
 use crate::report::{Choices, Receipt, Report};
-use crate::words::{and_list, count, for_count};
+use crate::words::{and_list, count};
+use partitura_words::for_count;
 use std::sync::Arc;
 
 /// Commands whose output gives the most answers. They only read.

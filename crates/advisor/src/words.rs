@@ -1,17 +1,12 @@
 //! Small parts of sentences.
 
 use crate::cluster::{Client, NodeNumber};
-use partitura_run::format::{counted, grouped};
+use partitura_words::{counted, for_count, grouped, listed_up_to};
 use std::fmt::Display;
 
 /// `1 partition`, `2 partitions`
 pub(crate) fn count(number: usize, one: &str) -> String {
     counted(number as u64, one)
-}
-
-/// The first word for one thing, and the second for several: `is` or `are`.
-pub(crate) fn for_count<'w>(number: usize, one: &'w str, several: &'w str) -> &'w str {
-    if number == 1 { one } else { several }
 }
 
 /// `1 copy`, `3 copies`
@@ -21,18 +16,7 @@ pub(crate) fn copies(number: usize) -> String {
 
 /// `a, b and c`. After eight things it says how many more there are.
 pub(crate) fn and_list(things: impl IntoIterator<Item = impl Display>) -> String {
-    const MOST: usize = 8;
-    let mut things = things.into_iter();
-    let mut named: Vec<String> = things.by_ref().take(MOST).map(|thing| thing.to_string()).collect();
-    let last = match things.count() {
-        0 => named.pop().unwrap_or_default(),
-        more => format!("{} more", grouped(more as u64)),
-    };
-    if named.is_empty() {
-        last
-    } else {
-        format!("{} and {last}", named.join(", "))
-    }
+    listed_up_to(8, things)
 }
 
 /// `broker 3`, `brokers 2 and 3`
@@ -45,15 +29,6 @@ pub(crate) fn client(client: &Client) -> String {
     format!("the {} {}", client.settings.role.name(), client.name)
         .trim_end()
         .to_owned()
-}
-
-/// `1,2,3`
-pub(crate) fn joined(things: impl IntoIterator<Item = impl Display>, between: &str) -> String {
-    things
-        .into_iter()
-        .map(|thing| thing.to_string())
-        .collect::<Vec<_>>()
-        .join(between)
 }
 
 /// A number without its decimals: `1 304`.

@@ -3,9 +3,9 @@
 use crate::end::Failure;
 use clap::{Arg, ArgMatches, Command};
 use partitura_advisor::sizing::{
-    BrokerBar, BrokerResource, ClusterSize, PlayableRun, SizingInput, SizingInputs, WhiteboardStep, number,
+    BrokerBar, BrokerResource, ClusterSize, PlayableRun, SizingInput, SizingInputs, WhiteboardStep,
 };
-use partitura_run::format::THIN;
+use partitura_words::{THIN, four_digits_rounded};
 use serde_json::{Map, Value, json};
 use std::io::{self, Write as _};
 
@@ -116,7 +116,7 @@ fn to_text(size: &ClusterSize, is_whiteboard: bool) -> String {
         .figures()
         .map(|one| format!("  {:<19}{}, {}", one.name, one.value, one.detail));
     let inputs = SizingInput::ALL.iter();
-    let inputs = inputs.map(|input| format!("  {:<24}{}", input.label, number(input.get(&size.inputs))));
+    let inputs = inputs.map(|input| format!("  {:<24}{}", input.label, four_digits_rounded(input.get(&size.inputs))));
     let (summary, link) = play(size);
     let parts = [
         size.verdict(),

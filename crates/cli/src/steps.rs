@@ -8,6 +8,7 @@ use partitura_engine::observe::{BrokerView, ClusterView, GroupView, PartitionVie
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::sim::{Focus, ProcessState, World};
 use partitura_lesson::Scenario;
+use partitura_words::joined;
 use serde::Serialize;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -189,8 +190,8 @@ impl Step {
                 row.leader
                     .map_or_else(|| "none".to_owned(), |broker| format!("b{broker}")),
                 row.leader_epoch.to_string(),
-                listed(&row.replicas),
-                listed(&row.isr),
+                joined(&row.replicas, ","),
+                joined(&row.isr, ","),
                 or_dash(row.log_end),
                 or_dash(row.high_watermark),
             ]
@@ -315,11 +316,6 @@ impl Group {
         let head = ["partition", "current offset", "log end offset", "lag", "owner"];
         text + &table::render(&head, &self.offsets.iter().map(row).collect::<Vec<_>>())
     }
-}
-
-fn listed(numbers: &[u32]) -> String {
-    let words: Vec<String> = numbers.iter().map(ToString::to_string).collect();
-    words.join(",")
 }
 
 fn or_dash(number: Option<u64>) -> String {

@@ -678,7 +678,7 @@ fn keys_reports_shares_moves_and_salting() {
     let output = partitura(&["keys", file.path(), "--partitions", "6,12", "--salt", "8"]);
     for part in [
         "read as CSV with a header",
-        "hottest key: \"celebrity\" with 60.0 %",
+        "hottest key: \"celebrity\" with 60 %",
         "1 bad rows",
         "with 12 partitions",
         "keys salted",

@@ -1,7 +1,7 @@
 //! `partitura size`.
 
 use partitura_advisor::sizing::{ClusterSize, SizingInput, SizingInputs};
-use partitura_run::format::THIN;
+use partitura_words::THIN;
 use serde_json::{Value, json};
 use std::process::{Command, Output};
 

@@ -2,7 +2,7 @@
 
 use crate::clock;
 use crate::data_folder::Location;
-use crate::hash_order::{TopicPartition, joined, sorted};
+use crate::hash_order::{TopicPartition, sorted};
 use crate::hosts::{BROKER_PORT, CONTROLLER_PORT, Resolved, TAKEN_FOR, resolve};
 use crate::options::Options;
 use crate::run::Run;
@@ -14,6 +14,7 @@ use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{AdminCall, Fields, Resource};
 use partitura_engine::wire::{IsolationLevel, MetadataImage, OffsetSpec, PartitionState, UNKNOWN_OFFSET};
+use partitura_words::joined;
 
 pub(crate) struct Call<'c> {
     pub(crate) run: &'c mut dyn Run,

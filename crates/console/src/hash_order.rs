@@ -60,12 +60,6 @@ pub(crate) fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
     items
 }
 
-/// The items with a separator between them.
-pub(crate) fn joined<T: ToString>(items: impl IntoIterator<Item = T>, between: &str) -> String {
-    let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    texts.join(between)
-}
-
 /// The first item that is there for the second time.
 pub(crate) fn twice<T: PartialEq>(items: &[T]) -> Option<&T> {
     let place = (1..items.len()).find(|place| items[..*place].contains(&items[*place]))?;

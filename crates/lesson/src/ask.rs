@@ -7,8 +7,8 @@ use crate::file::reader::Table;
 use crate::glossary::Glossary;
 use crate::target::Known;
 use crate::text::Text;
-use partitura_engine::setup::decimal::grouped;
 use partitura_engine::sim::World;
+use partitura_words::grouped_ascii;
 
 /// A question with its possible answers.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -175,7 +175,7 @@ impl Number {
     /// A number as an answer: `1 050 records`.
     #[must_use]
     pub fn with_unit(&self, n: u64) -> String {
-        let mut text = grouped(n);
+        let mut text = grouped_ascii(n);
         text.push(' ');
         text.push_str(&self.unit);
         text

@@ -16,7 +16,6 @@ pub mod traffic;
 pub(crate) mod watch;
 
 use crate::RecordName;
-use crate::format::counted;
 use crate::headline::Headline;
 use crate::history::{History, Mark};
 use crate::lag::Lag;
@@ -32,6 +31,7 @@ use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, Node
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind, Region};
 use partitura_lesson::Step;
+use partitura_words::counted;
 use reading::ProcessedRecords;
 use reason::Reasons;
 use requests::Requests;

@@ -1,12 +1,12 @@
 //! What is happening, in one line above the picture: `Broker 3 crashed`.
 
-use crate::format::{capitalised, counted, shortened};
 use crate::why::{Words, command_words_of, node, sentence, subject};
 use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
 use partitura_engine::wire::QuorumRole;
 use partitura_lesson::{ShownEvent, Symptom, Symptoms};
+use partitura_words::{capitalised, counted, shortened};
 
 /// The colour of a headline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -18,7 +18,6 @@ pub mod account;
 pub mod console;
 mod design;
 pub mod export;
-pub mod format;
 pub mod free_mode;
 pub mod guess;
 pub mod handout;
@@ -49,6 +48,7 @@ mod travel;
 pub mod trial;
 pub mod trouble;
 pub mod turns;
+pub mod units;
 pub mod view_id;
 pub mod why;
 

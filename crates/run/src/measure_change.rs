@@ -1,6 +1,6 @@
 //! Finds the few measures that a step is about: those that change in its clip, and did not change like that before.
 
-use crate::format::{in_words, with_unit};
+use crate::units::{in_words, with_unit};
 use partitura_engine::observe::{Measure, Unit};
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;

@@ -1,12 +1,12 @@
 //! What the brokers know of one real client, in words.
 
-use crate::format::counted;
 use partitura_engine::sim::ExternalClientReport;
+use partitura_words::{counted, seconds_rounded};
 
 /// Such as `wrote 30 records, could not write for at most 8.2 s`.
 #[must_use]
 pub fn summary(client: &ExternalClientReport) -> String {
-    let (seconds, mut parts) = (|ms: u64| format!("{:.1} s", ms as f64 / 1_000.0), Vec::new());
+    let (seconds, mut parts) = (|ms: u64| seconds_rounded(ms * 1_000), Vec::new());
     // What it has sent includes its retries, so the acknowledgements say more.
     if client.acknowledged > 0 {
         parts.push(format!("wrote {}", counted(client.acknowledged, "record")));

@@ -7,7 +7,7 @@ use partitura_engine::client::producer::keyless::Keyless;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::observe::{ClusterView, LastSentView};
 use partitura_engine::sim::Focus;
-use partitura_run::format::{grouped, shortened, signed};
+use partitura_words::{grouped, shortened, signed};
 
 /// Longer keys are shortened, in characters.
 const MOST_LETTERS: usize = 24;

@@ -1,7 +1,7 @@
 //! When a lag is gone, in words of several lengths.
 
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
-use partitura_run::format::{grouped, time_left};
+use partitura_words::{grouped, time_up};
 
 /// For a narrow place: `3 s`, `4 min`, `↑`; nothing without a lag.
 pub fn short(when: Drains) -> Option<String> {
@@ -21,7 +21,7 @@ pub fn line(when: Drains) -> Option<String> {
 fn words(when: Drains, before: &str, length: usize) -> Option<String> {
     match when {
         Drains::Empty => None,
-        Drains::In(us) => Some(format!("{before}{}", time_left(us))),
+        Drains::In(us) => Some(format!("{before}{}", time_up(us))),
         Drains::Never(why) => Some(never(why)[length].to_owned()),
     }
 }
@@ -31,7 +31,7 @@ pub fn said(drain: &Drain) -> String {
     let lag = grouped(drain.lag);
     match drain.when {
         Drains::Empty => format!("lag {lag}"),
-        Drains::In(us) => format!("lag {lag}, catches up in {}", time_left(us)),
+        Drains::In(us) => format!("lag {lag}, catches up in {}", time_up(us)),
         Drains::Never(why) => format!("lag {lag}, never catches up: {}", reason(why)),
     }
 }
@@ -92,7 +92,7 @@ mod tests {
         };
         assert_eq!(
             said(&drain),
-            "lag 1\u{a0}412, never catches up: its consumer is no faster than the producers"
+            "lag 1\u{202f}412, never catches up: its consumer is no faster than the producers"
         );
         assert_eq!((short(Drains::Empty), line(Drains::Empty)), (None, None));
     }

@@ -5,6 +5,7 @@ use partitura_engine::base::{Dictionary, KeyId};
 use partitura_engine::observe::RecordView;
 use partitura_run::account::traffic::RecordId;
 use partitura_run::{RecordName, Run};
+use partitura_words::capitalised;
 use std::collections::BTreeSet;
 
 /// Colours and letters of keys by their place in the workload: the first key is orange.
@@ -121,7 +122,7 @@ fn labels(keys: &[&str]) -> Vec<String> {
 
 fn initials(key: &str, count: usize) -> Option<String> {
     let first: String = key.chars().take(count).collect();
-    (!first.is_empty() && first.chars().all(char::is_alphanumeric)).then(|| partitura_run::format::capitalised(&first))
+    (!first.is_empty() && first.chars().all(char::is_alphanumeric)).then(|| capitalised(&first))
 }
 
 /// The look of the key with that rank, from 0, as in a run of its own.

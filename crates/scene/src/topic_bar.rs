@@ -3,7 +3,7 @@
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
 use partitura_run::Run;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// The most buttons. With more topics, one place goes to the list of the others.
 const MOST_BUTTONS: usize = 5;

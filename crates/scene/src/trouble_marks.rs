@@ -3,8 +3,8 @@
 use partitura_draw::Ink;
 use partitura_draw::signs::Badge;
 use partitura_lesson::{Symptom, Symptoms};
-use partitura_run::format::grouped;
 use partitura_run::trouble::{Severity, Trouble, TroubleKind, Troubles};
+use partitura_words::grouped;
 use std::collections::BTreeMap;
 
 /// Red for a fault, and amber for a warning.

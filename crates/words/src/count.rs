@@ -9,7 +9,14 @@ pub fn grouped(n: u64) -> String {
     thousands(n, THIN)
 }
 
-/// The same with plain spaces, for messages that a terminal or a file shows, too.
+/// `−2 913`
+#[must_use]
+pub fn signed(n: i32) -> String {
+    let minus = if n < 0 { "−" } else { "" };
+    format!("{minus}{}", grouped(n.unsigned_abs().into()))
+}
+
+/// [`grouped`] with plain spaces, for messages that a terminal or a file shows, too.
 #[must_use]
 pub fn grouped_ascii(n: u64) -> String {
     thousands(n, ' ')
@@ -125,10 +132,10 @@ mod tests {
 
     #[test]
     fn a_measured_number_has_two_digits() {
-        let values = [0.0, 0.04, 0.52, 0.96, 83.4, 596.0, 12_543.0];
+        let values = [0.0, 0.04, 0.52, 0.96, 83.4, 994.0, 5_961.0];
         assert_eq!(
             values.map(two_digits_rounded),
-            ["0", "0", "0.5", "1", "83", "600", "13\u{202f}000"]
+            ["0", "0", "0.5", "1", "83", "990", "6\u{202f}000"]
         );
     }
 }

@@ -12,7 +12,7 @@ mod size;
 mod text;
 mod time;
 
-pub use count::{THIN, compact_down, counted, for_count, grouped, grouped_ascii, ordinal, two_digits_rounded};
+pub use count::{THIN, compact_down, counted, for_count, grouped, grouped_ascii, ordinal, signed, two_digits_rounded};
 pub use estimate::{bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
 pub use share::{percent_exact, percent_rounded, ratio_rounded};
 pub use size::bytes_down;

@@ -4,18 +4,18 @@ use super::fields::Fields;
 use crate::components::button::button;
 use crate::components::form::{NumberField, SelectField, TextField, note};
 use partitura_engine::base::Micros;
-use partitura_engine::setup::decimal;
 use partitura_lesson::{Draft, FieldPath, ScriptEntry};
 use partitura_run::link::Task;
+use partitura_words::time_exact;
 use yew::prelude::*;
 
 const SPEEDS: [&str; 11] = [
     "1/100", "1/50", "1/20", "1/10", "1/5", "1/2", "1×", "2×", "5×", "10×", "100×",
 ];
 
-/// With at most two decimals: `4.25 s`.
+/// To the nearest hundredth of a second: `4.25 s`.
 fn seconds(at_us: Micros) -> String {
-    format!("{} s", decimal::format(at_us.saturating_add(5_000) / 10_000, 2))
+    time_exact(at_us.saturating_add(5_000) / 10_000 * 10_000)
 }
 
 impl Fields<'_> {

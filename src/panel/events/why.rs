@@ -1,9 +1,9 @@
 //! *Why did this happen?*: shows the event and, below it, its chain of causes.
 
 use partitura_engine::base::Micros;
-use partitura_run::format::{clock, counted, moment};
 use partitura_run::why::{Cause, ChainEnd, ChainLink};
 use partitura_scene::panel::events::Explanation;
+use partitura_words::{clock_ms, clock_us, counted};
 use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::{Callback, Html, KeyboardEvent, Properties, component, html, use_effect_with, use_node_ref};
@@ -31,7 +31,7 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
             let what = if *same { "more of the same" } else { "more events" };
             html! {
                 <li class="folded">
-                    <p>{ format!("{events} {what}, back to ") }<span class="mono">{ moment(*from_us) }</span></p>
+                    <p>{ format!("{events} {what}, back to ") }<span class="mono">{ clock_ms(*from_us) }</span></p>
                 </li>
             }
         }
@@ -87,7 +87,7 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
 
 fn told(cause: &Cause, first: bool, props: &WhyProps) -> Html {
     let at = cause.at_us;
-    let (to_the_milli, micros) = clock(at);
+    let (to_the_milli, micros) = clock_us(at);
     let settings = cause.settings.iter().filter_map(|name| {
         let (_, value) = props.explanation.values.iter().find(|(of, _)| of == name)?;
         let name = *name;

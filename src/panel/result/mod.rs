@@ -12,13 +12,13 @@ use partitura_engine::observe::Measure;
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::LedgerColumn;
 use partitura_lesson::{Symptom, Symptoms};
-use partitura_run::format::{counted, grouped, moment};
 use partitura_run::intent::Intent;
 use partitura_run::trouble::{Bottleneck, BottleneckCause};
 use partitura_scene::panel::result as scene;
 use partitura_scene::panel::result::{
     KeptResult, LINES, LISTED, LedgerRow, MergedRow, ResultFigures, ResultLine, Trial,
 };
+use partitura_words::{clock_ms, counted, grouped};
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
 use yew::{Callback, Html, Properties, TargetCast, classes, component, html, use_state};
@@ -193,7 +193,7 @@ fn head(props: &Shown) -> Vec<TableCell> {
         .label("Close the first result")
         .on(props.on_close.reform(|_| ()));
     let run =
-        |name: &str, at_us| TableCell::heading(html! { <>{ name }<small class="mono">{ moment(at_us) }</small></> });
+        |name: &str, at_us| TableCell::heading(html! { <>{ name }<small class="mono">{ clock_ms(at_us) }</small></> });
     vec![
         TableCell::heading(close.icon(Icon::Close)),
         run(&trial.before, kept.at_us),
@@ -358,7 +358,7 @@ fn record(row: &LedgerRow, on_why: &Callback<EventId>) -> Html {
                     <strong>{ &row.subject }</strong>
                     if let Some(value) = &row.value { { " " }{ value } }
                 </span>
-                <span class="mono">{ &row.place }{ " · " }{ moment(row.at_us) }</span>
+                <span class="mono">{ &row.place }{ " · " }{ clock_ms(row.at_us) }</span>
             </button>
         </li>
     }

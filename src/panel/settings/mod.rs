@@ -15,7 +15,6 @@ use partitura_engine::setup::{Scope, Setting};
 use partitura_engine::sim::Selection;
 use partitura_lesson::challenge::Challenge;
 use partitura_run::Side;
-use partitura_run::format::shortened;
 use partitura_run::intent::Intent;
 use partitura_run::plan::SEED;
 use partitura_run::view_id::ViewId;
@@ -25,6 +24,7 @@ use partitura_scene::panel::result::Trial;
 use partitura_scene::panel::setting_search;
 use partitura_scene::panel::setting_sections::{self as sections, Below, Section};
 use partitura_scene::panel::settings::Values;
+use partitura_words::{counted, shortened};
 use row::{SettingRow, sides};
 use send::SendForm;
 use std::collections::BTreeMap;
@@ -342,7 +342,7 @@ fn bring_near() -> bool {
 }
 
 fn yours(props: &SettingsListProps) -> Html {
-    let changes = partitura_run::format::counted(props.values.changes as u64, "change");
+    let changes = counted(props.values.changes as u64, "change");
     html! {
         <p class="yours">
             <span>{ changes }</span>

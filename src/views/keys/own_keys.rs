@@ -2,13 +2,12 @@
 
 use super::explorer::{Explorer, ExplorerMsg, Own};
 use super::feed::{LayoutChoice, RowSource};
-use super::rows::megabytes;
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::icon::{Icon, sign};
 use partitura_keys::{Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
-use partitura_run::format::{counted, grouped, shortened};
 use partitura_scene::views::keys::use_own;
+use partitura_words::{bytes_down, counted, grouped, shortened};
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, Event, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::{Context, Html, InputEvent, TargetCast, html};
@@ -87,7 +86,7 @@ impl Explorer {
                 <progress max={whole.max(1).to_string()} value={done.to_string()} aria-label="Progress"></progress>
                 <p>
                     <span class="mono">
-                        { format!("{} of {}, {}", megabytes(done), megabytes(whole), counted(rows, "row")) }
+                        { format!("{} of {}, {}", bytes_down(done), bytes_down(whole), counted(rows, "row")) }
                     </span>
                     { button("quiet", "").on(ctx.link().callback(|_| ExplorerMsg::Stop)).text("Stop") }
                 </p>

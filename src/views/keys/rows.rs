@@ -9,11 +9,11 @@ use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
-use partitura_run::format::{counted, grouped};
 use partitura_scene::views::keys::MOST_PARTITIONS;
 use partitura_scene::views::keys::change::{self, MoveRow};
 use partitura_scene::views::keys::figures::{Heat, LoadFigures, PartitionLoad, TopKey};
 use partitura_scene::views::keys::words::both_ends;
+use partitura_words::{counted, grouped};
 use web_sys::{Event, HtmlInputElement};
 use yew::{Callback, Context, Html, InputEvent, TargetCast, classes, html};
 
@@ -242,11 +242,6 @@ fn of_run(ctx: &Context<Explorer>) -> Html {
             }
         </div>
     }
-}
-
-pub(super) fn megabytes(bytes: u64) -> String {
-    let tenths = bytes / 100_000;
-    format!("{}.{} MB", grouped(tenths / 10), tenths % 10)
 }
 
 impl Explorer {

@@ -10,6 +10,7 @@ use partitura_run::intent::Intent;
 use partitura_run::view_id::ViewId;
 use partitura_scene::views::log::files::{HEADS, rows};
 use partitura_scene::views::log::writers::{Writer, writers};
+use partitura_words::counted;
 use yew::prelude::*;
 
 #[component]

@@ -3,9 +3,9 @@
 use super::band::{band, cell, hands, lane, times, without};
 use crate::components::figure::Figure;
 use partitura_engine::setup::Setting;
-use partitura_run::format::{grouped, seconds};
 use partitura_run::intent::Intent;
 use partitura_scene::views::queue::work::{Held, Queued, WorkBand};
+use partitura_words::{grouped, seconds_down};
 use yew::{Callback, Html, html};
 
 pub(super) fn work(queue: Option<&WorkBand>, on: &Callback<Intent>) -> Html {
@@ -53,7 +53,7 @@ fn sums(queue: &WorkBand) -> Html {
                 value_id="queue-reappeared"
                 title="not acknowledged within the visibility timeout"
             />
-            <Figure name="visibility timeout" value={seconds(queue.timeout_us)} title={Setting::QUEUE_VISIBILITY_TIMEOUT_MS.name} />
+            <Figure name="visibility timeout" value={seconds_down(queue.timeout_us)} title={Setting::QUEUE_VISIBILITY_TIMEOUT_MS.name} />
             if queue.max_receives > 0 || queue.dead_all > 0 {
                 <Figure
                     name="dead letters"
@@ -84,7 +84,7 @@ fn in_flight(held: &Held) -> Html {
             { times(held.message.receives.into(), 2) }
             <small>
                 { "w" }{ held.worker }
-                if held.stuck { { " " }<em class="tabular">{ seconds(held.left_us) }</em> }
+                if held.stuck { { " " }<em class="tabular">{ seconds_down(held.left_us) }</em> }
             </small>
             <u style={left}></u>
         </>

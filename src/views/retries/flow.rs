@@ -6,9 +6,9 @@ use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
 use crate::components::trouble_badge::trouble_badge;
-use partitura_run::format::grouped;
 use partitura_scene::views::retries::flow::{Arrow, ColumnExit, ColumnKind, TopicColumn, Waiting};
 use partitura_scene::views::retries::scene::RetriesScene;
+use partitura_words::grouped;
 use yew::{Callback, Html, html};
 
 /// From left to right, or below each other in a narrow window.

@@ -8,10 +8,10 @@ use crate::components::icon::Icon;
 use crate::components::record_chip::RecordChip;
 use partitura_engine::sim::Command;
 use partitura_run::RecordName;
-use partitura_run::format::moment;
 use partitura_run::intent::Intent;
 use partitura_scene::views::retries::followed::{Followed, RecordEvent, RecordPlace};
 use partitura_scene::views::retries::scene::RetriesScene;
+use partitura_words::clock_ms;
 use yew::{Callback, Html, html};
 
 pub(super) fn followed(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
@@ -91,7 +91,7 @@ fn line(line: &RecordEvent, on: &Callback<Msg>) -> Html {
     let why = button("link", "journey-why").label(format!("Why: {}", line.what));
     html! {
         <li class={line.tone}>
-            { go.on(on.reform(move |_| Msg::Intent(Intent::GoTo(at)))).text(moment(at)) }
+            { go.on(on.reform(move |_| Msg::Intent(Intent::GoTo(at)))).text(clock_ms(at)) }
             <span title={line.about}>
                 { line.what.clone() }
                 if let Some(error) = line.error { { " " }<code>{ error }</code> }

@@ -7,13 +7,13 @@ use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::figure::{Figure, FigureForm};
 use crate::components::record_chip::RecordChip;
 use partitura_engine::sim::Command;
-use partitura_run::format::{counted, grouped, moment};
 use partitura_run::intent::Intent;
 use partitura_scene::palette::RecordMark;
 use partitura_scene::panel::result::Trial;
 use partitura_scene::views::retries::cost::Cost;
 use partitura_scene::views::retries::scene::RetriesScene;
 use partitura_scene::views::retries::standing::{LetterRow, SkippedRow, StandRow};
+use partitura_words::{clock_ms, counted, grouped};
 use yew::{Callback, Html, html};
 
 /// A record at the start of a row, which can be followed.
@@ -91,7 +91,7 @@ fn row(letter: &LetterRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                 </span>
                 <span>
                     { "first failed " }
-                    <span class="mono">{ moment(letter.first_failed_us) }</span>{ format!(", {} ago", letter.age) }
+                    <span class="mono">{ clock_ms(letter.first_failed_us) }</span>{ format!(", {} ago", letter.age) }
                 </span>
             </span>
             { redrive.text(if letter.is_leaving { "on its way" } else { "Redrive" }) }
@@ -118,7 +118,7 @@ fn stand(stands: &StandRow, scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                 <strong>{ stands.what.clone() }</strong>
                 <span>
                     { "since " }
-                    <span class="mono">{ moment(stands.since_us) }</span>{ format!(", for {}", stands.stood) }
+                    <span class="mono">{ clock_ms(stands.since_us) }</span>{ format!(", for {}", stands.stood) }
                 </span>
                 <span>
                     <code>{ stands.error }</code>
@@ -142,7 +142,7 @@ pub(super) fn skipped(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
                 { record(&skipped.tile, scene, on) }
                 <span class="retries-what">
                     <span>{ &skipped.place }</span>
-                    <span class="mono">{ moment(skipped.at_us) }</span>
+                    <span class="mono">{ clock_ms(skipped.at_us) }</span>
                 </span>
             </li>
         }

@@ -11,7 +11,7 @@ use crate::cluster::NodeNumber;
 use crate::partition_list::PartitionList;
 use crate::state::ClusterState;
 use crate::words::{self, and_list};
-use partitura_run::format::capitalised;
+use partitura_words::capitalised;
 use std::collections::BTreeMap;
 
 /// A row for each broker and each zone.

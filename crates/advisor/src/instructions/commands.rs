@@ -7,8 +7,9 @@ use crate::proof::Verdict;
 use crate::report::Report;
 use crate::risk::Risk;
 use crate::state::TopicState;
-use crate::words::{self, joined};
+use crate::words;
 use partitura_engine::setup::Setting;
+use partitura_words::joined;
 
 /// How the commands name the cluster.
 pub(crate) const SERVER: &str = r#"--bootstrap-server "$BOOTSTRAP""#;

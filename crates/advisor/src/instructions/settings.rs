@@ -6,7 +6,8 @@ use crate::cluster::{ClientLibrary, Role, SettingValue, Settings, Topic, ValueOr
 use crate::cure::{Step, Subject};
 use crate::report::Report;
 use crate::state::TopicOrigin;
-use crate::words::{self, for_count, joined};
+use crate::words;
+use partitura_words::{for_count, joined};
 
 /// Kafka's name, and the new value.
 type NewValue<'v> = (&'v str, &'v str);

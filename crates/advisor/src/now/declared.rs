@@ -4,8 +4,9 @@ use super::Health;
 use crate::client_check::number_or_default;
 use crate::cluster::Cluster;
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
-use crate::words::{and_list, copies, count, for_count};
+use crate::words::{and_list, copies, count};
 use partitura_engine::setup::Setting;
+use partitura_words::for_count;
 
 /// A topic that the brokers create for themselves.
 struct InternalTopic {

@@ -10,8 +10,8 @@ use crate::cluster::{Cluster, KafkaVersion};
 use crate::load::GroupLoad;
 use crate::partition_list::PartitionList;
 use crate::state::{ClusterState, PartitionShape, TopicOrigin, TopicState};
-use crate::words::{self, count, for_count};
-use partitura_run::format::capitalised;
+use crate::words::{self, count};
+use partitura_words::{capitalised, for_count};
 
 /// The present state of a cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

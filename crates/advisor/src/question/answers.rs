@@ -4,11 +4,11 @@ use super::{Answer, Experiment, TopicRun, WhatIf};
 use crate::cluster::{KafkaVersion, NodeNumber, Role};
 use crate::instructions::{Block, Instructions, SERVER, describe_topic, shell};
 use crate::stage::READY_MS;
-use crate::words::{and_list, count, for_count, rounded};
+use crate::words::{and_list, count, rounded};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
-use partitura_run::format::seconds;
 use partitura_run::trial::{PartitionReading, Reading, TrialOutcome, Writes};
+use partitura_words::{for_count, seconds_down};
 
 /// The ends of both runs.
 struct Ends<'e> {
@@ -170,7 +170,7 @@ impl Ends<'_> {
         };
         Some(match pause_us {
             ..100_000 => format!("{writes} do not stop."),
-            _ => format!("{writes} stop for up to {}.", seconds(pause_us)),
+            _ => format!("{writes} stop for up to {}.", seconds_down(pause_us)),
         })
     }
 

@@ -3,7 +3,7 @@
 use crate::cluster::KeySummary;
 use crate::load::Rates;
 use crate::words::count;
-use partitura_run::format::grouped;
+use partitura_words::{grouped, percent_exact};
 
 impl KeySummary {
     /// The share of each partition, from 0 to 1.
@@ -59,5 +59,5 @@ impl KeySummary {
 
 /// Rounded down, as in the view *Keys*.
 fn percent(share: f64) -> String {
-    format!("{:.1} %", (1_000.0 * share + 1e-6).floor() / 10.0)
+    percent_exact((1_000.0 * share + 1e-6) as u64)
 }

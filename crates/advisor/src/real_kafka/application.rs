@@ -1,9 +1,9 @@
 //! What the application of a group must do itself, because Kafka has no setting for it.
 
 use super::values::Values;
-use crate::words::joined;
 use partitura_engine::apps::application::{CommitStrategy, FailurePolicy, Guarantee, Role};
 use partitura_engine::setup::{GroupSetup, Setting, Setup};
+use partitura_words::joined;
 
 /// An application with results commits by itself, because they must be stored before its offsets.
 pub(super) fn commits_automatically(group: &GroupSetup) -> bool {

@@ -5,9 +5,9 @@ use super::values::Values;
 use super::{DesignFile, FIRST_PORT, bootstrap_servers, topics};
 use crate::cluster::{Notation, Syntax};
 use crate::compose::IMAGE;
-use crate::words::joined;
 use partitura_engine::base::BrokerId;
 use partitura_engine::setup::{Setting, Setup};
+use partitura_words::joined;
 
 /// The ports in the containers: for other containers, and for the quorum.
 const INTERNAL_PORT: u16 = 19092;

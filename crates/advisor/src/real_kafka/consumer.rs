@@ -5,10 +5,10 @@ use super::producer::{self, OF_ALL_CLIENTS, OF_SENDING};
 use super::values::Values;
 use super::{DesignFile, application, bootstrap_servers};
 use crate::cluster::Notation;
-use crate::words::joined;
 use partitura_engine::apps::application::{FailurePolicy, Guarantee};
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
 use partitura_engine::setup::{Setting, Setup};
+use partitura_words::joined;
 
 /// The settings of a consumer that Kafka Streams passes on. The simulator has Kafka's default for each.
 const OF_FETCHING: &[&Setting] = &[

@@ -12,6 +12,7 @@ mod topics;
 mod values;
 
 use partitura_engine::setup::Setup;
+use partitura_words::joined;
 
 /// The port on the host of the first broker. The others have the next ones.
 const FIRST_PORT: u16 = 9092;
@@ -65,5 +66,5 @@ fn free_name(stem: &str, files: &[DesignFile]) -> String {
 /// The brokers of the compose file, as the host reaches them.
 fn bootstrap_servers(setup: &Setup) -> String {
     let ports = (FIRST_PORT..).take(usize::from(setup.brokers).min(3));
-    crate::words::joined(ports.map(|port| format!("localhost:{port}")), ",")
+    joined(ports.map(|port| format!("localhost:{port}")), ",")
 }

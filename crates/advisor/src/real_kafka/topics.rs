@@ -4,10 +4,10 @@ use super::DesignFile;
 use super::lines::Lines;
 use super::values::Values;
 use crate::instructions::SERVER;
-use crate::words::joined;
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::share::DEAD_LETTER_PREFIX;
 use partitura_engine::setup::{Setting, Setup};
+use partitura_words::joined;
 use shell_words::quote;
 
 pub(super) const NAME: &str = "create-topics.sh";

@@ -4,7 +4,7 @@ use super::Report;
 use crate::cluster::{ClientLibrary, Settings, ValueOrigin};
 use crate::state::{TopicOrigin, TopicState};
 use crate::words::{self, and_list, count};
-use partitura_run::format::capitalised;
+use partitura_words::{capitalised, joined};
 
 /// The settings of the brokers, or of one client.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -192,9 +192,5 @@ pub(super) fn about_topic(topic: &TopicState) -> String {
     } else {
         format!(" But {others}.")
     };
-    format!(
-        "{}: {}.{others}",
-        topic.name,
-        words::joined(facts.into_iter().flatten(), ", ")
-    )
+    format!("{}: {}.{others}", topic.name, joined(facts.into_iter().flatten(), ", "))
 }

@@ -16,7 +16,7 @@ use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::{self, and_list};
 use broker_rules::OFFSETS_COPIES;
 use partitura_engine::setup::Setting;
-use partitura_run::format::capitalised;
+use partitura_words::capitalised;
 
 impl Rule {
     /// All rules. Those that lose records come first.

@@ -4,10 +4,10 @@ use super::rule::{Check, Harm, Rule, Sign};
 use crate::client_check::{is_idempotent, number_or_default};
 use crate::cluster::{Role, Settings};
 use crate::cure::Change;
-use crate::words::joined;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
+use partitura_words::joined;
 
 const DELIVERY: &Setting = Setting::DELIVERY_TIMEOUT_MS;
 const IN_FLIGHT: &Setting = Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;

@@ -1,10 +1,10 @@
 //! The result in short: a verdict, six figures, and a bar for each reason to have brokers.
 
 use super::load::PartitionNeed;
-use super::numbers::{bytes, money, number, rounded, speed};
+use super::numbers::speed;
 use super::resource::BrokerResource;
 use super::size::ClusterSize;
-use partitura_run::format::{capitalised, grouped};
+use partitura_words::{bytes_rounded, capitalised, dollars_rounded, four_digits_rounded, grouped, round_to_digits};
 
 /// A main result.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -63,7 +63,8 @@ impl ClusterSize {
             self.partitions.div_ceil(self.brokers - 1),
         );
         let of_leaders = [BrokerResource::Cpu, BrokerResource::Records, BrokerResource::Network];
-        let is_overloaded = |resource| rounded(self.brokers_for(resource) * after as f64, 12) > self.partitions as f64;
+        let is_overloaded =
+            |resource| round_to_digits(self.brokers_for(resource) * after as f64, 12) > self.partitions as f64;
         of_leaders.into_iter().any(is_overloaded).then(|| {
             format!(
                 "But leaders move whole. After a failure, a broker leads {} partitions instead of {}, and that can \
@@ -111,7 +112,7 @@ impl ClusterSize {
         } else {
             "in each group, if records take no time"
         };
-        let stored = format!("for {} of records", bytes(load.stored));
+        let stored = format!("for {} of records", bytes_rounded(load.stored));
         let incoming = format!("at peak; {} in", speed(load.network_in));
         [
             ("Brokers", grouped(self.brokers), format!("set by the {brokers_by}")),
@@ -121,9 +122,9 @@ impl ClusterSize {
                 format!("set by the {partitions_by}"),
             ),
             ("Consumers", grouped(self.consumers), consumers.to_owned()),
-            ("Disk", bytes(load.disk), stored),
+            ("Disk", bytes_rounded(load.disk), stored),
             ("Network out", speed(load.network_out), incoming),
-            ("Cost of retention", money(load.cost), "a month".to_owned()),
+            ("Cost of retention", dollars_rounded(load.cost), "a month".to_owned()),
         ]
         .map(|(name, value, detail)| SizeFigure { name, value, detail })
     }
@@ -138,9 +139,9 @@ impl ClusterSize {
                 value: match need {
                     ..=0.0 => "0".to_owned(),
                     ..0.01 => "< 0.01".to_owned(),
-                    _ => number((need * 100.0).round() / 100.0),
+                    _ => four_digits_rounded((need * 100.0).round() / 100.0),
                 },
-                share: rounded(need / all, 6).min(1.0),
+                share: round_to_digits(need / all, 6).min(1.0),
                 spare_share: resource.map_or(0.0, |_| self.spare_brokers as f64 / all),
                 is_decisive: resource == self.brokers_set_by(),
             }

@@ -1,10 +1,10 @@
 //! The exact formulas, each with its numbers.
 
 use super::load::{DAY_S, LEAST_ROOM, PartitionNeed};
-use super::numbers::{bytes, money, number, speed};
+use super::numbers::speed;
 use super::resource::BrokerResource;
 use super::size::ClusterSize;
-use partitura_run::format::grouped;
+use partitura_words::{bytes_rounded, dollars_rounded, four_digits_rounded, grouped};
 use serde::Serialize;
 
 /// One step of the calculation.
@@ -41,7 +41,7 @@ impl ClusterSize {
             let (words, numbers) = need.formula(given, load);
             formula(
                 format!("Partitions for {}", need.name()),
-                number(self.partitions_for(need)),
+                four_digits_rounded(self.partitions_for(need)),
                 words,
                 numbers,
             )
@@ -50,7 +50,7 @@ impl ClusterSize {
             let (words, numbers) = resource.formula(given, load);
             formula(
                 format!("Brokers for {}", resource.name()),
-                number(self.brokers_for(resource)),
+                four_digits_rounded(self.brokers_for(resource)),
                 words,
                 numbers,
             )
@@ -73,22 +73,22 @@ impl ClusterSize {
                 "records per second × size ÷ compression",
                 format!(
                     "{}/s × {} ÷ {}",
-                    number(given.rate),
-                    bytes(given.record_bytes),
-                    number(given.compression)
+                    four_digits_rounded(given.rate),
+                    bytes_rounded(given.record_bytes),
+                    four_digits_rounded(given.compression)
                 ),
             ),
             formula(
                 "Room",
-                number(load.room),
+                four_digits_rounded(load.room),
                 format!("peak ÷ average; at least {LEAST_ROOM}, to catch up after a pause"),
-                format!("max({}, {LEAST_ROOM})", number(given.peak)),
+                format!("max({}, {LEAST_ROOM})", four_digits_rounded(given.peak)),
             ),
             formula(
                 "Peak writes",
                 peak.clone(),
                 "writes × room",
-                format!("{writes} × {}", number(load.room)),
+                format!("{writes} × {}", four_digits_rounded(load.room)),
             ),
             formula(
                 "Network in",
@@ -100,29 +100,37 @@ impl ClusterSize {
                 "Network out",
                 speed(load.network_out),
                 "peak writes × (copies − 1 + groups)",
-                format!("{peak} × ({copies} − 1 + {})", number(given.groups)),
+                format!("{peak} × ({copies} − 1 + {})", four_digits_rounded(given.groups)),
             ),
             formula(
                 "Stored",
-                bytes(load.stored),
+                bytes_rounded(load.stored),
                 "writes × retention × copies",
                 format!(
                     "{writes} × {} × {} s × {copies}",
-                    number(given.retention_days),
-                    number(DAY_S)
+                    four_digits_rounded(given.retention_days),
+                    four_digits_rounded(DAY_S)
                 ),
             ),
             formula(
                 "Disk",
-                bytes(load.disk),
+                bytes_rounded(load.disk),
                 "stored ÷ (1 − free space)",
-                format!("{} ÷ (1 − {} %)", bytes(load.stored), number(given.free_disk_percent)),
+                format!(
+                    "{} ÷ (1 − {} %)",
+                    bytes_rounded(load.stored),
+                    four_digits_rounded(given.free_disk_percent)
+                ),
             ),
             formula(
                 "Cost of retention",
-                format!("{} a month", money(load.cost)),
+                format!("{} a month", dollars_rounded(load.cost)),
                 "disk × price",
-                format!("{} GB × ${}", number(load.disk / 1e9), number(given.price_per_gb)),
+                format!(
+                    "{} GB × ${}",
+                    four_digits_rounded(load.disk / 1e9),
+                    four_digits_rounded(given.price_per_gb)
+                ),
             ),
         ]
     }
@@ -134,7 +142,7 @@ impl ClusterSize {
         } else {
             ""
         };
-        let needed = number(self.load.least_partitions(&self.inputs));
+        let needed = four_digits_rounded(self.load.least_partitions(&self.inputs));
         [
             formula(
                 "Brokers",
@@ -149,9 +157,9 @@ impl ClusterSize {
             ),
             formula(
                 "Disk per broker",
-                bytes(self.load.disk / self.brokers as f64),
+                bytes_rounded(self.load.disk / self.brokers as f64),
                 "disk ÷ brokers",
-                format!("{} ÷ {brokers}", bytes(self.load.disk)),
+                format!("{} ÷ {brokers}", bytes_rounded(self.load.disk)),
             ),
             formula(
                 "Partitions",

@@ -2,8 +2,8 @@
 
 use super::inputs::{SizingInput, SizingInputs};
 use super::load::DAY_S;
-use super::numbers::rounded;
 use partitura_run::Run;
+use partitura_words::round_to_digits;
 
 impl SizingInputs {
     /// The load of the topic and the group that are shown, with the default assumptions. The sentences say where a
@@ -25,14 +25,14 @@ impl SizingInputs {
             .any(|burst| (burst.from_us..burst.until_us).contains(&run.now()) && burst.per_second == shown.rate());
         if is_burst && (1..shown.rate()).contains(&rate.per_second) {
             inputs.rate = rate.per_second.into();
-            inputs.peak = rounded(f64::from(shown.rate()) / inputs.rate, 3);
+            inputs.peak = round_to_digits(f64::from(shown.rate()) / inputs.rate, 3);
             remarks.push("The run is in a burst. That is the peak, and the usual rate is the average.");
         } else if shown.rate() == 0 {
             inputs.rate = Self::default().rate;
             remarks.push("The run sends nothing, so the rate is an example.");
         }
         inputs.retention_days = match topic.log.retention.0 {
-            Some(us) => rounded(us as f64 / 1e6 / DAY_S, 3),
+            Some(us) => round_to_digits(us as f64 / 1e6 / DAY_S, 3),
             None => {
                 remarks.push("The run keeps records for ever, so this is for one year.");
                 365.0

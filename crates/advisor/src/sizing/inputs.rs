@@ -1,8 +1,8 @@
 //! The table of inputs. The dialog makes its fields from it, and the command line its options.
 
-use super::numbers::number;
 use super::source::SizingSource;
 use partitura_engine::base::Limits;
+use partitura_words::four_digits_rounded;
 use serde::Serialize;
 
 /// A group of inputs.
@@ -129,7 +129,11 @@ impl SizingInput {
     /// What it accepts: `a whole number from 1 to 12`.
     pub fn range(&self) -> String {
         let whole = if self.is_whole { "whole " } else { "" };
-        format!("a {whole}number from {} to {}", number(self.min), number(self.max))
+        format!(
+            "a {whole}number from {} to {}",
+            four_digits_rounded(self.min),
+            four_digits_rounded(self.max)
+        )
     }
 
     /// Reads a value such as `1500`, `0.5` or `2e6`.

@@ -1,7 +1,8 @@
 //! The traffic and the bytes that follow from the inputs, before any machine is counted.
 
 use super::inputs::SizingInputs;
-use super::numbers::{number, speed, whole};
+use super::numbers::{speed, whole};
+use partitura_words::four_digits_rounded;
 
 /// The least room above the average. At 100 % use, a consumer or a broker never catches up after a pause. A guess.
 pub(super) const LEAST_ROOM: f64 = 1.25;
@@ -111,11 +112,15 @@ impl PartitionNeed {
 
     /// The formula of [`PartitionNeed::partitions`] in words, and with its numbers.
     pub(super) fn formula(self, given: &SizingInputs, load: &ClusterLoad) -> (&'static str, String) {
-        let over = |mb_per_s| format!("{} ÷ {} MB/s", speed(load.peak_writes), number(mb_per_s));
+        let over = |mb_per_s| format!("{} ÷ {} MB/s", speed(load.peak_writes), four_digits_rounded(mb_per_s));
         match self {
             Self::Work => (
                 "records per second at peak × time per record",
-                format!("{}/s × {} ms", number(load.peak_rate), number(given.processing_ms)),
+                format!(
+                    "{}/s × {} ms",
+                    four_digits_rounded(load.peak_rate),
+                    four_digits_rounded(given.processing_ms)
+                ),
             ),
             Self::Reads => ("peak writes ÷ speed of a consumer", over(given.consumer_mb_per_s)),
             Self::Writes => ("peak writes ÷ speed of a partition", over(given.partition_mb_per_s)),

@@ -19,7 +19,6 @@ pub use answer::{BrokerBar, SizeFigure};
 pub use formulas::SizingFormula;
 pub use inputs::{InputSection, SizingInput, SizingInputs};
 pub use load::{ClusterLoad, PartitionNeed};
-pub use numbers::number;
 pub use playable::PlayableRun;
 pub use resource::BrokerResource;
 pub use size::ClusterSize;

@@ -1,13 +1,13 @@
 //! Turns a result into a run that the simulator can play.
 
 use super::inputs::SizingInputs;
-use super::numbers::{bytes, number, whole};
+use super::numbers::whole;
 use super::size::ClusterSize;
 use partitura_engine::base::Limits;
 use partitura_engine::setup::Setting;
-use partitura_run::format::{counted, grouped};
 use partitura_run::link::Task;
 use partitura_run::trial::Script;
+use partitura_words::{bytes_rounded, counted, four_digits_rounded, grouped};
 
 /// Records per second that keep a run light for a browser.
 const LIGHT_RATE: f64 = 20_000.0;
@@ -36,7 +36,7 @@ impl PlayableRun {
         let given = full.inputs;
         let refusal = |why: &str| format!("The simulator cannot play this. {why}");
         if given.record_bytes / given.compression > LARGEST_RECORD_BYTES {
-            let most = bytes(LARGEST_RECORD_BYTES);
+            let most = bytes_rounded(LARGEST_RECORD_BYTES);
             return Err(refusal(&format!(
                 "Records above {most} need higher limits than Kafka's defaults."
             )));
@@ -143,7 +143,7 @@ impl PlayableRun {
             text: format!(
                 "{scale}It has the average load, spread evenly over the partitions. \
                  Raise the rate to the peak of {}, remove consumers and watch the lag, or crash a broker.",
-                number(self.size.load.peak_rate.floor())
+                four_digits_rounded(self.size.load.peak_rate.floor())
             ),
         }
     }

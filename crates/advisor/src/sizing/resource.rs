@@ -2,7 +2,8 @@
 
 use super::inputs::SizingInputs;
 use super::load::ClusterLoad;
-use super::numbers::{bytes, number, speed};
+use super::numbers::speed;
+use partitura_words::{bytes_rounded, four_digits_rounded};
 
 /// A read costs a quarter of the CPU of a write, says [Google](super::SizingSource::GOOGLE).
 pub(super) const READS_PER_WRITE: f64 = 4.0;
@@ -69,33 +70,41 @@ impl BrokerResource {
                 "(network in + network out ÷ 4) ÷ (vCPUs × speed of a vCPU)",
                 format!(
                     "({incoming} + {outgoing} ÷ {READS_PER_WRITE}) ÷ ({} × {} MB/s)",
-                    number(given.vcpus),
-                    number(given.vcpu_mb_per_s)
+                    four_digits_rounded(given.vcpus),
+                    four_digits_rounded(given.vcpu_mb_per_s)
                 ),
             ),
             Self::Records => (
                 "records per second at peak ÷ record limit",
-                format!("{}/s ÷ {}/s", number(load.peak_rate), number(given.broker_rate)),
+                format!(
+                    "{}/s ÷ {}/s",
+                    four_digits_rounded(load.peak_rate),
+                    four_digits_rounded(given.broker_rate)
+                ),
             ),
             Self::Network => (
                 "network out ÷ network of a broker",
-                format!("{outgoing} ÷ {} MB/s", number(given.network_mb_per_s)),
+                format!("{outgoing} ÷ {} MB/s", four_digits_rounded(given.network_mb_per_s)),
             ),
             Self::DiskSpeed => (
                 "network in ÷ disk speed",
-                format!("{incoming} ÷ {} MB/s", number(given.disk_mb_per_s)),
+                format!("{incoming} ÷ {} MB/s", four_digits_rounded(given.disk_mb_per_s)),
             ),
             Self::DiskSpace => (
                 "disk ÷ disk of a broker",
-                format!("{} ÷ {} TB", bytes(load.disk), number(given.disk_tb)),
+                format!(
+                    "{} ÷ {} TB",
+                    bytes_rounded(load.disk),
+                    four_digits_rounded(given.disk_tb)
+                ),
             ),
             Self::Partitions => (
                 "partitions needed × copies ÷ partition limit",
                 format!(
                     "{} × {} ÷ {}",
-                    number(load.least_partitions(given)),
+                    four_digits_rounded(load.least_partitions(given)),
                     given.copies,
-                    number(given.partition_limit)
+                    four_digits_rounded(given.partition_limit)
                 ),
             ),
         }

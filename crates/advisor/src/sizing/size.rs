@@ -2,8 +2,9 @@
 
 use super::inputs::SizingInputs;
 use super::load::{ClusterLoad, PartitionNeed};
-use super::numbers::{rounded, whole};
+use super::numbers::whole;
 use super::resource::BrokerResource;
+use partitura_words::round_to_digits;
 
 /// The result of the calculator.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -41,7 +42,7 @@ impl ClusterSize {
         let brokers = (working_brokers + spare_brokers).max(inputs.copies as u64);
         let partitions = (load.least_partitions(&inputs) as u64).next_multiple_of(brokers);
         // A consumer reads whole partitions. So 16 partitions overload one of 15 consumers that are just enough.
-        let share = rounded(partitions as f64 / load.least_consumers(&inputs), 12);
+        let share = round_to_digits(partitions as f64 / load.least_consumers(&inputs), 12);
         let partitions_per_consumer = (share as u64).clamp(1, partitions);
         Self {
             inputs,

@@ -2,10 +2,10 @@
 
 use super::inputs::SizingInputs;
 use super::load::{ClusterLoad, DAY_S, PartitionNeed};
-use super::numbers::{bytes, money, number, rounded, speed, whole};
+use super::numbers::{speed, whole};
 use super::resource::BrokerResource;
 use super::size::ClusterSize;
-use partitura_run::format::{counted, grouped};
+use partitura_words::{bytes_rounded, counted, dollars_rounded, four_digits_rounded, grouped, round_to_digits};
 use serde::Serialize;
 
 const ROUGH_DAY_S: f64 = 100_000.0;
@@ -27,11 +27,11 @@ impl WhiteboardStep {
 
 /// One digit if that is within 5 %, else two. The errors multiply, so 3 650 days must not become 4 000.
 fn rough(value: f64) -> f64 {
-    let short = rounded(value, 1);
+    let short = round_to_digits(value, 1);
     if (short - value).abs() <= value / 20.0 {
         short
     } else {
-        rounded(value, 2)
+        round_to_digits(value, 2)
     }
 }
 
@@ -48,7 +48,7 @@ impl ClusterSize {
         };
         Self::from_load(
             inputs,
-            ClusterLoad::with_rounding(&inputs, ROUGH_DAY_S, |value| rounded(value, 2)),
+            ClusterLoad::with_rounding(&inputs, ROUGH_DAY_S, |value| round_to_digits(value, 2)),
         )
     }
 
@@ -62,29 +62,33 @@ impl ClusterSize {
     fn load_steps(&self) -> [(String, String); 5] {
         let (given, load) = (&self.inputs, &self.load);
         let (writes, peak, copies) = (speed(load.writes), speed(load.peak_writes), given.copies);
-        let (daily, stored, day) = (bytes(load.daily), bytes(load.stored), number(ROUGH_DAY_S));
+        let (daily, stored, day) = (
+            bytes_rounded(load.daily),
+            bytes_rounded(load.stored),
+            four_digits_rounded(ROUGH_DAY_S),
+        );
         let compressed = match given.compression {
             ..=1.0 => String::new(),
-            ratio => format!(" ÷ {}", number(ratio)),
+            ratio => format!(" ÷ {}", four_digits_rounded(ratio)),
         };
         [
             (
                 format!(
                     "{}/s × {}{compressed} ≈ {writes}",
-                    number(given.rate),
-                    bytes(given.record_bytes)
+                    four_digits_rounded(given.rate),
+                    bytes_rounded(given.record_bytes)
                 ),
                 format!("On average we write about {writes}."),
             ),
             (
-                format!("{writes} × {} ≈ {peak}", number(load.room)),
+                format!("{writes} × {} ≈ {peak}", four_digits_rounded(load.room)),
                 format!("I plan for a peak of {peak}."),
             ),
             (
                 format!(
                     "× {copies} ≈ {} in; × {} ≈ {} out",
                     speed(load.network_in),
-                    number(copies - 1.0 + given.groups),
+                    four_digits_rounded(copies - 1.0 + given.groups),
                     speed(load.network_out)
                 ),
                 "Each copy comes in once. Each follower and each group reads it all.".to_owned(),
@@ -100,14 +104,14 @@ impl ClusterSize {
             (
                 format!(
                     "{daily} × {} × {copies} ≈ {stored}; ÷ {} ≈ {}",
-                    number(given.retention_days),
-                    number(1.0 - given.free_disk_percent / 100.0),
-                    bytes(load.disk)
+                    four_digits_rounded(given.retention_days),
+                    four_digits_rounded(1.0 - given.free_disk_percent / 100.0),
+                    bytes_rounded(load.disk)
                 ),
                 format!(
                     "I multiply by the days and the copies, and keep {} % free. The disks cost {} a month.",
-                    number(given.free_disk_percent),
-                    money(load.cost)
+                    four_digits_rounded(given.free_disk_percent),
+                    dollars_rounded(load.cost)
                 ),
             ),
         ]
@@ -130,7 +134,7 @@ impl ClusterSize {
 
     fn count_steps(&self, exact: &Self) -> [(String, String); 3] {
         let (given, load) = (&self.inputs, &self.load);
-        let short = |value| number(rounded(value, 3));
+        let short = |value| four_digits_rounded(round_to_digits(value, 3));
         let line = |need: PartitionNeed| {
             let (_, numbers) = need.formula(given, load);
             format!("{numbers} ≈ {}", short(self.partitions_for(need)))

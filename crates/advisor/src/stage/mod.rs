@@ -10,10 +10,10 @@ pub(crate) use traffic::{Traffic, keys_for, millionths};
 
 use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, PartitionNow, Quorum, TopicState};
-use crate::words::joined;
 use partitura_engine::setup::{Limits, Setting};
 use partitura_run::Plan;
 use partitura_run::trial::Script;
+use partitura_words::joined;
 use std::collections::BTreeSet;
 
 /// From this millisecond on, the run is in the state of the paste.

@@ -2,10 +2,10 @@
 
 use super::{CLIENTS_MS, READY_MS, Stage};
 use crate::load::GroupLoad;
-use crate::words::joined;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_engine::setup::{Limits, Setting};
 use partitura_run::trial::Script;
+use partitura_words::joined;
 
 /// The most records per second of a run. A browser plays a minute of this in about a second.
 const MOST_RATE: f64 = 300.0;

@@ -14,6 +14,7 @@ use partitura_advisor::question::{Answer, Experiment, Question};
 use partitura_advisor::risk::Risk;
 use partitura_advisor::{Report, Session};
 use partitura_run::trial::Trial;
+use partitura_words::THIN;
 
 /// A file in `tests/`.
 fn file(path: &str) -> String {
@@ -101,7 +102,7 @@ fn play(report: &Report, label: &str) -> String {
 
 /// The text with plain spaces in its numbers.
 fn plain(text: &str) -> String {
-    text.replace(partitura_run::format::THIN, " ")
+    text.replace(THIN, " ")
 }
 
 /// Fails unless the text has these parts, in this order.

@@ -7,6 +7,7 @@ use partitura_keys::{
     BadRow, ClientHash, Doubt, Import, KeyAt, Layout, ONE, Placed, SaltWhich, Shares, Tally, Weight, about_schema_id,
     disagreement, moved, placed, salted, schema_ids, shares,
 };
+use partitura_words::{percent_exact, ratio_rounded};
 use serde::{Serialize, Serializer, ser::Error as _};
 use serde_json::value::RawValue;
 use std::fmt::Write as _;
@@ -220,7 +221,7 @@ impl Report {
                 quoted(&key.key),
                 key.rows.to_string(),
                 key.weight.clone().unwrap_or_default(),
-                percent(key.share_permille),
+                percent_exact(key.share_permille.into()),
                 key.partition.to_string(),
             ]
         });
@@ -238,7 +239,10 @@ impl Report {
         }
         text.push_str("\nAgainst the Java client, with the same number of partitions:\n");
         for client in &self.clients {
-            let (keys, weight) = (client.keys_elsewhere, percent(client.weight_elsewhere_permille));
+            let (keys, weight) = (
+                client.keys_elsewhere,
+                percent_exact(client.weight_elsewhere_permille.into()),
+            );
             let _ = writeln!(
                 text,
                 "  {}: {keys} keys elsewhere, {weight} of the weight",
@@ -299,12 +303,12 @@ impl Spread {
                 keys,
                 rows,
                 p.weight.clone().unwrap_or_default(),
-                percent(p.share_permille),
+                percent_exact(p.share_permille.into()),
             ]
         });
         let head = ["partition", "keys", "rows", "weight", "share"];
         let table = table::render(&head, &rows.collect::<Vec<_>>());
-        let (skew, gini) = (thousandths(self.skew_permille), thousandths(self.gini_permille));
+        let (skew, gini) = (ratio_rounded(self.skew_permille), ratio_rounded(self.gini_permille));
         format!("{table}skew: max ÷ mean {skew}, Gini {gini}\n")
     }
 }
@@ -320,7 +324,10 @@ impl Hottest {
                 "it alone is more than a fair share of one partition of two, so more partitions do not help".to_owned()
             }
         };
-        format!("hottest key: {key} with {}: {until}\n", percent(self.share_permille))
+        format!(
+            "hottest key: {key} with {}: {until}\n",
+            percent_exact(self.share_permille.into())
+        )
     }
 }
 
@@ -356,7 +363,10 @@ impl Then {
             self.spread.partitions.len(),
             self.spread.table()
         );
-        let (weight, expected) = (percent(self.moved_weight_permille), percent(self.expected_permille));
+        let (weight, expected) = (
+            percent_exact(self.moved_weight_permille.into()),
+            percent_exact(self.expected_permille.into()),
+        );
         let _ = writeln!(
             text,
             "{} keys move ({weight} of the weight; {expected} of the keys expected), {}. Their older records stay: order \
@@ -391,18 +401,21 @@ impl Salt {
     }
 
     fn table(&self) -> String {
-        let (before, after) = (thousandths(self.skew_permille_before), thousandths(self.skew_permille));
+        let (before, after) = (
+            ratio_rounded(self.skew_permille_before),
+            ratio_rounded(self.skew_permille),
+        );
         let mut text = format!(
             "\nwith {} keys salted, {} shards each: max ÷ mean {after} instead of {before}, Gini {}; the heaviest shard or \
              key has {}\n",
             self.salted_keys,
             self.shards,
-            thousandths(self.gini_permille),
-            percent(self.heaviest_permille)
+            ratio_rounded(self.gini_permille),
+            percent_exact(self.heaviest_permille.into())
         );
         let rows = (0..)
             .zip(&self.share_permille)
-            .map(|(partition, share): (u32, _)| vec![partition.to_string(), percent(*share)]);
+            .map(|(partition, share): (u32, _)| vec![partition.to_string(), percent_exact((*share).into())]);
         text.push_str(&table::render(&["partition", "share"], &rows.collect::<Vec<_>>()));
         text
     }
@@ -450,14 +463,6 @@ fn quoted(key: &str) -> String {
 fn number<S: Serializer>(digits: &Option<String>, serializer: S) -> Result<S::Ok, S::Error> {
     let raw = digits.clone().map(RawValue::from_string).transpose();
     raw.map_err(S::Error::custom)?.serialize(serializer)
-}
-
-fn percent(permille: u32) -> String {
-    format!("{}.{} %", permille / 10, permille % 10)
-}
-
-fn thousandths(permille: u64) -> String {
-    format!("{}.{:03}", permille / 1000, permille % 1000)
 }
 
 /// Writes a weight without trailing zeros.

@@ -8,6 +8,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::Setting;
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::trace::RecordFate;
+use partitura_words::time_exact;
 
 /// The largest number of partitions named in one result. `--json` has all of them.
 const NAMED: usize = 3;
@@ -192,7 +193,7 @@ fn ended_process(ended: &EndedProcess) -> String {
     };
     format!(
         "at {}  {}{region}  {}{times}; {now}",
-        millis(ended.at_us),
+        time_exact(ended.at_us),
         ended.process,
         ended.reason
     )
@@ -270,12 +271,12 @@ fn unwritable(outcome: &Outcome) -> Answer {
     let (value, about) = match outcome.longest_unwritable {
         None => ("0 s".to_owned(), String::new()),
         Some(longest) => {
-            let (partition, from) = (longest.partition, millis(longest.from_us));
+            let (partition, from) = (longest.partition, time_exact(longest.from_us));
             let about = match longest.until_us {
-                Some(until) => format!("partition {partition}, from {from} to {}", millis(until)),
+                Some(until) => format!("partition {partition}, from {from} to {}", time_exact(until)),
                 None => format!("partition {partition}, since {from}"),
             };
-            (millis(longest.lasted_us), about)
+            (time_exact(longest.lasted_us), about)
         }
     };
     Answer {
@@ -338,11 +339,6 @@ fn first<T>(all: &[T], line: impl Fn(&T) -> String) -> Vec<String> {
         lines.push(format!("and {} more", all.len() - LISTED));
     }
     lines
-}
-
-/// Writes a time in seconds, to the millisecond.
-pub(super) fn millis(us: Micros) -> String {
-    format!("{} s", format_seconds(us / 1_000 * 1_000))
 }
 
 /// Writes the results as aligned lines. Problems have a mark and are bold; the other lines are dim.

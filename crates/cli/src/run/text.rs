@@ -1,10 +1,11 @@
 //! The summary of a run, as text: sums, partitions, and the main results.
 
-use super::answers::{answers, listed, millis};
+use super::answers::{answers, listed};
 use super::summary::{Summary, Topic};
 use crate::table;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::decimal::format_seconds;
+use partitura_words::{percent_exact, time_exact};
 
 /// Writes the whole summary, with colours.
 pub(super) fn of(summary: &Summary) -> String {
@@ -89,7 +90,7 @@ fn sums(summary: &Topic) -> String {
         ("lag", summary.lag.to_string()),
         (
             "slowest ack",
-            slowest.map_or_else(|| "none".to_owned(), |ack| millis(ack.waited_us)),
+            slowest.map_or_else(|| "none".to_owned(), |ack| time_exact(ack.waited_us)),
         ),
     ];
     let written = summary.written_by_applications;
@@ -127,7 +128,7 @@ fn partitions(summary: &Topic) -> String {
     ];
     let rows = summary.partitions.iter().map(|p| {
         let leader = p.leader.map_or("none".to_owned(), |broker| format!("b{broker}"));
-        let share = format!("{}.{} %", p.share_permille / 10, p.share_permille % 10);
+        let share = percent_exact(p.share_permille);
         let counts = [p.log_end, p.high_watermark, p.consumed, p.lag].map(|n| n.to_string());
         let mut row = vec![p.partition.to_string(), leader, p.records.to_string(), share];
         row.extend(counts);

@@ -3,9 +3,9 @@
 use super::Program;
 use super::launch::{Launch, bare, is_among, is_command};
 use crate::broker_names::BrokerNames;
-use crate::hash_order::joined;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::sim::World;
+use partitura_words::joined;
 
 pub(super) const RUNS_ALREADY: &str = "The cluster runs already, so there is nothing to install or start. \
     Continue with the first command of Kafka, such as kafka-topics.";

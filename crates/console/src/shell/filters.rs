@@ -1,8 +1,8 @@
 //! The filters of a pipe, with their most common options. Each reads standard input or files.
 
 use crate::call::Call;
-use crate::hash_order::joined;
 use crate::thrown::{Outcome, Stop};
+use partitura_words::joined;
 use regex_lite::Regex;
 
 /// The text of these files, or else standard input.

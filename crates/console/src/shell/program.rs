@@ -1,6 +1,7 @@
 //! What a shell inside the shell runs: the text after `bash -c`, the rounds of a loop, the commands of `xargs`.
 
 use partitura_engine::base::Micros;
+use partitura_words::joined;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -116,5 +117,5 @@ impl Program {
 /// A command line that gives exactly these words.
 pub(super) fn quoted(words: &[String]) -> String {
     let quote = |word: &String| format!("'{}'", word.replace('\'', r"'\''"));
-    crate::hash_order::joined(words.iter().map(quote), " ")
+    joined(words.iter().map(quote), " ")
 }

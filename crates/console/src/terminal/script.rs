@@ -2,7 +2,6 @@
 
 use super::process::Process;
 use crate::call::Call;
-use crate::hash_order::joined;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
 use crate::shell::{
@@ -10,6 +9,7 @@ use crate::shell::{
 };
 use partitura_engine::base::{BrokerId, Micros, Random};
 use partitura_engine::sim::World;
+use partitura_words::joined;
 use std::collections::VecDeque;
 
 /// The most scripts inside each other.

@@ -2,10 +2,11 @@
 
 use super::{Tool, json, message_and_trace, misread_with_trace};
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, joined, partitions_by_hash, twice};
+use crate::hash_order::{TopicPartition, partitions_by_hash, twice};
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_words::joined;
 use serde_json::Value;
 
 pub(super) static TOOL: Tool = Tool {

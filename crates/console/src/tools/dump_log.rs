@@ -4,11 +4,11 @@ use super::consumer::Shown;
 use super::{Tool, uncaught};
 use crate::call::Call;
 use crate::clock::START_MS;
-use crate::hash_order::joined;
 use crate::options::not_a_number;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::log::{Log, LogEntry, Timestamp};
 use partitura_engine::server::broker::log_dir;
+use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-dump-log",

@@ -2,12 +2,13 @@
 
 use super::{Tool, json, message_and_trace, misread_with_trace};
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, joined, partitions_by_hash, sorted, twice};
+use crate::hash_order::{TopicPartition, partitions_by_hash, sorted, twice};
 use crate::options::unconverted;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::PartitionState;
+use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-leader-election",

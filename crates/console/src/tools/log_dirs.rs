@@ -2,11 +2,12 @@
 
 use super::{Tool, message_and_trace, misread_with_trace};
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, joined, partitions_by_hash, sorted};
+use crate::hash_order::{TopicPartition, partitions_by_hash, sorted};
 use crate::options::not_a_number;
 use crate::thrown::{Outcome, Stop};
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::broker::log_dir;
+use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-log-dirs",

@@ -3,12 +3,12 @@
 use super::{Tool, message_and_trace, misread_with_trace};
 use crate::call::Call;
 use crate::clock;
-use crate::hash_order::joined;
 use crate::hosts::CONTROLLER_PORT;
 use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::{BrokerId, Micros};
+use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-metadata-quorum",

@@ -3,7 +3,7 @@
 use super::{Tool, misread_with_trace, whole_match};
 use crate::call::Call;
 use crate::clock::millis;
-use crate::hash_order::{TopicPartition, joined, names_by_hash, partitions_by_hash};
+use crate::hash_order::{TopicPartition, names_by_hash, partitions_by_hash};
 use crate::job::Job;
 use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
@@ -11,6 +11,7 @@ use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::ProducerId;
 use partitura_engine::log::{ProducerState, TransactionMetadata, TransactionState};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-transactions",

@@ -4,7 +4,7 @@ use super::ChosenValues;
 use partitura_engine::setup::{Scope, ScopedSetting, Setting, Setup};
 use partitura_lesson::challenge::Challenge;
 use partitura_run::Run;
-use partitura_run::format::delay;
+use partitura_words::time_exact;
 
 /// One decision.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -82,7 +82,11 @@ impl Chooser<'_> {
     pub(super) fn times(&self, label: &'static str, setting: &'static Setting, millis: &[u64]) -> Choice {
         let entry = |ms: &u64| {
             (
-                if *ms == 0 { "0 s".to_owned() } else { delay(ms * 1_000) },
+                if *ms == 0 {
+                    "0 s".to_owned()
+                } else {
+                    time_exact(ms * 1_000)
+                },
                 ms.to_string(),
             )
         };

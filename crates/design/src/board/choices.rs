@@ -6,7 +6,7 @@ use partitura_engine::apps::application::{FailurePolicy, Guarantee, Operation};
 use partitura_engine::setup::{Limits, Setting};
 use partitura_lesson::challenge::Challenge;
 use partitura_run::Run;
-use partitura_run::format::{delay, grouped};
+use partitura_words::{grouped, time_exact};
 
 impl Choice {
     /// The choices of a part, or without one of the cluster, the most important first. A part that is not in the run
@@ -286,7 +286,7 @@ impl Chooser<'_> {
             let values = [session, heartbeat].map(|ms| ms.to_string());
             let settings = [Setting::SESSION_TIMEOUT_MS, Setting::HEARTBEAT_INTERVAL_MS];
             ChoiceOption {
-                label: delay(session * 1_000),
+                label: time_exact(session * 1_000),
                 values: settings.into_iter().zip(values).collect(),
             }
         };

@@ -6,6 +6,7 @@ use partitura_engine::setup::{Scope, Setting, Setup};
 use partitura_lesson::Scenario;
 use partitura_run::Plan;
 use partitura_run::intent::Intent;
+use partitura_words::capitalised;
 use std::rc::Rc;
 
 /// Longer names do not fit in the map.
@@ -57,7 +58,7 @@ impl Edit {
         let mut board = Board::new(&setup, plan.scenario.challenge.as_deref());
         let changes = board.apply(self, &setup)?;
         let plan = board.plan(plan, &setup, &changes);
-        plan.map_err(|problem| format!("{}.", partitura_run::format::capitalised(&problem)))
+        plan.map_err(|problem| format!("{}.", capitalised(&problem)))
     }
 
     /// The intent that makes this edit in the run of a plan.

@@ -3,7 +3,7 @@
 use super::choice::Chooser;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setting;
-use partitura_run::format::{counted, delay, grouped};
+use partitura_words::{counted, grouped, time_exact};
 
 impl Chooser<'_> {
     /// The note on the present value of a setting; empty for most.
@@ -58,7 +58,7 @@ impl Chooser<'_> {
     fn on_waits(&self) -> Option<String> {
         let application = &self.setup.groups[self.home].application;
         let waits = (1..=application.delays.count()).filter_map(|attempt| application.delay_after(attempt.into()));
-        let all = delay(waits.sum());
+        let all = time_exact(waits.sum());
         let others = if application.policy.blocks_consumer() {
             " Its consumer does nothing else meanwhile."
         } else {
@@ -73,7 +73,7 @@ impl Chooser<'_> {
 /// `330 a second`, `one in 2 s`. `None` for work that takes no time.
 fn pace(each_us: Micros) -> Option<String> {
     Some(match 1_000_000_u64.checked_div(each_us)? {
-        0 | 1 => format!("one in {}", delay(each_us)),
+        0 | 1 => format!("one in {}", time_exact(each_us)),
         per_s => format!("{} a second", grouped(per_s)),
     })
 }

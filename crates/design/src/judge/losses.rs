@@ -11,7 +11,7 @@ use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Acks;
 use partitura_lesson::challenge::DatabaseNeed;
-use partitura_run::format::{counted, delay};
+use partitura_words::{counted, time_exact};
 
 /// The cause, without a capital or a full stop. `None` if the records only wait.
 pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<String> {
@@ -117,7 +117,7 @@ fn of_refusals(focus: Focus) -> Option<String> {
 fn of_failures(focus: Focus) -> Option<String> {
     let (group, broken) = (the_group(focus), u64::from(has_broken_record(focus.world())));
     let waits_us: u64 = retry_waits(&focus.group().application).iter().sum();
-    let gives_up = format!("{group} gives up after {} of retries", delay(waits_us));
+    let gives_up = format!("{group} gives up after {} of retries", time_exact(waits_us));
     let mut ended = focus.fatal_errors().iter().map(|errors| errors.node);
     if ended.any(|node| focus.application_of(node) == Some(focus.group)) {
         Some(
@@ -171,7 +171,7 @@ fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<String> {
 fn of_counts(way: &Way, focus: Focus) -> Option<String> {
     let (group, stream) = (the_group(focus), &focus.group().application.stream);
     let workload = &way.design.setup.topics[way.design.source()].workload;
-    let (late, grace) = (delay(workload.late_us), delay(stream.grace_us));
+    let (late, grace) = (time_exact(workload.late_us), time_exact(stream.grace_us));
     if read(focus, Measure::LATE_RECORDS) == 0 {
         let is_wrong = stream.has_counts() && read(focus, Measure::MISCOUNTED) > 0;
         is_wrong.then(|| format!("{group} has not got its counts back after a rebalance (state.restore)"))

@@ -2,15 +2,15 @@
 
 use super::Design;
 use super::way::{Way, the_group};
-use super::words::{listed, per_second};
+use super::words::per_second;
 use partitura_engine::apps::application::{CommitStrategy, Operation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::sim::{Focus, World};
 use partitura_lesson::challenge::ChallengeDatabase;
-use partitura_run::format::{counted, delay, grouped};
 use partitura_run::trouble::{Bottleneck, BottleneckCause};
+use partitura_words::{counted, grouped, listed, time_exact};
 use std::collections::BTreeMap;
 
 /// What the load of a broker calls the records of Kafka's own topics.
@@ -145,7 +145,10 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, String)> {
     let excess = load.excess(row.index, bottleneck);
     let is_overloaded = excess.is_some();
     let cause = excess.unwrap_or_else(|| {
-        let (records, each) = (counted(row.unprocessed, &way.design.challenge.record), delay(each_us));
+        let (records, each) = (
+            counted(row.unprocessed, &way.design.challenge.record),
+            time_exact(each_us),
+        );
         format!("P{} has {records} for one consumer, and each takes {each}", row.index)
     });
     let remark = remark(way.design, focus, load.of_group() <= 1.0).unwrap_or_default();

@@ -1,6 +1,6 @@
 //! Five sentences that a candidate can say about a design that has passed.
 
-use super::words::{listed, retry_waits_in_words};
+use super::words::retry_waits_in_words;
 use super::{Design, Examination};
 use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, Operation};
 use partitura_engine::apps::systems::ServiceWrites;
@@ -8,7 +8,7 @@ use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::setup::GroupSetup;
 use partitura_engine::wire::Acks;
 use partitura_lesson::challenge::{ChallengeDatabase, DatabaseNeed};
-use partitura_run::format::{capitalised, counted, delay};
+use partitura_words::{capitalised, counted, listed, time_exact};
 
 impl Examination {
     /// The key, the copies, the way of a record, what a crash repeats, and what a failing record does.
@@ -153,7 +153,7 @@ fn work_of(group: &GroupSetup) -> String {
     let work = match stream.operation {
         _ if !group.downstream.name.is_empty() => format!("writes {}", group.downstream.name),
         Operation::Count if stream.window_us > 0 => {
-            let (size, grace) = (delay(stream.window_us), delay(stream.grace_us));
+            let (size, grace) = (time_exact(stream.window_us), time_exact(stream.grace_us));
             match stream.emit {
                 Emit::Updates => format!("counts in windows of {size} that stay open for {grace} more"),
                 _ => format!("counts in windows of {size}, and writes each count {grace} after their end"),

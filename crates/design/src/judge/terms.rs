@@ -2,7 +2,7 @@
 
 use super::dollars;
 use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw};
-use partitura_run::format::{capitalised, delay, grouped};
+use partitura_words::{capitalised, grouped, time_exact};
 
 /// What a demand is tested in, and its limits: `One ad goes viral: none missing, at most 3 s late.`
 #[must_use]
@@ -14,7 +14,7 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     };
     let limit = |(flaw, limit): (&Flaw, &u64)| {
         let word = match flaw {
-            Flaw::Late => return Some(format!("at most {} late", delay(*limit))),
+            Flaw::Late => return Some(format!("at most {} late", time_exact(*limit))),
             Flaw::Invented => return None,
             Flaw::Lost => "missing",
             Flaw::Twice => "twice",
@@ -41,15 +41,18 @@ pub fn given_terms(challenge: &Challenge) -> Vec<String> {
         let (name, needs, write) = (
             &database.name,
             database.needs.words(challenge),
-            delay(database.write_us),
+            time_exact(database.write_us),
         );
         let dedup = match database.dedup_us {
             0 => String::new(),
-            dedup_us => format!(", and {} more if it looks for repeats", delay(dedup_us)),
+            dedup_us => format!(", and {} more if it looks for repeats", time_exact(dedup_us)),
         };
         format!("{name} needs {needs}. A write takes a consumer {write}{dedup}.")
     });
-    let step = format!("Any other step takes {} for each record.", delay(challenge.step_us));
+    let step = format!(
+        "Any other step takes {} for each record.",
+        time_exact(challenge.step_us)
+    );
     let restart = "A consumer that crashes starts again after 2 s.".to_owned();
     let broker = (challenge.broker_records_per_s > 0).then(|| {
         let limit = grouped(challenge.broker_records_per_s);

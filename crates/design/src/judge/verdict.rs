@@ -1,14 +1,13 @@
 //! The verdict on each demand, in words and figures.
 
 use super::playing::{PATIENCE_US, TICK_US};
-use super::words::listed;
 use super::{Examination, Finding, FlawReport, TestOutcome, dollars};
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{FateCounts, RecordFate};
 use partitura_lesson::challenge::{Challenge, DemandTest, Flaw, FlawLimits};
-use partitura_run::format::{counted, delay, grouped, lasted};
 use partitura_run::link::read_action;
 use partitura_run::{Action, Plan};
+use partitura_words::{counted, grouped, listed, time_down, time_exact};
 use std::cmp::Reverse;
 
 /// A replay begins this long before its trouble.
@@ -96,7 +95,7 @@ impl Replay {
 #[must_use]
 pub fn flaw_figure(flaw: Flaw, amount: u64) -> (&'static str, String) {
     let label = match flaw {
-        Flaw::Late => return ("Late by", lasted(amount)),
+        Flaw::Late => return ("Late by", time_down(amount)),
         Flaw::Lost => "Will never arrive",
         Flaw::Invented => "Without a row",
         Flaw::Twice => "Written twice",
@@ -217,7 +216,7 @@ fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted:
 fn figure(challenge: &Challenge, report: &FlawReport) -> String {
     let records = counted(report.amount, &challenge.record);
     match report.flaw {
-        Flaw::Lost if report.still_waits => format!("{records} still missing after {}", delay(PATIENCE_US)),
+        Flaw::Lost if report.still_waits => format!("{records} still missing after {}", time_exact(PATIENCE_US)),
         Flaw::Lost => format!("{records} {}", how_missing(report.amount, report.fates)),
         Flaw::Invented => format!("{records} without a row"),
         Flaw::Twice if challenge.window_us() > 0 => format!("{} written again", counted(report.amount, "count")),
@@ -231,7 +230,7 @@ fn figure(challenge: &Challenge, report: &FlawReport) -> String {
             "{} thrown away",
             counted(report.amount, &format!("broken {}", challenge.record))
         ),
-        Flaw::Late => format!("{} late", lasted(report.amount)),
+        Flaw::Late => format!("{} late", time_down(report.amount)),
     }
 }
 
@@ -250,7 +249,7 @@ pub(super) fn how_missing(records: u64, counts: FateCounts) -> String {
 
 fn allowed(report: &FlawReport) -> String {
     match (report.flaw, report.limit) {
-        (Flaw::Late, limit_us) => format!(", {} allowed", delay(limit_us)),
+        (Flaw::Late, limit_us) => format!(", {} allowed", time_exact(limit_us)),
         (_, 0) => String::new(),
         (_, limit) => format!(", {} allowed", grouped(limit)),
     }
@@ -274,7 +273,7 @@ fn met(challenge: &Challenge, amounts: &FlawLimits, runs: usize) -> String {
         sentence += &format!(
             ", and the slowest {} took {}",
             challenge.record,
-            lasted(amount(Flaw::Late))
+            time_down(amount(Flaw::Late))
         );
     }
     sentence + "."

@@ -8,7 +8,7 @@ use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
-use partitura_run::format::{counted, delay};
+use partitura_words::{counted, time_exact};
 
 /// A wait that the design has chosen: about how long it is, and it in words.
 type Hold = (Micros, String);
@@ -64,7 +64,7 @@ fn of_writes(focus: Focus) -> Option<String> {
     let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
     let is_lingering = of_linger(focus).is_some();
     (has_dead_broker && !is_lingering && read(focus, Measure::WAITING) > u64::from(focus.rate()) / 2 + 1).then(|| {
-        let timeout = delay(focus.topic().producer.request_timeout_us);
+        let timeout = time_exact(focus.topic().producer.request_timeout_us);
         format!("the producers wait {timeout} for a broker that is silent (request.timeout.ms)")
     })
 }
@@ -98,12 +98,12 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<String> {
     } else if poll_us > consumer.max_poll_interval_us
         && (members < consumers || !has_crashed && read(focus, Measure::REDELIVERED) > 0)
     {
-        let interval = delay(consumer.max_poll_interval_us);
+        let interval = time_exact(consumer.max_poll_interval_us);
         Some(format!(
             "one poll takes longer than {interval} (max.poll.interval.ms), so {group} throws its consumers out"
         ))
     } else if has_crashed && (members > consumers || members > 0 && !is_stable) {
-        let timeout = delay(match consumer.protocol {
+        let timeout = time_exact(match consumer.protocol {
             Protocol::Classic => consumer.session_timeout_us,
             _ => focus.setup().broker.groups.consumer_session_timeout_us,
         });
@@ -149,7 +149,7 @@ fn of_counts(focus: Focus) -> Option<Hold> {
         Emit::Updates => (0, 0),
         _ => (stream.grace_us, stream.window_us),
     };
-    let (interval, grace) = (delay(interval_us), delay(grace_us));
+    let (interval, grace) = (time_exact(interval_us), time_exact(grace_us));
     let cause = match (window_us, interval_us) {
         (0, _) => format!("{group} writes its counts only every {interval} (commit.interval.ms)"),
         (_, 0..=1_000_000) => format!("{group} holds each count until {grace} after the end of its window"),
@@ -163,7 +163,7 @@ fn of_fetches(focus: Focus) -> Option<Hold> {
     let (group, wait_us) = (the_group(focus), consumer.fetch_max_wait_us);
     let cause = format!(
         "{group} waits up to {} for more records (fetch.min.bytes)",
-        delay(wait_us)
+        time_exact(wait_us)
     );
     (consumer.fetch_min_bytes > 1).then_some((wait_us, cause))
 }
@@ -172,7 +172,7 @@ fn of_linger(source: Focus) -> Option<Hold> {
     let linger_us = source.topic().producer.linger_us;
     let cause = format!(
         "the producers wait {} for a batch to fill (linger.ms)",
-        delay(linger_us)
+        time_exact(linger_us)
     );
     (linger_us >= 500_000).then_some((linger_us, cause))
 }

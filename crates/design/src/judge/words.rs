@@ -1,24 +1,15 @@
-//! Lists, rates and waits in words.
+//! Rates and waits in words.
 
 use partitura_engine::apps::application::{ApplicationConfig, FailurePolicy};
 use partitura_engine::base::Micros;
-use partitura_run::format::delay;
 use partitura_run::trouble;
-
-/// `a`, `a and b`, `a, b and c`
-pub(super) fn listed(items: impl IntoIterator<Item = String>) -> String {
-    let mut items: Vec<String> = items.into_iter().collect();
-    match items.pop() {
-        Some(last) if !items.is_empty() => format!("{} and {last}", items.join(", ")),
-        last => last.unwrap_or_default(),
-    }
-}
+use partitura_words::{listed, time_exact, two_digits_rounded};
 
 /// `1.6`, `83`, `6 000`. Small rates that differ must not look the same.
 pub(super) fn per_second(rate: f64) -> String {
     match rate {
         ..9.95 => format!("{rate:.1}"),
-        _ => trouble::per_second(rate),
+        _ => two_digits_rounded(rate),
     }
 }
 
@@ -37,7 +28,7 @@ pub(super) fn retry_waits(application: &ApplicationConfig) -> Vec<Micros> {
 pub(super) fn retry_waits_in_words(application: &ApplicationConfig) -> String {
     match retry_waits(application).as_slice() {
         [] => "no wait".to_owned(),
-        waits if waits.len() > 3 => format!("{} waits of {} in all", waits.len(), delay(waits.iter().sum())),
-        waits => listed(waits.iter().copied().map(delay)),
+        waits if waits.len() > 3 => format!("{} waits of {} in all", waits.len(), time_exact(waits.iter().sum())),
+        waits => listed(waits.iter().copied().map(time_exact)),
     }
 }

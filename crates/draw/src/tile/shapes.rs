@@ -2,6 +2,7 @@
 
 use super::{RecordLook, Tile, pegged};
 use crate::{Ink, Paint, PathData, Point, Rect, Shape, words_at};
+use partitura_words::ordinal;
 use std::collections::BTreeMap;
 
 /// The opacity of a record that is not of the story.
@@ -192,18 +193,6 @@ impl Tile {
             ..self.clone()
         }
     }
-}
-
-/// `1st`, `12th`.
-fn ordinal(rank: usize) -> String {
-    let ending = match (rank % 100, rank % 10) {
-        (11..=13, _) => "th",
-        (_, 1) => "st",
-        (_, 2) => "nd",
-        (_, 3) => "rd",
-        _ => "th",
-    };
-    format!("{rank}{ending}")
 }
 
 /// Draws tiles without their names. However many plain ones there are, they are one path for each colour, and one text

@@ -30,25 +30,6 @@ pub fn format(value: u64, places: u32) -> String {
     format!("{whole}.{}", digits.trim_end_matches('0'))
 }
 
-/// Writes a number with `space` between its thousands: `1 000 000`.
-#[must_use]
-pub fn thousands(n: u64, space: char) -> String {
-    let digits = n.to_string();
-    let mut text = String::with_capacity(digits.len() + digits.len() / 3 * space.len_utf8());
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
-            text.push(space);
-        }
-        text.push(digit);
-    }
-    text
-}
-
-/// Writes a number for messages: `1 000 000`.
-pub fn grouped(n: u64) -> String {
-    thousands(n, ' ')
-}
-
 /// Returns the first 40 characters of a text, for messages.
 pub fn shorten(text: &str) -> String {
     const SHOWN: usize = 40;
@@ -130,8 +111,6 @@ mod tests {
         assert_eq!(format(12_500, 3), "12.5");
         assert_eq!(format(12_000, 3), "12");
         assert_eq!(format(1, 6), "0.000001");
-        assert_eq!(grouped(1_000_000), "1 000 000");
-        assert_eq!(grouped(999), "999");
     }
 
     #[test]

@@ -25,6 +25,7 @@ use crate::base::Micros;
 use crate::client::consumer::Protocol;
 use crate::client::producer::ProducerConfig;
 use crate::setup::{Limits, LinkConfig, Scope, Setup, TopicSetup};
+use partitura_words::grouped_ascii;
 use std::fmt;
 
 /// A reason why a setup cannot be played.
@@ -357,7 +358,7 @@ fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     if !has_producers {
         without_producers(setup, topic)?;
     }
-    let most = decimal::grouped(KeySampler::MAX_KEYS as u64);
+    let most = grouped_ascii(KeySampler::MAX_KEYS as u64);
     if workload.keys.len() > KeySampler::MAX_KEYS {
         return problem(["own.keys"], format!("own.keys must be at most {most} keys"));
     }
@@ -372,7 +373,7 @@ fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
             ["rate"],
             format!(
                 "a burst's rate must be at most {}",
-                decimal::grouped(Limits::MAX_RATE.into())
+                grouped_ascii(Limits::MAX_RATE.into())
             ),
         );
     }
@@ -381,7 +382,7 @@ fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     }
     let too_large = |event: &&crate::apps::workload::ListedEvent| event.value.len() > Limits::MAX_VALUE_BYTES as usize;
     if let Some(event) = workload.listed.iter().find(too_large) {
-        let most = decimal::grouped(Limits::MAX_VALUE_BYTES.into());
+        let most = grouped_ascii(Limits::MAX_VALUE_BYTES.into());
         let message = format!(
             "an event about {} is longer than {most} bytes",
             decimal::shorten(&event.key)

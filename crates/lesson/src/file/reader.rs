@@ -5,6 +5,7 @@ use super::error::{FieldResult, FilePosition, ScenarioError, ScenarioErrors, err
 use super::faults::{Faults, Told};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{decimal, meaning, nearest};
+use partitura_words::grouped_ascii;
 use std::ops::{Range, RangeInclusive};
 use toml::de::{DeTable, DeValue};
 
@@ -43,7 +44,7 @@ pub(crate) fn read_file<T>(
 ) -> Result<T, ScenarioErrors> {
     let mut faults = Faults::default();
     if source.len() > MAX_FILE_BYTES {
-        let most = decimal::grouped(MAX_FILE_BYTES as u64);
+        let most = grouped_ascii(MAX_FILE_BYTES as u64);
         let told =
             faults.add(FilePosition { line: 1, column: 1 }.error(format!("the file is larger than {most} bytes")));
         return faults.end(Err(told));
@@ -322,7 +323,7 @@ impl<'a> Value<'a> {
         }
         let text = self.scalar()?;
         text.parse().ok().filter(|n| range.contains(n)).ok_or_else(|| {
-            let (min, max) = (decimal::grouped(*range.start()), decimal::grouped(*range.end()));
+            let (min, max) = (grouped_ascii(*range.start()), grouped_ascii(*range.end()));
             self.error(format!(
                 "{} must be {min} to {max}, not {}",
                 self.name,

@@ -1,10 +1,10 @@
 //! A lesson on the screen: each step asks, plays its clip, and pauses.
 
 use super::{Answer, Playback, Seek};
-use crate::format::in_words;
 use crate::guess::{Given, Guess};
 use crate::headline::Headline;
 use crate::outlook::Outlook;
+use crate::units::in_words;
 use crate::view_id::ViewId;
 use crate::{On, Run};
 use partitura_engine::base::Micros;

@@ -2,10 +2,10 @@
 
 use super::{Answer, Playback, Seek};
 use crate::Run;
-use crate::format::moment;
 use crate::landmark::Landmark;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::Condition;
+use partitura_words::clock_ms;
 
 /// A search looks at least this far ahead, and at least to the end of the timeline.
 const LEAST_US: Micros = 120_000_000;
@@ -111,7 +111,7 @@ impl Playback {
                 return;
             }
         }
-        let until = moment(end);
+        let until = clock_ms(end);
         self.news = Some(match search.goal {
             Goal::Next(landmark) => format!("There is no {} from here to {until}.", landmark.row()),
             Goal::Holds(_) => format!("From here to {until}, “{}” is never true.", search.words),

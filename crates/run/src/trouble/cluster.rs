@@ -1,10 +1,10 @@
 //! Troubles of the brokers, the controllers, the network and the partitions' replicas.
 
 use super::{Observed, Severity, Trouble, TroubleKind, partitions_with, process_trouble, records_wait};
-use crate::format::counted;
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
 use partitura_engine::sim::{CutView, ProcessState};
+use partitura_words::counted;
 
 /// A loss is a fault for this time after the event that caused it. Then the run can be well again.
 const LOSS_IS_NEW_US: Micros = 15_000_000;

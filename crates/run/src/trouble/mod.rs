@@ -21,13 +21,13 @@ pub use kind::{Severity, TroubleArea, TroubleKind};
 use crate::Run;
 use crate::account::Account;
 use crate::account::watch::TroubleWatch;
-use crate::format::{capitalised, counted};
 use crate::why::Words;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Focus, ProcessState};
 use partitura_engine::trace::Style;
 use partitura_lesson::Symptoms;
+use partitura_words::{capitalised, counted};
 
 /// One thing that is wrong now.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use super::{Observed, Severity, Trouble, TroubleKind, is_cut_off, partition_names, partitions_with, records_wait};
 use crate::account::watch::{TroubleWatch, Unacknowledged};
-use crate::format::{counted, seconds};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::wire::Acks;
+use partitura_words::{counted, seconds_down};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A leader that hands over in order is away for less than this.
@@ -71,7 +71,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) -> Vec<u64> {
         list.push(Trouble::new(TroubleKind::Unwritable, Severity::Fault, &sentence).in_partitions(unwritable));
     }
     if !slow.is_empty() {
-        let sentence = format!("writes to {} take {}", partition_names(&slow), seconds(slowest_us));
+        let sentence = format!("writes to {} take {}", partition_names(&slow), seconds_down(slowest_us));
         let trouble = Trouble::new(TroubleKind::SlowWrites, Severity::Warning, &sentence).in_partitions(slow);
         list.push(trouble.at_nodes(view.producers.iter().map(|producer| producer.node)));
     }

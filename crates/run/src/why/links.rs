@@ -1,9 +1,9 @@
 //! The chain of causes. Repeated events are folded, and the end tells where the chain stops.
 
 use super::{Words, sentence, subject};
-use crate::format::capitalised;
 use partitura_engine::base::{EventId, Micros, NodeId};
 use partitura_engine::trace::{Event, Fact};
+use partitura_words::capitalised;
 use std::mem::{Discriminant, discriminant};
 
 /// The explanation of an event by its causes.

@@ -3,8 +3,8 @@
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Alert, Focus, Metric};
-use partitura_run::format::grouped;
 use partitura_run::trouble::Severity;
+use partitura_words::grouped;
 
 /// An alert, whether it fires or not.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -10,8 +10,8 @@ use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
-use partitura_run::format::{brief, grouped};
 use partitura_run::view_id::ViewId;
+use partitura_words::{compact_down, grouped};
 
 const HAS_MEMBERS: &str =
     "The group has members. Close all consumers first. A crashed one counts until session.timeout.ms is over.";
@@ -284,7 +284,10 @@ pub(super) fn reset_menu(view: &ClusterView) -> Menu {
 fn skip(row: &PartitionView, view: &ClusterView) -> Option<Entry> {
     let (partition, offset) = (row.index, row.committed.filter(|_| row.lag > 0)? + 1);
     let title = format!("P{partition} to offset {}", grouped(offset));
-    let note = format!("One record is skipped, lag {}.", brief(row.lag.saturating_sub(1)));
+    let note = format!(
+        "One record is skipped, lag {}.",
+        compact_down(row.lag.saturating_sub(1))
+    );
     Some(reset(view, &title, note, ResetTo::Offset { partition, offset }))
 }
 

@@ -15,9 +15,9 @@ use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, Scenario, question_of};
-use partitura_run::format::shortened;
 use partitura_run::trouble::is_cut_off;
 use partitura_run::view_id::ViewId;
+use partitura_words::{grouped, shortened};
 
 /// A menu.
 #[derive(Debug, Clone, PartialEq)]
@@ -245,10 +245,7 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
         Some(_) => act(disk(None)),
         None => entry(
             "Slow the disk",
-            format!(
-                "To {} bytes/s: a quarter of what arrives.",
-                partitura_run::format::grouped(slow)
-            ),
+            format!("To {} bytes/s: a quarter of what arrives.", grouped(slow)),
             MenuAction::Act(disk(Some(slow))),
         ),
     });

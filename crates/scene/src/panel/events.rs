@@ -7,8 +7,8 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
 use partitura_run::Run;
-use partitura_run::format::clock;
 use partitura_run::why::{ChainLink, Why, Words, chain, sentence, subject};
+use partitura_words::clock_us;
 use std::rc::Rc;
 
 /// An event as text.
@@ -98,7 +98,7 @@ fn is_yours(event: &Event, run: &Run) -> bool {
 }
 
 fn row(event: &Event, run: &Run) -> EventRow {
-    let (moment, micros) = clock(event.at);
+    let (moment, micros) = clock_us(event.at);
     EventRow {
         id: event.id,
         moment: format!("{moment}{micros}"),

@@ -2,7 +2,7 @@
 
 use crate::drains;
 use partitura_engine::observe::{Drain, Drains, NeverWhy};
-use partitura_run::format::{grouped, rate, time_left};
+use partitura_words::{grouped, time_up};
 
 /// A row of the lag table.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -26,11 +26,11 @@ impl LagRow {
         Self {
             name,
             lag: grouped(lag),
-            in_per_s: rate(in_per_s),
-            out_per_s: rate(out_per_s),
+            in_per_s: grouped(in_per_s),
+            out_per_s: grouped(out_per_s),
             gone: match when {
                 Drains::Empty => "–".to_owned(),
-                Drains::In(us) => time_left(us),
+                Drains::In(us) => time_up(us),
                 Drains::Never(_) => "never".to_owned(),
             },
             reason: match when {
@@ -114,7 +114,7 @@ mod tests {
         let quick = drain(0, 10, Drains::In(2_000_000));
         let slow = drain(1, 400, Drains::In(9_000_000));
         let total = sum(&[quick, slow]);
-        assert_eq!((total.lag.as_str(), total.gone.as_str()), ("410", "9\u{a0}s"));
+        assert_eq!((total.lag.as_str(), total.gone.as_str()), ("410", "9 s"));
         assert_eq!((total.in_per_s.as_str(), total.out_per_s.as_str()), ("180", "120"));
         let stuck = drain(2, 5, Drains::Never(NeverWhy::NotFaster));
         assert_eq!(sum(&[quick, stuck, slow]).gone, "never");

@@ -10,9 +10,9 @@ use partitura_engine::trace::LedgerColumn;
 use partitura_engine::trace::RecordFate::{InDeadLetters, Lost, ProcessedTwice, Refused, StoredTwice};
 use partitura_lesson::{Span, Symptom, Symptoms, Text};
 use partitura_run::Run;
-use partitura_run::format::{grouped, lasted};
 use partitura_run::plan::{Action, Plan};
 use partitura_run::trouble::Bottleneck;
+use partitura_words::{grouped, time_down};
 use std::rc::Rc;
 
 /// A line of the ledger: a measure and its texts in this panel.
@@ -82,7 +82,7 @@ impl ResultLine {
     #[must_use]
     pub fn written(&self, figure: u64) -> String {
         if self.measure == Measure::P99_US {
-            lasted(figure)
+            time_down(figure)
         } else {
             grouped(figure)
         }

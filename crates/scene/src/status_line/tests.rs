@@ -4,6 +4,7 @@ use partitura_run::Run;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
+use partitura_words::grouped;
 
 const SECOND: Micros = 1_000_000;
 
@@ -56,10 +57,7 @@ fn it_names_the_hot_key_of_a_click_counter() {
                   window.size.ms=60000;app/output.topic=counts;@3=rate:10000;@3=keys:hot:60";
     let line = free(design, 6);
     assert_eq!(line.tone, HeadlineTone::Bad);
-    let (sent, handled) = (
-        partitura_run::format::grouped(6_000),
-        partitura_run::format::grouped(1_000),
-    );
+    let (sent, handled) = (grouped(6_000), grouped(1_000));
     let cause = format!("anna sends {sent} a second to a consumer that handles {handled}");
     assert_eq!(line.text, format!("This design falls behind: {cause}"));
 }

@@ -7,6 +7,7 @@ use super::topic_drafts::TopicDrafts;
 use crate::cluster::{Cluster, KafkaVersion, Leader, NodeNumber, NotKept, Partition, Role, Settings, ValueOrigin};
 use crate::load::USUAL_SECONDS;
 use crate::read::{Paste, Refusal, commands};
+use partitura_words::listed;
 use std::collections::BTreeSet;
 
 /// The name of a topic that neither the output nor its command names.
@@ -289,11 +290,4 @@ fn line_numbers(lines: &[usize]) -> String {
     }
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
     format!("{} {}", if lines.len() == 1 { "line" } else { "lines" }, listed(&names))
-}
-
-fn listed(names: &[&str]) -> String {
-    match names {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => names.concat(),
-    }
 }

@@ -1,12 +1,12 @@
 //! The calculator takes its inputs from a run, and agrees with what the lessons say.
 
-use crate::sizing::numbers::{bytes, rounded};
 use crate::sizing::{ClusterSize, SizingInput, SizingInputs};
 use partitura_engine::apps::workload::Burst;
 use partitura_lesson::practice::QuestionSubject;
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::link::Link;
 use partitura_run::{Plan, Run};
+use partitura_words::{bytes_rounded, round_to_digits};
 use std::rc::Rc;
 
 fn inputs_at(fragment: &str) -> (SizingInputs, Vec<&'static str>) {
@@ -34,7 +34,7 @@ fn the_lesson_and_the_practice_question_agree_with_the_calculator() {
     let answer = subject.questions[subject.position("size-a-cluster").unwrap()]
         .answer
         .join(" ");
-    let [daily, stored] = [size.load.daily, size.load.stored].map(|value| bytes(rounded(value, 2)));
+    let [daily, stored] = [size.load.daily, size.load.stored].map(|value| bytes_rounded(round_to_digits(value, 2)));
     for text in [lesson, &answer] {
         assert!(text.contains(&format!("{daily} a day")), "{daily}: {text}");
         assert!(text.contains(&format!("{stored}, plus free space")), "{stored}: {text}");

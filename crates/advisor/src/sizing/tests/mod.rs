@@ -3,9 +3,8 @@
 mod lessons;
 mod properties;
 
-use super::numbers::{bytes, money, rounded};
 use super::*;
-use partitura_run::format::THIN;
+use partitura_words::{THIN, bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
 
 /// The example of `docs/handbook/sizing.md`.
 fn clicks() -> SizingInputs {
@@ -279,15 +278,15 @@ fn an_input_takes_only_numbers_in_its_range() {
 
 #[test]
 fn numbers_are_written_short() {
-    let numbers = [0.0, 0.31256, 999.96, 7257.6].map(|value| plain(&number(value)));
+    let numbers = [0.0, 0.31256, 999.96, 7257.6].map(|value| plain(&four_digits_rounded(value)));
     assert_eq!(numbers, ["0", "0.3126", "1 000", "7 258"]);
     assert_eq!(
-        [0.0, 999_990.0, 90.72e12, 2e16].map(bytes),
+        [0.0, 999_990.0, 90.72e12, 2e16].map(bytes_rounded),
         ["0 B", "1 MB", "90.72 TB", "20 PB"]
     );
     assert_eq!(
-        [0.0, 0.004, 4.838, 241.9].map(money),
+        [0.0, 0.004, 4.838, 241.9].map(dollars_rounded),
         ["$0.00", "under $0.01", "$4.84", "$242"]
     );
-    assert_eq!([rounded(105.0, 2), rounded(2.5, 1)], [110.0, 3.0]);
+    assert_eq!([round_to_digits(105.0, 2), round_to_digits(2.5, 1)], [110.0, 3.0]);
 }

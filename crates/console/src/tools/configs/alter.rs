@@ -3,7 +3,7 @@
 use super::values::broker_configs;
 use super::{Entity, illegal, listeners, resource};
 use crate::call::Call;
-use crate::hash_order::{joined, twice};
+use crate::hash_order::twice;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
@@ -12,6 +12,7 @@ use partitura_engine::wire::{
     self, AdminRefusal, ConfigDefinition, check_minimum_with_elr, check_topic_configs_together, is_quota_of,
     rounded_outward,
 };
+use partitura_words::joined;
 
 pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     let mut changes = changes(call)?;

@@ -3,10 +3,11 @@
 use super::values::{broker_configs, group_configs, topic_configs};
 use super::{Entity, resource};
 use crate::call::Call;
-use crate::hash_order::{joined, names_by_hash, sorted};
+use crate::hash_order::{names_by_hash, sorted};
 use crate::thrown::{Outcome, Stop, Thrown};
 use crate::tools::groups::group_names;
 use partitura_engine::wire::as_double;
+use partitura_words::joined;
 
 /// In the order of the tool's `HashMap`.
 const QUOTAS: [&str; 6] = [

@@ -2,11 +2,11 @@
 //! not simulated, so they are only stored, and most of them without their value: an action is in the link.
 
 use crate::call::Call;
-use crate::hash_order::joined;
 use crate::thrown::Thrown;
 use partitura_engine::observe::DescribedConfig;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::ConfigDefinition;
+use partitura_words::joined;
 
 /// `DynamicBrokerConfig.PER_BROKER_CONFIGS`, and those of a listener's SASL mechanism.
 const OF_SECURITY: &str = "listeners LIST PLAINTEXT://:9092

@@ -13,6 +13,7 @@ use crate::call::Call;
 use crate::hash_order::twice;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::wire::{ConfigDefinition, check_topic_name};
+use partitura_words::joined;
 
 /// The names of the configs of groups or of topics.
 pub(crate) fn config_names(of_group: bool) -> impl Iterator<Item = &'static str> {
@@ -92,7 +93,7 @@ fn resource(entities: &[Entity]) -> String {
             entity.name.as_deref().unwrap_or_default().replace('/', "%2F")
         )
     };
-    crate::hash_order::joined(entities.iter().map(part), "/")
+    joined(entities.iter().map(part), "/")
 }
 
 fn terse(call: &Call, line: &str) -> Stop {

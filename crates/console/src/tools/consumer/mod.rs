@@ -6,7 +6,6 @@ mod reading;
 use super::client::{ask_for_topic, properties, simulated};
 use super::{Tool, is_internal, misread_with_help, whole_match};
 use crate::call::Call;
-use crate::hash_order::joined;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use format::Formatter;
 pub(super) use format::{MADE_UP, Shown};
@@ -14,6 +13,7 @@ use partitura_engine::base::Random;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::check_topic_name;
+use partitura_words::joined;
 use reading::ConsoleReader;
 
 pub(super) static TOOL: Tool = Tool {

@@ -4,6 +4,7 @@ use super::lookup::Kind;
 use crate::call::Call;
 use crate::thrown::{Outcome, Thrown, usage};
 use crate::tools::uncaught;
+use partitura_words::joined;
 
 /// The ways to choose new offsets.
 pub(super) const SCENARIOS: &str =
@@ -22,7 +23,7 @@ pub(super) fn check(call: &Call, kind: Kind) -> Outcome<&'static str> {
     let unavailable = unavailable
         .iter()
         .filter(|(name, with)| options.has(name) && options.among(with).is_empty());
-    let unavailable = crate::hash_order::joined(unavailable.map(|(name, _)| name), ", ");
+    let unavailable = joined(unavailable.map(|(name, _)| name), ", ");
     if !unavailable.is_empty() {
         let message = format!("Option(s) [{unavailable}] are unavailable given other options on the command line");
         return Err(uncaught(

@@ -5,12 +5,13 @@ use super::error;
 use super::lookup::{Kind, consumer_group, state};
 use super::reset::listed_partitions;
 use crate::call::Call;
-use crate::hash_order::{joined, names_by_hash, sorted};
+use crate::hash_order::{names_by_hash, sorted};
 use crate::table::{row, spaced};
 use crate::thrown::{Outcome, Thrown};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_words::joined;
 
 pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
     names_by_hash(&mut names);

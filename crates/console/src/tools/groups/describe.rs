@@ -2,12 +2,13 @@
 
 use super::lookup::{Kind, consumer_group, coordinator_cell, not_found};
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, joined, sorted};
+use crate::hash_order::{TopicPartition, sorted};
 use crate::table::{or_dash, row, spaced};
 use crate::thrown::Outcome;
 use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::wire::OffsetSpec;
+use partitura_words::joined;
 
 /// All simulated clients run on one machine.
 pub(super) const HOST: &str = "/127.0.0.1";

@@ -6,13 +6,14 @@ use super::lookup::{Kind, consumer_group, state};
 use super::{describe_share, error};
 use crate::call::Call;
 use crate::clock;
-use crate::hash_order::{TopicPartition, joined, names_by_hash, partitions_by_hash, sorted};
+use crate::hash_order::{TopicPartition, names_by_hash, partitions_by_hash, sorted};
 use crate::table::{row, spaced};
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{OffsetSpec, check_topic_name};
+use partitura_words::joined;
 
 pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
     names_by_hash(&mut names);

@@ -1,9 +1,9 @@
 //! `kcat -L`.
 
 use crate::call::Call;
-use crate::hash_order::joined;
 use partitura_engine::base::BrokerId;
 use partitura_engine::wire::PartitionState;
+use partitura_words::joined;
 use serde_json::Value;
 
 const UNKNOWN: &str = "Broker: Unknown topic or partition";

@@ -15,6 +15,7 @@ use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::Fields;
 use partitura_engine::wire::OffsetSpec;
+use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kcat",
@@ -56,7 +57,7 @@ fn run(call: &mut Call) -> Outcome {
         call.note("Of the properties, only -X bootstrap.servers and -X partitioner have an effect here.");
     }
     let with_port = |server: &str| format!("{server}{}", if server.contains(':') { "" } else { ":9092" });
-    let servers = crate::hash_order::joined(servers.split_terminator(',').map(with_port), ",");
+    let servers = joined(servers.split_terminator(',').map(with_port), ",");
     call.connect_to(&servers, BROKER_PORT, "kcat", "Failed to acquire metadata")?;
     let name = topic.unwrap_or_default();
     if flags.has('L') {
@@ -121,7 +122,7 @@ fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
     flags.value('k').iter().for_each(|key| each.set("key", key));
     if flags.has('H') {
         let headers = flags.values('H').map(|header| header.replacen('=', ":", 1));
-        each.set("headers", &crate::hash_order::joined(headers, "\n"));
+        each.set("headers", &joined(headers, "\n"));
     }
     if let Some(index @ 0..) = flags.number::<i64>('p')? {
         if index > 0 && call.state(&TopicPartition::new(topic, index)).is_none() {

@@ -3,7 +3,7 @@
 use super::unescaped;
 use crate::call::Call;
 use crate::clock::{START_MS, timestamp};
-use crate::hash_order::{TopicPartition, joined};
+use crate::hash_order::TopicPartition;
 use crate::job::Job;
 use crate::shell::Flags;
 use crate::thrown::{Outcome, Stop};
@@ -11,6 +11,7 @@ use crate::tools::consumer::{MADE_UP, Shown};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
 use partitura_engine::wire::{IsolationLevel, OffsetSpec};
+use partitura_words::joined;
 use serde_json::Value;
 
 /// The most records of a partition in one poll, so that the page stays usable.

@@ -5,9 +5,10 @@ mod throttle;
 
 use super::{Tool, uncaught};
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, joined};
+use crate::hash_order::TopicPartition;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_words::joined;
 use plan::Plan;
 
 pub(super) static TOOL: Tool = Tool {

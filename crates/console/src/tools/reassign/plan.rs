@@ -1,7 +1,7 @@
 //! The plan of a reassignment: read from a file, proposed, and written as JSON.
 
 use crate::call::Call;
-use crate::hash_order::{TopicPartition, joined, sorted, twice};
+use crate::hash_order::{TopicPartition, sorted, twice};
 use crate::options::not_a_number;
 use crate::thrown::{Outcome, Thrown};
 use crate::tools::json;
@@ -9,6 +9,7 @@ use partitura_engine::server::broker::log_dir;
 use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
 use partitura_engine::wire::too_few_brokers;
+use partitura_words::joined;
 
 /// Partitions, sorted, each with the ids of its brokers.
 pub(super) struct Plan(pub(super) Vec<(TopicPartition, Vec<i64>)>);

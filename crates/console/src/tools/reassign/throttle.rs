@@ -3,9 +3,10 @@
 use super::plan::Plan;
 use super::{moving, plural};
 use crate::call::Call;
-use crate::hash_order::{joined, names_by_hash, sorted};
+use crate::hash_order::{names_by_hash, sorted};
 use crate::thrown::{Outcome, Thrown};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_words::joined;
 
 const RATES: [&str; 2] = [
     "leader.replication.throttled.rate",

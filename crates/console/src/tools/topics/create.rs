@@ -1,7 +1,6 @@
 //! `kafka-topics --create` and `--alter`, with the messages of the controller (`ReplicationControlManager`).
 
 use crate::call::Call;
-use crate::hash_order::joined;
 use crate::options::not_a_number;
 use crate::thrown::{Outcome, Thrown};
 use crate::tools::configs::{check_together, check_topic_config, note_if_not_simulated};
@@ -10,6 +9,7 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{AdminRefusal, check_new_partitions, check_new_topic};
+use partitura_words::joined;
 
 pub(super) fn create(call: &mut Call) -> Outcome {
     let name = call.options.text("topic")?;

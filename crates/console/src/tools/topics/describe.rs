@@ -2,12 +2,13 @@
 
 use super::{FILTERS, chosen};
 use crate::call::Call;
-use crate::hash_order::{joined, topics_by_hash};
+use crate::hash_order::topics_by_hash;
 use crate::thrown::{Outcome, Thrown};
 use crate::tools::configs::topic_configs;
 use crate::tools::uuid;
 use partitura_engine::setup::Setting;
 use partitura_engine::wire::PartitionState;
+use partitura_words::joined;
 
 pub(super) fn describe(call: &Call) -> Outcome {
     let mut topics = match call.options.value("topic-id")? {

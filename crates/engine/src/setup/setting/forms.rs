@@ -7,6 +7,7 @@ use crate::assignor::Strategy;
 use crate::base::Micros;
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::setup::{Limits, decimal};
+use partitura_words::grouped_ascii;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -265,7 +266,7 @@ fn count(text: &str, most: u32) -> Option<Result<u32, String>> {
     Some(fits.ok_or_else(|| {
         format!(
             "must make 1 to {} keys of a subject, not {number}",
-            decimal::grouped(most.into())
+            grouped_ascii(most.into())
         )
     }))
 }
@@ -282,7 +283,7 @@ impl Written for Vec<u32> {
         for number in text.split([',', '\n']).map(str::trim) {
             let weight = decimal::parse(number, 0).ok().filter(|n| *n <= MAX_WEIGHT);
             if weights.len() == MAX_KEYS {
-                return Err(format!("must be at most {} numbers", decimal::grouped(MAX_KEYS as u64)));
+                return Err(format!("must be at most {} numbers", grouped_ascii(MAX_KEYS as u64)));
             }
             weights.push(weight.ok_or_else(|| wrong(Self::ALLOWED, number))? as u32);
         }
@@ -309,7 +310,7 @@ impl Written for Vec<SendLimit> {
             let most = SendLimit::MAX_RATE;
             let per_second = u32::try_from(rate).ok().filter(|n| (1..=most).contains(n));
             let per_second = per_second.ok_or_else(|| {
-                let most = decimal::grouped(most.into());
+                let most = grouped_ascii(most.into());
                 format!("must be 1 to {most} records a second, not {rate}")
             })?;
             if subject.is_empty() {

@@ -13,6 +13,7 @@ use crate::log::{Codec, Content};
 use crate::server::share::AcknowledgementMode;
 use crate::setup::decimal;
 use crate::wire::{Acks, AcquireMode, Compatibility, Credentials, IsolationLevel, OffsetSpec, Schema};
+use partitura_words::grouped_ascii;
 use std::sync::Arc;
 
 /// The part of the system that a setting affects. The page groups settings by it.
@@ -112,7 +113,7 @@ impl SettingKind {
     #[must_use]
     pub fn allowed(&self) -> String {
         match self {
-            SettingKind::Number { min, max } => format!("{} to {}", decimal::grouped(*min), decimal::grouped(*max)),
+            SettingKind::Number { min, max } => format!("{} to {}", grouped_ascii(*min), grouped_ascii(*max)),
             SettingKind::Millis { min_us, max_us } => {
                 format!("{} to {} ms", grouped_millis(*min_us), grouped_millis(*max_us))
             }
@@ -184,7 +185,7 @@ pub(super) fn wrong(allowed: &str, text: &str) -> String {
 /// Writes milliseconds. Only whole numbers can be long enough to need spaces.
 fn grouped_millis(us: Micros) -> String {
     if us.is_multiple_of(1000) {
-        decimal::grouped(us / 1000)
+        grouped_ascii(us / 1000)
     } else {
         decimal::format(us, 3)
     }

@@ -3,10 +3,11 @@
 use super::{SetupProblem, find_in, problem};
 use crate::apps::work_queue::WorkQueueConfig;
 use crate::base::{BrokerIds, NodeId, NodeSet, System};
-use crate::setup::decimal::{self, grouped};
+use crate::setup::decimal;
 use crate::setup::setting::{self, Setting};
 use crate::setup::{Limits, Scope, Setup, write_action_for};
 use crate::trace::{Command, ProcessFault};
+use partitura_words::grouped_ascii;
 use std::collections::BTreeSet;
 
 /// Maximum size of the value of a record that is sent by hand, in bytes.
@@ -116,7 +117,10 @@ fn beyond_limit(command: &Command) -> Option<String> {
         let (name, value) = arguments.iter().find(|(name, _)| *name == limit.value)?;
         value.amount().filter(|number| !limit.range.contains(number))?;
         let unit = if name.ends_with("_us") { 1_000 } else { 1 };
-        let (least, most) = (grouped(limit.range.start() / unit), grouped(limit.range.end() / unit));
+        let (least, most) = (
+            grouped_ascii(limit.range.start() / unit),
+            grouped_ascii(limit.range.end() / unit),
+        );
         let message = limit.message.replacen("{}", &format!("{least} to {most}"), 1);
         Some(message.replacen("{}", &value.write(name), 1))
     })

@@ -3,8 +3,8 @@
 use super::{SetupProblem, problem};
 use crate::apps::workload::{KeyDistribution, KeyRule, Workload};
 use crate::setup::Setup;
-use crate::setup::decimal::grouped;
 use crate::trace::Command;
+use partitura_words::grouped_ascii;
 use std::collections::BTreeSet;
 
 pub(super) fn keying(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
@@ -55,9 +55,9 @@ fn room(rule: &KeyRule, subjects: usize) -> Result<(), SetupProblem> {
     }
     let message = format!(
         "key makes {} keys of {} subjects, and at most {} are allowed: fewer of each, or fewer own.keys",
-        grouped(keys),
-        grouped(subjects as u64),
-        grouped(most)
+        grouped_ascii(keys),
+        grouped_ascii(subjects as u64),
+        grouped_ascii(most)
     );
     problem(["key", "own.keys"], message)
 }

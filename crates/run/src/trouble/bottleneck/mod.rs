@@ -6,12 +6,12 @@ mod written;
 pub use cause::BottleneckCause;
 
 use super::{process_trouble, records_wait};
-use crate::format::{counted, grouped};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::KeyId;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_engine::sim::{Focus, ProcessState};
+use partitura_words::{counted, shortened, two_digits_rounded};
 use std::collections::BTreeMap;
 
 /// Fewer records are no backlog.
@@ -67,7 +67,7 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
         let sentence = match heat {
             1_100.. => format!(
                 "broker {id} gets {} % of what it can store",
-                rounded((heat / 10).into())
+                two_digits_rounded((heat / 10).into())
             ),
             _ => format!("broker {id} is at its limit, and {}", records_wait(waiting)),
         };
@@ -158,11 +158,11 @@ impl Reader<'_> {
     fn overload(&self) -> Option<Finding> {
         let heat = self.consumer.heat_permille.filter(|heat| *heat > 1_000)?;
         let (capacity, arriving) = (self.capacity()?, f64::from(self.partition.in_per_s));
-        let (index, handles) = (self.partition.index, per_second(capacity));
+        let (index, handles) = (self.partition.index, two_digits_rounded(capacity));
         let hottest = self.hottest_key().map(|(key, share)| (key, share * arriving));
         if let Some((key, rate)) = hottest.filter(|(_, rate)| *rate > capacity) {
-            let (key, rate) = (self.focus.dictionary().key_text(key), per_second(rate));
-            let key = crate::format::shortened(key, 24);
+            let (key, rate) = (self.focus.dictionary().key_text(key), two_digits_rounded(rate));
+            let key = shortened(key, 24);
             let sentence = format!("{key} sends {rate} a second to a consumer that handles {handles}");
             return Some((BottleneckCause::HotKey, sentence));
         }
@@ -171,18 +171,18 @@ impl Reader<'_> {
         if arriving > capacity {
             let mut sentence = format!(
                 "P{index} gets {} a second, and a consumer handles {handles}",
-                per_second(arriving)
+                two_digits_rounded(arriving)
             );
             if consumers > partitions {
                 sentence += &format!(". Only {partitions} of {consumers} consumers can have a partition");
             }
             return Some((BottleneckCause::TooFewPartitions, sentence));
         }
-        let load = |heat: u32| per_second(capacity * f64::from(heat) / 1_000.0);
+        let load = |heat: u32| two_digits_rounded(capacity * f64::from(heat) / 1_000.0);
         let all_heat = running.filter_map(|one| one.heat_permille).fold(0, u32::saturating_add);
         let sentence = if all_heat as usize > consumers * 1_000 {
             let (all, verb) = (
-                per_second(capacity * consumers as f64),
+                two_digits_rounded(capacity * consumers as f64),
                 if consumers == 1 { "handles" } else { "handle" },
             );
             format!(
@@ -212,9 +212,12 @@ impl Reader<'_> {
             unprocessed,
             ..
         } = *self.partition;
-        let (arriving, done) = (rounded(in_per_s.into()), rounded(out_per_s.into()));
+        let (arriving, done) = (
+            two_digits_rounded(in_per_s.into()),
+            two_digits_rounded(out_per_s.into()),
+        );
         if out_per_s > in_per_s {
-            let gain = rounded((out_per_s - in_per_s).into());
+            let gain = two_digits_rounded((out_per_s - in_per_s).into());
             let sentence = format!(
                 "{} in P{index} from before, {gain} fewer each second",
                 records_wait(unprocessed)
@@ -245,20 +248,6 @@ impl Reader<'_> {
         let (key, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
         Some((key, f64::from(count) / f64::from(all)))
     }
-}
-
-/// `0.5`, `83`, `6 000`.
-pub fn per_second(rate: f64) -> String {
-    match rate {
-        ..0.95 => format!("{rate:.1}"),
-        _ => rounded(rate.round() as u64),
-    }
-}
-
-/// Two significant digits, so that a sentence does not change with each frame.
-fn rounded(number: u64) -> String {
-    let unit = 10_u64.pow(number.checked_ilog10().unwrap_or(0).saturating_sub(1));
-    grouped((number + unit / 2) / unit * unit)
 }
 
 #[cfg(test)]

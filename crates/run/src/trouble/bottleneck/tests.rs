@@ -84,12 +84,6 @@ fn a_group_that_keeps_up_has_no_bottleneck() {
 }
 
 #[test]
-fn figures_have_two_digits() {
-    assert_eq!([0, 7, 83, 994, 5_961].map(rounded), [0, 7, 83, 990, 6_000].map(grouped));
-    assert_eq!(per_second(0.5), "0.5");
-}
-
-#[test]
 fn a_topic_that_an_application_writes_has_its_rate() {
     let design = "topic=orders;rate=60;processing.ms=1;more.topics=paid;paid/rate=0;app/output.topic=paid;\
                   more.groups=billing:1:25;billing/group.topics=paid";

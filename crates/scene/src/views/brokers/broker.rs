@@ -11,8 +11,8 @@ use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at}
 use partitura_engine::base::Micros;
 use partitura_engine::observe::BrokerView;
 use partitura_lesson::{Detail, Symptom};
-use partitura_run::format::seconds;
 use partitura_run::trouble::{Severity, TroubleKind};
+use partitura_words::seconds_down;
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let (view, grid) = (cluster.view, &cluster.grid);
@@ -93,7 +93,7 @@ fn session_ring(sheet: &Sheet, session: Session, centre: Point, radius: f64) -> 
     let may_tell =
         sheet.shown.details.has(Detail::Countdown) && !(sheet.playback.is_lesson() && sheet.playback.is_asking());
     let countdown = may_tell.then(|| match radius {
-        22.0.. => seconds(session.left_us),
+        22.0.. => seconds_down(session.left_us),
         _ => session.left_us.div_ceil(1_000_000).to_string(),
     });
     signs::session(centre, radius, session.left, session.state, countdown.as_deref())

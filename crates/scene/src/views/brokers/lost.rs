@@ -4,7 +4,7 @@ use super::Cluster;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::{self, Heap};
 use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, words_at};
-use partitura_run::format::{counted, grouped};
+use partitura_words::{counted, grouped};
 
 /// More records have no tile of their own.
 const MOST_TILES: u64 = 400;

@@ -15,7 +15,7 @@ use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use partitura_lesson::Detail;
 use partitura_run::account::traffic::RecordId;
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 
 /// How long a truncation is shown, in virtual time.
 const FRESH_US: Micros = 5_000_000;

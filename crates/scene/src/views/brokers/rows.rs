@@ -10,8 +10,8 @@ use partitura_draw::signs::{self, Badge};
 use partitura_draw::{Ink, Point, Rect, words_at};
 use partitura_engine::observe::PartitionView;
 use partitura_lesson::Detail;
-use partitura_run::format::{counted, grouped};
 use partitura_run::trouble::{Trouble, TroubleKind};
+use partitura_words::{counted, grouped};
 use std::cmp::Reverse;
 
 /// A partition that is drawn.

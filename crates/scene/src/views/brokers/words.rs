@@ -12,7 +12,7 @@ use partitura_draw::Ink;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, Drains, GroupView, PartitionView, ReplicaView};
 use partitura_engine::sim::Focus;
-use partitura_run::format::{counted, grouped, seconds};
+use partitura_words::{counted, grouped, seconds_down};
 
 /// The shortest queue of a broker that is reported.
 const QUEUE_TO_SAY_US: Micros = 50_000;
@@ -26,7 +26,7 @@ pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&Ro
         counted(view.partitions.len() as u64, "partition"),
         counted(view.brokers.len() as u64, "broker"),
     );
-    let mut said = vec![format!("At {}: {partitions} on {brokers}.", seconds(view.now_us))];
+    let mut said = vec![format!("At {}: {partitions} on {brokers}.", seconds_down(view.now_us))];
     said.extend(cluster.troubles.description());
     said.extend(rolling.map(|rolling| rolling.sentence(view)));
     let is_unusual = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) != ProcessStatus::Running;
@@ -108,7 +108,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
         broker
             .heat_permille
             .map(|permille| format!("load {} of what it can write", load(permille))),
-        (broker.queue_us >= QUEUE_TO_SAY_US).then(|| format!("new writes wait {}", seconds(broker.queue_us))),
+        (broker.queue_us >= QUEUE_TO_SAY_US).then(|| format!("new writes wait {}", seconds_down(broker.queue_us))),
     ];
     let office = broker
         .controller
@@ -165,7 +165,7 @@ pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &Row) -> String {
         is_hot(view, partition).then(|| format!("hot: {} of the latest records", load(partition.recent_permille))),
         partition
             .unavailable_since_us
-            .map(|since| format!("no writes for {}", seconds(sheet.now.saturating_sub(since)))),
+            .map(|since| format!("no writes for {}", seconds_down(sheet.now.saturating_sub(since)))),
         (row.lost > 0).then(|| format!("{} lost", counted(row.lost, "acknowledged record"))),
     ];
     let trouble = cluster

@@ -7,10 +7,9 @@ use partitura_draw::signs::{self, Heap};
 use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
-use partitura_engine::observe::Unit;
 use partitura_engine::sim::{Command, Focus};
 use partitura_run::account::clients::Transfers;
-use partitura_run::format::with_unit;
+use partitura_words::bytes_down;
 
 /// The time on the screen in which a parcel travels along its band.
 const TRAVEL_US: f64 = 900_000.0;
@@ -129,7 +128,7 @@ pub(super) fn unread(sheet: &Sheet, consumer: u8) -> u64 {
 
 /// `12.5 kB/s`
 pub(super) fn per_second(bytes: u64) -> String {
-    format!("{}/s", with_unit(bytes, Unit::Bytes).replace(".0 ", " "))
+    format!("{}/s", bytes_down(bytes))
 }
 
 /// The bytes per second that the producers of a topic have to send at the highest rate of the scenario. Widths are

@@ -10,7 +10,7 @@ use partitura_draw::{Course, Ink, Point, Rect, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::wire::QuotaType;
 use partitura_run::account::clients::Transfers;
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 
 const MARGIN: f64 = 6.0;
 /// The least height of a client, and of a broker.

@@ -9,7 +9,7 @@ use partitura_draw::{Colour, Course, Ink, KeyMark, Point, RecordLook, Rect, Tile
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_lesson::Symptom;
-use partitura_run::format::{grouped, lasted};
+use partitura_words::{grouped, time_down};
 use std::collections::BTreeSet;
 
 const MARGIN: f64 = 8.0;
@@ -294,7 +294,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
             .account()
             .clients
             .last_latency_us(number, sheet.now)
-            .map(|us| format!(" Its last record took {}.", lasted(us)));
+            .map(|us| format!(" Its last record took {}.", time_down(us)));
         sheet.say(format!(
             "Consumer {number} in zone {zone} reads from zone {}, and has {} unread records.{}",
             Vec::from_iter(sources).join(" and "),

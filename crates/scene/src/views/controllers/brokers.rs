@@ -10,7 +10,7 @@ use crate::target::Target;
 use partitura_draw::signs::{Rule, card, cross_sign, crown};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, around, draw_tiles, signs, words_at};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView, RecordView};
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// Brokers are numbered from here among the parts that move.
 const FIRST_PART: u32 = 100;

@@ -9,8 +9,8 @@ use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, signs, w
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_run::account::traffic::Samples;
-use partitura_run::format::{counted, grouped};
 use partitura_run::trouble::{Severity, TroubleKind};
+use partitura_words::{counted, grouped};
 
 /// An edge is live for this long after a record.
 const LIVE_US: Micros = 1_000_000;

@@ -145,6 +145,6 @@ fn sessions(keeper: Rect, kafka: Rect, is_upright: bool) -> Vec<Shape> {
             .fill()
             .edged(Ink::Edge, 3.0)
             .circle(centre, (gap * 0.36).clamp(17.0, 24.0)),
-        Ink::Soft.text(words_at(centre.x, centre.y, 11.0, "18\u{a0}s").strong().middle()),
+        Ink::Soft.text(words_at(centre.x, centre.y, 11.0, "18 s").strong().middle()),
     ]
 }

@@ -2,7 +2,7 @@
 
 use super::machine::{CopyRole, Machine};
 use super::scene::DisksScene;
-use partitura_run::format::{counted, grouped};
+use partitura_words::{counted, grouped};
 
 impl DisksScene {
     /// What a block stands for, and what is left out.

@@ -4,7 +4,7 @@ use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail
 use super::record::{FlowRecord, FlowRecordId, Station};
 use crate::rates::rate_words;
 use partitura_draw::RecordLook;
-use partitura_run::format::{counted, delay, grouped};
+use partitura_words::{counted, grouped, time_exact};
 
 /// The whole picture in a few sentences.  The page puts what is wrong in front of them.
 pub(super) fn describe(model: &FlowModel) -> String {
@@ -142,7 +142,7 @@ pub(super) fn side_lane_words(lane: &SideLane) -> String {
             "{} holds {} for {} each",
             lane.topic,
             counted(lane.waiting, "record"),
-            delay(delay_us)
+            time_exact(delay_us)
         ),
         None => format!("{} has {}", lane.topic, counted(lane.waiting, "dead letter")),
     }

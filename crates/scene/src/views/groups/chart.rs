@@ -3,8 +3,8 @@
 use super::lanes::{ChartLane, of_members, of_partitions};
 use super::scene::{ExplainedRebalance, Past};
 use partitura_engine::base::{EventId, Micros};
-use partitura_run::format::{lasted, short_moment};
 use partitura_run::view_id::ChartLanes;
+use partitura_words::{clock_s, time_down};
 
 /// The chart of one group, in CSS pixels from its upper left corner.
 #[derive(Debug, Clone, PartialEq)]
@@ -107,7 +107,7 @@ impl Axis {
         let step = STEPS.into_iter().find(wide).unwrap_or(span / 1_000_000 / most + 1) * 1_000_000;
         let first = self.from_us.div_ceil(step);
         (first..=self.until_us / step)
-            .map(|n| (self.x(n * step), short_moment(n * step)))
+            .map(|n| (self.x(n * step), clock_s(n * step)))
             .collect()
     }
 }
@@ -245,7 +245,7 @@ fn first_line(band: &RebalanceBand, told: &ExplainedRebalance, past: &Past) -> (
         None if !past.is_modern => "rebalance".to_owned(),
         _ => format!("{} {}", if past.is_modern { "epoch" } else { "gen" }, band.generation),
     };
-    let time = lasted(one.until_us.unwrap_or(past.now_us) - one.from_us);
+    let time = time_down(one.until_us.unwrap_or(past.now_us) - one.from_us);
     let long = match one.until_us {
         _ if band.count > 1 => format!("{short} · {} rebalances", band.count),
         None => format!("{short} · {time} so far"),

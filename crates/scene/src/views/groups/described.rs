@@ -3,7 +3,7 @@
 //! addresses, so the name of a host is that of its process.
 
 use partitura_engine::observe::{GroupPartitionView, GroupView, MemberView};
-use partitura_run::format::lasted;
+use partitura_words::time_down;
 
 /// Stands for a missing value.
 const MISSING: &str = "-";
@@ -76,7 +76,7 @@ pub fn offsets(group: &GroupView, topic: &str) -> Printed {
 pub fn lags(group: &GroupView) -> Vec<String> {
     let lag = |part: &GroupPartitionView| match part.lag {
         0 => MISSING.to_owned(),
-        _ => lasted(part.lag_us),
+        _ => time_down(part.lag_us),
     };
     group.partitions.iter().map(lag).collect()
 }

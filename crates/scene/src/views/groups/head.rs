@@ -6,7 +6,7 @@ use partitura_engine::observe::GroupView;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::GroupHistory;
 use partitura_run::Run;
-use partitura_run::format::{counted, grouped, lasted};
+use partitura_words::{counted, grouped, time_down};
 
 /// One figure above the chart.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -92,7 +92,7 @@ fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) 
     }
     let took = match going_us {
         0 => String::new(),
-        us => format!("{} in all", lasted(us)),
+        us => format!("{} in all", time_down(us)),
     };
     let rebalances = figure("rebalances", "Rebalances", grouped(history.rebalanced), took);
     let free = places
@@ -100,14 +100,14 @@ fn costs(history: &GroupHistory, places: &[(PartitionId, String)], now: Micros) 
         .map(|(place, name)| (history.unowned_us(*place, now), name));
     let sum: Micros = free.clone().map(|(us, _)| us).sum();
     let worst = free.max_by_key(|(us, _)| *us).filter(|(us, _)| *us > 0);
-    let note = worst.map(|(us, name)| format!("worst {name} {}", lasted(us)));
+    let note = worst.map(|(us, name)| format!("worst {name} {}", time_down(us)));
     let mut unowned = figure("unowned", "Without owner", none_or(sum), note.unwrap_or_default());
     unowned.is_bad = sum > 0;
     [rebalances, unowned, stopped(history, now)]
 }
 
 fn none_or(us: Micros) -> String {
-    if us == 0 { "never".to_owned() } else { lasted(us) }
+    if us == 0 { "never".to_owned() } else { time_down(us) }
 }
 
 /// With an eager assignor, all members stop; with a cooperative one, hardly any.
@@ -123,7 +123,7 @@ fn stopped(history: &GroupHistory, now: Micros) -> GroupFigure {
     let value = format!("{} of {} stopped", stops.stopped, stops.had_work);
     let note = match stops.longest_us {
         0 => "no waiting".to_owned(),
-        us => format!("for up to {}", lasted(us)),
+        us => format!("for up to {}", time_down(us)),
     };
     GroupFigure {
         is_bad: stops.stopped > 0,

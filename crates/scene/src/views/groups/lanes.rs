@@ -6,7 +6,7 @@ use crate::process::history::member_state;
 use crate::trouble_marks::TroubleMark;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::trace::{MemberDoes, OwnershipSpan, SpanEnd};
-use partitura_run::format::lasted;
+use partitura_words::time_down;
 
 /// A horizontal lane of the chart, for one member or one partition.
 #[derive(Debug, Clone, PartialEq)]
@@ -273,7 +273,7 @@ fn row<'s>(
 
 /// `P3: 2.9 s, generation 4, revoked: given up in a rebalance`.
 fn title(span: &OwnershipSpan, name: &str) -> String {
-    let (time, (end, meaning)) = (lasted(span.until_us - span.from_us), ending(span.end));
+    let (time, (end, meaning)) = (time_down(span.until_us - span.from_us), ending(span.end));
     format!("{name}: {time}, from generation {}, {end}: {meaning}", span.generation)
 }
 
@@ -285,7 +285,7 @@ fn gaps(spans: &[&OwnershipSpan], axis: &Axis, (y, h): (f64, f64), name: &str) -
         let Some((x, end)) = axis.seen(from, until).filter(|(x, end)| end - x >= PIXEL) else {
             return;
         };
-        let long = lasted(until - from);
+        let long = time_down(until - from);
         let title = format!("{name}: no owner for {long}");
         gaps.push(Gap {
             x,

@@ -9,7 +9,7 @@ use crate::target::Target;
 use partitura_draw::signs::{self, Consumer, Mood};
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// A narrower bar has no tooltip.
 const LEAST_WIDTH: f64 = 4.0;

@@ -7,7 +7,7 @@ use partitura_draw::signs::{cross_sign, tick_sign};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::Focus;
-use partitura_run::format::{brief, grouped};
+use partitura_words::{compact_down, grouped};
 
 /// The scale of all bars.
 #[derive(Clone, Copy)]
@@ -114,7 +114,7 @@ fn bar(sheet: &Sheet, bars: Bars, placed: &PlacedLine, total: u64) -> Vec<Shape>
         count.to_string()
     };
     let number = |text: String| words_at(x, y, size, text).strong_if(!is_quiet);
-    shapes.push(ink.text(number(whole).or(number(brief(count)), sign.x - radius - x)));
+    shapes.push(ink.text(number(whole).or(number(compact_down(count)), sign.x - radius - x)));
     shapes
 }
 

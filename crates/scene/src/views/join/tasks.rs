@@ -11,7 +11,7 @@ use partitura_draw::{Ink, Point, Rect, signs, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::sim::Focus;
-use partitura_run::format::{counted, grouped};
+use partitura_words::{counted, grouped};
 
 /// The least and the most height of a line.
 const LINE: (f64, f64) = (17.0, 54.0);

@@ -10,7 +10,7 @@ use crate::target::Target;
 use partitura_draw::signs::{card, lane};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, words, words_at};
 use partitura_engine::sim::Focus;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 impl Scene<'_> {
     /// The records that a lane shows, each with its place: the last ones, and those of the story.

@@ -1,10 +1,10 @@
 //! Another number of partitions: which keys move, and what that breaks.
 
-use super::words::{part, percent};
+use super::words::part;
 use partitura_draw::KeyMark;
 use partitura_engine::base::murmur2::partition_for_key;
 use partitura_keys::{KeyAt, Keys, moved};
-use partitura_run::format::{counted, grouped};
+use partitura_words::{counted, grouped, percent_exact};
 
 /// A key that gets another partition.
 #[derive(Debug, Clone, PartialEq)]
@@ -69,7 +69,7 @@ pub fn change(keys: &Keys, from: u32, to: u32, tile: &dyn Fn(KeyAt, usize) -> Ke
         rows,
         breaks: breaks(moved.keys, from, to),
         why: (moved.expected_permille > 0).then(|| {
-            let expected = percent(u64::from(moved.expected_permille));
+            let expected = percent_exact(u64::from(moved.expected_permille));
             if moved.only_into_new() {
                 format!(
                     "{to} is a multiple of {from}: a key stays, or moves to a new partition, never to another old one. \

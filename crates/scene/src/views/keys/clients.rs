@@ -1,8 +1,7 @@
 //! The partition of a key in every client, and whether two services would separate its records.
 
-use super::words::percent;
 use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, disagreement, places, told_apart};
-use partitura_run::format::grouped;
+use partitura_words::{grouped, percent_exact};
 
 /// Clients that choose the same partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -173,7 +172,7 @@ pub fn apart(keys: &Keys, partitions: u32) -> Option<String> {
         "Java and librdkafka’s default disagree about {} of {} keys, which are {} of the load.",
         grouped(apart.keys),
         grouped(keys.len() as u64),
-        percent(u64::from(apart.weight_permille))
+        percent_exact(u64::from(apart.weight_permille))
     ))
 }
 

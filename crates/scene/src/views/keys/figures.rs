@@ -1,9 +1,9 @@
 //! The load of each partition as bars, and the heaviest keys.
 
-use super::words::{self, percent, ratio};
+use super::words;
 use partitura_draw::KeyMark;
 use partitura_keys::{KeyAt, Keys, Skew, shares};
-use partitura_run::format::counted;
+use partitura_words::{counted, percent_exact, ratio_rounded};
 
 /// The share of a partition compared with a fair one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -135,11 +135,11 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyM
     LoadFigures {
         rows,
         fair_at: (total * 100 / count / full) as u64,
-        fair: percent((1000 / count) as u64),
+        fair: percent_exact((1000 / count) as u64),
         top: top.iter().take(LISTED).enumerate().map(top_key).collect(),
         keys: keys.len() as u64,
-        skew: ratio(max_over_mean_permille),
-        gini: ratio(gini_permille),
+        skew: ratio_rounded(max_over_mean_permille),
+        gini: ratio_rounded(gini_permille),
         heat: Heat::from_permille(max_over_mean_permille),
         hottest: shares
             .hottest
@@ -147,7 +147,7 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyM
         busiest: busiest.map(|(partition, share)| {
             format!(
                 "P{partition} is the busiest: {} of the load, with {}.",
-                percent(u64::from(share.permille)),
+                percent_exact(u64::from(share.permille)),
                 counted(share.keys, "key")
             )
         }),
@@ -158,7 +158,7 @@ fn row(share: &partitura_keys::PartitionShare, total: u128, count: u128, full: u
     let weight = share.tally.weight;
     let over = (weight * 1000 * count / total) as u64;
     let mut over_text = String::from("×");
-    over_text.push_str(&ratio(over));
+    over_text.push_str(&ratio_rounded(over));
     PartitionLoad {
         share: words::part(share.permille, weight > 0),
         over: over_text,

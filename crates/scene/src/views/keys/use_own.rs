@@ -1,11 +1,10 @@
 //! The person's own keys as the workload of a run, and messages about a file.
 
-use super::words::percent;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_keys::{
     Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
 };
-use partitura_run::format::{capitalised, counted, grouped};
+use partitura_words::{capitalised, counted, grouped, percent_exact};
 
 /// With more keys, a link could not hold the workload.
 const MOST_KEYS: usize = 1_000;
@@ -51,7 +50,7 @@ pub fn told(import: &Import) -> Vec<String> {
     let mut told = vec![format!(
         "{} with {} of the load.",
         counted(keys.len() as u64, "key"),
-        percent(u64::from(covered_permille))
+        percent_exact(u64::from(covered_permille))
     )];
     let renamed = "that a run cannot hold (too long, or not plain text). They go to the same partitions";
     for (before, count, thing, after) in [

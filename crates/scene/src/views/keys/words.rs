@@ -1,30 +1,15 @@
 //! Numbers and sentences of the view.
 
 use partitura_keys::Hottest;
-use partitura_run::format::{counted, grouped};
-
-/// Thousandths as percent: `142` → `14.2 %`.
-pub fn percent(permille: u64) -> String {
-    let whole = grouped(permille / 10);
-    match permille % 10 {
-        0 => format!("{whole}\u{202f}%"),
-        tenth => format!("{whole}.{tenth}\u{202f}%"),
-    }
-}
+use partitura_words::{counted, percent_exact};
 
 /// A share as percent. A small one is not 0.
 pub fn part(permille: u32, is_some: bool) -> String {
     if permille == 0 && is_some {
-        "< 0.1\u{202f}%".to_owned()
+        "< 0.1 %".to_owned()
     } else {
-        percent(u64::from(permille))
+        percent_exact(u64::from(permille))
     }
-}
-
-/// Thousandths as a ratio: `1730` → `1.73`.
-pub fn ratio(permille: u64) -> String {
-    let hundredths = (permille + 5) / 10;
-    format!("{}.{:02}", grouped(hundredths / 100), hundredths % 100)
 }
 
 /// The start and the end of a long key: keys with a schema differ only at the end.
@@ -41,7 +26,7 @@ pub fn both_ends(key: &str) -> String {
 
 /// A sentence about the hottest key, and up to how many partitions more of them help.
 pub fn hottest(key: &str, hottest: Hottest, partitions: u32) -> String {
-    let (key, share) = (both_ends(key), percent(u64::from(hottest.permille)));
+    let (key, share) = (both_ends(key), percent_exact(u64::from(hottest.permille)));
     match hottest.fits_until {
         None => format!(
             "“{key}” alone is {share} of the load. Its partition stays the hottest, however many partitions there are. \
@@ -66,21 +51,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_percentage_has_a_decimal_only_if_it_is_not_0() {
-        assert_eq!(percent(142), "14.2\u{202f}%");
-        assert_eq!(percent(600), "60\u{202f}%");
-        assert_eq!(percent(3), "0.3\u{202f}%");
-        assert_eq!(percent(0), "0\u{202f}%");
-        assert_eq!(part(0, true), "< 0.1\u{202f}%");
-        assert_eq!(part(0, false), "0\u{202f}%");
-    }
-
-    #[test]
-    fn a_ratio_has_two_decimals() {
-        assert_eq!(
-            (ratio(1732).as_str(), ratio(1000).as_str(), ratio(2045).as_str()),
-            ("1.73", "1.00", "2.05")
-        );
+    fn a_small_share_is_not_0() {
+        assert_eq!(part(0, true), "< 0.1 %");
+        assert_eq!(part(0, false), "0 %");
     }
 
     #[test]

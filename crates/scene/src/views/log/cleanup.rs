@@ -3,9 +3,8 @@
 use super::strip::SegmentFrame;
 use partitura_engine::base::Micros;
 use partitura_engine::log::{Breach, Cleanable, LogConfig};
-use partitura_engine::observe::Unit;
 use partitura_engine::server::broker::Replica;
-use partitura_run::format::{counted, grouped, in_words, time_left, with_unit};
+use partitura_words::{bytes_down, counted, grouped, percent_rounded, time_exact, time_up};
 
 /// What is to become of the segments in a frame.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -35,29 +34,16 @@ pub(crate) struct Cleanup<'a> {
     due: usize,
 }
 
-/// A setting's time in the largest unit that divides it.
-fn exactly(us: Micros) -> String {
-    let (ms, units) = (
-        us / 1_000,
-        [(86_400_000, "days"), (3_600_000, "h"), (60_000, "min"), (1_000, "s")],
-    );
-    let (size, unit) = units
-        .into_iter()
-        .find(|(size, _)| ms > *size && ms.is_multiple_of(*size))
-        .unwrap_or((1, "ms"));
-    format!("{} {unit}", grouped(ms / size))
-}
-
 /// What a topic keeps, in one or two sentences.
 pub(crate) fn policy(config: &LogConfig) -> String {
     let time = config
         .retention
         .0
-        .map(|us| format!("{} after its youngest record", exactly(us)));
+        .map(|us| format!("{} after its youngest record", time_exact(us)));
     let size = config
         .retention_bytes
         .0
-        .map(|bytes| format!("when {} are left without it", with_unit(bytes, Unit::Bytes)));
+        .map(|bytes| format!("when {} are left without it", bytes_down(bytes)));
     let limits: Vec<String> = time.into_iter().chain(size).filter(|_| config.cleanup.delete).collect();
     let compacts = if config.cleanup.compact {
         "Compacted: the last record of each key stays. "
@@ -106,7 +92,7 @@ impl<'a> Cleanup<'a> {
                     left.zip(log.config().retention.0)
                         .map(|(us, all)| us as f64 / all.max(us).max(1) as f64),
                 ),
-                left.map_or("closed".to_owned(), |us| format!("{} left", time_left(us))),
+                left.map_or("closed".to_owned(), |us| format!("{} left", time_up(us))),
             ),
         }
     }
@@ -114,8 +100,8 @@ impl<'a> Cleanup<'a> {
     /// What happens to the log next; empty if nothing does soon.
     pub(crate) fn next(&self) -> String {
         let (log, cleanable) = (self.replica.log(), &self.cleanable);
-        let [check, round] = self.tasks.map(|at| at.map(|at| time_left(at.saturating_sub(self.now))));
-        let dirty = in_words(cleanable.dirty_permille(), Unit::Permille);
+        let [check, round] = self.tasks.map(|at| at.map(|at| time_up(at.saturating_sub(self.now))));
+        let dirty = percent_rounded(cleanable.dirty_permille());
         match (check, round) {
             (Some(check), _) if self.due > 0 => {
                 let offset = grouped(log.segment_end(self.due - 1));
@@ -123,7 +109,7 @@ impl<'a> Cleanup<'a> {
             }
             (_, Some(round)) if cleanable.is_due => format!("{dirty} dirty: the cleaner starts in {round}."),
             (_, Some(_)) if log.config().cleanup.compact && cleanable.dirty_bytes > 0 => {
-                let least = in_words(log.config().min_dirty_ratio.0.into(), Unit::Permille);
+                let least = percent_rounded(log.config().min_dirty_ratio.0.into());
                 format!("{dirty} dirty: the cleaner waits for more than {least}.")
             }
             _ => String::new(),

@@ -2,8 +2,7 @@
 
 use super::strip::{ColumnContent, LogStrip};
 use partitura_engine::log::Log;
-use partitura_engine::observe::Unit;
-use partitura_run::format::{grouped, moment, with_unit};
+use partitura_words::{bytes_down, clock_ms, grouped};
 
 /// The most entries that are listed of each index.
 const ENTRIES: usize = 3;
@@ -29,10 +28,10 @@ pub fn rows(log: &Log) -> Vec<[String; 4]> {
         let times = indexes
             .times
             .iter()
-            .map(|(time, offset)| format!("{} → {}", moment((*time).max(0).cast_unsigned()), grouped(*offset)));
+            .map(|(time, offset)| format!("{} → {}", clock_ms((*time).max(0).cast_unsigned()), grouped(*offset)));
         [
             format!("{:020}.log", segment.base),
-            with_unit(segment.bytes.into(), Unit::Bytes),
+            bytes_down(segment.bytes.into()),
             listed(offsets.take(ENTRIES).collect(), indexes.offsets.len()),
             listed(times.take(ENTRIES).collect(), indexes.times.len()),
         ]

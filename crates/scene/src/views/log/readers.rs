@@ -11,7 +11,7 @@ use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
 use partitura_lesson::Symptom;
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 
 /// A group below a strip.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -14,11 +14,11 @@ use crate::trouble_marks::TopicMarks;
 use crate::worst_first::rank;
 use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
-use partitura_engine::observe::{ClusterView, PartitionView, Unit};
+use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, Symptoms};
-use partitura_run::format::{counted, grouped, with_unit};
 use partitura_run::trouble::Troubles;
+use partitura_words::{bytes_down, counted, grouped};
 use std::rc::Rc;
 
 /// The most partitions that are shown. If all topics fit, all are shown.
@@ -344,7 +344,7 @@ impl TopicFacts<'_> {
             is_in_transaction: own().next().is_some(),
             lines: lines.map(|(at, next)| (at < next && is_read).then(|| strip.border(at))),
             figures: format!("start {} · end {}", grouped(log.start()), grouped(log.end())),
-            size: with_unit(log.bytes(), Unit::Bytes),
+            size: bytes_down(log.bytes()),
             widths: Vec::new(),
             next: cleanup.next(),
             last_batch: last_batch(log).unwrap_or_default(),
@@ -375,10 +375,7 @@ fn last_batch(log: &Log) -> Option<String> {
         Codec::None => "not compressed",
         codec => codec.name(),
     };
-    Some(format!(
-        "Last batch: {records}, {codec}, {} each",
-        with_unit(each, Unit::Bytes)
-    ))
+    Some(format!("Last batch: {records}, {codec}, {} each", bytes_down(each)))
 }
 
 #[cfg(test)]

@@ -5,7 +5,7 @@ use partitura_draw::KeyMark;
 use partitura_engine::base::{Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry};
 use partitura_run::account::traffic::RecordId;
-use partitura_run::format::shortened;
+use partitura_words::shortened;
 use std::ops::Range;
 
 /// The most columns of a strip.

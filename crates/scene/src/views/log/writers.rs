@@ -5,8 +5,8 @@ use partitura_engine::apps::application::{CallName, Guarantee};
 use partitura_engine::base::{Micros, NodeId, PartitionId};
 use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::sim::{Command, Focus};
-use partitura_run::format::{capitalised, counted, time_left};
 use partitura_run::why::node;
+use partitura_words::{capitalised, counted, time_up};
 
 /// The most writers that are listed, and the most partitions in a sentence.
 const LISTED: usize = 6;
@@ -97,7 +97,7 @@ fn describe(id: &str, state: &TransactionMetadata, transaction: &Transaction, wo
         _ => format!("The {what} is decided. Markers to write: {partitions}."),
     };
     let sentence = match (state.state, transaction.left) {
-        (_, Some((left_us, _))) => format!("Open in {partitions}. It times out in {}.", time_left(left_us)),
+        (_, Some((left_us, _))) => format!("Open in {partitions}. It times out in {}.", time_up(left_us)),
         (TransactionState::PrepareCommit, _) => decided("commit"),
         (TransactionState::PrepareAbort, _) => decided("abort"),
         (TransactionState::CompleteCommit, _) => "Its last transaction is committed.".to_owned(),

@@ -7,7 +7,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::tick_sign;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, words_at};
 use partitura_run::account::other_brokers::ProcessedMessage;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// The jobs that are seen in the bin.
 const SCRAPS: u64 = 6;

@@ -10,7 +10,7 @@ use partitura_engine::apps::systems::{MessageInWork, OtherBroker, OtherConsumer}
 use partitura_engine::base::System;
 use partitura_run::Run;
 use partitura_run::account::other_brokers::OtherBrokerHistory;
-use partitura_run::format::{counted, grouped};
+use partitura_words::{counted, grouped};
 
 /// The most tiles in front of a consumer.
 const MOST_PREFETCHED: usize = 24;

@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::{Heap, cross_sign};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
 use partitura_engine::base::Micros;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// The most tiles in a heap.
 pub(super) const MOST: usize = 40;

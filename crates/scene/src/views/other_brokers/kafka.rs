@@ -15,8 +15,8 @@ use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_run::account::failed_records::BlockingRecord;
 use partitura_run::account::traffic::Handler;
-use partitura_run::format::{counted, grouped};
 use partitura_run::trouble::TroubleArea;
+use partitura_words::{counted, grouped};
 
 /// A partition at its place.
 struct Lane<'r> {

@@ -5,7 +5,7 @@ use crate::target::Target;
 use partitura_draw::signs::card;
 use partitura_draw::{Course, Ink, Rect, Shape, signs};
 use partitura_engine::base::Micros;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// Above this many jobs in a second of wall time, the eye cannot follow single ones.
 const MOST_FOLLOWED: f64 = 14.0;

@@ -11,7 +11,7 @@ use partitura_draw::signs::{card, cylinder, ring, tick_sign};
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, words_at};
 use partitura_engine::apps::systems::PulsarOutage;
 use partitura_engine::base::Micros;
-use partitura_run::format::{counted, seconds};
+use partitura_words::{counted, seconds_down};
 
 /// A dead broker has its cross for this long. Then only its outline stays.
 const MOURNED_US: Micros = 60_000_000;
@@ -193,7 +193,7 @@ impl Cluster {
                 ));
                 sheet.say(format!(
                     "Its broker is dead. Another one takes over in {}.",
-                    seconds(until_us.saturating_sub(now))
+                    seconds_down(until_us.saturating_sub(now))
                 ));
             }
             None => shapes.extend(icons::server(
@@ -291,7 +291,7 @@ impl Cluster {
                 shapes.extend(ring(centre, radius, left, Ink::Warn));
                 sheet.say(format!(
                     "The clients try again in {}.",
-                    seconds(outage.reconnect_us.saturating_sub(sheet.now))
+                    seconds_down(outage.reconnect_us.saturating_sub(sheet.now))
                 ));
             }
         }

@@ -10,7 +10,7 @@ use partitura_draw::signs::ring;
 use partitura_draw::{Course, Ink, Point, RecordLook, Rect, Shape, around};
 use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::base::{KeyId, Micros};
-use partitura_run::format::{counted, seconds};
+use partitura_words::{counted, seconds_down};
 
 /// The most hidden jobs that are drawn without a consumer.
 const MOST_ABANDONED: usize = 6;
@@ -128,7 +128,7 @@ fn draw_hidden(
             _ => format!(
                 "The job of consumer {} is hidden for {} more.",
                 place + 1,
-                seconds(left_us)
+                seconds_down(left_us)
             ),
         };
         let rect = around(centre(place), 2.0 * radius, 2.0 * radius);

@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use partitura_draw::{Rect, Tile};
 use partitura_run::account::requests::Request;
-use partitura_run::format::capitalised;
+use partitura_words::capitalised;
 
 /// What a request lacks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

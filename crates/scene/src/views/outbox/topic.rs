@@ -8,7 +8,7 @@ use partitura_draw::signs::{card, cross_sign, lane};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (name, font) = (&model.topic.topic().name, sheet.font);

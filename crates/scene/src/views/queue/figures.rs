@@ -7,7 +7,7 @@ use super::work::WorkBand;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{Measure, Readings};
 use partitura_run::Run;
-use partitura_run::format::{counted, grouped, seconds};
+use partitura_words::{counted, grouped, seconds_down};
 
 /// A row of the comparison.
 #[derive(Debug, Clone, PartialEq)]
@@ -55,7 +55,7 @@ fn plain(text: &str, note: &str) -> QueueFigure {
 fn until(left_us: Micros, otherwise: String) -> String {
     match left_us {
         0 => otherwise,
-        us => format!("for {} more", seconds(us)),
+        us => format!("for {} more", seconds_down(us)),
     }
 }
 
@@ -136,7 +136,7 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
                 ),
             ]
             .map(|(us, count)| {
-                let age = if us == 0 { "–".to_owned() } else { seconds(us) };
+                let age = if us == 0 { "–".to_owned() } else { seconds_down(us) };
                 plain(&age, &(grouped(count) + " not done"))
             }),
         ),
@@ -190,19 +190,19 @@ fn who(work: Option<&WorkBand>, topic: &TopicBand, shares: &[ShareBand]) -> [Que
 /// Counts the records that wait because of a dead process. `topic` has the count for the shown group and the
 /// longest time without an owner.
 fn held(run: &Run, work: Option<&WorkBand>, topic: (u64, Micros), shares: &[ShareBand]) -> [QueueFigure; 3] {
-    let at_most = |us: Micros| format!("at most {} each", seconds(us));
+    let at_most = |us: Micros| format!("at most {} each", seconds_down(us));
     let sharing = &run.world().setup().broker.sharing;
     let (messages, left_us) = work.map_or((0, 0), WorkBand::stuck);
     let unowned = match topic.1 {
         0 => "never without an owner".to_owned(),
-        us => format!("longest without owner: {}", seconds(us)),
+        us => format!("longest without owner: {}", seconds_down(us)),
     };
     let unread: u64 = shares.iter().map(|band| band.unread).sum();
     let stuck = shares.iter().map(|band| band.stuck);
     let (out, out_us) = stuck.fold((0, 0), |sum, one| (sum.0 + one.0, sum.1.max(one.1)));
     let shared = match unread {
         0 => until(out_us, at_most(sharing.record_lock_duration_us)),
-        _ => format!("until its session ends: {}", seconds(sharing.session_timeout_us)),
+        _ => format!("until its session ends: {}", seconds_down(sharing.session_timeout_us)),
     };
     [
         bad(

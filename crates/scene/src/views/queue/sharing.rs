@@ -8,7 +8,7 @@ use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::observe::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 use partitura_engine::server::share::RecordState;
 use partitura_engine::sim::Focus;
-use partitura_run::format::seconds;
+use partitura_words::seconds_down;
 
 /// A share group at one moment.
 #[derive(Debug, Clone, PartialEq)]
@@ -190,7 +190,7 @@ impl ShareCell {
         let state = match self.does {
             ShareDoes::Passed => "finished, before the start",
             ShareDoes::Available => "available",
-            ShareDoes::Acquired(member, left_us) => &format!("acquired by s{member}, for {}", seconds(left_us)),
+            ShareDoes::Acquired(member, left_us) => &format!("acquired by s{member}, for {}", seconds_down(left_us)),
             ShareDoes::Acknowledged => "acknowledged",
             ShareDoes::Archived => "archived",
         };

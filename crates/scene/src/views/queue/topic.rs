@@ -10,8 +10,8 @@ use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView, G
 use partitura_engine::server::broker::Replica;
 use partitura_engine::setup::Setup;
 use partitura_run::Run;
-use partitura_run::format::{counted, grouped};
 use partitura_run::trouble::Troubles;
+use partitura_words::{counted, grouped};
 
 /// The topic at one moment.
 #[derive(Debug, Clone, PartialEq)]

@@ -6,7 +6,7 @@ use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::{Focus, QueueView, QueuedView};
 use partitura_engine::wire::WorkItem;
-use partitura_run::format::{counted, seconds};
+use partitura_words::{counted, seconds_down};
 
 /// The queue at one moment. Messages are listed up to [`CELLS`] of each kind.
 #[derive(Debug, Clone, PartialEq)]
@@ -146,7 +146,7 @@ impl Held {
     #[must_use]
     pub fn words(&self) -> String {
         let state = if self.stuck { "is down: back" } else { "has it, timeout" };
-        let (message, left) = (self.message.words(), seconds(self.left_us));
+        let (message, left) = (self.message.words(), seconds_down(self.left_us));
         format!("{message}, worker {} {state} in {left}", self.worker)
     }
 }

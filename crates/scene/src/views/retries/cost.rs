@@ -8,7 +8,7 @@ use partitura_engine::observe::{Measure, Readings, RetriesView};
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::RecordFate;
 use partitura_run::Run;
-use partitura_run::format::{grouped, seconds};
+use partitura_words::{grouped, seconds_down};
 
 /// One figure.
 #[derive(Debug, Clone, PartialEq)]
@@ -38,7 +38,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
     let waiting: u64 = stands.iter().map(|stands| stands.behind).sum();
     let longest = match tally.longest_wait_us() {
         0 => "behind a failed record (head-of-line blocking)".to_owned(),
-        us => format!("behind a failed record, {} at most", seconds(us)),
+        us => format!("behind a failed record, {} at most", seconds_down(us)),
     };
     let followed = || {
         let topics = (0..).zip(world.names().topics);

@@ -7,7 +7,7 @@ use partitura_engine::base::{Micros, PartitionId, TopicId};
 use partitura_engine::observe::{ClusterView, FailedView, RetriesView};
 use partitura_run::Run;
 use partitura_run::account::failed_records::{FailedRecords, FailureCounts};
-use partitura_run::format::{counted, delay, grouped, seconds};
+use partitura_words::{counted, grouped, seconds_down, time_exact};
 
 /// Which of the topics a column stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -147,7 +147,7 @@ impl FlowFacts<'_> {
         let parts = parts.iter().flat_map(|view| &view.partitions);
         let oldest = match parts.map(|part| part.lag_us).max().filter(|_| waiting > 0) {
             None | Some(0) => "–".to_owned(),
-            Some(us) => seconds(us),
+            Some(us) => seconds_down(us),
         };
         vec![
             ("oldest".to_owned(), oldest),
@@ -158,7 +158,7 @@ impl FlowFacts<'_> {
     /// The age of the first failure.
     fn oldest(&self, failed: &[&FailedView]) -> Option<(String, String)> {
         let first_us = failed.iter().map(|failed| failed.headers.first_failed_us).min()?;
-        Some(("oldest".to_owned(), seconds(self.now().saturating_sub(first_us))))
+        Some(("oldest".to_owned(), seconds_down(self.now().saturating_sub(first_us))))
     }
 
     fn tier(&self, place: usize) -> TopicColumn {
@@ -183,7 +183,11 @@ impl FlowFacts<'_> {
         TopicColumn {
             of: ColumnKind::Tier(tier.tier),
             topic: tier.topic.clone(),
-            about: format!("attempt {}, after {}", u32::from(tier.tier) + 1, delay(tier.delay_us)),
+            about: format!(
+                "attempt {}, after {}",
+                u32::from(tier.tier) + 1,
+                time_exact(tier.delay_us)
+            ),
             arrow: Some(arrow),
             waiting: tier.waiting,
             cells: waiting.iter().take(CELLS).map(|failed| self.cell(failed)).collect(),
@@ -232,7 +236,7 @@ impl FlowFacts<'_> {
         let mut paused: Vec<(Micros, u16)> = paused.collect();
         paused.sort_unstable();
         let shown = paused.iter().take(3).map(|(until, index)| {
-            let left = seconds(until.saturating_sub(self.now()));
+            let left = seconds_down(until.saturating_sub(self.now()));
             (format!("P{index}"), format!("paused {left}"))
         });
         let mut shown: Vec<(String, String)> = shown.collect();
@@ -245,7 +249,7 @@ impl FlowFacts<'_> {
     fn due(&self, due_us: Micros) -> String {
         match due_us.checked_sub(self.now()) {
             None | Some(0) => "due now".to_owned(),
-            Some(left) => format!("due in {}", seconds(left)),
+            Some(left) => format!("due in {}", seconds_down(left)),
         }
     }
 

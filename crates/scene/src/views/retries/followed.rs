@@ -7,9 +7,9 @@ use partitura_engine::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId
 use partitura_engine::log::RetryHeaders;
 use partitura_engine::observe::{FailedView, RetriesView};
 use partitura_engine::trace::{JourneyStep, JourneyWhat, MarkKind};
-use partitura_run::format::{delay, moment, seconds};
 use partitura_run::history::Mark;
 use partitura_run::{RecordName, Run};
+use partitura_words::{clock_ms, seconds_down, time_exact};
 
 /// The way of the chosen record.
 #[derive(Debug, Clone, PartialEq)]
@@ -93,8 +93,8 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
         _ => None,
     });
     match last.what {
-        JourneyWhat::Processed => format!("processed at {}", moment(last.at_us)),
-        JourneyWhat::Skipped => format!("skipped at {}", moment(last.at_us)),
+        JourneyWhat::Processed => format!("processed at {}", clock_ms(last.at_us)),
+        JourneyWhat::Skipped => format!("skipped at {}", clock_ms(last.at_us)),
         JourneyWhat::DeadLetter => "a dead letter: waits for a person".to_owned(),
         JourneyWhat::Crashed => "killed its consumer".to_owned(),
         JourneyWhat::Failed { .. } => "is tried again in place".to_owned(),
@@ -103,7 +103,7 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
         JourneyWhat::Stored => {
             let topic = names.topic(last.partition.topic);
             match due.map(|due| due.saturating_sub(run.now())).filter(|left| *left > 0) {
-                Some(left) => format!("waits in {topic}, due in {}", seconds(left)),
+                Some(left) => format!("waits in {topic}, due in {}", seconds_down(left)),
                 None => format!("in {topic}"),
             }
         }
@@ -184,7 +184,7 @@ fn delay_words(us: Micros) -> String {
     if us == 0 {
         String::new()
     } else {
-        format!(", due after {}", delay(us))
+        format!(", due after {}", time_exact(us))
     }
 }
 
@@ -195,10 +195,10 @@ fn table(headers: &RetryHeaders, topic: &str) -> Vec<(&'static str, String)> {
         ("retry-original-topic", topic.to_owned()),
         ("retry-original-partition", headers.original_partition.index.to_string()),
         ("retry-original-offset", headers.original_offset.to_string()),
-        ("retry-original-timestamp", moment(headers.sent_us)),
+        ("retry-original-timestamp", clock_ms(headers.sent_us)),
         ("retry-error", headers.error.name().to_owned()),
-        ("retry-first-failed", moment(headers.first_failed_us)),
-        ("retry-due", moment(headers.due_us)),
+        ("retry-first-failed", clock_ms(headers.first_failed_us)),
+        ("retry-due", clock_ms(headers.due_us)),
         ("retry-redrives", headers.redrives.to_string()),
     ]
 }

@@ -6,8 +6,8 @@ use partitura_engine::log::FailureWhy;
 use partitura_engine::observe::{ClusterView, ReplicaView, RetriesView};
 use partitura_run::Run;
 use partitura_run::account::failed_records::{BlockingRecord, PassedOver};
-use partitura_run::format::{counted, moment, seconds};
 use partitura_run::why::node;
+use partitura_words::{clock_ms, counted, seconds_down};
 
 /// A record that blocks the ones behind it.
 #[derive(Debug, Clone, PartialEq)]
@@ -90,13 +90,13 @@ pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow>
             place: format!("P{} @ {}", stands.partition.index, stands.offset),
             what,
             since_us: stands.since_us,
-            stood: seconds(now.saturating_sub(stands.since_us)),
+            stood: seconds_down(now.saturating_sub(stands.since_us)),
             attempts: stands.attempts,
             error: stands.why.name(),
             next: match next_us.map(|next_us| next_us.saturating_sub(now)) {
                 None => "soon".to_owned(),
                 Some(0) => "now".to_owned(),
-                Some(left) => format!("in {}", seconds(left)),
+                Some(left) => format!("in {}", seconds_down(left)),
             },
             behind: behind.saturating_sub(1),
         })
@@ -133,7 +133,7 @@ impl StandRow {
             "{}: {} since {}",
             self.tile.name.words(),
             self.what,
-            moment(self.since_us)
+            clock_ms(self.since_us)
         )
     }
 }
@@ -167,7 +167,7 @@ pub fn letters(retries: &RetriesView, palette: &Palette, now: Micros) -> Vec<Let
         error: letter.headers.error.name(),
         attempts: letter.headers.attempt,
         first_failed_us: letter.headers.first_failed_us,
-        age: seconds(now.saturating_sub(letter.headers.first_failed_us)),
+        age: seconds_down(now.saturating_sub(letter.headers.first_failed_us)),
         redrives: letter.headers.redrives,
         is_leaving: letter.is_leaving,
     };

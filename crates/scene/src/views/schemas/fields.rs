@@ -151,11 +151,7 @@ fn form(field: SchemaField) -> PegForm {
 
 /// `id and amount`.
 pub(super) fn listed(schema: Schema) -> String {
-    let names: Vec<&str> = schema.fields().iter().map(|field| field.name).collect();
-    match names.split_last() {
-        Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-        _ => names.concat(),
-    }
+    partitura_words::listed(schema.fields().iter().map(|field| field.name))
 }
 
 /// The first field of the reader for which the writer's records have no value.

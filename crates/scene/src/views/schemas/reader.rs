@@ -11,8 +11,8 @@ use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{Consumer, Mood, card, lane, tick_sign};
 use partitura_draw::{Ink, Point, Rect, words_at};
-use partitura_run::format::{counted, grouped};
 use partitura_run::trouble::Severity;
+use partitura_words::{counted, grouped};
 
 impl Reader<'_> {
     fn trouble(&self) -> Option<Severity> {

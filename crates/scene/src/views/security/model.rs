@@ -6,7 +6,7 @@ use partitura_engine::base::{ErrorCode, KeyId};
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Credentials;
 use partitura_lesson::Target;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// The producers of one topic. They have the same credentials.
 pub(super) struct Client {

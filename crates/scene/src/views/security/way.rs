@@ -12,8 +12,8 @@ use partitura_draw::{
     Colour, Course, Ink, KeyMark, PathData, Point, RecordLook, Rect, Shape, Tile, around, signs, words_at,
 };
 use partitura_engine::wire::Credentials;
-use partitura_run::format::counted;
 use partitura_run::trouble::Severity;
+use partitura_words::counted;
 
 /// At most this many tiles set off in a second of wall time. At higher rates they are a sample of the records.
 const TILES_PER_S: f64 = 4.0;

@@ -5,8 +5,8 @@ use crate::process::ProcessStatus;
 use crate::target::{SystemPart, Target};
 use crate::trouble_marks::trouble_ink;
 use partitura_draw::{Ink, Rect, signs, words_at};
-use partitura_run::format::counted;
 use partitura_run::view_id::ViewId;
+use partitura_words::counted;
 
 /// The width of the button behind the brokers, with its margins.
 const BUTTON_W: f64 = 36.0;

@@ -7,8 +7,8 @@ use partitura_draw::{Colour, Ink, Point, Rect, around, signs};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
 use partitura_run::account::traffic::RecordId;
-use partitura_run::format::grouped;
 use partitura_run::trouble::Severity;
+use partitura_words::grouped;
 
 /// What a lane shows.
 pub(super) struct Lane<'w> {

@@ -8,10 +8,9 @@ use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
 use partitura_draw::signs::striped;
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, around, signs};
-use partitura_engine::observe::Unit;
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
-use partitura_run::format::{counted, grouped, with_unit};
+use partitura_words::{bytes_down, counted, grouped};
 
 pub(super) fn draw(card: &mut Card) {
     let (topic, troubles) = (card.focus, card.troubles(card.focus));
@@ -52,7 +51,7 @@ pub(super) fn draw(card: &mut Card) {
     } else {
         card.shapes.extend(signs::producers(room, producers as _));
     }
-    let size = with_unit(setup.workload.value_bytes.into(), Unit::Bytes).replace(".0 ", " ");
+    let size = bytes_down(setup.workload.value_bytes.into());
     let note = match if real.is_some() {
         topic.measured_rate()
     } else {

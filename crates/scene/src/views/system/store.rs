@@ -4,7 +4,7 @@ use super::card::Card;
 use partitura_draw::{Ink, PathData, Point, Rect, signs};
 use partitura_engine::apps::application::Operation;
 use partitura_engine::base::{KeyId, NodeId};
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 use std::collections::BTreeMap;
 
 /// The most keys that have a column.

@@ -15,9 +15,9 @@ use partitura_engine::base::{NodeId, System};
 use partitura_engine::trace::Region;
 use partitura_run::account::system::Party;
 use partitura_run::account::traffic::RecordId;
-use partitura_run::format::{capitalised, counted, grouped};
 use partitura_run::trouble::Severity;
 use partitura_run::view_id::ViewId;
+use partitura_words::{capitalised, counted, grouped};
 
 pub(super) fn draw_system(card: &mut Card, system: System) {
     let world = card.focus.world();

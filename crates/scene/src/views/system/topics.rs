@@ -17,9 +17,9 @@ use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
 use partitura_run::account::system::{Party, Passage};
-use partitura_run::format::{counted, grouped, lasted};
 use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubles};
 use partitura_run::view_id::ViewId;
+use partitura_words::{counted, grouped, time_down};
 use std::rc::Rc;
 
 /// A pile of this many records comes and goes with each batch.
@@ -252,7 +252,7 @@ pub(super) fn draw_retries(card: &mut Card) {
     let tiers = card.focus.retries().tiers;
     let lane = |tier: &TierView| {
         let records = tier.first.iter().map(|failed| (failed.subject, failed.sequence));
-        Lane::listing(RowOf::Tier(tier.tier), lasted(tier.delay_us), tier.waiting, records)
+        Lane::listing(RowOf::Tier(tier.tier), time_down(tier.delay_us), tier.waiting, records)
     };
     let mut lanes: Vec<Lane> = tiers.iter().map(lane).collect();
     if lanes.len() > card.most_rows {

@@ -4,7 +4,7 @@ use super::model::{WINDOWS, WindowsModel};
 use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, words_at};
 use partitura_engine::log::Timestamp;
-use partitura_run::format::{moment, short_moment};
+use partitura_words::{clock_ms, clock_s};
 use std::f64::consts::TAU;
 
 /// Where each time is.
@@ -58,9 +58,9 @@ impl Axis {
     /// A time as the timeline writes it, but shorter: `1:10`.
     pub(super) fn words(&self, time: Timestamp) -> String {
         let write = if self.size_us % 1_000_000 == 0 {
-            short_moment
+            clock_s
         } else {
-            moment
+            clock_ms
         };
         let text = write(time.unsigned_abs());
         let sign = if time < 0 { "−" } else { "" };

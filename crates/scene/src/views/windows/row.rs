@@ -6,7 +6,7 @@ use super::model::{Row, Window};
 use super::records::Delivery;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
-use partitura_run::format::{counted, delay, grouped};
+use partitura_words::{counted, grouped, time_exact};
 
 /// The share of a window's width that its bucket has. The rest is for the records that fall beside it.
 const MOUTH: f64 = 0.82;
@@ -151,7 +151,7 @@ fn bars(axis: &Axis, window: &Window, row: &Row, levels: &Levels, font: f64) -> 
 /// The marker of the stream time, and the name of the row.
 fn draw_stream_time(sheet: &mut Sheet, axis: &Axis, row: &Row, place: usize, levels: &Levels) {
     let (font, width) = (sheet.font, sheet.size.0);
-    let grace = delay(row.grace_us);
+    let grace = time_exact(row.grace_us);
     let title = words_at(
         8.0,
         levels.sky + font / 2.0,

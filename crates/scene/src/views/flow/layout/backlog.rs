@@ -3,7 +3,7 @@
 use super::FlowScene;
 use crate::trouble_marks::trouble_ink;
 use partitura_draw::{Ink, PathData, Rect, Shape, signs, words_at};
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 
 impl FlowScene {
     /// They are a pile at the producers, or below the keys.

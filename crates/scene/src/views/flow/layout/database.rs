@@ -7,7 +7,7 @@ use crate::views::flow::model::FlowDatabase;
 use partitura_draw::signs::{cylinder_paths, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
 use partitura_lesson::Symptom;
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 
 impl FlowScene {
     pub(super) fn draw_database(&mut self, FlowDatabase { effects, sent }: &FlowDatabase) {

@@ -5,8 +5,8 @@ use crate::trouble_marks::trouble_ink;
 use crate::views::flow::model::FlowLane;
 use partitura_draw::signs::striped;
 use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
-use partitura_run::format::grouped;
 use partitura_run::trouble::Severity;
+use partitura_words::grouped;
 
 impl FlowScene {
     pub(super) fn entrance(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {

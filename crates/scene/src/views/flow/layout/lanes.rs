@@ -13,9 +13,9 @@ use crate::views::flow::mover::Mover;
 use crate::views::flow::record::PlacedRecord;
 use partitura_draw::signs::Queue;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, signs, words_at};
-use partitura_run::format::{grouped, seconds};
 use partitura_run::trouble::TroubleKind;
 use partitura_run::view_id::ViewId;
+use partitura_words::{grouped, seconds_down};
 
 /// A lane at its place.
 #[derive(Debug, Clone, PartialEq)]
@@ -276,7 +276,7 @@ impl FlowScene {
             Some(trouble) if lane.waiting <= placed.scale.tiles + 5 => vec![trouble.kind.label().to_owned()],
             Some(trouble) if trouble.kind == TroubleKind::LagGrows => {
                 vec![
-                    format!("{count} wait · {} late", seconds(lane.late_us)),
+                    format!("{count} wait · {} late", seconds_down(lane.late_us)),
                     format!("{count} wait"),
                     count,
                 ]

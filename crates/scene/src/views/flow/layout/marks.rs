@@ -6,7 +6,7 @@ use crate::views::flow::model::FlowLane;
 use partitura_draw::signs::striped;
 use partitura_draw::{Ink, Rect, Shape, signs, words_at};
 use partitura_lesson::Symptom;
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 
 impl FlowScene {
     /// The first lane says what the marks are called.

@@ -7,8 +7,8 @@ use crate::views::flow::describe::side_lane_words;
 use crate::views::flow::model::SideLane;
 use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, between, signs, words_at};
-use partitura_run::format::{delay, grouped};
 use partitura_run::view_id::ViewId;
+use partitura_words::{grouped, time_exact};
 
 /// A retry topic or the dead-letter topic at its place.
 #[derive(Debug, Clone, PartialEq)]
@@ -126,7 +126,7 @@ impl FlowScene {
         });
         let text = lane
             .tier
-            .map_or_else(|| "dead".to_owned(), |(_, delay_us)| delay(delay_us));
+            .map_or_else(|| "dead".to_owned(), |(_, delay_us)| time_exact(delay_us));
         let (size, room) = if columns.is_narrow { (10.0, 40.0) } else { (13.0, 52.0) };
         shapes.push(Ink::Text.text(words_at(sign.x + radius + 5.0, y, size, text).strong().fit(room)));
         if !columns.is_narrow {

@@ -6,7 +6,7 @@ use crate::views::flow::model::{FlowModel, FlowSum, Tail};
 use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
 use partitura_lesson::Symptom;
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 
 /// The distance between two counts of one consumer.
 const COUNT_PITCH: f64 = 18.0;

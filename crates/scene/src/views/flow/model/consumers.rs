@@ -12,8 +12,8 @@ use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
 use partitura_run::account::traffic::{HandledRecord, Handler, Outcome};
+use partitura_words::seconds_down;
 
-use partitura_run::format::seconds;
 use partitura_run::trouble::{Severity, TroubleKind};
 
 /// A consumer, or all consumers that have no card of their own.
@@ -233,7 +233,7 @@ fn session(moment: &Moment, node: NodeId) -> Option<(f64, String)> {
     let left_us = session.end.checked_sub(moment.now)?;
     Some((
         left_us as f64 / (session.end - session.start).max(1) as f64,
-        format!("out in {}", seconds(left_us)),
+        format!("out in {}", seconds_down(left_us)),
     ))
 }
 
@@ -242,7 +242,7 @@ fn poll_interval(moment: &Moment, consumer: &ConsumerView) -> Option<(f64, Strin
     let whole_us = moment.world.group().consumer.max_poll_interval_us;
     let left_us = (moment.traffic.work.polled_us(consumer.node) + whole_us).checked_sub(moment.now)?;
     let left = left_us as f64 / whole_us as f64;
-    (consumer.busy && left < 0.8).then(|| (left, format!("poll in {}", seconds(left_us))))
+    (consumer.busy && left < 0.8).then(|| (left, format!("poll in {}", seconds_down(left_us))))
 }
 
 fn member(moment: &Moment, member: &ShareMemberView) -> (FlowConsumer, Vec<FlowLink>) {

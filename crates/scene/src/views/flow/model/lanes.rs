@@ -13,8 +13,8 @@ use partitura_engine::observe::PartitionView;
 use partitura_engine::server::share::RecordState;
 use partitura_lesson::Detail;
 use partitura_run::account::traffic::{DetourPlace, RecordId, RouteKey};
-use partitura_run::format::seconds;
 use partitura_run::trouble::{Trouble, TroubleArea, TroubleKind};
+use partitura_words::seconds_down;
 
 /// The lane of a partition, or of all partitions that have none of their own.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -293,7 +293,7 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
             (record.look, record.is_quiet) = (RecordLook::Acquired(member), false);
             // Most locks are given back at once.
             let is_long = left < lock_us - lock_us / 20;
-            record.timer = is_long.then(|| (left as f64 / lock_us as f64, seconds(left)));
+            record.timer = is_long.then(|| (left as f64 / lock_us as f64, seconds_down(left)));
         }
         lane.records.push((lane.records.len() as u64, record));
     }

@@ -7,7 +7,7 @@ use partitura_draw::RecordLook;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::{Detour, DetourPlace, Handler, RecordId};
-use partitura_run::format::seconds;
+use partitura_words::seconds_down;
 
 /// A retry topic or the dead-letter topic, with all its partitions.
 #[derive(Debug, Clone, PartialEq)]
@@ -108,7 +108,7 @@ fn waiting(story: &Story, id: RecordId, detour: &Detour, is_few: bool) -> (f64, 
     );
     let share_left = left as f64 / whole.max(1) as f64;
     if detour.place != DetourPlace::Dead && (is_few || record.title.is_some()) {
-        record.timer = Some((share_left, seconds(left)));
+        record.timer = Some((share_left, seconds_down(left)));
     }
     (1.0 - share_left, record)
 }

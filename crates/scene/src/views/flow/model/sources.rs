@@ -10,7 +10,7 @@ use partitura_engine::base::KeyId;
 use partitura_engine::base::murmur2::murmur2;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_run::account::traffic::{Route, RouteKey};
-use partitura_run::format::{counted, shortened};
+use partitura_words::{counted, shortened};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A key, or several together.

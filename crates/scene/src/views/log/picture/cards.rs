@@ -9,7 +9,7 @@ use partitura_draw::{Course, Ink, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::TransactionState;
 use partitura_lesson::Symptom;
-use partitura_run::format::{grouped, time_left};
+use partitura_words::{grouped, time_up};
 
 /// The distance between two cards, at least and at most.
 const PITCH: (f64, f64) = (64.0, 190.0);
@@ -129,7 +129,7 @@ fn card(sheet: &Sheet, writer: &Writer, rect: Rect) -> Vec<Shape> {
         (None, Some(own)) if own.waiting > 0 => line(0.0, &format!("holds {}", grouped(own.waiting))).ink(Ink::Warn),
         // The time could be the answer to an open question.
         _ => match left.filter(|_| !sheet.playback.is_asking()) {
-            Some((left_us, _)) => line(0.0, &format!("{word}, {} left", time_left(left_us)))
+            Some((left_us, _)) => line(0.0, &format!("{word}, {} left", time_up(left_us)))
                 .or(line(0.0, word), rect.w)
                 .ink(ink),
             None => line(0.0, word).ink(ink),

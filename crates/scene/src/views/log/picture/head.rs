@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::signs::{self, Badge, Rule};
 use partitura_draw::{Ink, Point, Rect, words_at};
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let (topic, copy, (partition, broker), font) = (log.topic, log.copy, log.copy.id, sheet.font);

@@ -8,7 +8,7 @@ use crate::target::Target;
 use crate::views::log::brackets::Outcome;
 use crate::views::log::strip::{ColumnContent, StripColumn};
 use partitura_draw::{Ink, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at};
-use partitura_run::format::grouped;
+use partitura_words::grouped;
 
 /// The place of a record that compaction or retention has removed.
 pub(super) fn gap(rect: Rect) -> Shape {

@@ -98,13 +98,13 @@ fn a_segment_says_when_it_goes() {
     );
     assert_eq!(
         drawn(&scene.topics[0].copies[0]),
-        "[4\u{a0}s left: HSHC][8\u{a0}s left: SHHH][active: SH]"
+        "[4 s left: HSHC][8 s left: SHHH][active: SH]"
     );
     let copy = &at(&mut run, 16_500, None).topics[0].copies[0];
-    assert_eq!(copy.next, "In 1\u{a0}s, retention deletes everything before offset 4.");
+    assert_eq!(copy.next, "In 1 s, retention deletes everything before offset 4.");
     let copy = &at(&mut run, 17_500, None).topics[0].copies[0];
     assert!(
-        drawn(copy).starts_with("[deleted: _][3\u{a0}s left: SHHH]"),
+        drawn(copy).starts_with("[deleted: _][3 s left: SHHH]"),
         "{}",
         drawn(copy)
     );
@@ -115,7 +115,7 @@ fn compaction_leaves_gaps_and_a_tombstone() {
     let mut run = run("user-profiles", &[]);
     let copy = &at(&mut run, 18_000, None).topics[0].copies[0];
     assert_eq!(drawn(copy), "[dirty: ABACAB][active: C]");
-    assert_eq!(copy.next, "100 % dirty: the cleaner starts in 2\u{a0}s.");
+    assert_eq!(copy.next, "100 % dirty: the cleaner starts in 2 s.");
     assert_eq!(
         drawn(&at(&mut run, 33_000, None).topics[0].copies[0]),
         "[clean: ____A_Cb][active: A]"
@@ -210,7 +210,7 @@ fn an_open_transaction_lies_over_the_later_ones() {
         .into_iter()
         .find(|one| one.process.is_none())
         .unwrap();
-    let end = "Open in fares-0, the group's offsets. It times out in 55\u{a0}s. Its producer is gone.";
+    let end = "Open in fares-0, the group's offsets. It times out in 55 s. Its producer is gone.";
     assert!(open.words.ends_with(end), "{}", open.words);
 }
 

@@ -8,7 +8,7 @@ use crate::views::regions::signs::arrow;
 use partitura_draw::signs::{again_sign, striped};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::trace::Region;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) {
     let mut shapes = Vec::new();

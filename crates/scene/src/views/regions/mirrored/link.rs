@@ -13,7 +13,7 @@ use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::trace::Region;
 use partitura_run::account::traffic::RecordId;
-use partitura_run::format::lasted;
+use partitura_words::time_down;
 
 const NAME: &str = "MirrorMaker";
 /// The width of a channel for dots.
@@ -106,7 +106,7 @@ fn closed_channel(layout: &Layout, x: f64, width: f64) -> Shape {
 fn describe(sheet: &mut Sheet, column: &Column, rect: Rect, is_open: bool) {
     let (world, origin) = (sheet.run.world(), column.origin());
     let (from, to) = (origin.name(), origin.other().name());
-    let latency = lasted(world.setup().systems.regions.latency_us);
+    let latency = time_down(world.setup().systems.regions.latency_us);
     let words = if is_open {
         format!("MirrorMaker copies from {from} to {to}, {latency} away.")
     } else {

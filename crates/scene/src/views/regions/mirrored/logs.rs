@@ -13,7 +13,7 @@ use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, Tile, around, between,
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::trace::Region;
 use partitura_run::account::traffic::RecordId;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// A tile that appears has travelled if its record has moved within this wall time. Others only come out of the bar.
 const RECENT_US: f64 = 400_000.0;

@@ -19,7 +19,7 @@ use partitura_draw::signs::cross_sign;
 use partitura_draw::{Ink, Point, Rect, words_at};
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
-use partitura_run::format::{capitalised, grouped};
+use partitura_words::{capitalised, grouped};
 use scale::Scale;
 
 const REGIONS: [Region; 2] = [Region::East, Region::West];

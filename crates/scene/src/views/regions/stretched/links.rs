@@ -7,7 +7,7 @@ use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::arrow;
 use partitura_draw::signs::tick_sign;
 use partitura_draw::{Course, Ink, PathData, Point, Shape, between, words_at};
-use partitura_run::format::lasted;
+use partitura_words::time_down;
 
 pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     let (mut shapes, mut captions) = (Vec::new(), Captions::default());
@@ -24,7 +24,7 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         shapes.push(Ink::Edge.stroke(1.5).dashed().path(line));
         let (on_line, latency) = (
             between(from, to, 0.5),
-            lasted(model.latency_us(one, other)).replace(".0 ", " "),
+            time_down(model.latency_us(one, other)).replace(".0 ", " "),
         );
         let away = if from.y == to.y {
             2.2

@@ -14,7 +14,7 @@ use model::Stretched;
 use partitura_draw::signs::{cross_sign, tick_sign};
 use partitura_draw::{Course, Ink, Point, around, draw_tiles, words_at};
 use partitura_engine::base::NodeId;
-use partitura_run::format::counted;
+use partitura_words::counted;
 
 /// The pile below the producer has at most this many records.
 const MOST_WAITING: usize = 24;

@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::tick_sign;
 use partitura_draw::{Ink, Point, Rect, Shape, around, draw_tiles, words_at};
 use partitura_engine::base::Micros;
-use partitura_run::format::lasted;
+use partitura_words::time_down;
 
 /// The bars have room for at least this wait. So a short one looks short.
 const LEAST_ROOM_US: Micros = 180_000;
@@ -30,7 +30,7 @@ pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
     sheet.layer("waits", shapes);
     let last = all.iter().rfind(|wait| wait.is_over).map(|wait| wait.us);
     let words = last.map_or("No write is acknowledged yet.".to_owned(), |us| {
-        format!("The last write was acknowledged after {}.", lasted(us))
+        format!("The last write was acknowledged after {}.", time_down(us))
     });
     sheet.part_place("waits", room);
     sheet.say(words.clone());
@@ -49,7 +49,7 @@ fn bar(sheet: &Sheet, row: Rect, wait: &Wait, full_us: Micros) -> Vec<Shape> {
     if wait.is_over {
         shapes.extend(tick_sign(Point::new(x + length + 0.6 * size, y), 0.48 * size));
     }
-    let label = words_at(x + length + 1.3 * size, y, sheet.font, lasted(wait.us));
+    let label = words_at(x + length + 1.3 * size, y, sheet.font, time_down(wait.us));
     shapes.push(Ink::Text.text(label));
     shapes
 }
