@@ -9,9 +9,10 @@ use crate::components::icon::{Icon, sign};
 use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
+use partitura_run::trouble::Heat;
 use partitura_scene::views::keys::MOST_PARTITIONS;
 use partitura_scene::views::keys::change::{self, MoveRow};
-use partitura_scene::views::keys::figures::{Heat, LoadFigures, PartitionLoad, TopKey};
+use partitura_scene::views::keys::figures::{LoadFigures, PartitionLoad, TopKey};
 use partitura_scene::views::keys::words::both_ends;
 use partitura_words::{counted, grouped};
 use web_sys::{Event, HtmlInputElement};
@@ -126,14 +127,14 @@ fn rows(figures: &LoadFigures, key: &str, here: Option<u32>, before: Option<(u32
 
 fn row(place: u32, row: &PartitionLoad, key: &str, here: bool, was: Option<u32>, many: bool, trouble: Html) -> Html {
     let word = match row.heat {
-        Heat::Fair => "",
+        Heat::Cool => "",
         Heat::Warm => "warm",
-        Heat::Hot => "hot",
+        Heat::Hot | Heat::Over => "hot",
     };
     html! {
         <li
             key={place}
-            class={classes!("keys-row", row.heat.class(), here.then_some("here"), was.map(|_| "was"))}
+            class={classes!("keys-row", word, here.then_some("here"), was.map(|_| "was"))}
             data-testid={format!("keys-P{place}")}
         >
             <span class="keys-p">{ "P" }{ place }</span>
@@ -188,7 +189,7 @@ impl Explorer {
     fn figures_part(&self, ctx: &Context<Self>) -> Html {
         let figures = &self.figures;
         let more = figures.keys.saturating_sub(figures.top.len() as u64);
-        let warns = figures.heat != Heat::Fair;
+        let warns = figures.heat != Heat::Cool;
         let head = headings(["Key", "Share", "Partition"]);
         let rows: Vec<_> = figures.top.iter().map(|key| top_key(ctx, key)).collect();
         html! {

@@ -34,6 +34,8 @@ pub struct Consumer {
     pub is_slow: bool,
     /// The share of the ring that is full, from 0 to 1; `None` if there is nothing to measure.
     pub busy: Option<f64>,
+    /// Whether that is nearly all of its time.
+    pub is_hot: bool,
     /// The share of a timeout that is left. It takes the place of `busy`.
     pub timeout: Option<f64>,
     /// The colour of its worst trouble.
@@ -48,6 +50,7 @@ impl Consumer {
             mood,
             is_slow: false,
             busy: None,
+            is_hot: false,
             timeout: None,
             trouble: None,
         }
@@ -59,7 +62,7 @@ impl Consumer {
             (Mood::Crashed, _) => Ink::Bad,
             (_, Some(ink)) => ink,
             (Mood::Waits | Mood::Hangs, None) => Ink::Warn,
-            _ if self.timeout.is_some() || self.is_slow || self.busy.is_some_and(|busy| busy >= 0.85) => Ink::Warn,
+            _ if self.timeout.is_some() || self.is_slow || self.is_hot => Ink::Warn,
             (Mood::Works, None) => Ink::Ok,
             _ => Ink::Faint,
         }

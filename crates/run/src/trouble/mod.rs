@@ -9,6 +9,7 @@ mod behind;
 mod bottleneck;
 mod cluster;
 mod consumers;
+mod heat;
 mod kind;
 mod producers;
 mod systems;
@@ -16,6 +17,7 @@ mod systems;
 pub use bottleneck::per_second;
 pub use bottleneck::{Bottleneck, BottleneckCause};
 pub use cluster::is_cut_off;
+pub use heat::Heat;
 pub use kind::{Severity, TroubleArea, TroubleKind};
 
 use crate::Run;

@@ -6,7 +6,7 @@ use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{CardPlaces, Consumer, ConsumerCard, Mood};
 use partitura_draw::{Rect, Shape};
 use partitura_engine::base::NodeId;
-use partitura_run::trouble::Severity;
+use partitura_run::trouble::{Heat, Severity};
 
 /// What the card of a consumer shows.
 #[derive(Debug, Clone, PartialEq)]
@@ -45,6 +45,7 @@ impl ConsumerLook {
         let sign = Consumer {
             number: self.node.map(NodeId::number),
             busy: self.busy.filter(|_| mood == Mood::Works),
+            is_hot: Heat::from_load(self.busy.map(|busy| (1_000.0 * busy) as u32)).is_hot(),
             trouble: self.severity.map(trouble_ink),
             ..Consumer::new(mood)
         };

@@ -12,7 +12,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::observe::BrokerView;
 use partitura_lesson::{Detail, Symptom};
 use partitura_run::trouble::{Severity, TroubleKind};
-use partitura_words::seconds_down;
+use partitura_words::{percent_rounded, seconds_down};
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let (view, grid) = (cluster.view, &cluster.grid);
@@ -118,7 +118,7 @@ fn pulse(broker: &BrokerView, now_us: Micros, room: Rect) -> PathData {
 
 /// What is asked of a broker over what it can write, in the place of `line`. A stroke marks the capacity.
 fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
-    let (ink, figure) = (words::load_ink(permille), words::load(permille));
+    let (ink, figure) = (words::load_ink(permille), percent_rounded(permille.into()));
     let label = line
         .clone()
         .text(format!("load {figure}"))

@@ -15,7 +15,7 @@ use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use partitura_lesson::Detail;
 use partitura_run::account::traffic::RecordId;
-use partitura_words::grouped;
+use partitura_words::{grouped, percent_rounded};
 
 /// How long a truncation is shown, in virtual time.
 const FRESH_US: Micros = 5_000_000;
@@ -201,7 +201,10 @@ impl Cell<'_> {
             .filter(|_| role == Role::Leader && sheet.shown.details.has(Detail::Load));
         let note = match self.truncation(sheet.now) {
             Some(cut) => Some(note(Ink::Bad, format!("{} deleted", grouped(cut.records))).strong()),
-            None if let Some(load) = load => Some(note(words::load_ink(load), format!("load {}", words::load(load)))),
+            None if let Some(load) = load => Some(note(
+                words::load_ink(load),
+                format!("load {}", percent_rounded(load.into())),
+            )),
             None if role == Role::Leader && sheet.shown.details.has(Detail::Epoch) => {
                 Some(note(Ink::Soft, format!("epoch {}", self.replica.leader_epoch)))
             }

@@ -10,7 +10,7 @@ use partitura_draw::signs::{self, Badge};
 use partitura_draw::{Ink, Point, Rect, words_at};
 use partitura_engine::observe::PartitionView;
 use partitura_lesson::Detail;
-use partitura_run::trouble::{Trouble, TroubleKind};
+use partitura_run::trouble::{Heat, Trouble, TroubleKind};
 use partitura_words::{counted, grouped};
 use std::cmp::Reverse;
 
@@ -170,8 +170,9 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
             .troubles
             .of_partition(row.partition.index)
             .filter(|one| is_told(sheet, one));
-        let hot = (sheet.shown.details.has(Detail::Load) && words::is_hot(cluster.view, row.partition))
-            .then(|| Badge::new("hot", Ink::Warn));
+        let hot = (sheet.shown.details.has(Detail::Load)
+            && Heat::from_partition(row.partition, cluster.view.partitions.len()).is_hot())
+        .then(|| Badge::new("hot", Ink::Warn));
         let badge = lost
             .or_else(|| trouble.map(|trouble| TroubleMark::from(trouble).badge()))
             .or(hot);

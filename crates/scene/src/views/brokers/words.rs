@@ -12,7 +12,8 @@ use partitura_draw::Ink;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, Drains, GroupView, PartitionView, ReplicaView};
 use partitura_engine::sim::Focus;
-use partitura_words::{counted, grouped, seconds_down};
+use partitura_run::trouble::Heat;
+use partitura_words::{counted, grouped, percent_rounded, seconds_down};
 
 /// The shortest queue of a broker that is reported.
 const QUEUE_TO_SAY_US: Micros = 50_000;
@@ -53,23 +54,12 @@ pub(super) fn describe(sheet: &mut Sheet, cluster: &Cluster, rolling: Option<&Ro
     sheet.drawing.sentences.extend(said);
 }
 
-/// `140 %`.
-pub(super) fn load(permille: u32) -> String {
-    format!("{} %", (permille + 5) / 10)
-}
-
-/// Amber from 80 % of a capacity, where work waits now and then. Red above it, where work waits longer and longer.
 pub(super) fn load_ink(permille: u32) -> Ink {
-    match permille {
-        ..800 => Ink::Soft,
-        800..=1_000 => Ink::Warn,
-        _ => Ink::Bad,
+    match Heat::from_load(Some(permille)) {
+        Heat::Cool | Heat::Warm => Ink::Soft,
+        Heat::Hot => Ink::Warn,
+        Heat::Over => Ink::Bad,
     }
-}
-
-pub(super) fn is_hot(view: &ClusterView, partition: &PartitionView) -> bool {
-    let even = 1000 / view.partitions.len().max(1) as u32;
-    view.partitions.len() > 1 && partition.sent >= 50 && partition.recent_permille >= (even * 11 / 5).min(900)
 }
 
 /// `rack a`.
@@ -107,7 +97,7 @@ pub(super) fn of_broker(view: &ClusterView, broker: &BrokerView) -> String {
         broker.disk_bytes_per_s.map(|_| "slow disk".to_owned()),
         broker
             .heat_permille
-            .map(|permille| format!("load {} of what it can write", load(permille))),
+            .map(|permille| format!("load {} of what it can write", percent_rounded(permille.into()))),
         (broker.queue_us >= QUEUE_TO_SAY_US).then(|| format!("new writes wait {}", seconds_down(broker.queue_us))),
     ];
     let office = broker
@@ -160,9 +150,16 @@ pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &Row) -> String {
         )),
         partition
             .heat_permille
-            .map(|permille| format!("load {}", load(permille))),
+            .map(|permille| format!("load {}", percent_rounded(permille.into()))),
         partition.reassigning.then(|| "moving to other brokers".to_owned()),
-        is_hot(view, partition).then(|| format!("hot: {} of the latest records", load(partition.recent_permille))),
+        Heat::from_partition(partition, view.partitions.len())
+            .is_hot()
+            .then(|| {
+                format!(
+                    "hot: {} of the latest records",
+                    percent_rounded(partition.recent_permille.into())
+                )
+            }),
         partition
             .unavailable_since_us
             .map(|since| format!("no writes for {}", seconds_down(sheet.now.saturating_sub(since)))),

@@ -3,38 +3,8 @@
 use super::words;
 use partitura_draw::KeyMark;
 use partitura_keys::{KeyAt, Keys, Skew, shares};
+use partitura_run::trouble::Heat;
 use partitura_words::{counted, percent_exact, ratio_rounded};
-
-/// The share of a partition compared with a fair one.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
-pub enum Heat {
-    /// Up to 1.2 times a fair share.
-    #[default]
-    Fair,
-    /// Up to twice a fair share.
-    Warm,
-    /// More than twice a fair share.
-    Hot,
-}
-
-impl Heat {
-    fn from_permille(over_permille: u64) -> Self {
-        match over_permille {
-            0..=1_200 => Heat::Fair,
-            1_201..=2_000 => Heat::Warm,
-            _ => Heat::Hot,
-        }
-    }
-
-    /// The CSS class of a bar in `keys.css`.
-    pub fn class(self) -> &'static str {
-        match self {
-            Heat::Fair => "fair",
-            Heat::Warm => "warm",
-            Heat::Hot => "hot",
-        }
-    }
-}
 
 /// The row of one partition.
 #[derive(Debug, Clone, PartialEq)]
@@ -140,7 +110,7 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyM
         keys: keys.len() as u64,
         skew: ratio_rounded(max_over_mean_permille),
         gini: ratio_rounded(gini_permille),
-        heat: Heat::from_permille(max_over_mean_permille),
+        heat: Heat::from_fair_shares(max_over_mean_permille, partitions.into()),
         hottest: shares
             .hottest
             .map(|hottest| words::hottest(keys.key(hottest.key), hottest, partitions)),
@@ -162,7 +132,7 @@ fn row(share: &partitura_keys::PartitionShare, total: u128, count: u128, full: u
     PartitionLoad {
         share: words::part(share.permille, weight > 0),
         over: over_text,
-        heat: Heat::from_permille(over),
+        heat: Heat::from_fair_shares(over, count as u64),
         bar: (weight * 100 / full) as u64,
         keys: share.keys,
         tiles: Vec::new(),
@@ -197,7 +167,7 @@ mod tests {
         let figures = of(&[("a", 1)], 1);
         assert_eq!(
             (figures.rows[0].heat, figures.rows[0].bar, figures.fair_at),
-            (Heat::Fair, 50, 50)
+            (Heat::Cool, 50, 50)
         );
         assert_eq!((figures.skew.as_str(), figures.gini.as_str()), ("1.00", "0.00"));
     }

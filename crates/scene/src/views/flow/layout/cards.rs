@@ -12,6 +12,7 @@ use crate::views::flow::record::{FlowRecord, PlacedRecord};
 use partitura_draw::signs::{CardPlaces, Consumer, ConsumerCard, Mood};
 use partitura_draw::{Ink, Motion, Point, Rect, words_at};
 use partitura_engine::base::NodeId;
+use partitura_run::trouble::Heat;
 
 use partitura_run::view_id::ViewId;
 
@@ -121,6 +122,7 @@ fn card_of(consumer: &FlowConsumer, busy: Option<f64>) -> ConsumerCard {
         sign: Consumer {
             number: consumer.node.map(NodeId::number),
             busy,
+            is_hot: Heat::from_load(busy.map(|busy| (1_000.0 * busy) as u32)).is_hot(),
             timeout: left,
             trouble: consumer.severity.map(trouble_ink),
             ..Consumer::new(consumer.mood)
