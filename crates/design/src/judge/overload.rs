@@ -2,14 +2,13 @@
 
 use super::Design;
 use super::way::{Way, the_group};
-use super::words::per_second;
 use partitura_engine::apps::application::{CommitStrategy, Operation};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::sim::{Focus, World};
 use partitura_lesson::challenge::ChallengeDatabase;
-use partitura_run::trouble::{Bottleneck, BottleneckCause};
+use partitura_run::trouble::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad};
 use partitura_words::{counted, grouped, listed, time_exact};
 use std::collections::BTreeMap;
 
@@ -91,7 +90,7 @@ impl Overload {
         }
         for (broker, load) in loads {
             let all: u64 = load.iter().map(|(per_s, _)| per_s).sum();
-            if 20 * all < 19 * limit {
+            if 1_000 * all < u64::from(BROKER_LIMIT_PERMILLE) * limit {
                 continue;
             }
             let own = load.iter().filter(|(_, topic)| *topic != COMMITS);
@@ -137,12 +136,7 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, String)> {
     if bottleneck.is_none() && row.unprocessed * each_us < 500_000 {
         return None;
     }
-    let load = Load {
-        focus,
-        rates,
-        capacity: 1e6 / each_us as f64,
-    };
-    let excess = load.excess(row.index, bottleneck);
+    let excess = excess(focus, row.index, rates);
     let is_overloaded = excess.is_some();
     let cause = excess.unwrap_or_else(|| {
         let (records, each) = (
@@ -151,66 +145,30 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, String)> {
         );
         format!("P{} has {records} for one consumer, and each takes {each}", row.index)
     });
-    let remark = remark(way.design, focus, load.of_group() <= 1.0).unwrap_or_default();
+    let is_uneven = rates.iter().sum::<f64>() * each_us as f64 <= 1e6 * f64::from(setup.consumers);
+    let remark = remark(way.design, focus, is_uneven).unwrap_or_default();
     Some((is_overloaded, format!("in {}, {cause}{remark}", the_group(focus))))
 }
 
-/// What a group has got since the trouble began. The rates of a [`Bottleneck`] are those of the last seconds, which
-/// chance can double, and they lack what Connect and other applications write.
-struct Load<'a> {
-    focus: Focus<'a>,
-    /// Records per second, by partition.
-    rates: &'a [f64],
-    /// Records per second that one consumer can process.
-    capacity: f64,
-}
-
-impl Load<'_> {
-    /// All records over what all consumers can handle.
-    fn of_group(&self) -> f64 {
-        self.rates.iter().sum::<f64>() / (self.capacity * f64::from(self.focus.group().consumers))
-    }
-
-    fn rate_of(&self, partition: u16) -> f64 {
-        self.rates.get(usize::from(partition)).copied().unwrap_or(0.0)
-    }
-
-    /// Why the consumer of a partition gets more than it can handle, if it does.
-    fn excess(&self, partition: u16, bottleneck: Option<Bottleneck>) -> Option<String> {
-        let (view, consumers) = (self.focus.view(), self.focus.group().consumers);
-        let (partitions, handles) = (self.focus.topic().partitions, per_second(self.capacity));
-        let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
-        let owner = members.find(|one| one.owned.iter().any(|own| own.partition == partition))?;
-        let of_owner: f64 = owner.owned.iter().map(|own| self.rate_of(own.partition)).sum();
-        let hot_key = bottleneck.filter(|one| one.cause == BottleneckCause::HotKey);
-        let is_usual = of_owner <= 1.25 * self.capacity * self.of_group();
-        if of_owner <= self.capacity {
-            None
-        } else if u16::from(consumers) > partitions && self.of_group() > f64::from(partitions) / f64::from(consumers) {
-            let rate = per_second(of_owner);
-            Some(format!(
-                "P{partition} gets {rate} a second, a consumer handles {handles}, and only {partitions} of {consumers} \
-                 consumers can have a partition"
-            ))
-        } else if self.of_group() > 1.5 || self.of_group() > 1.0 && is_usual {
-            let (arriving, all) = (self.rates.iter().sum(), self.capacity * f64::from(consumers));
-            let (arriving, all) = (per_second(arriving), per_second(all));
-            let consumers = counted(consumers.into(), "consumer");
-            Some(format!("{arriving} a second arrive, and {consumers} can handle {all}"))
-        } else if let Some(hot_key) = hot_key {
-            Some(hot_key.sentence)
-        } else if let [_] = owner.owned[..] {
-            let rate = per_second(of_owner);
-            Some(format!(
-                "P{partition} gets {rate} a second, and a consumer handles {handles}"
-            ))
-        } else {
-            let (rate, owned) = (per_second(of_owner), owner.owned.len());
-            Some(format!(
-                "one consumer gets {rate} a second from {owned} partitions, and handles {handles}"
-            ))
-        }
-    }
+/// Why the consumer of a partition gets more than it can handle, if it does. The rates are those of each partition
+/// since the trouble began, because chance can double those of the last seconds, which a [`Bottleneck`] has.
+fn excess(focus: Focus, partition: u16, rates: &[f64]) -> Option<String> {
+    let (view, setup) = (focus.view(), focus.group());
+    let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
+    let consumer = members.find(|one| one.owned.iter().any(|own| own.partition == partition))?;
+    let rate_of = |partition: u16| rates.get(usize::from(partition)).copied().unwrap_or(0.0);
+    let load = ConsumerLoad {
+        focus,
+        partition,
+        consumer,
+        consumers: setup.consumers.into(),
+        capacity: 1e6 / setup.application.processing_us.max(1) as f64,
+        of_partition: rate_of(partition),
+        of_consumer: consumer.owned.iter().map(|own| rate_of(own.partition)).sum(),
+        of_group: rates.iter().sum(),
+    };
+    let (_, narrowest) = load.overload()?;
+    Some(load.shortage().unwrap_or(narrowest))
 }
 
 /// What in the design makes a backlog worse. `is_uneven`: all consumers together would be fast enough.

@@ -1,17 +1,8 @@
-//! Rates and waits in words.
+//! The waits between retries, also in words.
 
 use partitura_engine::apps::application::{ApplicationConfig, FailurePolicy};
 use partitura_engine::base::Micros;
-use partitura_run::trouble;
-use partitura_words::{listed, time_exact, two_digits_rounded};
-
-/// `1.6`, `83`, `6 000`. Small rates that differ must not look the same.
-pub(super) fn per_second(rate: f64) -> String {
-    match rate {
-        ..9.95 => format!("{rate:.1}"),
-        _ => two_digits_rounded(rate),
-    }
-}
+use partitura_words::{listed, time_exact};
 
 /// The waits between the attempts at one record.
 pub(super) fn retry_waits(application: &ApplicationConfig) -> Vec<Micros> {

@@ -1,25 +1,23 @@
 //! Why a group falls behind. It is read from one moment of a world, and needs no run and no account.
 
 mod cause;
+mod cures;
+mod overload;
 mod written;
 
 pub use cause::BottleneckCause;
+pub use cures::Cure;
+pub use overload::{BROKER_LIMIT_PERMILLE, ConsumerLoad};
 
 use super::{process_trouble, records_wait};
 use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::apps::consumer_app::ConsumerApp;
-use partitura_engine::base::KeyId;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
 use partitura_engine::sim::{Focus, ProcessState};
-use partitura_words::{counted, shortened, two_digits_rounded};
-use std::collections::BTreeMap;
+use partitura_words::two_digits_rounded;
 
 /// Fewer records are no backlog.
 const LEAST_RECORDS: u64 = 10;
-/// A broker with this load is at its limit, in thousandths. Producers that it holds back send no more than it stores.
-pub(super) const BROKER_LIMIT_PERMILLE: u32 = 900;
-/// The share of a key is taken from about this many records.
-const SAMPLES: u64 = 200;
 
 /// What keeps one group from keeping up with one topic. All rates are those of the last five seconds.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -156,51 +154,21 @@ impl Reader<'_> {
 
     /// More records arrive than the consumer could process without any pause.
     fn overload(&self) -> Option<Finding> {
-        let heat = self.consumer.heat_permille.filter(|heat| *heat > 1_000)?;
-        let (capacity, arriving) = (self.capacity()?, f64::from(self.partition.in_per_s));
-        let (index, handles) = (self.partition.index, two_digits_rounded(capacity));
-        let hottest = self.hottest_key().map(|(key, share)| (key, share * arriving));
-        if let Some((key, rate)) = hottest.filter(|(_, rate)| *rate > capacity) {
-            let (key, rate) = (self.focus.dictionary().key_text(key), two_digits_rounded(rate));
-            let key = shortened(key, 24);
-            let sentence = format!("{key} sends {rate} a second to a consumer that handles {handles}");
-            return Some((BottleneckCause::HotKey, sentence));
-        }
+        let capacity = self.capacity()?;
+        // The heat of a consumer counts its partitions of other topics, too.
+        let rate = |one: &ConsumerView| f64::from(one.heat_permille.unwrap_or(0)) / 1_000.0 * capacity;
         let running = self.members.iter().filter(|one| one.process == ProcessState::Running);
-        let (consumers, partitions) = (running.clone().count(), self.view.partitions.len());
-        if arriving > capacity {
-            let mut sentence = format!(
-                "P{index} gets {} a second, and a consumer handles {handles}",
-                two_digits_rounded(arriving)
-            );
-            if consumers > partitions {
-                sentence += &format!(". Only {partitions} of {consumers} consumers can have a partition");
-            }
-            return Some((BottleneckCause::TooFewPartitions, sentence));
-        }
-        let load = |heat: u32| two_digits_rounded(capacity * f64::from(heat) / 1_000.0);
-        let all_heat = running.filter_map(|one| one.heat_permille).fold(0, u32::saturating_add);
-        let sentence = if all_heat as usize > consumers * 1_000 {
-            let (all, verb) = (
-                two_digits_rounded(capacity * consumers as f64),
-                if consumers == 1 { "handles" } else { "handle" },
-            );
-            format!(
-                "{} a second arrive, and {} {verb} {all}",
-                load(all_heat),
-                counted(consumers as u64, "consumer")
-            )
-        } else {
-            let (number, owned) = (
-                self.consumer.node.number(),
-                self.consumer.owned.len() + self.consumer.owned_elsewhere,
-            );
-            format!(
-                "consumer {number} gets {} a second from {owned} partitions, and handles {handles}",
-                load(heat)
-            )
+        let load = ConsumerLoad {
+            focus: self.focus,
+            partition: self.partition.index,
+            consumer: self.consumer,
+            consumers: running.clone().count(),
+            capacity,
+            of_partition: self.partition.in_per_s.into(),
+            of_consumer: rate(self.consumer),
+            of_group: running.map(|one| rate(one)).sum(),
         };
-        Some((BottleneckCause::TooFewConsumers, sentence))
+        load.overload()
     }
 
     /// The consumer has the capacity. So it catches up, or it loses its time between the records.
@@ -229,24 +197,6 @@ impl Reader<'_> {
             true => (BottleneckCause::Retries, sentence + " between its retries"),
             false => (BottleneckCause::Slow, sentence),
         }
-    }
-
-    /// The most frequent key among the records of the last seconds, and its share from 0 to 1. The counts of the
-    /// whole run would hide a key that has just become hot.
-    fn hottest_key(&self) -> Option<(KeyId, f64)> {
-        let index = self.partition.index;
-        let end = self.focus.leader_of(index)?.log.end();
-        let records = (2 * u64::from(self.partition.in_per_s)).max(SAMPLES / 4).min(end);
-        let offsets = (end - records..end).step_by((records / SAMPLES).max(1) as usize);
-        let (mut counts, mut all) = (BTreeMap::<KeyId, u32>::new(), 0_u32);
-        for record in offsets.filter_map(|offset| self.focus.record_at(index, offset)) {
-            all += 1;
-            if let Some(key) = record.key {
-                *counts.entry(key).or_default() += 1;
-            }
-        }
-        let (key, count) = counts.into_iter().max_by_key(|(_, count)| *count)?;
-        Some((key, f64::from(count) / f64::from(all)))
     }
 }
 

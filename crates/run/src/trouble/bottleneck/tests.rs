@@ -31,12 +31,12 @@ fn each_cause_is_named_with_its_figures() {
         (
             "rate=120;processing.ms=33;consumers=6",
             TooFewPartitions,
-            "P*handles 30. Only 3 of 6 consumers can have a partition",
+            "P*handles 30, and only 3 of 6 consumers can have a partition",
         ),
         (
             "rate=60;processing.ms=25;consumers=1",
             TooFewConsumers,
-            "* a second arrive, and 1 consumer handles 40",
+            "* a second arrive, and 1 consumer can handle 40",
         ),
         (
             "rate=90;processing.ms=20;consumers=2",
