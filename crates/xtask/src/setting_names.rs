@@ -26,7 +26,7 @@ fn no_setting_or_measure_is_named_by_a_string() {
     let sources = source::all().unwrap();
     let of_engine = sources.iter().filter(|one| one.path.starts_with("crates/engine/"));
     let names: BTreeSet<&str> = of_engine.flat_map(declared).collect();
-    assert!(names.contains("max.poll.records"));
+    assert!(names.len() > 200, "the declarations are not found");
     let mut found = Vec::new();
     for source in sources.iter().filter(|source| !source.is_test()) {
         if STRINGS_ALLOWED.iter().any(|folder| source.path.starts_with(folder)) {
