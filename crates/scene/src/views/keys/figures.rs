@@ -157,7 +157,7 @@ mod tests {
         assert_eq!(row.bar, 100, "the busiest one's bar is full");
         assert_eq!(row.tiles[0].0.letters, "A", "the heaviest is an A");
         assert_eq!(figures.top[0].partition, 2);
-        assert_eq!(figures.top[0].share, "60\u{202f}%");
+        assert_eq!(figures.top[0].share, "60 %");
         assert!(figures.hottest.unwrap().contains("Only splitting"));
         assert!(figures.busiest.unwrap().starts_with("P2"));
     }
