@@ -188,7 +188,7 @@ impl Formatter {
             let class = call.options.value(&format!("{part}-deserializer"))?;
             class
                 .into_iter()
-                .for_each(|class| properties.set(&format!("{part}.deserializer"), &class));
+                .for_each(|class| properties.set(format!("{part}.deserializer"), &class));
         }
         Ok(Self {
             kind: kind.to_owned(),

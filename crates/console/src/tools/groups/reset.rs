@@ -40,7 +40,7 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
     for (name, plan) in plans {
         let mut fields = Fields::default();
         for (partition, offset) in plan {
-            fields.set(&partition.to_string(), &offset);
+            fields.set(partition.to_string(), &offset);
             rows.push(row(&[name, &partition.topic, &partition.index, &offset]));
         }
         if call.options.has("execute") && !fields.0.is_empty() {
