@@ -9,7 +9,7 @@ use crate::components::transport::{self, ClockNodes};
 use crate::context::{MenuOf, Pace, PageState, PanelTab, RunContext, address, use_run};
 use crate::dialogs::{legend, share};
 use crate::lesson::editor;
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 use yew::prelude::*;
 
 #[component]

@@ -11,7 +11,7 @@ pub use tools::BoardTools;
 
 use crate::context::{PageState, RunContext};
 use partitura_design::board::{Direction, Edit, Offer, PartId};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 use std::rc::Rc;
 use yew::Callback;
 use yewdux::Store;

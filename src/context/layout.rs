@@ -3,9 +3,9 @@
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::RealRecordPlace;
 use partitura_keys::KeyEncoding;
+use partitura_lesson::ViewId;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_library::handbook::HandbookAddress;
-use partitura_run::view_id::ViewId;
 use partitura_run::{RecordName, Side};
 use partitura_scene::menu::Submenu;
 use partitura_scene::target::Target;
@@ -86,7 +86,7 @@ pub enum SitePage {
     Path(PathPage),
 }
 
-partitura_run::table! {
+partitura_words::table! {
     /// A tab of the panel, with its title.
     #[derive(Default)]
     pub enum PanelTab: &'static str {
@@ -98,7 +98,7 @@ partitura_run::table! {
     }
 }
 
-partitura_run::table! {
+partitura_words::table! {
     /// What a narrow window shows of two runs, with its name.
     #[derive(Default)]
     pub enum Pane: &'static str {

@@ -8,7 +8,7 @@ use gloo::utils::document;
 use partitura_lesson::practice::PracticeSection;
 use yew::prelude::*;
 
-partitura_run::table! {
+partitura_words::table! {
     /// A part of the site: its address, its name in the header, and the title of the window.
     pub enum SiteSection: [&'static str; 3] {
         Interview = ["#interview", "Interview", "Before a Kafka interview"],

@@ -6,9 +6,9 @@ use crate::context::{Pace, PageState, use_run};
 use crate::dialogs::your_cluster;
 use crate::views::drawing::DrawnPicture;
 use gloo::timers::callback::Timeout;
+use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::ViewId;
 use partitura_scene::lesson::live;
 use yew::prelude::*;
 

@@ -8,7 +8,7 @@ use crate::context::{Pace, use_run};
 use crate::panel::events::show_causes;
 use axis::Axis;
 use partitura_engine::base::Micros;
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 use partitura_scene::timeline::layout::place;
 use partitura_scene::timeline::scene::TimelineScene;
 use std::cell::{Cell, RefCell};

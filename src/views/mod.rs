@@ -14,8 +14,8 @@ mod system;
 pub use keys::KeysView;
 
 use crate::context::{Pace, use_run};
+use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_run::view_id::ViewId;
 use partitura_scene::marks::StepMark;
 use yew::prelude::*;
 

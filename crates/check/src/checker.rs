@@ -2,9 +2,8 @@
 
 use crate::history::History;
 use crate::history::snapshot::Change;
-use crate::invariant;
 use crate::violation::{Broken, Violation};
-use crate::{CheckCount, Coverage, Waiver};
+use crate::{CheckCount, Coverage, Waiver, invariant};
 use partitura_engine::apps::application::{Guarantee, Role};
 use partitura_engine::base::{BrokerId, EventId, NodeId, NodeSet, Offset, PartitionId};
 use partitura_engine::client::producer::ProducerConfig;

@@ -29,6 +29,7 @@ mod text;
 mod variant;
 mod verify;
 mod view;
+mod view_id;
 
 pub use ask::{Answers, Ask, Choice, Number, Solution};
 pub use basis::{Basis, Evidence, evidence_line};
@@ -55,4 +56,4 @@ pub use target::{PartitionRef, Target};
 pub use text::{Span, Text};
 pub use variant::Variant;
 pub use verify::{Failure, FailureKind, Report};
-pub use view::VIEWS;
+pub use view_id::ViewId;

@@ -25,7 +25,7 @@ pub struct Scenario {
     pub setup: Setup,
     /// Length of the run, unless the user stops it earlier.
     pub until_us: Micros,
-    /// The view of all steps that name none, one of [`VIEWS`](crate::VIEWS).
+    /// The view of all steps that name none, by its [name](crate::ViewId::name).
     pub view: Option<&'static str>,
     /// What is no fault in the whole lesson.
     pub intended: Symptoms,

@@ -14,7 +14,7 @@ pub struct Step {
     pub title: String,
     /// The topic and the group that the step shows.
     pub selection: Selection,
-    /// The view that the step opens, one of [`VIEWS`](crate::VIEWS): its own, or else that of the lesson. `None` if the
+    /// The view that the step opens, by its [name](crate::ViewId::name): its own, or else that of the lesson. `None` if the
     /// file names none.
     pub view: Option<&'static str>,
     /// The details in the picture: its own, or else those of the step before.

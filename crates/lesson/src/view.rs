@@ -2,38 +2,19 @@
 
 use crate::file::error::FieldResult;
 use crate::file::reader::Value;
-use crate::{Scenario, Target};
+use crate::{Scenario, Target, ViewId};
 use partitura_engine::setup::{decimal, did_you_mean};
-
-/// The views that a lesson can open, by their names in files and links.
-pub const VIEWS: &[&str] = &[
-    "system",
-    "flow",
-    "brokers",
-    "log",
-    "groups",
-    "retries",
-    "queue",
-    "disks",
-    "clients",
-    "windows",
-    "join",
-    "regions",
-    "outbox",
-    "schemas",
-    "other-brokers",
-    "controllers",
-    "security",
-];
+use partitura_words::joined;
 
 /// Reads the name of a view.
 pub(crate) fn read(value: &Value) -> FieldResult<&'static str> {
     let name = value.line()?;
-    VIEWS.iter().copied().find(|view| *view == name).ok_or_else(|| {
-        let (wrong, hint) = (decimal::shorten(name), did_you_mean(name, VIEWS.iter().copied()));
+    let names = || ViewId::of_the_run().map(ViewId::name);
+    names().find(|view| *view == name).ok_or_else(|| {
+        let (wrong, hint) = (decimal::shorten(name), did_you_mean(name, names()));
         value.error(format!(
             "there is no view \"{wrong}\"{hint} (one of: {})",
-            VIEWS.join(", ")
+            joined(names(), ", ")
         ))
     })
 }

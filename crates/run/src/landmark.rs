@@ -3,7 +3,7 @@
 use partitura_engine::base::{KeyId, Micros, TopicId};
 use partitura_engine::trace::{Fact, GroupStateName};
 
-table! {
+partitura_words::table! {
     /// A kind of event, with its name.
     pub enum Landmark: &'static str {
         /// A partition gets another leader.

@@ -11,10 +11,8 @@
 //!
 //! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.
 
-#[macro_use]
-mod table;
-
 pub mod account;
+pub mod chart;
 pub mod console;
 mod design;
 pub mod export;
@@ -49,7 +47,6 @@ pub mod trial;
 pub mod trouble;
 pub mod turns;
 pub mod units;
-pub mod view_id;
 pub mod why;
 
 pub use plan::{Action, Plan};

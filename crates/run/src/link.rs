@@ -23,13 +23,12 @@ pub use read::command as read_action;
 pub use versus::Versus;
 pub use write::action as write_action;
 
-use crate::view_id::ViewId;
 use crate::{Action, Plan};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::{ScopedSetting, Setting, Setup};
 use partitura_engine::sim::Selection;
 use partitura_keys::KeyEncoding;
-use partitura_lesson::Scenario;
+use partitura_lesson::{Scenario, ViewId};
 use std::rc::Rc;
 
 /// A run, and where one looks at it.

@@ -21,10 +21,9 @@ use crate::intent::Intent;
 use crate::link::{Link, PagePlace};
 use crate::outlook::Outlook;
 use crate::player::Player;
-use crate::view_id::ViewId;
 use crate::{On, Run, RunChange, Sides, pair};
 use partitura_engine::base::Micros;
-use partitura_lesson::{Speed, Step};
+use partitura_lesson::{Speed, Step, ViewId};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

@@ -4,7 +4,7 @@ use crate::target::Target;
 use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::setup::Setup;
 use partitura_run::RecordName;
-use partitura_run::view_id::{ChartLanes, ChartWindow};
+use partitura_run::chart::{ChartLanes, ChartWindow};
 
 /// What a person has chosen. The default is the picture as a step of a lesson has it.
 #[derive(Debug, Clone, PartialEq, Default)]

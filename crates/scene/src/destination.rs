@@ -2,8 +2,8 @@
 
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::{Focus, Selection};
+use partitura_lesson::ViewId;
 use partitura_run::RecordName;
-use partitura_run::view_id::ViewId;
 
 /// A view with an optional thing in it. Partitions are given by their index in the shown topic.
 #[derive(Debug, Clone, PartialEq)]

@@ -2,10 +2,9 @@
 //! scenarios. `UPDATE=1` rewrites it.
 
 use partitura_draw::{Motion, escaped, svg_elements};
-use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, SUBJECTS, Scenario};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, MovedLesson, SUBJECTS, Scenario, ViewId};
 use partitura_run::Side;
 use partitura_run::link::{Link, MovedLink};
-use partitura_run::view_id::ViewId;
 use partitura_scene::choices::Choices;
 use partitura_scene::drawing::DrawingRequest;
 use partitura_scene::lesson::live;

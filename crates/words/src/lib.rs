@@ -9,6 +9,7 @@ mod count;
 mod estimate;
 mod share;
 mod size;
+mod table;
 mod text;
 mod time;
 

@@ -6,10 +6,9 @@ use crate::node::{self, FOLDER};
 use crate::run::{find, run, watch};
 use crate::tally::Tally;
 use serde_json::Value;
-use std::env;
-use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
+use std::{env, fs};
 
 /// The file in which Playwright's configuration writes its report.
 const REPORT: &str = "target/browser/report.json";

@@ -2,11 +2,10 @@
 
 use crate::Outcome;
 use crate::run::{find, read, run, say};
-use std::env;
-use std::fs;
 use std::io::IsTerminal;
 use std::path::PathBuf;
 use std::process::Command;
+use std::{env, fs};
 
 /// The names of the browser, in order of preference. The shell has no window, and opens a page in a third of the time.
 const BROWSERS: &[&str] = &[

@@ -177,14 +177,13 @@ mod tests {
 
     /// The modules of `run`, in the same way.
     const RUN: &[&str] = &[
-        "table",
-        "format",
+        "units",
         "heap",
         "side",
         "span",
         "speed",
         "turns",
-        "view_id",
+        "chart",
         "record_name",
         "plan",
         "design",

@@ -5,10 +5,10 @@ use crate::browser::{is_narrower, prefers_stillness, storage};
 use crate::context::address::{self, Opened};
 use crate::context::proof::ProofState;
 use crate::context::{PageLayout, PanelTab, Problems};
+use partitura_lesson::ViewId;
 use partitura_run::RecordName;
 use partitura_run::link::{Origin, PagePlace};
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 use std::rc::Rc;
 
 /// In a narrower window, the text and the panel have no space beside the picture.

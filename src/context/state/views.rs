@@ -4,8 +4,8 @@ use super::PageState;
 use crate::context::RunContext;
 use partitura_engine::base::BrokerId;
 use partitura_keys::KeyEncoding;
+use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::ViewId;
 use partitura_scene::destination::Destination;
 use partitura_scene::target::Target;
 

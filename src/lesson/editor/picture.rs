@@ -6,9 +6,8 @@ use super::state::EditorState;
 use crate::components::button::button;
 use crate::components::form::{SelectField, checkbox, note};
 use crate::context::{Pace, use_run};
-use partitura_lesson::{Detail, FieldPath, VIEWS};
+use partitura_lesson::{Detail, FieldPath, ViewId};
 use partitura_run::playback::DraftedStep;
-use partitura_run::view_id::ViewId;
 use yew::prelude::*;
 
 /// Gives the stage the view, the details and the marks of the step that the author works on. So it shows what the class
@@ -57,7 +56,8 @@ impl Fields<'_> {
     pub(super) fn picture_form(&self, step: usize) -> Html {
         let (view, details) = (self.draft.step_view(step), self.draft.step_details(step));
         let title = |name: &str| ViewId::named(name).map_or("", ViewId::title);
-        let options = Vec::from_iter(VIEWS.iter().map(|&name| (name.to_owned(), title(name).to_owned())));
+        let options =
+            Vec::from_iter(ViewId::of_the_run().map(|view| (view.name().to_owned(), view.title().to_owned())));
         let on_choose = self.editor.callback(move |editor, name: String| {
             editor.update(|state| _ = state.edit(|draft| draft.set_step_view(step, &name)));
             if let Ok(view) = ViewId::named(&name) {

@@ -4,7 +4,7 @@ use super::ViewProps;
 use super::drawing::{DrawingHeader, DrawingRoom, PictureChoices, use_choices};
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 use partitura_scene::choices::ClientsPicture;
 use yew::prelude::*;
 

@@ -14,9 +14,8 @@ pub use state::{PictureChoices, use_choices};
 use crate::components::size::use_size;
 use crate::components::trouble_badge::trouble_badge;
 use crate::context::{Pace, use_run};
-use partitura_design::board::PartId;
+use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_run::view_id::ViewId;
 use partitura_scene::trouble_marks::TroubleMark;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use crate::context::{Pace, use_run};
 use partitura_keys::KeyEncoding;
 use partitura_run::Side;
-use partitura_run::view_id::ChartLanes;
+use partitura_run::chart::ChartLanes;
 use partitura_scene::choices::Choices;
 use partitura_scene::drawing::Drawing;
 use std::cell::RefCell;

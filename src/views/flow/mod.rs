@@ -6,7 +6,7 @@ use super::ViewProps;
 use super::drawing::{DrawingRoom, PictureChoices, use_choices};
 use super::retries::RecordHistory;
 use crate::context::{Pace, use_run};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 use partitura_scene::real_clients::has_only_real_producers;
 use tools::FlowTools;
 use yew::prelude::*;

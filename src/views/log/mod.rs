@@ -6,11 +6,10 @@ use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::context::{Pace, use_run};
 use partitura_engine::sim::Command;
+use partitura_lesson::ViewId;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::ViewId;
 use partitura_scene::views::log::files::{HEADS, rows};
 use partitura_scene::views::log::writers::{Writer, writers};
-use partitura_words::counted;
 use yew::prelude::*;
 
 #[component]

@@ -6,9 +6,9 @@ use crate::board::{self, BoardTools};
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
 use crate::dialogs::sizing;
+use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::ViewId;
 use partitura_scene::views::{DRAWN_VIEWS, DrawnView};
 use yew::prelude::*;
 

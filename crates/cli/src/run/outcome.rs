@@ -2,8 +2,7 @@
 //! effect.
 
 use super::fatal_errors::EndedProcess;
-use partitura_engine::apps::application::NeverRead;
-use partitura_engine::apps::application::{Destination, Role};
+use partitura_engine::apps::application::{Destination, NeverRead, Role};
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
 use partitura_engine::observe::{GroupReads, Measure, Readings};
 use partitura_engine::setup::{Scope, Setting, write_action_for};

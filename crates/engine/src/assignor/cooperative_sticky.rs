@@ -1,7 +1,6 @@
 //! The assignor `partition.assignment.strategy=cooperative-sticky` (KIP-429).
 
-use super::numbered::Claims;
-use super::numbered::{Numbered, Owners};
+use super::numbered::{Claims, Numbered, Owners};
 use super::{MemberSubscription, Shares, constrained, general};
 
 /// Like [`sticky`](super::sticky), but holds back partitions that another member still owns. The owner revokes them

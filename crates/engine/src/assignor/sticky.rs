@@ -1,7 +1,6 @@
 //! The assignor `partition.assignment.strategy=sticky`.
 
-use super::numbered::Claims;
-use super::numbered::Numbered;
+use super::numbered::{Claims, Numbered};
 use super::{MemberSubscription, Shares, constrained, general};
 
 /// Balances first, then moves as few partitions as possible (`StickyAssignor`, `AbstractStickyAssignor`). The rebalance

@@ -31,14 +31,12 @@ pub use calendar::{START_MS, millis_since_1970, timestamp_from_millis, timestamp
 pub use cleaner::Cleanable;
 pub(crate) use compression::CompressionEstimate;
 pub use compression::{Codec, Content};
-pub(crate) use config::log_settings;
 pub use config::{CleanupPolicy, LogConfig, MaxBytes, MaxMillis};
-pub(crate) use config::{MaxRecords, Ratio};
+pub(crate) use config::{MaxRecords, Ratio, log_settings};
 pub use coordinator_record::{ConsumerGroupRecord, CoordinatorRecord};
 pub(crate) use coordinator_record::{GroupMetadata, MemberMetadata};
 pub use entry::LogEntry;
-pub(crate) use external::Payload;
-pub(crate) use external::{Arrival, ExternalKey, RecordIdentity};
+pub(crate) use external::{Arrival, ExternalKey, Payload, RecordIdentity};
 pub use external::{ExternalBatch, ExternalRecord, PayloadId};
 pub(crate) use leader_epochs::{EpochEnd, LeaderEpochs};
 pub(crate) use marker::CoordinatorEpoch;

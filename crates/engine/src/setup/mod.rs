@@ -27,8 +27,7 @@ pub use group::GroupSetup;
 pub(crate) use group::group_settings;
 pub(crate) use list::List;
 pub use loose_part::{LoosePart, PartKind};
-pub(crate) use network::link_settings;
-pub(crate) use network::{LinkConfig, NetworkConfig};
+pub(crate) use network::{LinkConfig, NetworkConfig, link_settings};
 pub use setting::{
     Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, SettingKind, apply_all, check_key,
     settings_without_effect,

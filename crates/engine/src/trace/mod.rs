@@ -30,10 +30,8 @@ mod writes;
 pub(crate) use causes::Causes;
 #[cfg(test)]
 pub(crate) use command::CommandTexts;
-pub(crate) use command::LeaderFault;
-pub use command::Region;
-pub use command::{ActionForm, AdminCall, Command, CommandFact, Fields, ProcessFault, RackFault, Resource};
-pub(crate) use command::{Argument, Parts};
+pub use command::{ActionForm, AdminCall, Command, CommandFact, Fields, ProcessFault, RackFault, Region, Resource};
+pub(crate) use command::{Argument, LeaderFault, Parts};
 pub(crate) use counters::Counters;
 pub use event::{Event, Trace};
 pub use fact::{EventKind, Fact, MarkKind};

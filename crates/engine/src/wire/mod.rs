@@ -71,8 +71,7 @@ pub(crate) use share::{
     ShareGroupHeartbeatResponse, ShareMember, SharePartitionRequest, SharePartitionResponse,
 };
 pub use share_config::AcquireMode;
-pub(crate) use share_config::ShareConfig;
-pub(crate) use share_config::share_settings;
+pub(crate) use share_config::{ShareConfig, share_settings};
 pub use topic_name::{check_new_topic, check_topic_name};
 pub use transaction::{
     AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, Transactional,

@@ -2,8 +2,7 @@
 
 use super::Transactional;
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId};
-use crate::log::EpochEnd;
-use crate::log::{AbortedTransaction, Batch, LogEntry, Timestamp};
+use crate::log::{AbortedTransaction, Batch, EpochEnd, LogEntry, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use std::sync::Arc;

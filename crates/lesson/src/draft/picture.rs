@@ -1,7 +1,7 @@
 //! What a step of a draft shows: its view, and the details in its picture.
 
 use super::{Draft, FieldPath};
-use crate::{Detail, Details, Target, VIEWS};
+use crate::{Detail, Details, Target, ViewId};
 use toml_edit::Array;
 
 /// The view of a lesson that names none.
@@ -10,7 +10,7 @@ const USUAL_VIEW: &str = "brokers";
 impl Draft {
     fn named_view(&self, path: &FieldPath) -> Option<&'static str> {
         let name = self.text(path);
-        VIEWS.iter().copied().find(|view| *view == name)
+        ViewId::of_the_run().map(ViewId::name).find(|view| *view == name)
     }
 
     /// The view of all steps that name none.

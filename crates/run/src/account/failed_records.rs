@@ -6,8 +6,7 @@ use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::trace::{Event, Fact, PauseWhy};
-use std::collections::BTreeMap;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 /// What has happened to the records of a topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

@@ -1,9 +1,9 @@
 //! What a link says beside its run: where the page is, and how the control was used.
 
 use super::Origin;
-use crate::view_id::ViewId;
 use partitura_engine::base::Micros;
 use partitura_keys::KeyEncoding;
+use partitura_lesson::ViewId;
 use std::rc::Rc;
 
 /// What a link says about the page.

@@ -7,7 +7,6 @@ pub(super) use own::read_unpacked;
 
 use super::{Link, LinkProblem, MovedLink, Versus, agree, packing, versus};
 use crate::plan::with_script;
-use crate::view_id::ViewId;
 use crate::{Action, Plan, RecordName};
 use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::decimal::parse_seconds;
@@ -17,7 +16,7 @@ use partitura_engine::setup::{
 use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::challenge::CHALLENGES;
-use partitura_lesson::{BUILT_IN, Scenario};
+use partitura_lesson::{BUILT_IN, Scenario, ViewId};
 use percent_encoding::percent_decode_str;
 use std::rc::Rc;
 

@@ -1,8 +1,7 @@
 //! The right run of a link, stored as its differences from the left run.
 
 use super::Link;
-use crate::plan::is_set_by_preset;
-use crate::plan::unscoped;
+use crate::plan::{is_set_by_preset, unscoped};
 use crate::{Action, Plan};
 use partitura_engine::setup::ScopedSetting;
 use partitura_lesson::Scenario;

@@ -5,11 +5,10 @@ use crate::guess::{Given, Guess};
 use crate::headline::Headline;
 use crate::outlook::Outlook;
 use crate::units::in_words;
-use crate::view_id::ViewId;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
-use partitura_lesson::{Details, Pointer, Speed, Step, Symptoms};
+use partitura_lesson::{Details, Pointer, Speed, Step, Symptoms, ViewId};
 use std::ops::Range;
 
 /// Waiting that is skipped: `8 seconds later`.

@@ -6,14 +6,13 @@ use crate::intent::{Intent, UndoDirection};
 use crate::keyframes::Keyframes;
 use crate::landmark::Landmark;
 use crate::link::{Link, PagePlace};
-use crate::view_id::ViewId;
 use crate::{Plan, Run, Side};
 use partitura_engine::base::{Micros, Random};
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::Selection;
 use partitura_engine::trace::{Event, Fact};
-use partitura_lesson::{Scenario, Solution, Step};
+use partitura_lesson::{Scenario, Solution, Step, ViewId};
 use rand::RngExt;
 use std::rc::Rc;
 

@@ -6,9 +6,9 @@ use crate::playing::{SIZES, go_to, open, open_step};
 use crate::shown::ShownRun;
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::Metric;
+use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 
 const SECOND: u64 = 1_000_000;
 

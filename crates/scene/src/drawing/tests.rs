@@ -4,8 +4,7 @@ use super::*;
 use crate::playing::{SIZES, go_to, open_step};
 use crate::views::DrawnView;
 use partitura_draw::{Ink, Motion};
-use partitura_lesson::{BUILT_IN, Scenario};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::{BUILT_IN, Scenario, ViewId};
 use std::collections::BTreeSet;
 
 /// The picture of that view, for a room of that size.

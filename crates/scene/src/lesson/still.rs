@@ -5,11 +5,10 @@ use crate::drawing::DrawingRequest;
 use crate::shown::ShownRun;
 use crate::views::DrawnView;
 use partitura_draw::{Motion, Still};
-use partitura_lesson::{ControlKind, Scenario};
+use partitura_lesson::{ControlKind, Scenario, ViewId};
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 use partitura_run::{Plan, Run, Side};
 use std::rc::Rc;
 

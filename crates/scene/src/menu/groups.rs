@@ -10,7 +10,7 @@ use partitura_engine::setup::{Limits, Setup};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_engine::wire::{OffsetSpec, ResetTo, SeekTo};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 use partitura_words::{compact_down, grouped};
 
 const HAS_MEMBERS: &str =

@@ -14,9 +14,8 @@ use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_engine::sim::{Command, Focus, ProcessState};
 use partitura_engine::trace::ProcessFault;
 use partitura_lesson::challenge::CHALLENGES;
-use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, Scenario, question_of};
+use partitura_lesson::{BUILT_IN, ListedLesson, SUBJECTS, Scenario, ViewId, question_of};
 use partitura_run::trouble::is_cut_off;
-use partitura_run::view_id::ViewId;
 use partitura_words::{grouped, shortened};
 
 /// A menu.

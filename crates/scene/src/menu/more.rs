@@ -2,9 +2,9 @@
 
 use super::{Entry, Menu, MenuAction, entry};
 use crate::views::DrawnView;
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 
-partitura_run::table! {
+partitura_words::table! {
     /// An entry, with its label and its note.
     pub enum MoreEntry: [&'static str; 2] {
         /// Opens the terminal with Kafka's command-line tools.

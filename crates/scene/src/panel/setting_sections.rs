@@ -1,7 +1,7 @@
 //! The order and grouping of settings in the panel. Settings of the current view come first.
 
 use partitura_engine::setup::{Area, Setting};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 
 /// Settings under one heading.
 #[derive(Debug)]

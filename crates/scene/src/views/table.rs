@@ -8,7 +8,7 @@ use crate::details::ShownDetails;
 use crate::drawing::{Drawing, DrawingRequest, LegendEntry, Sheet, shared_signs};
 use partitura_draw::Motion;
 use partitura_engine::sim::World;
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 
 /// A view that is a drawing. The others are tables and forms.
 pub struct DrawnView {

@@ -4,13 +4,13 @@ use super::consumer_protocol::{assignment_bytes, subscription_bytes};
 use super::context::{by_topic, shared, text};
 use super::operations::{ON_GROUP, if_asked};
 use super::{Call, Context};
-use kafka_protocol::messages::consumer_group_describe_response as consumer;
 use kafka_protocol::messages::delete_groups_response::DeletableGroupResult;
 use kafka_protocol::messages::describe_groups_response::{DescribedGroup, DescribedGroupMember};
 use kafka_protocol::messages::list_groups_response::ListedGroup;
 use kafka_protocol::messages::{
     ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse, DeleteGroupsRequest, DeleteGroupsResponse,
     DescribeGroupsRequest, DescribeGroupsResponse, GroupId, ListGroupsRequest, ListGroupsResponse,
+    consumer_group_describe_response as consumer,
 };
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{ErrorCode, NodeId, PartitionId};

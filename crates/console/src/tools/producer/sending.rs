@@ -11,8 +11,7 @@ use partitura_engine::client::producer::partitioner_class::ByKey;
 use partitura_engine::log::Record;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fact, Fields};
-use partitura_engine::wire::check_topic_name;
-use partitura_engine::wire::key_is_required;
+use partitura_engine::wire::{check_topic_name, key_is_required};
 use std::collections::VecDeque;
 
 const LONG_LINGER_MS: u64 = 1_000;

@@ -19,13 +19,12 @@ mod stream;
 
 pub use crate::handover::Destination;
 pub(crate) use config::application_settings;
-pub use config::{ApplicationConfig, CommitStrategy, FailurePolicy, Poison, PoisonWhat, RetryDelays};
-pub use config::{CallName, Guarantee};
+pub use config::{
+    ApplicationConfig, CallName, CommitStrategy, FailurePolicy, Guarantee, Poison, PoisonWhat, RetryDelays,
+};
 pub use copy_config::CopyConfig;
-pub(crate) use copy_config::copy_settings;
-pub(crate) use copy_config::{CopyLimit, ProducerOverrides};
-pub(crate) use downstream::downstream_settings;
-pub(crate) use downstream::{AttemptOutcome, Downstream, DownstreamConfig};
+pub(crate) use copy_config::{CopyLimit, ProducerOverrides, copy_settings};
+pub(crate) use downstream::{AttemptOutcome, Downstream, DownstreamConfig, downstream_settings};
 pub(crate) use handled::Handled;
 pub use handled::NeverRead;
 pub(crate) use keys_in_retry::KeysInRetry;
@@ -34,6 +33,5 @@ pub(crate) use outbox::OutboxTable;
 pub use role::Role;
 pub(crate) use sink::Sink;
 pub use sink::SinkFigures;
-pub(crate) use stream::StreamFigures;
-pub(crate) use stream::stream_settings;
 pub use stream::{Emit, Operation, Restore, StreamConfig, StreamRefusal};
+pub(crate) use stream::{StreamFigures, stream_settings};

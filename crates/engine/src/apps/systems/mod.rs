@@ -16,21 +16,18 @@ mod writer;
 
 pub(crate) use crate::base::RestartOrder;
 pub use crate::base::ServiceWrites;
-pub(crate) use config::{MirrorDirection, RegionsConfig, SystemsConfig};
-pub(crate) use config::{regions_settings, systems_settings};
+pub(crate) use config::{MirrorDirection, RegionsConfig, SystemsConfig, regions_settings, systems_settings};
 pub use connect::Connect;
 pub use console_producer::ConsoleProducer;
 pub use database::Database;
-pub(crate) use mirror::Mirror;
-pub(crate) use mirror::MirrorStart;
 pub use mirror::OffsetSyncStore;
-pub(crate) use other_brokers::other_brokers_settings;
+pub(crate) use mirror::{Mirror, MirrorStart};
 pub use other_brokers::{
     BrokerNotice, DeliveryLimit, DeliveryRules, DeliveryTag, MessageInWork, OtherBroker, OtherBrokersConfig,
     OtherConsumer, Publication, PulsarOutage, PulsarSubscription, PulsarTopic, RabbitMqQueue, RabbitMqQueueType,
     Subscriber,
 };
-pub(crate) use other_brokers::{OtherBrokerFigures, SqsQueueType};
+pub(crate) use other_brokers::{OtherBrokerFigures, SqsQueueType, other_brokers_settings};
 pub(crate) use perf_test::PerfLoad;
 pub use perf_test::{PerfReport, PerfStats, PerfTest};
 pub(crate) use registry::Registry;

@@ -13,9 +13,7 @@ mod config;
 mod queue;
 mod worker;
 
-pub(crate) use config::WorkQueueConfig;
-pub(crate) use config::work_queue_settings;
+pub(crate) use config::{WorkQueueConfig, work_queue_settings};
 pub(crate) use queue::{WaitingMessage, WorkQueue};
-pub(crate) use worker::Worker;
 pub use worker::WorkerState;
-pub(crate) use worker::attempt;
+pub(crate) use worker::{Worker, attempt};

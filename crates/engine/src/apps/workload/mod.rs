@@ -13,9 +13,8 @@ pub use key_rule::KeyRule;
 pub(crate) use key_rule::Keying;
 pub(crate) use keys::KeySampler;
 pub use keys::{KeyDistribution, ZipfExponent};
-pub(crate) use source::Interval;
-pub(crate) use source::rate_settings;
 pub use source::{Burst, Dealing, ListedEvent, Rate, SendLimit, SourceKind};
+pub(crate) use source::{Interval, rate_settings};
 pub(crate) use subjects::Subjects;
 
 use crate::base::{Micros, config};

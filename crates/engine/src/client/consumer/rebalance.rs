@@ -5,10 +5,9 @@
 //! and reads its partitions while it joins. Then it revokes those that the new assignment takes away, and joins again
 //! immediately, so that a second rebalance can assign them.
 
-use super::Consumer;
 use super::membership::{Held, MemberState};
 use super::owned::Owned;
-use super::tasks;
+use super::{Consumer, tasks};
 use crate::assignor::{MemberSubscription, Strategy};
 use crate::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode, PartitionId, Subscription, TopicId};
 use crate::node::{Bug, Ctx};

@@ -2,8 +2,7 @@
 
 use super::Broker;
 use super::purgatory::ParkedFetch;
-use super::replica::Readable;
-use super::replica::Replica;
+use super::replica::{Readable, Replica};
 use crate::base::{ErrorCode, Offset, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
 use crate::wire::{FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ServedBy};

@@ -51,8 +51,7 @@ mod throttle;
 mod timers;
 mod verification;
 
-pub(crate) use config::BrokerConfig;
-pub(crate) use config::broker_settings;
+pub(crate) use config::{BrokerConfig, broker_settings};
 pub(crate) use disk::Capacity;
 pub use disk::log_dir;
 pub use isr::IsrProposal;

@@ -20,8 +20,7 @@ pub mod striped_replica_placer;
 mod tests;
 mod topics;
 
-pub(crate) use config::ControllerConfig;
-pub(crate) use config::controller_settings;
+pub(crate) use config::{ControllerConfig, controller_settings};
 
 use crate::base::{NodeId, Offset, QuorumEpoch, Random};
 use crate::node::{ControllerTimer, Ctx, Input, NewTopic, NodeCommand, ReplyTo, Timer};

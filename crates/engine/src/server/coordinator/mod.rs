@@ -38,10 +38,8 @@ mod sync;
 pub(crate) mod tests;
 mod transactions;
 
-pub(crate) use config::GroupCoordinatorConfig;
-pub(crate) use config::coordinator_settings;
+pub(crate) use config::{GroupCoordinatorConfig, coordinator_settings};
 pub use group::Group;
 pub(crate) use runtime::{Coordinator, CoordinatorEffect, CoordinatorEvent};
 pub use runtime::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, is_internal_topic, partition_of};
-pub(crate) use transactions::TransactionConfig;
-pub(crate) use transactions::transaction_settings;
+pub(crate) use transactions::{TransactionConfig, transaction_settings};

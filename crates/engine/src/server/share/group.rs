@@ -1,8 +1,7 @@
 //! The members of a share group at its coordinator (`ShareGroup`, `GroupMetadataManager.shareGroupHeartbeat`).
 
 use crate::base::{ErrorCode, GroupId, Micros, NodeId, PartitionId};
-use crate::wire::ShareConfig;
-use crate::wire::ShareMember;
+use crate::wire::{ShareConfig, ShareMember};
 use std::sync::Arc;
 
 /// A share group. It has no barrier and no revocation: members learn of a new assignment from their next heartbeats.

@@ -4,8 +4,7 @@ use super::ShareState;
 use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset};
 use crate::log::LogEntry;
 use crate::trace::ShareStep;
-use crate::wire::{AcknowledgeType, AcknowledgementBatch, AcquiredRecords, ShareMember};
-use crate::wire::{AcquireMode, ShareConfig};
+use crate::wire::{AcknowledgeType, AcknowledgementBatch, AcquireMode, AcquiredRecords, ShareConfig, ShareMember};
 use std::collections::VecDeque;
 
 /// The state of a record (`SharePartition.RecordState`).

@@ -6,9 +6,7 @@ use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId, Topic
 use crate::log::{Log, LogEntry};
 use crate::trace::ShareStep;
 use crate::wire::AcknowledgeType::{Accept, Reject, Release, Renew};
-use crate::wire::AcquireMode;
-use crate::wire::ShareConfig;
-use crate::wire::{AcknowledgeType, AcknowledgementBatch, ShareMember};
+use crate::wire::{AcknowledgeType, AcknowledgementBatch, AcquireMode, ShareConfig, ShareMember};
 use std::sync::Arc;
 
 const LOCK: Micros = 30_000_000;

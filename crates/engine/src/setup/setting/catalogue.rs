@@ -6,14 +6,15 @@ use super::kind::SettingKind::{Choice, Distribution, Keys, Millis, Name, Switch}
 use super::kind::{Area, millis, number};
 use super::lists::{MoreGroup, MoreTopics};
 use super::other_brokers::BINDING_KEY;
-use crate::apps::application::{CopyLimit, ProducerOverrides, copy_settings};
-use crate::apps::application::{Poison, RetryDelays, application_settings, downstream_settings, stream_settings};
+use crate::apps::application::{
+    CopyLimit, Poison, ProducerOverrides, RetryDelays, application_settings, copy_settings, downstream_settings,
+    stream_settings,
+};
 use crate::apps::systems::{DeliveryLimit, other_brokers_settings, regions_settings, systems_settings};
 use crate::apps::work_queue::{WorkQueueConfig, work_queue_settings};
 use crate::apps::workload::{KeyRule, ProducerClock, SendLimit, rate_settings, workload_settings};
 use crate::assignor::Strategy;
-use crate::base::limits_settings;
-use crate::base::{BrokerIds, ReplicaAssignment};
+use crate::base::{BrokerIds, ReplicaAssignment, limits_settings};
 use crate::client::consumer::consumer_settings;
 use crate::client::defaults::ClientLibrary;
 use crate::client::producer::partitioner_class::PartitionerClass;
@@ -23,8 +24,9 @@ use crate::server::broker::broker_settings;
 use crate::server::controller::controller_settings;
 use crate::server::coordinator::{coordinator_settings, transaction_settings};
 use crate::server::share::ShareGroupSetup;
-use crate::setup::{Limits, LinkConfig, LoosePart, Scope, Setup};
-use crate::setup::{group_settings, link_settings, setup_settings, topic_settings};
+use crate::setup::{
+    Limits, LinkConfig, LoosePart, Scope, Setup, group_settings, link_settings, setup_settings, topic_settings,
+};
 use crate::trace::Command;
 use crate::wire::{OffsetSpec, QuotaType, share_settings};
 use std::sync::{Arc, OnceLock};

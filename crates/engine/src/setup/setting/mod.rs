@@ -16,8 +16,7 @@ mod scoped;
 mod share_group;
 mod spelling;
 
-pub use forms::check_key;
-pub use forms::{MAX_KEY_BYTES, MAX_KEYS};
+pub use forms::{MAX_KEY_BYTES, MAX_KEYS, check_key};
 pub(super) use kind::is_group_name;
 pub use kind::{Area, SettingKind};
 pub use needs::settings_without_effect;

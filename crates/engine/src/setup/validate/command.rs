@@ -3,9 +3,8 @@
 use super::{SetupProblem, find_in, problem};
 use crate::apps::work_queue::WorkQueueConfig;
 use crate::base::{BrokerIds, NodeId, NodeSet, System};
-use crate::setup::decimal;
 use crate::setup::setting::{self, Setting};
-use crate::setup::{Limits, Scope, Setup, write_action_for};
+use crate::setup::{Limits, Scope, Setup, decimal, write_action_for};
 use crate::trace::{Command, ProcessFault};
 use partitura_words::grouped_ascii;
 use std::collections::BTreeSet;

@@ -8,11 +8,10 @@ use crate::status_line::StatusLine;
 use crate::timeline::scene::TimelineScene;
 use partitura_draw::{Ink, Shape};
 use partitura_engine::trace::MarkKind;
-use partitura_lesson::{BUILT_IN, Scenario};
+use partitura_lesson::{BUILT_IN, Scenario, ViewId};
 use partitura_run::headline::HeadlineTone;
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Severity;
-use partitura_run::view_id::ViewId;
 use partitura_run::{Plan, Run, Side};
 use std::rc::Rc;
 

@@ -11,10 +11,11 @@ use crate::views::log::scene::LogScene;
 use crate::views::queue::QueueScene;
 use crate::views::retries::scene::RetriesScene;
 use partitura_draw::{Ink, Shape};
+use partitura_lesson::ViewId;
 use partitura_run::Run;
+use partitura_run::chart::{ChartLanes, ChartWindow};
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Severity;
-use partitura_run::view_id::{ChartLanes, ChartWindow, ViewId};
 
 /// The worst thing that a view draws; `None` if it looks healthy.
 type Alarm = fn(&Moment) -> Option<Severity>;

@@ -7,9 +7,8 @@ use crate::process::ProcessStatus;
 use crate::target::Target;
 use partitura_draw::{Ink, Point, Rect, around, words_at};
 use partitura_engine::observe::{ConsumerView, Drain};
-use partitura_lesson::Detail;
+use partitura_lesson::{Detail, ViewId};
 use partitura_run::trouble::Trouble;
-use partitura_run::view_id::ViewId;
 use partitura_words::{counted, grouped};
 use std::cmp::Reverse;
 

@@ -11,8 +11,8 @@ use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{self, Heap};
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::{BrokerId, NodeId};
+use partitura_lesson::ViewId;
 use partitura_run::trouble::{Trouble, TroubleKind};
-use partitura_run::view_id::ViewId;
 use partitura_words::grouped;
 
 /// A vessel is two thirds full with the records of this many seconds. It never overflows: the more there are, the more

@@ -5,8 +5,8 @@ use crate::drawing::tests::{assert_steps_are_legible, drawing, drawing_with};
 use crate::drawing::{Drawing, UnderWay};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
+use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 
 const SECOND: u64 = 1_000_000;
 

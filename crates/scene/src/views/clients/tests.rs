@@ -5,7 +5,7 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing, drawing_with};
 use crate::playing::{SIZES, WIDE, open};
 use partitura_draw::{Ink, Shape};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 
 fn at(lesson: &str, second: u64) -> Drawing {
     drawing(&open(lesson, second * 1_000_000), ViewId::Clients, WIDE)

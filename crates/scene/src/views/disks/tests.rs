@@ -9,9 +9,9 @@ use crate::playing::{SIZES, WIDE, go_to, open};
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
 use partitura_draw::Rect;
+use partitura_lesson::ViewId;
 use partitura_run::link::Link;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 use partitura_run::{Run, Side};
 
 /// The pictures of the empty cluster with these parts of a link, at that second: on a desk, and on a phone.

@@ -50,7 +50,7 @@ fn a_run_without_producers_has_its_pictures() {
                 clients: Some(picture),
                 ..Choices::default()
             };
-            crate::drawing::tests::drawing_with(&playback, partitura_run::view_id::ViewId::Clients, size, &choices);
+            crate::drawing::tests::drawing_with(&playback, partitura_lesson::ViewId::Clients, size, &choices);
         }
         for view in crate::views::DRAWN_VIEWS {
             crate::drawing::tests::drawing(&playback, view.id, size);

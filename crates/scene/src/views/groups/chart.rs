@@ -3,7 +3,7 @@
 use super::lanes::{ChartLane, of_members, of_partitions};
 use super::scene::{ExplainedRebalance, Past};
 use partitura_engine::base::{EventId, Micros};
-use partitura_run::view_id::ChartLanes;
+use partitura_run::chart::ChartLanes;
 use partitura_words::{clock_s, time_down};
 
 /// The chart of one group, in CSS pixels from its upper left corner.

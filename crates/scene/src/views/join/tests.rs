@@ -1,9 +1,9 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
+use partitura_lesson::ViewId;
 use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
-use partitura_run::view_id::ViewId;
 
 const LESSON: &str = "table-join";
 

@@ -6,8 +6,8 @@ use crate::palette::record_of;
 use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Shape};
 use partitura_engine::base::{Micros, System};
+use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 
 const SECOND: Micros = 1_000_000;
 

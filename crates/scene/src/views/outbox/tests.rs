@@ -6,9 +6,9 @@ use crate::playing::{SIZES, WIDE, go_to, open};
 use crate::shown::ShownRun;
 use crate::views::DrawnView;
 use partitura_draw::{Motion, Sprites};
+use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 
 fn outbox(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Outbox, WIDE)

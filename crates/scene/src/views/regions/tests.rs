@@ -6,10 +6,10 @@ use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use crate::status_line::StatusLine;
 use partitura_draw::{Ink, Shape};
 use partitura_engine::trace::Region;
+use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::playback::Playback;
 use partitura_run::trouble::Troubles;
-use partitura_run::view_id::ViewId;
 
 fn wide(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Regions, WIDE)

@@ -2,8 +2,8 @@ use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::playing::{SIZES, WIDE, go_to, open};
 use partitura_engine::observe::Measure;
+use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 
 fn schemas(playback: &Playback) -> Drawing {
     drawing(playback, ViewId::Schemas, WIDE)

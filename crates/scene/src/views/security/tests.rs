@@ -3,7 +3,7 @@
 use crate::drawing::Drawing;
 use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::playing::{SIZES, WIDE, go_to, open};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 
 const SECOND: u64 = 1_000_000;
 

@@ -5,7 +5,7 @@ use crate::process::ProcessStatus;
 use crate::target::{SystemPart, Target};
 use crate::trouble_marks::trouble_ink;
 use partitura_draw::{Ink, Rect, signs, words_at};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 use partitura_words::counted;
 
 /// The width of the button behind the brokers, with its margins.

@@ -17,9 +17,9 @@ use partitura_engine::base::{NodeId, System};
 use partitura_engine::observe::{ShareGroupView, ShareMemberView};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
+use partitura_lesson::ViewId;
 use partitura_run::account::system::{Party, Passage};
 use partitura_run::trouble::Severity;
-use partitura_run::view_id::ViewId;
 use partitura_words::{capitalised, counted, grouped};
 
 /// A row of such a card.

@@ -13,10 +13,10 @@ use partitura_draw::{Ink, Rect, signs, words_at};
 use partitura_engine::apps::systems::Service;
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::trace::Region;
+use partitura_lesson::ViewId;
 use partitura_run::account::system::Party;
 use partitura_run::account::traffic::RecordId;
 use partitura_run::trouble::Severity;
-use partitura_run::view_id::ViewId;
 use partitura_words::{capitalised, counted, grouped};
 
 pub(super) fn draw_system(card: &mut Card, system: System) {

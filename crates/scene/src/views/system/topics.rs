@@ -15,10 +15,9 @@ use partitura_engine::observe::TierView;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
-use partitura_lesson::Detail;
+use partitura_lesson::{Detail, ViewId};
 use partitura_run::account::system::{Party, Passage};
 use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubles};
-use partitura_run::view_id::ViewId;
 use partitura_words::{counted, grouped, time_down};
 use std::rc::Rc;
 

@@ -2,8 +2,8 @@ use crate::drawing::tests::{assert_steps_are_legible, drawing};
 use crate::drawing::{Drawing, Thing};
 use crate::playing::{SIZES, WIDE, open, open_step};
 use partitura_draw::Tile;
+use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
-use partitura_run::view_id::ViewId;
 
 const LESSON: &str = "clicks-per-minute";
 

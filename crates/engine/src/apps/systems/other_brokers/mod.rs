@@ -15,9 +15,8 @@ mod rabbitmq;
 mod rules;
 mod sqs;
 
-pub(crate) use config::SqsQueueType;
-pub(crate) use config::other_brokers_settings;
 pub use config::{DeliveryLimit, OtherBrokersConfig, PulsarSubscription, RabbitMqQueueType};
+pub(crate) use config::{SqsQueueType, other_brokers_settings};
 pub use consumer::{MessageInWork, OtherConsumer};
 pub(crate) use figures::OtherBrokerFigures;
 pub use pulsar::{PulsarOutage, PulsarTopic};

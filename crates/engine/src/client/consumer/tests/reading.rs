@@ -1,8 +1,7 @@
 //! Fetching, processing and committing, with failures of each.
 
 use super::little_world::{LittleWorld, MILLI, SECOND};
-use crate::client::consumer::ConsumerState;
-use crate::client::consumer::TruncationDetection;
+use crate::client::consumer::{ConsumerState, TruncationDetection};
 use crate::trace::Fact;
 use crate::wire::Api;
 

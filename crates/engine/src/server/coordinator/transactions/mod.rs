@@ -7,8 +7,7 @@
 mod config;
 mod rules;
 
-pub(crate) use config::TransactionConfig;
-pub(crate) use config::transaction_settings;
+pub(crate) use config::{TransactionConfig, transaction_settings};
 
 use super::records::{Stored, batch_of, length};
 use super::responses::error_response;

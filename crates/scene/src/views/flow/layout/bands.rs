@@ -12,8 +12,8 @@ use crate::views::flow::mover::Mover;
 use crate::views::flow::record::{BandId, PlacedRecord};
 use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, signs, words_at};
 
+use partitura_lesson::ViewId;
 use partitura_run::account::traffic::RouteKey;
-use partitura_run::view_id::ViewId;
 
 /// A band at its place.
 #[derive(Debug, Clone, PartialEq)]

@@ -14,7 +14,7 @@ use partitura_draw::{Ink, Motion, Point, Rect, words_at};
 use partitura_engine::base::NodeId;
 use partitura_run::trouble::Heat;
 
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 
 /// A consumer at its place.
 #[derive(Debug, Clone, Copy, PartialEq)]

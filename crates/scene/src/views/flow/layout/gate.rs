@@ -4,7 +4,7 @@ use super::FlowScene;
 use crate::drawing::Click;
 use crate::trouble_marks::trouble_ink;
 use partitura_draw::{Ink, PathData, Point, Rect, Shape};
-use partitura_run::view_id::ViewId;
+use partitura_lesson::ViewId;
 
 impl FlowScene {
     /// `first_y` is the centre line of the first key.

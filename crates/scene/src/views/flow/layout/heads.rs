@@ -7,8 +7,8 @@ use crate::trouble_marks::TroubleMark;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::model::{FlowModel, Tail};
 use partitura_draw::{Ink, Point, Rect, words};
+use partitura_lesson::ViewId;
 use partitura_run::trouble::{Trouble, TroubleArea};
-use partitura_run::view_id::ViewId;
 
 /// The heading of a column. A click leads to the view that has more about it.
 struct ColumnHead {

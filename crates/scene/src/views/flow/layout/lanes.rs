@@ -13,8 +13,8 @@ use crate::views::flow::mover::Mover;
 use crate::views::flow::record::PlacedRecord;
 use partitura_draw::signs::Queue;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, signs, words_at};
+use partitura_lesson::ViewId;
 use partitura_run::trouble::TroubleKind;
-use partitura_run::view_id::ViewId;
 use partitura_words::{grouped, seconds_down};
 
 /// A lane at its place.

@@ -8,9 +8,9 @@ use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_lesson::Scenario;
 use partitura_run::Run;
+use partitura_run::chart::{ChartLanes, ChartWindow};
 use partitura_run::plan::{Action, Plan};
 use partitura_run::trouble::Troubles;
-use partitura_run::view_id::{ChartLanes, ChartWindow};
 use std::rc::Rc;
 
 const SECOND: Micros = 1_000_000;

@@ -6,8 +6,7 @@ use crate::views::log::files::rows;
 use crate::views::log::strip::{COLUMNS, ColumnContent, StripColumn};
 use crate::views::log::writers::writers;
 use partitura_engine::setup::Setting;
-use partitura_lesson::Scenario;
-use partitura_run::view_id::ViewId;
+use partitura_lesson::{Scenario, ViewId};
 use partitura_run::{Plan, Run};
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! Enums that are declared together with their data.
+//! Enums that are declared together with their words, or other data.
 
 /// Declares an enum with a row of data for each variant. `ALL` lists the variants in order, and `row` returns the data.
 #[macro_export]
