@@ -5,7 +5,7 @@ use crate::source::{self, Source};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Modules that only group others. Each module inside them has a layer of its own.
-const GROUPS: [&str; 3] = ["apps", "client", "server"];
+const GROUPS: [&str; 4] = ["apps", "client", "server", "views"];
 
 /// The dependencies between the top-level modules of a crate, without those of tests.
 #[derive(Debug, Default)]
@@ -254,6 +254,53 @@ mod tests {
         crate::run::enter_project().unwrap();
         let modules = Modules::read("crates/advisor/src").unwrap();
         assert_eq!(modules.upward(ADVISOR), Vec::<String>::new());
+    }
+
+    /// The modules of `scene` below its views, in the same way.
+    const SCENE: &[&str] = &[
+        "playing",
+        "rates",
+        "computation",
+        "destination",
+        "details",
+        "drains",
+        "palette",
+        "process",
+        "real_clients",
+        "trouble_marks",
+        "worst_first",
+        "sessions",
+        "target",
+        "choices",
+        "marks",
+        "shown",
+        "drawing",
+        "alerts",
+        "menu",
+        "panel",
+        "compare",
+        "slides",
+        "status_line",
+        "timeline",
+        "topic_bar",
+    ];
+
+    #[test]
+    fn no_module_of_scene_uses_a_higher_layer_and_no_view_uses_another() {
+        crate::run::enter_project().unwrap();
+        let modules = Modules::read("crates/scene/src").unwrap();
+        let is_view = |module: &&String| module.starts_with("views::") && *module != "views::table";
+        let views = modules.uses.keys().filter(is_view).map(String::as_str);
+        let layers = SCENE
+            .iter()
+            .copied()
+            .chain(views.clone())
+            .chain(["views::table", "lesson"]);
+        assert_eq!(modules.upward(&Vec::from_iter(layers)), Vec::<String>::new());
+        assert!(views.clone().count() > 10);
+        for view in views {
+            assert_eq!(modules.uses[view].iter().find(is_view), None, "{view}");
+        }
     }
 
     /// The modules of the app, in the same way.
