@@ -291,7 +291,7 @@ fn class(thrown: &str) -> &str {
 
 /// The class of the exception that Kafka's clients throw for an error code.
 fn exception(error: ErrorCode) -> String {
-    let mut errors = csv::Reader::from_reader(&include_bytes!("../measured/errors.csv")[..]);
+    let mut errors = csv::Reader::from_reader(&include_bytes!("../../measured/errors.csv")[..]);
     let mut rows = errors.records().filter_map(Result::ok);
     let row = rows.find(|row| &row[1] == error.name());
     row.map_or_else(|| error.to_string(), |row| row[5].to_owned())
