@@ -1,6 +1,6 @@
 //! Shapes as the text of an SVG. A file has no styles, because programs for slides and drawings do not read them all.
 
-use crate::{Ink, Outline, Paint, Shape, Theme};
+use crate::{Ink, Outline, Paint, Shape, Theme, words_at};
 use std::fmt::Write;
 
 /// A picture as a list of shapes, from the back to the front.
@@ -12,6 +12,20 @@ pub struct Still {
     pub shapes: Vec<Shape>,
     /// The picture in words.
     pub description: String,
+}
+
+impl Still {
+    /// The same with a line of text below it.
+    #[must_use]
+    pub fn with_caption(mut self, text: &str) -> Self {
+        const HEIGHT: f64 = 36.0;
+        let label = words_at(12.0, self.size.1 + HEIGHT / 2.0, 15.0, text).strong();
+        let size = (15.0 * (self.size.0 - 24.0) / label.width()).clamp(10.0, 15.0);
+        self.shapes
+            .push(Ink::Text.text(label.size(size).fit(self.size.0 - 16.0)));
+        self.size.1 += HEIGHT;
+        self
+    }
 }
 
 /// A complete SVG file with these pictures side by side.

@@ -10,12 +10,23 @@ pub const TAG_HEIGHT: f64 = 19.0;
 pub struct TagPlaces {
     room: Rect,
     taken: Vec<Rect>,
+    avoided: Vec<Rect>,
 }
 
 impl TagPlaces {
     /// `taken` has the texts that are there already.
     pub fn new(room: Rect, taken: Vec<Rect>) -> Self {
-        Self { room, taken }
+        Self {
+            room,
+            taken,
+            avoided: Vec::new(),
+        }
+    }
+
+    /// These places are covered only if that saves a text.
+    #[must_use]
+    pub fn avoiding(self, avoided: Vec<Rect>) -> Self {
+        Self { avoided, ..self }
     }
 
     fn widest(&self) -> f64 {
@@ -88,8 +99,12 @@ impl TagPlaces {
         );
         places.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
         places.sort_by(|a, b| a.0.total_cmp(&b.0));
-        let is_free = |frame: &Rect| !self.taken.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
-        let free = places.iter().find(|(_, frame)| is_free(frame));
+        let is_off = |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
+        let mut free = places.iter().filter(|(_, frame)| is_off(&self.taken, frame));
+        let free = free
+            .clone()
+            .find(|(_, frame)| is_off(&self.avoided, frame))
+            .or_else(|| free.next());
         let frame = free
             .or(places.first())
             .map_or(place(0, 0, false).1, |(_, frame)| *frame);

@@ -60,7 +60,9 @@ impl Tile {
         let rank = self.title.as_ref().and_then(|title| title.rank);
         let text = rank.map_or_else(|| self.mark.letters.clone(), ordinal);
         let size = (0.46 * self.rect.h).clamp(10.0, (0.3 * self.rect.h).clamp(14.0, 20.0));
-        let size = size.min((self.rect.w - 1.0) / (0.66 * text.chars().count() as f64));
+        // The margin goes before the letters get too small.
+        let within = |margin: f64| (self.rect.w - margin) / (0.66 * text.chars().count() as f64);
+        let size = size.min(within(7.0).max(10.0)).min(within(1.0));
         (size >= 10.0 && self.rect.h >= 13.0).then_some((text, size))
     }
 
