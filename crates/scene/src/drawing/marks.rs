@@ -4,7 +4,8 @@ use super::Thing;
 use super::sheet::Sheet;
 use crate::palette::record_of;
 use crate::target::Target;
-use partitura_draw::{Ink, Rect, Shape, TagPlaces};
+use partitura_draw::{Ink, Rect, Shape, TagPlaces, Tile};
+use std::mem::take;
 
 impl Sheet<'_> {
     pub(super) fn draw_marks(&mut self) {
@@ -40,7 +41,7 @@ impl Sheet<'_> {
             drawing.targets.extend(stand_in.map(|rect| (name.clone(), rect)));
         }
         let marks = pointed.ringed_now();
-        if marks.is_empty() && self.notes.is_empty() && !drawing.tiles.iter().any(|tile| tile.is_named()) {
+        if marks.is_empty() && self.notes.is_empty() && !drawing.tiles.iter().any(Tile::is_named) {
             return;
         }
         let texts = drawing.layers.iter().flat_map(|layer| layer.shapes.iter());
@@ -48,8 +49,11 @@ impl Sheet<'_> {
         let taken = texts
             .filter_map(Shape::text_bounds)
             .chain(named.map(|tile| tile.rect.inset(-3.0)));
-        let taken = taken.chain(self.kept_clear.drain(..)).collect();
-        let mut places = TagPlaces::new(Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0), taken);
+        let mut places = TagPlaces::new(
+            Rect::new(0.0, 2.0, drawing.size.0, drawing.size.1 - 2.0),
+            taken.collect(),
+        )
+        .avoiding(take(&mut self.kept_clear));
         drawing.tiles.iter_mut().for_each(|tile| places.name(tile));
         for (near, text) in self.notes.drain(..) {
             drawing.labels.extend(places.label(near, &text));

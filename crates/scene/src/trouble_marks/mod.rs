@@ -95,6 +95,17 @@ impl TroubleMark {
         }
     }
 
+    /// The same, or only its sign if the words need more than that width.
+    pub(crate) fn badge_within(&self, width: f64) -> Badge {
+        match self.badge() {
+            whole if whole.width() <= width => whole,
+            whole => Badge {
+                text: self.severity.sign().to_string(),
+                ..whole
+            },
+        }
+    }
+
     /// Its id among the things of a drawing: `trouble-bad` or `trouble-warn`.
     pub(crate) fn id(&self) -> String {
         format!("trouble-{}", self.severity.class())

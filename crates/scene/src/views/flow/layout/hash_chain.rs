@@ -37,7 +37,7 @@ impl FlowScene {
         );
         let form = match (model.hash.len(), room.h) {
             (1, 56.0..) => Form::Tall,
-            (1, _) => Form::Low,
+            (1, 36.0..) => Form::Low,
             _ => Form::Line,
         };
         let pitch = (room.h - 6.0) / model.hash.len() as f64;

@@ -7,7 +7,12 @@ use partitura_lesson::{BUILT_IN, Scenario};
 
 fn faults(scene: &FlowScene) -> Vec<String> {
     let mut faults = Vec::new();
-    let sheet = Rect::new(0.0, 0.0, scene.columns.size.0, scene.columns.size.1);
+    let sheet = Rect::new(
+        0.0,
+        0.0,
+        scene.columns.size.0,
+        scene.columns.size.1 + scene.model.hash_height,
+    );
     let names = scene.tiles.iter().flat_map(Tile::name_shapes);
     let shapes = scene
         .layers

@@ -30,8 +30,14 @@ fn model_with(playback: &Playback, size: (f64, f64), key: Option<&str>) -> Rc<Fl
     }))
 }
 
+fn laid_out(model: &Rc<FlowModel>) -> FlowScene {
+    let mut motion = Motion::default();
+    motion.begin(model.columns.size, 0, 1.0);
+    FlowScene::new(model, &mut motion)
+}
+
 fn scene_in(playback: &Playback, size: (f64, f64)) -> FlowScene {
-    FlowScene::new(&model_with(playback, size, None), &mut Motion::default())
+    laid_out(&model_with(playback, size, None))
 }
 
 fn scene(playback: &Playback) -> FlowScene {
@@ -44,7 +50,7 @@ fn a_run_without_producers_has_its_pictures() {
     for size in SIZES {
         let model = model_with(&playback, size, Some("anna"));
         assert_eq!(model.lanes.len(), usize::from(playback.run().focus().partition_count()));
-        FlowScene::new(&model, &mut Motion::default());
+        laid_out(&model);
         for (picture, _) in crate::choices::ClientsPicture::ALL {
             let choices = Choices {
                 clients: Some(picture),

@@ -3,7 +3,7 @@
 use super::*;
 use crate::views::flow::layout::PlacedBand;
 use crate::views::flow::model::Tail;
-use partitura_draw::{Motion, RecordLook};
+use partitura_draw::RecordLook;
 use partitura_engine::base::murmur2::partition_of;
 use proptest::prelude::*;
 
@@ -129,7 +129,7 @@ fn a_typed_key_falls_into_the_lane_of_its_hash() {
     let playback = open("where-does-my-key-go", 9_000_000);
     for key in ["cart-7", "Ada", "ü", &"long ".repeat(40)] {
         let model = model_with(&playback, WIDE, Some(key));
-        let scene = FlowScene::new(&model, &mut Motion::default());
+        let scene = laid_out(&model);
         let tile = scene.tiles.iter().find(|tile| tile.look == RecordLook::Typed).unwrap();
         let partition = partition_of(key, 6);
         assert!(scene.lane(partition).unwrap().rect.contains(&tile.rect), "{key}");
@@ -188,7 +188,11 @@ fn at_the_limits_the_worst_come_first_and_the_rest_are_summed_up() {
         scene.model.consumers.last().unwrap().name,
         format!("{} more", 65 - scene.cards.len())
     );
-    assert_eq!(scene.columns.size, WIDE, "all of it is in view");
+    assert_eq!(
+        (scene.columns.size.0, scene.columns.size.1 + scene.model.hash_height),
+        WIDE,
+        "all of it is in view"
+    );
     assert!(scene.layers.iter().map(|layer| layer.shapes.len()).sum::<usize>() < 400);
 }
 
