@@ -90,7 +90,13 @@ impl From<WorkerState> for ProcessStatus {
 impl ProcessStatus {
     /// The state of a node's process. One that has never started counts as stopped.
     pub fn of(node: NodeId, world: &World) -> Self {
-        world.process_of(node).map_or(Self::Stopped, Self::from)
+        // The producers of a topic have no faults of their own.
+        let usual = if matches!(node, NodeId::Producer(_)) && world.is_there(node) {
+            Self::Running
+        } else {
+            Self::Stopped
+        };
+        world.process_of(node).map_or(usual, Self::from)
     }
 
     /// The process comes first, then the network, then the registration. `view` has the cuts of the network.

@@ -3,6 +3,7 @@
 use crate::process::ProcessStatus;
 use partitura_engine::apps::application::{CallName, Guarantee};
 use partitura_engine::base::{Micros, NodeId, PartitionId};
+use partitura_engine::client::producer::Producer;
 use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::sim::{Command, Focus};
 use partitura_run::why::node;
@@ -45,7 +46,10 @@ pub fn writers(world: Focus) -> Vec<Writer> {
     let mut known: Vec<_> = world.transactions().collect();
     known.sort_by_key(|(_, state)| state.producer_id);
     for (id, state) in known {
-        let owner = world.transaction_owner(id);
+        let owner = world.transaction_owner(id).map(|node| match node {
+            NodeId::Relay(consumer) => NodeId::Consumer(consumer),
+            producer => producer,
+        });
         let own = all
             .iter()
             .position(|writer| writer.process.is_some_and(|(node, _)| Some(node) == owner));
@@ -65,13 +69,13 @@ pub fn writers(world: Focus) -> Vec<Writer> {
             }),
         };
         let waiting = match owner {
-            Some(NodeId::Producer(number)) => world.producer(number).map_or(0, |producer| producer.waiting()),
+            Some(NodeId::Producer(number)) => world.producer(number).map_or(0, Producer::waiting),
             _ => 0,
         };
         let left_us = (state.started_us + state.timeout_us).saturating_sub(world.now());
         let transaction = Transaction {
             state: state.state,
-            partitions: state.partitions.iter().copied().collect(),
+            partitions: state.partitions.clone(),
             left: (state.state == TransactionState::Ongoing)
                 .then(|| (left_us, left_us as f64 / state.timeout_us.max(1) as f64)),
             waiting,

@@ -50,15 +50,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         .filter(|_| copy.is_read)
         .or(title);
     if let Some(mark) = trouble {
-        let whole = mark.badge();
-        let badge = if left + whole.width() <= right {
-            whole
-        } else {
-            Badge {
-                text: mark.severity.sign().to_string(),
-                ..whole
-            }
-        };
+        let badge = mark.badge_within(right - left);
         right -= badge.width() + 6.0;
         shapes.extend(badge.shapes(Point::new(right + 6.0, y)));
     }
@@ -67,9 +59,14 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         false => format!("{} · {}", copy.broker, copy.role),
     };
     // The most urgent one gets its room first.
+    // A narrow head keeps the end, which has the bytes of a record.
+    let batch = match copy.last_batch.split_once(", ") {
+        Some((_, end)) if sheet.is_narrow() => end.to_owned(),
+        _ => copy.last_batch.clone(),
+    };
     let notes = [
         (&copy.next, Ink::Warn),
-        (&copy.last_batch, Ink::Text),
+        (&batch, Ink::Text),
         (&place, Ink::Soft),
         (&copy.figures, Ink::Soft),
         (&copy.size, Ink::Soft),

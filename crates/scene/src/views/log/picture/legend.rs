@@ -2,7 +2,7 @@
 
 use super::records::gap;
 use super::segments::segment;
-use super::transactions::last_stable;
+use super::watermarks::last_stable;
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
 use crate::views::log::cleanup::SegmentState;
 use partitura_draw::{Ink, RecordLook, around, signs};

@@ -4,6 +4,7 @@ use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
 use crate::views::log::lifetimes::Beyond;
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
+use partitura_engine::setup::Setting;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if log.copy.lifetimes.is_empty() {
@@ -66,7 +67,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         );
         sheet.thing(format!("life-{}-{place}", log.id), bar, words, Click::NOTHING);
     }
-    let name = words_at(log.lives.right(), limit - log.line / 2.0, font - 1.0, "retention.ms").end();
+    let name = words_at(
+        log.lives.right(),
+        limit - log.line / 2.0,
+        font - 1.0,
+        Setting::RETENTION_MS.name,
+    )
+    .end();
     shapes.extend(
         taken
             .iter()

@@ -9,6 +9,7 @@ mod readers;
 mod records;
 mod segments;
 mod transactions;
+mod watermarks;
 
 pub(in crate::views) use legend::legend;
 
@@ -47,9 +48,9 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         head::draw(sheet, log);
         segments::draw(sheet, log, scene.has_segments);
         lifetimes::draw(sheet, log);
-        transactions::draw_brackets(sheet, log);
+        transactions::draw(sheet, log);
         records::draw(sheet, log);
-        transactions::draw_lines(sheet, log);
+        watermarks::draw(sheet, log);
         readers::draw(sheet, log);
     }
     cards::draw(

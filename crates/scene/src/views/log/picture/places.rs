@@ -7,12 +7,12 @@ use partitura_draw::Rect;
 use std::ops::Range;
 
 /// The height of a record, at least and at most.
-const TILE: (f64, f64) = (16.0, 150.0);
+const TILE: (f64, f64) = (16.0, 190.0);
 /// The height of the bars of time, and that of a reader, as a multiple of a record's.
 const LIFE: f64 = 1.3;
 const READER: f64 = 0.6;
 /// The columns that a lane has room for. It takes the next step only when it is full, so that its records stand still.
-const SLOTS: [usize; 6] = [4, 7, 10, 14, 20, COLUMNS];
+const SLOTS: [usize; 9] = [4, 6, 8, 10, 12, 15, 19, 23, COLUMNS];
 
 /// One copy at its place.
 pub(super) struct PlacedLog<'s> {
@@ -54,6 +54,11 @@ impl PlacedLog<'_> {
         Rect::new(slot.x + gap, slot.y, slot.w - 2.0 * gap, slot.h)
     }
 
+    /// The border behind its last entry.
+    pub(super) fn end(&self) -> usize {
+        self.copy.strip.border(u64::MAX)
+    }
+
     /// The end of the lane that no record reaches.
     pub(super) fn inlet(&self) -> Rect {
         Rect::new(
@@ -75,6 +80,8 @@ struct Scale {
     has_segments: bool,
     /// Whether there is room for the lines that only explain.
     has_notes: bool,
+    /// The same for the names of the lines in a lane.
+    has_feet: bool,
 }
 
 pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, room: Rect) -> Vec<PlacedLog<'s>> {
@@ -86,15 +93,19 @@ pub(super) fn lay_out<'s>(sheet: &mut Sheet, scene: &'s LogScene, room: Rect) ->
         gap: 3.0,
         has_segments: scene.has_segments,
         has_notes: true,
+        has_feet: true,
     };
     scale.has_notes = is_free
         || height(Scale {
             tile: 1.5 * TILE.0,
             ..scale
         }) <= room.h;
+    if height(scale) > room.h {
+        (scale.has_feet, scale.line) = (false, (1.2 * sheet.font).round());
+    }
     // A record that is much higher than wide looks like a bar.
     let slots = scene.topics.iter().map(slots).min().unwrap_or(COLUMNS);
-    let highest = (2.6 * room.w / slots as f64).min(0.22 * room.w).min(TILE.1);
+    let highest = (3.4 * room.w / slots as f64).min(0.3 * room.w).min(TILE.1);
     let grown = |tile: f64| Scale {
         tile,
         gap: (0.3 * tile - 2.0).min(24.0),
@@ -156,14 +167,14 @@ fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<Plac
                 false => 4.0 + 0.5 * pad,
             });
             let above = pad + if scale.has_segments { line } else { 0.0 };
-            let lane = row(above + tile + 0.85 * line + 0.5 * pad);
+            let lane = row(above + tile + 0.85 * line + 0.9 * pad);
             let tiles = Rect::new(lane.x + pad, lane.y + above, lane.w - pad - inlet, tile);
             let pitch = tiles.w / slots(topic) as f64;
             let ends = (0..copy.strip.columns.len()).scan(tiles.x, |x, column| {
                 *x += pitch * copy.widths.get(column).unwrap_or(&1.0);
                 Some(*x)
             });
-            let foot = row(if topic.has_transactions && copy.is_read {
+            let foot = row(if scale.has_feet && topic.has_transactions && copy.is_read {
                 0.9 * line
             } else {
                 0.0
@@ -183,7 +194,7 @@ fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<Plac
                 readers: copy
                     .readers
                     .iter()
-                    .map(|_| row((READER * tile).clamp(16.0, 60.0) + line))
+                    .map(|_| row((READER * tile).clamp(16.0, 76.0) + line))
                     .collect(),
                 borders: [tiles.x].into_iter().chain(ends).collect(),
             });

@@ -74,7 +74,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             (_, Some(tile)) => sheet.record(tile.without_name()),
             (ColumnContent::Marker { commit: true }, _) => shapes.extend(signs::tick_sign(centre, radius)),
             (ColumnContent::Marker { .. }, _) => {
-                shapes.extend(signs::cross_sign(centre, radius, outcome_ink(sheet, Outcome::Aborted)))
+                shapes.extend(signs::cross_sign(centre, radius, outcome_ink(sheet, Outcome::Aborted)));
             }
             (ColumnContent::More, _) => shapes.push(Ink::Soft.text(words_at(centre.x, centre.y, size, "…").middle())),
             _ => shapes.push(gap(rect)),
@@ -89,7 +89,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     }
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer(format!("records-{}", log.id), shapes);
-    sheet.keep_clear(log.span(0..copy.strip.columns.len(), log.tiles));
+    sheet.keep_clear(log.span(0..log.end(), log.tiles));
 }
 
 fn number(column: &StripColumn, width: f64) -> String {
@@ -139,12 +139,10 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
         let own = pointed
             .is_marking
             .then_some(Target::Offset(index, column.offsets.start));
-        pointed
-            .targets
-            .iter()
-            .copied()
-            .filter(is_here)
-            .chain(own)
-            .for_each(|target| sheet.target(target, rect));
+        // Its number is a part of it.
+        let h = rect.h + 0.7 * log.line;
+        for target in pointed.targets.iter().copied().filter(is_here).chain(own) {
+            sheet.target(target, Rect { h, ..rect });
+        }
     }
 }

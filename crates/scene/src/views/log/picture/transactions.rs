@@ -1,10 +1,9 @@
-//! A bracket above each transaction or batch, and the lines at which readers must stop.
+//! A bracket above each transaction or batch.
 
 use super::places::PlacedLog;
 use crate::drawing::Sheet;
-use crate::target::Target;
 use crate::views::log::brackets::Outcome;
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, words_at};
 use partitura_lesson::Symptom;
 
 pub(super) fn outcome_ink(sheet: &Sheet, outcome: Outcome) -> Ink {
@@ -31,7 +30,7 @@ fn bracket(rect: Rect, is_open: bool) -> PathData {
     )
 }
 
-pub(super) fn draw_brackets(sheet: &mut Sheet, log: &PlacedLog) {
+pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let (copy, row, mut shapes) = (log.copy, log.brackets, Vec::new());
     let levels = copy.brackets.iter().map(|bracket| bracket.level + 1).max().unwrap_or(1) as f64;
     for one in copy.brackets.iter().filter(|_| row.h > 0.0) {
@@ -60,45 +59,4 @@ pub(super) fn draw_brackets(sheet: &mut Sheet, log: &PlacedLog) {
         shapes.extend(copy.strip.batches().into_iter().map(one));
     }
     sheet.layer(format!("brackets-{}", log.id), shapes);
-}
-
-/// The wall in front of an open transaction, with a shadow on all that lies behind it.
-pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
-    let wall = PathData::lines(&[(behind.x, behind.y), (behind.x, behind.bottom())]);
-    [
-        Ink::Warn.fill().faded(0.14).rect(behind, 0.0),
-        Ink::Warn.stroke(4.0).flat().path(wall),
-    ]
-}
-
-pub(super) fn draw_lines(sheet: &mut Sheet, log: &PlacedLog) {
-    let ([stable, committed], mut shapes) = (log.copy.lines, Vec::new());
-    let row = log.lane.union(&log.foot);
-    shapes.extend(
-        stable
-            .into_iter()
-            .flat_map(|border| last_stable(log.span(border..log.copy.strip.columns.len(), log.lane))),
-    );
-    shapes.extend(committed.map(|border| signs::watermark(log.border(border), (row.y, row.bottom()), true)));
-    let named = stable.map(|border| (border, "last stable offset", Ink::Warn));
-    if let Some((border, name, ink)) = named
-        .or(committed.map(|border| (border, "high watermark", Ink::Ok)))
-        .filter(|_| log.foot.h > 0.0)
-    {
-        let label = |x: f64| words_at(x, log.foot.centre().y, sheet.font - 1.0, name);
-        let (x, width) = (log.border(border), label(0.0).width());
-        shapes.push(ink.text(if x + width + 5.0 <= row.right() {
-            label(x + 5.0)
-        } else {
-            label(x - 5.0).end()
-        }));
-    }
-    if log.topic.is_shown && log.copy.is_read {
-        let x = log.border(committed.unwrap_or(log.copy.strip.columns.len()));
-        sheet.target(
-            Target::HighWatermark(log.copy.id.0.index),
-            Rect::new(x - 3.0, row.y, 6.0, row.h),
-        );
-    }
-    sheet.layer(format!("lines-{}", log.id), shapes);
 }

@@ -372,10 +372,10 @@ fn last_batch(log: &Log) -> Option<String> {
         u64::from(batch.size_bytes() / batch.len()),
     );
     let codec = match batch.codec() {
-        Codec::None => "not compressed",
+        Codec::None => "plain",
         codec => codec.name(),
     };
-    Some(format!("Last batch: {records}, {codec}, {} each", bytes_down(each)))
+    Some(format!("{records} in a batch, {codec}, {} each", bytes_down(each)))
 }
 
 #[cfg(test)]
