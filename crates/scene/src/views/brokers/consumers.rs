@@ -13,7 +13,7 @@ use partitura_words::{counted, grouped};
 use std::cmp::Reverse;
 
 /// The least distance between two cards.
-const LEAST_PITCH: f64 = 26.0;
+const LEAST_PITCH: f64 = 22.0;
 
 /// A card at its place. One without a consumer stands for all that have no card.
 pub(super) type Reader<'v> = (Option<&'v ConsumerView>, Rect);
@@ -76,7 +76,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
                 .of_consumer(number)
                 .or(of_group)
                 .map(|trouble: &Trouble| trouble.severity),
-            notice: has_lag.then(|| lag(sheet, consumer, rect.w)),
+            notice: match has_lag {
+                true => Some(lag(sheet, consumer, rect.w)),
+                false => (status == ProcessStatus::Running && has_partitions).then(|| "reads".to_owned()),
+            },
         };
         let (id, click) = (format!("consumer-{number}"), Click::on(Target::Consumer(number)));
         sheet.layer(&id, look.shapes(*rect).0);
@@ -105,7 +108,10 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
     );
     let line = |share: f64, size: f64, text: &str| words_at(head.x + 2.0, head.y + share * head.h, size, text);
     let name = line(0.32, 13.0, &format!("Group {}", group.id)).strong();
-    let mut shapes = vec![Ink::Text.text(name.or(line(0.32, 11.0, "Group").strong(), head.w))];
+    let mut shapes = vec![Ink::Text.text(name.or(
+        line(0.32, 11.0, if head.w < 80.0 { "Group" } else { &group.id }).strong(),
+        head.w,
+    ))];
     if readers.is_empty() {
         shapes.push(Ink::Soft.text(line(0.7, 11.0, "no consumer").or(line(0.7, 11.0, "empty"), head.w)));
     } else if sheet.shown.details.has(Detail::Group) {

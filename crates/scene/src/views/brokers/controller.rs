@@ -25,7 +25,9 @@ pub(super) struct Heartbeat {
 impl Heartbeat {
     pub(super) fn shape(&self, now: Micros) -> Option<Shape> {
         let along = now.checked_sub(self.sent_us)? as f64 / self.interval_us.max(1) as f64;
-        (along < self.reach).then(|| signs::heart(point_on(&self.curve, along), self.width))
+        // It ends in front of the controller, and covers none of its words.
+        let end = 1.0 - 0.5 * self.width / self.curve[0].distance(self.curve[2]).max(self.width);
+        (along < self.reach).then(|| signs::heart(point_on(&self.curve, along * end), self.width))
     }
 }
 
@@ -150,6 +152,11 @@ fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Hea
 /// The controllers with a process of their own, in the upper right corner.
 fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
     let (view, above) = (cluster.view, cluster.grid.above);
+    let word = if above.w >= 300.0 * view.controllers.len() as f64 {
+        "controller "
+    } else {
+        "K"
+    };
     let (mut shapes, mut at) = (Vec::new(), Point::new(above.right(), above.y + 10.0));
     for controller in view.controllers.iter().rev().filter(|one| one.with_broker.is_none()) {
         let (number, runs) = (controller.number, ProcessStatus::from(controller.process).runs());
@@ -157,7 +164,7 @@ fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
             is_filled: runs && view.active_controller == Some(number),
             ..Badge::new(
                 if runs {
-                    format!("K{number}")
+                    format!("{word}{number}")
                 } else {
                     format!("✕{number}")
                 },

@@ -7,7 +7,7 @@ use partitura_draw::{Point, Rect};
 use partitura_lesson::Detail;
 
 /// The distance between two rows, at least and at most.
-const PITCH: (f64, f64) = (30.0, 330.0);
+const PITCH: (f64, f64) = (22.0, 400.0);
 /// The width of a column, at least and at most.
 const COLUMN: (f64, f64) = (36.0, 420.0);
 /// A narrower column has no room for a ring beside its name.
@@ -168,7 +168,7 @@ impl Grid {
 
     /// The room below the cells of a row, in which records travel.
     pub(super) fn gap(&self) -> f64 {
-        (self.pitch * 0.26).clamp(10.0, 48.0).floor()
+        (self.pitch * 0.26).clamp(6.0, 48.0).floor()
     }
 
     /// How far the outline of an ISR is from its cells.

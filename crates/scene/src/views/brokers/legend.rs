@@ -39,6 +39,11 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
     ];
     let optional = [
         (
+            Detail::Acks,
+            tile(RecordLook::Again),
+            "A record that is stored for the second time.",
+        ),
+        (
             Detail::Sync,
             badge("in sync", Ink::Ok),
             "The copies that have kept up (ISR). The next leader comes from this set.",

@@ -41,7 +41,7 @@ impl Face {
         if rect.h < 34.0 {
             let crown = (0.25 * rect.w).min(14.0);
             let left = rect.x + pad + crown + 2.0;
-            let slots = Rect::new(left, rect.y + 3.0, rect.right() - pad - left, rect.h - 6.0);
+            let slots = Rect::new(left, rect.y + 0.09 * rect.h, rect.right() - pad - left, 0.82 * rect.h);
             return Self {
                 rect,
                 crown: (Point::new(rect.x + pad + crown / 2.0, rect.centre().y), crown),
@@ -199,18 +199,19 @@ impl Cell<'_> {
             .partition
             .heat_permille
             .filter(|_| role == Role::Leader && sheet.shown.details.has(Detail::Load));
+        let taken = name.as_ref().map_or(left, |name| name.bounds().right());
         let note = match self.truncation(sheet.now) {
             Some(cut) => Some(note(Ink::Bad, format!("{} deleted", grouped(cut.records))).strong()),
-            None if let Some(load) = load => Some(note(
-                words::load_ink(load),
-                format!("load {}", percent_rounded(load.into())),
-            )),
+            None if let Some(load) = load => {
+                let (ink, share) = (words::load_ink(load), percent_rounded(load.into()));
+                Some(note(ink, format!("load {share}")).or(note(ink, share), right - taken - 2.0))
+            }
             None if role == Role::Leader && sheet.shown.details.has(Detail::Epoch) => {
                 Some(note(Ink::Soft, format!("epoch {}", self.replica.leader_epoch)))
             }
             None => (self.behind >= FAR_BEHIND).then(|| note(Ink::Soft, format!("−{}", grouped(self.behind)))),
         };
-        let taken = name.as_ref().map_or(left, |name| name.bounds().right());
+
         note.filter(|note| taken + 2.0 <= note.bounds().x)
             .into_iter()
             .chain(name)
@@ -223,7 +224,7 @@ impl Cell<'_> {
         for (place, record) in self.shown.iter().enumerate() {
             let (id, tile) = (
                 (record.subject, record.sequence),
-                self.tile(sheet, record, face.slot(place)),
+                self.tile(sheet, row, record, face.slot(place)),
             );
             if !tile.is_named() {
                 if sheet.shown.pointed.is_marking {
@@ -255,10 +256,11 @@ impl Cell<'_> {
         sheet.layer(format!("records-{}", self.id()), shapes);
     }
 
-    fn tile(&self, sheet: &Sheet, record: &RecordView, rect: Rect) -> Tile {
+    fn tile(&self, sheet: &Sheet, row: &Row, record: &RecordView, rect: Rect) -> Tile {
         let look = match record.offset {
             offset if offset >= self.replica.parts_at && record.acknowledged => RecordLook::Lost,
             offset if offset >= self.replica.parts_at => RecordLook::Void,
+            offset if row.repeats.contains(&offset) => RecordLook::Again,
             offset if offset >= self.replica.high_watermark => RecordLook::Uncommitted,
             _ => RecordLook::Plain,
         };

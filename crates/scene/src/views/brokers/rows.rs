@@ -7,12 +7,15 @@ use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
 use crate::worst_first::{PartitionHealth, rank};
 use partitura_draw::signs::{self, Badge};
-use partitura_draw::{Ink, Point, Rect, words_at};
+use partitura_draw::{Ink, Point, Rect, around, words_at};
+use partitura_engine::base::Offset;
 use partitura_engine::observe::PartitionView;
+use partitura_engine::sim::Focus;
 use partitura_lesson::Detail;
 use partitura_run::trouble::{Heat, Trouble, TroubleKind};
 use partitura_words::{counted, grouped};
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// A partition that is drawn.
 pub(super) struct Row<'v> {
@@ -23,6 +26,8 @@ pub(super) struct Row<'v> {
     pub(super) waiting: u64,
     /// Acknowledged records that the leader does not have.
     pub(super) lost: u64,
+    /// The offsets near the end of the leader's log whose records are there for the second time.
+    pub(super) repeats: Vec<Offset>,
 }
 
 /// The partitions that would like a row.
@@ -79,11 +84,31 @@ impl<'v> Rows<'v> {
                 place,
                 partition,
                 waiting: if stuck > 0 { stuck } else { on_their_way },
+                repeats: if may_tell && ledger.fates.stored_twice > 0 {
+                    repeats(sheet.world, partition.index)
+                } else {
+                    Vec::new()
+                },
                 lost: if may_tell { ledger.fates.lost } else { 0 },
             }
         };
         (others.drain(first..first + rows).enumerate().map(row).collect(), others)
     }
+}
+
+fn repeats(world: Focus, partition: u16) -> Vec<Offset> {
+    /// A producer has at most five requests without an answer, so a repeat of a small batch follows soon.
+    const SEARCHED: u64 = 32;
+    let (end, mut seen) = (
+        world.leader_of(partition).map_or(0, |leader| leader.log().end()),
+        BTreeSet::new(),
+    );
+    let is_repeat = |offset: &Offset| {
+        world
+            .record_at(partition, *offset)
+            .is_some_and(|record| !seen.insert((record.subject, record.sequence)))
+    };
+    (end.saturating_sub(SEARCHED)..end).filter(is_repeat).collect()
 }
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionView]) {
@@ -109,7 +134,14 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
         let ink = trouble.map_or(Ink::Text, |trouble| trouble_ink(trouble.severity));
         shapes.push(ink.text(words_at(left, name.centre().y, size, label.text).strong()));
         // A close-up marks its partitions by drawing no others.
-        sheet.target(Target::Partition(index), if grid.parts.consumers { band } else { name });
+        sheet.target(
+            Target::Partition(index),
+            if grid.parts.consumers {
+                band
+            } else {
+                around(name.centre(), name.w - 4.0, 18.0)
+            },
+        );
         let (id, click) = (format!("row-P{index}"), Click::on(Target::Partition(index)));
         sheet.thing(id, name, words::of_row(sheet, cluster, row), click);
     }
@@ -176,7 +208,10 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
         let badge = lost
             .or_else(|| trouble.map(|trouble| TroubleMark::from(trouble).badge()))
             .or(hot);
-        let at = Point::new(grid.names.0, grid.in_row(row.place, 0.0, 0.0).bottom() + 2.0);
+        let at = Point::new(
+            grid.names.0,
+            grid.in_row(row.place, 0.0, 0.0).bottom() + (0.3 * grid.gap()).max(7.0),
+        );
         shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
     }
     sheet.layer("row-badges", shapes);

@@ -7,6 +7,7 @@ use crate::playing::{SIZES, WIDE, go_to, open, open_step};
 use partitura_draw::{Ink, Outline, Rect, Shape};
 use partitura_lesson::ViewId;
 use partitura_run::playback::Playback;
+use std::collections::BTreeMap;
 
 const SECOND: u64 = 1_000_000;
 
@@ -53,7 +54,7 @@ fn each_step_is_legible() {
 fn any_cluster_is_legible_on_a_good_day_and_on_a_bad_one() {
     let faults = "@2=crash:b1;@3=crash:c1;@4=pause:b2";
     let clusters = [
-        "brokers=1;replication.factor=1;partitions=1".to_owned(),
+        "replication.factor=1;min.insync.replicas=1;brokers=3;partitions=1".to_owned(),
         "brokers=3;partitions=6;consumers=3;broker.records.per.second=20".to_owned(),
         format!("brokers=3;partitions=3;consumers=2;{faults}"),
         format!("brokers=5;partitions=12;consumers=8;racks=3;alerts=on;{faults}"),
@@ -108,7 +109,7 @@ fn nothing_moves_when_something_breaks() {
             .things
             .into_iter()
             .filter(|thing| !thing.id.starts_with("trouble"));
-        Vec::from_iter(own.map(|thing| (thing.id, thing.rect)))
+        BTreeMap::from_iter(own.map(|thing| (thing.id, thing.rect)))
     };
     let before = places(picture(&playback));
     go_to(&mut playback, 20 * SECOND);
@@ -119,7 +120,7 @@ fn nothing_moves_when_something_breaks() {
 fn lost_records_lie_in_a_pile_once_the_question_is_answered() {
     let step = open_step("what-acks-buys", 2, 0).step().unwrap().until_us();
     let lost = picture(&open_step("what-acks-buys", 2, step - 1));
-    assert_eq!(lost.thing("lost-P0").value, Some(3));
+    assert_eq!(lost.thing("lost-P1").value, Some(3));
     assert!(lost.says("3 lost"));
 }
 
@@ -165,7 +166,7 @@ fn in_a_rolling_restart_the_crown_leaves_first_and_the_next_broker_waits_for_the
         picture(playback)
             .layers
             .iter()
-            .any(|layer| layer.id.starts_with("lack-"))
+            .any(|layer| layer.id.starts_with("lack-") && layer.id.ends_with("-B2"))
     };
     assert!(lacks(&playback));
     go_to(&mut playback, 28 * SECOND);

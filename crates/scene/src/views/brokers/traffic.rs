@@ -12,7 +12,7 @@ use crate::drawing::{Movement, Sheet, UnderWay};
 use crate::process::ProcessStatus;
 use crate::sessions::is_cut;
 use partitura_draw::{
-    Colour, Course, Ink, KeyMark, PathData, Point, Rect, Tile, TileId, around, draw_tiles, point_along,
+    Colour, Course, Dot, Ink, KeyMark, PathData, Point, Rect, Tile, TileId, around, draw_tiles, point_along,
 };
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::FlightKind;
@@ -25,7 +25,9 @@ const LIVE_US: Micros = 1_500_000;
 /// The eye can follow a message that takes this long on the wall clock.
 const SEEN_US: f64 = 100_000.0;
 /// The most records of one batch that are drawn.
-const MOST_TILES: usize = 6;
+const MOST_OF_BATCH: usize = 6;
+/// More records on their way are dots.
+const MOST_TILES: usize = 24;
 
 /// The way of one partition's records to one node.
 struct Way {
@@ -39,8 +41,8 @@ struct Way {
 
 /// What is under way in the picture.
 struct Messages {
-    /// Empty unless messages are slow enough to be seen.
-    ways: Vec<Way>,
+    /// Each with its points. Empty unless messages are slow enough to be seen.
+    ways: Vec<(Way, Vec<Point>)>,
     hearts: Vec<Heartbeat>,
     colour: Colour,
     side: f64,
@@ -89,13 +91,16 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
             ink.stroke(width).faded(0.55).path(live),
         ];
         sheet.layer(format!("ways-P{}", row.partition.index), shapes);
-        all.extend(ways.into_iter().filter(|_| is_slow));
+        all.extend(ways.into_iter().filter(|_| is_slow).map(|way| {
+            let points = way.courses.iter().flat_map(|course| course.points()).collect();
+            (way, points)
+        }));
     }
     sheet.drawing.movement = Some(Rc::new(Messages {
         ways: all,
         hearts,
         colour: sheet.one_colour.unwrap_or(Colour::NONE),
-        side: (0.36 * cluster.grid.gap()).max(7.0),
+        side: (0.36 * cluster.grid.gap()).min(0.02 * sheet.size.0).max(7.0),
     }));
 }
 
@@ -205,32 +210,49 @@ impl Movement for Messages {
         if self.ways.is_empty() {
             return;
         }
-        let (mut flights, mut tiles) = (Vec::new(), Vec::new());
+        let (mut flights, mut centres) = (Vec::new(), Vec::new());
         run.focus().flights(&mut flights);
         for flight in flights {
             let own = (flight.partition.index, flight.kind, flight.to);
-            let Some(way) = self.ways.iter().find(|way| (way.partition, way.kind, way.to) == own) else {
+            let Some((way, points)) = self
+                .ways
+                .iter()
+                .find(|(way, _)| (way.partition, way.kind, way.to) == own)
+            else {
                 continue;
             };
-            let points: Vec<Point> = way.courses.iter().flat_map(|course| course.points()).collect();
             let progress = run.now().saturating_sub(flight.sent_us) as f64
                 / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;
             // The records of a batch travel in line, and the last one arrives with the message.
-            let count = (flight.records as usize).clamp(1, MOST_TILES);
+            let count = (flight.records as usize).clamp(1, MOST_OF_BATCH);
             let step = (1.15 * self.side / way.courses.iter().map(|course| course.span()).sum::<f64>()).min(0.08);
             let shares = (0..count).map(|place| progress * (1.0 + step * (count - 1) as f64) - step * place as f64);
-            tiles.extend(shares.filter(|share| (0.0..=1.0).contains(share)).map(|share| {
-                let (colour, place) = (self.colour, around(point_along(&points, share), self.side, self.side));
-                Tile::new(
-                    TileId::default(),
-                    KeyMark {
-                        colour,
-                        ..KeyMark::blank()
-                    },
-                    place,
-                )
-            }));
+            centres.extend(
+                shares
+                    .filter(|share| (0.0..=1.0).contains(share))
+                    .map(|share| point_along(points, share)),
+            );
         }
-        under_way.shapes.extend(draw_tiles(tiles.iter()));
+        let colour = self.colour;
+        if centres.len() > MOST_TILES {
+            return under_way.dots.extend(
+                centres
+                    .into_iter()
+                    .map(|centre| Dot::on_band(centre, 0.0, 0, colour, false)),
+            );
+        }
+        let tile = |centre| {
+            Tile::new(
+                TileId::default(),
+                KeyMark {
+                    colour,
+                    ..KeyMark::blank()
+                },
+                around(centre, self.side, self.side),
+            )
+        };
+        under_way
+            .shapes
+            .extend(draw_tiles(Vec::from_iter(centres.into_iter().map(tile)).iter()));
     }
 }
