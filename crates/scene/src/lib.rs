@@ -1,5 +1,5 @@
-//! What the page shows of a run, as plain data: rows, rectangles and labels. Each view has a module with its name on
-//! the screen. The app turns a scene into HTML and SVG.
+//! What the page shows of a run, as plain data: rows, rectangles and labels. Each of the [`views`] has a module with its
+//! name on the screen. Most of them make a [`drawing`]. The app turns the others into tables.
 //!
 //! **Invariant:** nothing here knows a browser, or decides anything about Kafka.
 

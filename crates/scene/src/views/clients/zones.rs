@@ -203,7 +203,11 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     signed_name(sheet, Point::new(x, rect.y + 0.75 * line), rect.w, id.into());
     text(sheet, ink, Point::new(x, rect.bottom() - 0.7 * line), rect.w, role);
     if leads > 0 {
-        let crown = signs::crown(Point::new(x, rect.y - 0.4 * line), 1.2 * line, Rule::Rules);
+        let crown = signs::crown(
+            Point::new(x - 3.0 * sheet.font, rect.bottom() - 0.7 * line),
+            line,
+            Rule::Rules,
+        );
         sheet.front.push(crown);
     }
     let logs = Rect::new(rect.x + 6.0, rect.y + 1.4 * line, rect.w - 12.0, rect.h - 2.7 * line);

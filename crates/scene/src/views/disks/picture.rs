@@ -268,7 +268,7 @@ fn level(level: &DiskLevel, disk: Rect, is_alone: bool) -> Vec<Shape> {
     for (kind, place) in &level.strata {
         match kind {
             Stratum::Log(partition) => {
-                shapes.push(Ink::Key(colour(*partition)).fill().faded(opacity).rect(*place, 0.0))
+                shapes.push(Ink::Key(colour(*partition)).fill().faded(opacity).rect(*place, 0.0));
             }
             Stratum::Deleted => {
                 shapes.push(Ink::Edge.fill().faded(0.45 * opacity).rect(*place, 0.0));

@@ -4,7 +4,7 @@ use super::layout::Layout;
 use super::line::{Gap, Line, Place};
 use super::model::Model;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{card, cross_sign, lane};
+use partitura_draw::signs::{Consumer, Mood, card, cross_sign, lane};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
@@ -12,19 +12,17 @@ use partitura_words::counted;
 
 pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let (name, font) = (&model.topic.topic().name, sheet.font);
-    let head = |rect: Rect, name: &str, icon: fn(Rect) -> PathData| {
+    let head = |rect: Rect, name: &str| {
         let (x, y) = (rect.centre().x, rect.y + 1.9 * font);
         let height = (layout.top - y - 4.0).min(1.6 * font);
         let name = words_at(x, rect.y + font, font, name).strong().middle();
-        [
+        (
             Ink::Text.text(name.fit(rect.w + 4.0)),
-            Ink::Soft
-                .stroke(1.5)
-                .path(icon(Rect::new(x - 0.7 * height, y, 1.4 * height, height))),
-        ]
+            Rect::new(x - 0.7 * height, y, 1.4 * height, height),
+        )
     };
-    let mut shapes = lane(layout.topic, None);
-    shapes.extend(head(layout.topic, name, envelope));
+    let (mut shapes, (title, sign)) = (lane(layout.topic, None), head(layout.topic, name));
+    shapes.extend([title, Ink::Soft.stroke(1.5).path(envelope(sign))]);
     let twice = model.lines.iter().filter(|line| line.events > 1).count() as u64;
     let words = match twice {
         0 => format!("The topic {name} has the events."),
@@ -36,7 +34,16 @@ pub(super) fn draw_cards(sheet: &mut Sheet, model: &Model, layout: &Layout) {
             .own_apps()
             .any(|(number, _)| group.is_there(NodeId::Consumer(number)));
         shapes.extend(card(*rect, is_down, None));
-        shapes.extend(head(*rect, group.group().name(), parcel));
+        let ((title, sign), mood) = (
+            head(*rect, group.group().name()),
+            if is_down { Mood::Crashed } else { Mood::Works },
+        );
+        shapes.extend(
+            Consumer::new(mood)
+                .shapes(sign.centre(), 0.55 * sign.h)
+                .into_iter()
+                .chain([title]),
+        );
         let words = group_sentence(model, *group);
         // A group may have the name of its topic.
         match group.group().name() {
@@ -52,16 +59,6 @@ fn envelope(rect: Rect) -> PathData {
     let fold = (rect.centre().x, rect.y + 0.6 * rect.h);
     let mut path = PathData::lines(&[(rect.x, rect.y + 1.0), fold, (rect.right(), rect.y + 1.0)]);
     path.add_box(rect, 2.0);
-    path
-}
-
-/// The sign for effects.
-fn parcel(rect: Rect) -> PathData {
-    let at = |x: f64, y: f64| (rect.centre().x + x * rect.h, rect.y + y * rect.h);
-    let (left, right, top, front) = (at(-0.55, 0.22), at(0.55, 0.22), at(0.0, 0.0), at(0.0, 0.44));
-    let mut path = PathData::lines(&[left, top, right, at(0.55, 0.78), at(0.0, 1.0), at(-0.55, 0.78), left]);
-    path.add_lines(&[left, front, right]);
-    path.add_lines(&[front, at(0.0, 1.0)]);
     path
 }
 
