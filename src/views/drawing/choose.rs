@@ -48,7 +48,7 @@ fn carry_out(context: &RunContext, side: Side, Choice { click, at, is_menu, .. }
         (Some(Target::MorePartitions), _) => choices.reduce_mut(|own| own.choices.page += 1),
         (Some(target), _) if is_menu => menu(target),
         // A slide has no panel, and no bar that leads back.
-        (Some(Target::Cause(_)), _) | (None, _) if is_presenting => {}
+        (Some(Target::Cause(_)) | None, _) if is_presenting => {}
         (Some(Target::Cause(event)), _) => show_causes_by_id(context, event),
         (_, Some(destination)) if !is_presenting => context.open_view(destination),
         (Some(target), _) => menu(target),

@@ -4,6 +4,7 @@ use super::state::ShownDrawings;
 use crate::browser::thrown_message;
 use crate::context::RunContext;
 use partitura_draw::{Theme, svg_file};
+use partitura_scene::status_line::StatusLine;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 use web_sys::js_sys::{Array, Object, Promise, Reflect, encode_uri_component};
@@ -12,13 +13,20 @@ use web_sys::{ClipboardItem, HtmlCanvasElement, HtmlImageElement};
 /// Pixels of the PNG for each pixel of the page.
 const SHARPNESS: u32 = 2;
 
-/// The picture in the theme of the page. Two runs are side by side.
+/// The picture with its caption, in the theme of the page. Two runs are side by side.
 pub fn svg(context: &RunContext) -> String {
     let (page, shown) = (context.read(), context.dispatch::<ShownDrawings>().get());
     let runs = page.playback.runs().iter();
-    let stills: Vec<_> = runs
-        .filter_map(|(side, run)| Some(shown.of(side)?.still(run)))
-        .collect();
+    let still = |(side, run)| {
+        let still = shown.of(side)?.still(run);
+        Some(
+            match StatusLine::from_playback(&page.playback, side, &context.shown(side).troubles) {
+                Some(line) => still.with_caption(&line.text),
+                None => still,
+            },
+        )
+    };
+    let stills: Vec<_> = runs.filter_map(still).collect();
     let is_light = gloo::utils::document_element().get_attribute("data-theme").as_deref() == Some("light");
     svg_file(&stills, if is_light { Theme::Light } else { Theme::Dark })
 }
