@@ -8,7 +8,6 @@ import {
   goOn,
   id,
   open,
-  openInBrokers,
   paintedPixels,
   pause,
   playUntil,
@@ -130,7 +129,7 @@ test("a key keeps its sign when other keys are added", async ({ page }) => {
   await open(page, "./#v1;scenario=world-cup;at=6;room=log");
   await pause(page);
   const letters = () =>
-    page.locator("[data-layer='travellers'] text").evaluateAll((texts) =>
+    page.locator("[data-layer^='records-'] .heavy").evaluateAll((texts) =>
       texts
         .map((text) => text.textContent)
         .sort()

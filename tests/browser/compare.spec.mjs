@@ -33,7 +33,7 @@ test("a link opens two runs, and each has the same digest as alone", async ({ pa
   await expect(id(page, "title-left")).toHaveText("partitions = 6, acks = all");
   await expect(id(page, "title-right")).toHaveText("partitions = 12, acks = 1");
   await expect(side(page, "left").getByTestId("row-P6")).toHaveCount(0);
-  await expect(side(page, "right").getByTestId("row-P11")).toBeVisible();
+  await expect(side(page, "right").getByTestId("summary-row")).toHaveAccessibleName(/\d more partitions/);
 
   const digests = { left: await digest(page, "left"), right: await digest(page, "right") };
   for (const [name, settings] of [
@@ -172,7 +172,7 @@ test("a phone shows one part at a time: the left run, the right run or the table
   await expect(side(page, "right")).toBeHidden();
   await id(page, "pane-right").click();
   // Only the right run has it. A phone sums up the last partitions.
-  await expect(side(page, "right").getByTestId("row-P7")).toBeVisible();
+  await expect(side(page, "right").getByTestId("summary-row")).toBeVisible();
   await expect(side(page, "left")).toBeHidden();
   await id(page, "pane-table").click();
   await expect(id(page, "right-sent")).toBeVisible();

@@ -63,7 +63,7 @@ test("the trace is that of the command line, and the figures count its events", 
 test("the picture is an SVG that parses, and a PNG with the colours of the keys", async ({ page }) => {
   for (const [link, words] of [
     ["at=15.000", "Broker 1 now leads P0"],
-    ["at=15.000;room=queue", "Work queue"],
+    ["at=15.000;room=log", "match-events P0"],
   ]) {
     await open(page, `./#v1;scenario=broker-dies;${link}`);
     const found = await exportPicture(page);
@@ -72,6 +72,12 @@ test("the picture is an SVG that parses, and a PNG with the colours of the keys"
     expect(found.texts.join("\n")).not.toMatch(/^(Crash|Add it to this run)$|the same records three times|^At 15/m);
     expect(found.ofFirstKey).toBeGreaterThan(500);
   }
+});
+
+test("a view that is a table has no picture to export", async ({ page }) => {
+  await open(page, "./#v1;scenario=broker-dies;at=15.000;room=queue");
+  await id(page, "more").click();
+  await expect(page.getByRole("menuitem", { name: /SVG/ })).toHaveAttribute("aria-disabled", "true");
 });
 
 /** A record with a name waits behind the pile of its key. */

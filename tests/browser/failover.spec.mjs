@@ -1,6 +1,6 @@
 // The picture of a failover in the view Brokers, and that view at the limits.
 
-import { UNEVEN, layer } from "./flow.mjs";
+import { layer, UNEVEN } from "./flow.mjs";
 import {
   arrive,
   expect,
@@ -46,11 +46,11 @@ test("the wait is played: the ring runs down, the buffer fills, and the crown mo
 test("lost records lie in a pile, and another acks saves them", async ({ page }) => {
   await visit(page, "./#v1;scenario=what-acks-buys;step=2");
   await id(page, "show-me").click();
-  await playUntil(page, (expect) => expect(layer(page, "lost-P0")).toHaveText("3 lost"));
+  await playUntil(page, (expect) => expect(layer(page, "lost-P1")).toHaveText("3 lost"));
   await playUntil(page, (expect) => expect(id(page, "control")).toBeVisible());
   await id(page, "control").getByText("all", { exact: true }).click();
   await playUntil(page, (expect) => expect(page.locator("body")).toContainText("No confirmed order is lost"));
-  await expect(layer(page, "lost-P0")).toHaveCount(0);
+  await expect(layer(page, "lost-P1")).toHaveCount(0);
 });
 
 test("records that wait for a broker that is cut off are in the picture", async ({ page }) => {

@@ -115,7 +115,9 @@ test("the chain of causes leads from an event, a mark or a leader back to the us
     .evaluate((mark) => mark.click());
   const row = (await why.innerText()).match(/leader of P(\d)/)[1];
   await id(page, "why-close").click();
-  await page.getByRole("button", { name: new RegExp(`^P${row} on broker \\d: leader`) }).click({ button: "right", position: { x: 20, y: 20 } });
+  await page
+    .getByRole("button", { name: new RegExp(`^P${row} on broker \\d: leader`) })
+    .click({ button: "right", position: { x: 20, y: 20 } });
   await page.getByRole("menuitem", { name: /^Why does it lead/ }).click();
   await expect(why).toContainText(`the leader of P${row}`);
   await expect(why).toContainText("You crashed broker 3");

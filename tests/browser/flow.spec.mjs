@@ -64,7 +64,7 @@ test.describe("piles", () => {
     expect(await longest()).toBeLessThan(before / 4);
     await expect(id(page, "stage-summary")).toContainText(/counts of [2-4] consumers for anna add up to/);
     await expect(layer(page, "sum")).toBeVisible();
-    await expect(id(page, "flow-hash")).toContainText(/anna.\d/);
+    await expect(layer(page, "hash")).toContainText(/anna.\d/);
   });
 
   test("the description in words names the busiest key and the longest pile", async ({ page }) => {
@@ -87,7 +87,7 @@ test.describe("keys", () => {
       await id(page, "flow-key").fill(key);
       await settle(page);
       const partition = partitionOf(key, 6);
-      await expect(id(page, "flow-hash").getByRole("listitem").last()).toHaveText(`mod 6P${partition}`);
+      await expect(layer(page, "hash")).toHaveText(new RegExp(`mod 6P${partition}$`));
       await expect(id(page, "stage-summary")).toContainText(`The key ${key} goes to P${partition}.`);
       const tile = await layer(page, "travellers").getByText(key).boundingBox();
       const lane = await id(page, `lane-${partition}`).boundingBox();
@@ -118,14 +118,14 @@ test.describe("keys", () => {
     await id(page, "flow-key").fill("W".repeat(200));
     await settle(page);
     await expectNothingSticksOut(page);
-    await expect(id(page, "flow-hash").getByRole("listitem").last()).toBeInViewport({ ratio: 1 });
+    await expect(layer(page, "hash")).toBeInViewport({ ratio: 1 });
     expect(page.url()).not.toContain("send:");
   });
 
   test("a click on a key shows its hash", async ({ page }) => {
     await openFlow(page, `${CALM};at=4`);
     await id(page, "key-carla").click();
-    await expect(id(page, "flow-hash")).toHaveText(new RegExp(`"carla".*P${partitionOf("carla", 3)}$`));
+    await expect(layer(page, "hash")).toHaveText(new RegExp(`"carla".*P${partitionOf("carla", 3)}$`));
   });
 });
 

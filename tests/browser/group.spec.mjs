@@ -22,14 +22,13 @@ test("a crashed consumer loses its partitions, stays visible, and can be started
   await expect(first).toHaveAccessibleName(/crashed/);
   await expect(first).toHaveAccessibleName(/session\.timeout\.ms/);
   const cell = page.locator("[data-testid^='cell-P0-']").first();
-  await expect(cell).toHaveAccessibleName(/Committed \d+: the next record to read after a restart\. No consumer owns it/,
+  await expect(cell).toHaveAccessibleName(
+    /Committed \d+: the next record to read after a restart\. No consumer owns it/,
   );
   await playFast(page);
   await playUntil(page, (expect) => expect(id(page, "group")).toHaveAccessibleName(/gen 2/));
   await playUntil(page, (expect) => expect(id(page, "consumer-2")).toHaveAccessibleName(/P0/));
-  await playUntil(page, (expect) =>
-    expect(cell).toHaveAccessibleName(/Position \d+: the next one to process/),
-  );
+  await playUntil(page, (expect) => expect(cell).toHaveAccessibleName(/Position \d+: the next one to process/));
   await pause(page);
   await expect(first).toHaveAccessibleName(/crashed/);
   await first.click();

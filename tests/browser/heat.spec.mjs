@@ -15,7 +15,7 @@ const DESCRIBED_EVERY_MS = 2_000;
 
 /** Reads the load that each leader shows, in per cent. */
 const heats = async (page) =>
-  (await page.locator("[data-layer^='cell-']").getByText("load").allTextContents()).map((text) =>
+  (await page.locator("[data-layer^='cell-']").getByText("%").allTextContents()).map((text) =>
     Number(text.replace(/\D/g, "")),
   );
 
@@ -24,7 +24,12 @@ test("a hot key's partition shows that its leader is over capacity", async ({ pa
   await pause(page);
   expect(Math.max(0, ...(await heats(page)))).toBeGreaterThan(100);
   expect(Math.min(...(await heats(page))), "and others are not").toBeLessThan(60);
-  await expect(page.locator("[data-layer^='broker-']").getByText(/\d{3}\s%/).first()).toBeVisible();
+  await expect(
+    page
+      .locator("[data-layer^='broker-']")
+      .getByText(/\d{3}\s%/)
+      .first(),
+  ).toBeVisible();
   await pass(page, DESCRIBED_EVERY_MS);
   await expect(id(page, "stage-summary")).toContainText(/load 1\d\d\s%, hot/);
   await expectAccessible(page);

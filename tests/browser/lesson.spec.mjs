@@ -125,7 +125,7 @@ test("the stage of a lesson shows only the details that its step draws", async (
 
 test("the stage calculates the partition of the key in the text", async ({ page }) => {
   await visit(page, "./#v1;scenario=world-cup;step=4;room=brokers");
-  await expect(id(page, "computation")).toContainText('murmur2("match-7")');
+  await expect(layer(page, "computation")).toContainText('murmur2("match-7")');
 });
 
 test("a record that newer records have moved out of view keeps its label", async ({ page }) => {

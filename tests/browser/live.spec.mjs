@@ -84,7 +84,10 @@ test("real clients appear with their keys, and a click on a record shows what th
   await expect(id(page, "real-record")).toContainText(/order of (anna|ben).*Header source.*till/);
   await page.keyboard.press("Escape");
   await id(page, "view-log").click();
-  await page.getByRole("button", { name: /^Offset \d+, ben/ }).first().click();
+  await page
+    .getByRole("button", { name: /^Offset \d+, ben/ })
+    .first()
+    .click();
   await expect(id(page, "real-record")).toContainText("order of ben");
   await expectAgreement(page, server);
 });

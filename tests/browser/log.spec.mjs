@@ -1,7 +1,7 @@
 // The view Log: segments, transactions and readers, and the calls that a person makes there.
 
-import { layer, things } from "./flow.mjs";
 import { readFileSync } from "node:fs";
+import { layer, things } from "./flow.mjs";
 import { arrive, expect, expectAccessibleEverywhere, id, open, playFast, playUntil, test } from "./support.mjs";
 
 const entries = (page, log) => things(page, `entry-${log}`).evaluateAll((all) => all.map((one) => one.ariaLabel));
@@ -28,7 +28,9 @@ test("a person aborts a transaction, and only read_uncommitted gets its records"
   await expect(page).toHaveURL(/=abort:p1/);
   await playFast(page);
   await playUntil(page, (expect) => expect(writer).toHaveAccessibleName(/CompleteAbort/));
-  expect((await entries(page, "transfers-0-B3")).join("; ")).toMatch(/-10 \(aborted\); .*\+10 \(aborted\); Offset 2, abort marker$/);
+  expect((await entries(page, "transfers-0-B3")).join("; ")).toMatch(
+    /-10 \(aborted\); .*\+10 \(aborted\); Offset 2, abort marker$/,
+  );
   await expect(layer(page, "brackets-transfers-0-B3")).toHaveText("aborted");
   await expect(id(page, "reader-dashboard-transfers-0-B3")).toHaveAttribute("data-value", "2");
   await expect(id(page, "reader-accounts-transfers-0-B3")).toHaveAttribute("data-value", "0");
@@ -39,7 +41,7 @@ test("a person kills the application between two of its calls", async ({ page })
   const [application, card] = [id(page, "commands-Consumer 1"), id(page, "writer-Consumer 1")];
   await application.getByRole("button", { name: "Kill after send-offsets" }).click();
   await playFast(page);
-  await playUntil(page, (expect) => expect(card).toHaveAccessibleName(/down/));
+  await playUntil(page, (expect) => expect(card).toHaveAccessibleName(/crashed/));
   await expect(page.getByLabel("Open in invoices-0, the group's offsets")).toBeVisible();
   await expect(application.getByRole("button")).toHaveText(["Start again"]);
 });

@@ -48,7 +48,7 @@ export async function unseenMarks() {
       says(text) || (plain(label).startsWith(`${plain(text)} `) && says(`${text} ${next?.textContent}`));
     // The label of a record can be a part of the picture, as in the list of what was read.
     const texts = name.startsWith("record ") ? "text" : "[data-lesson-label] text";
-    const labels = all(`.place-stage :is(${texts}, .step-label)`).filter(isLabel);
+    const labels = all(`.place-stage ${texts}`).filter(isLabel);
     if (labels.length === 0) return `has no label "${label}"`;
     return labels.some(isInView) ? null : `has its label "${label}" out of view`;
   }

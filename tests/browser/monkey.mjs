@@ -251,7 +251,7 @@ const ACTIONS = [
   [
     12,
     async () => {
-      const thing = await click(".drawing-things rect, .flow-head button", {
+      const thing = await click(".drawing-things rect", {
         along: 0.1 + 0.8 * random(),
         button: pick(["left", "left", "right"]),
       });

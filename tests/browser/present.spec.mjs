@@ -96,8 +96,7 @@ test("pointing opens nothing, the pointer has a halo, and the view is remembered
 test("type has 1/40 of the height in each view, and with two runs side by side", async ({ page }) => {
   await present(page, PAIR);
   await expectReadable(page);
-  for (const run of await page.locator(".slide-run").all())
-    await expect(run.locator(CONSUMERS)).toHaveCount(6);
+  for (const run of await page.locator(".slide-run").all()) await expect(run.locator(CONSUMERS)).toHaveCount(6);
   await page.keyboard.press("n");
   await expect(id(page, "figure")).toHaveText(["Acknowledged and lost0", "Acknowledged and lost0"]);
   for (const [step, picture] of [
@@ -188,10 +187,11 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await expect(inFlow).toHaveCount(6);
   await id(page, "lab").click();
   await id(page, "view-brokers").click();
-  await expect(page.locator(CONSUMERS)).toHaveCount(6);
+  // Those that do not fit are summed up, and the one that falls behind is not among them.
+  const behind = inFlow.and(page.getByLabel("never catches up"));
+  await expect(behind).toBeInViewport();
   await id(page, "fold-reader").click();
-  await expect(id(page, "consumer-1")).toHaveAccessibleName(/Consumer 1/);
-  await expect(page.locator(CONSUMERS)).toHaveCount(6);
+  await expect(behind).toBeInViewport();
   await page.keyboard.press("g");
   await expect(page.locator(".drawing-things :focus")).toHaveCount(1);
 

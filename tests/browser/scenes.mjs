@@ -26,6 +26,9 @@ export const lateStep = "#v1;scenario=celebrity-ad;step=4";
 /** The lesson on a hot key, in the lab. */
 export const hotKey = "#v1;scenario=celebrity-ad;at=12";
 
+/** A leader that has just died, in the lab. */
+export const failover = "#v1;scenario=broker-dies;at=7";
+
 /** The most brokers, partitions and consumers that a run can have. */
 export const limits = "#v1;scenario=empty-cluster;brokers=12;partitions=128;consumers=64;rate=5000;at=5";
 

@@ -10,7 +10,8 @@ const VIEWS = ["system", "flow", "brokers", "log", "groups", "retries", "queue",
 /** These draw trouble in their own shapes, and not as badges. */
 const DRAWN = ["flow", "brokers", "log"];
 
-const faults = (page) => page.locator("main :is(.trouble-badge.bad, [data-testid=trouble-bad])").filter({ visible: true });
+const faults = (page) =>
+  page.locator("main :is(.trouble-badge.bad, [data-testid=trouble-bad])").filter({ visible: true });
 
 async function expectInAllViews(page, link, sentence, check) {
   for (const view of VIEWS) {
