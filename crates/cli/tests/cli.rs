@@ -72,6 +72,7 @@ fn each_command_has_help() {
         &["run", "--help"],
         &["check", "--help"],
         &["hash", "--help"],
+        &["picture", "--help"],
         &["storm", "--help"],
         &["console", "--help"],
     ] {
@@ -345,7 +346,7 @@ fn the_trace_has_each_event_once() {
 
 #[test]
 fn run_refuses_bad_input_with_status_2() {
-    assert!(refused(&["run"]).contains("<FILE|LINK>"));
+    assert!(refused(&["run"]).contains("<LESSON|LINK>"));
     assert!(
         refused(&["run", "no-such-file.toml"])
             .starts_with("partitura: no-such-file.toml: cannot read it: No such file")
@@ -795,4 +796,49 @@ fn each_topic_has_the_dead_letters_and_the_refusals_of_all_its_groups() {
     let clicks = &orders["more_topics"][1];
     assert_eq!(clicks["dead_letters"], 0);
     assert_eq!(clicks["refused_requests"][0]["error"], "NON_EMPTY_GROUP");
+}
+
+#[test]
+fn the_name_of_a_built_in_lesson_works_in_any_folder() {
+    for arguments in [
+        &["run", "retention", "--until", "5s"][..],
+        &["check", "retention"],
+        &["steps", "retention"],
+        &["picture", "retention"],
+    ] {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_partitura"));
+        let output = command
+            .args(arguments)
+            .current_dir(std::env::temp_dir())
+            .output()
+            .unwrap();
+        assert!(output.status.success(), "{arguments:?}: {}", stderr(&output));
+    }
+    assert!(refused(&["picture", "retenton"]).contains("retention"));
+}
+
+#[test]
+fn picture_writes_a_whole_svg_in_each_theme_and_at_each_size() {
+    let picture =
+        |more: &[&str]| stdout(&partitura(&[&["picture", "broker-dies", "--step", "2"], more].concat())).to_owned();
+    let (light, dark, small) = (
+        picture(&[]),
+        picture(&["--theme", "dark"]),
+        picture(&["--size", "390x320"]),
+    );
+    assert!(
+        light.starts_with("<svg xmlns=") && light.trim_end().ends_with("</svg>"),
+        "{light}"
+    );
+    assert!(light.contains(">crashed, fenced<") && !light.contains("var(--"));
+    assert!(light != dark && light.lines().count() == dark.lines().count());
+    assert!(small.contains(r#"width="390" height="320""#));
+    assert_eq!(light, picture(&[]));
+}
+
+#[test]
+fn picture_refuses_a_table_a_missing_step_and_a_wrong_size() {
+    assert!(refused(&["picture", "queue-or-stream", "--step", "2"]).contains("its view, Queue, is a table"));
+    assert!(refused(&["picture", "retention", "--step", "9"]).contains("its steps are 1 to 4"));
+    assert!(refused(&["picture", "retention", "--size", "big"]).contains("390x320"));
 }
