@@ -34,7 +34,16 @@ impl Modules {
         for (path, source) in sources.filter(|(_, source)| !source.is_test()) {
             let module = module_of(path);
             let Some(used) = uses.get_mut(&module) else { continue };
-            used.extend(named_after(&source.code(), "crate::").filter(|name| *name != module && names.contains(name)));
+            // An item in the `mod.rs` of a group belongs to the group.
+            let known = |name: String| match name.split_once("::") {
+                _ if names.contains(&name) => Some(name),
+                group => group.map(|(group, _)| group.to_owned()),
+            };
+            used.extend(
+                named_after(&source.code(), "crate::")
+                    .filter_map(known)
+                    .filter(|name| *name != module),
+            );
         }
         Self { uses }
     }
@@ -281,7 +290,6 @@ mod tests {
         "compare",
         "slides",
         "status_line",
-        "timeline",
         "topic_bar",
     ];
 
@@ -295,7 +303,7 @@ mod tests {
             .iter()
             .copied()
             .chain(views.clone())
-            .chain(["views::table", "lesson"]);
+            .chain(["views::table", "timeline", "lesson"]);
         assert_eq!(modules.upward(&Vec::from_iter(layers)), Vec::<String>::new());
         assert!(views.clone().count() > 10);
         for view in views {
@@ -315,6 +323,16 @@ mod tests {
         "lesson",
         "board",
         "challenge",
+        "views::mark_area",
+        "views::drawing",
+        "views::keys",
+        "views::retries",
+        "views::queue",
+        "views::flow",
+        "views::system",
+        "views::clients",
+        "views::groups",
+        "views::log",
         "views",
         "compare",
         "timeline",
