@@ -40,10 +40,11 @@ impl FlowScene {
             (1, 36.0..) => Form::Low,
             _ => Form::Line,
         };
-        let pitch = (room.h - 6.0) / model.hash.len() as f64;
+        let pad = if room.h < 36.0 { 0.0 } else { 3.0 };
+        let pitch = (room.h - 2.0 * pad) / model.hash.len() as f64;
         let (mut shapes, mut right) = (Vec::new(), 0.3 * width);
         for (place, chain) in model.hash.iter().enumerate() {
-            let row = Rect::new(room.x + 5.0, top + 3.0 + pitch * place as f64, room.w - 10.0, pitch);
+            let row = Rect::new(room.x + 5.0, top + pad + pitch * place as f64, room.w - 10.0, pitch);
             right = right.max(draw_chain(chain, row.inset(1.0), form, &mut shapes) + 5.0);
         }
         let frame = Rect::new(room.x, top, right.max(self.columns.gate.1 + 12.0) - room.x, room.h);

@@ -136,7 +136,7 @@ impl FlowModel {
             request.size.1,
         ) {
             (false, _) => 0.0,
-            (true, ..=280.0) => 40.0,
+            (true, ..=280.0) => 34.0,
             (true, ..=430.0) => 46.0,
             (true, _) => 68.0,
         };
