@@ -1,7 +1,7 @@
 //! Finds a place for each name and label, where it covers no other text.
 
 use crate::tile::NAME_SIZE;
-use crate::{Ink, Rect, Shape, Tile, words_at};
+use crate::{Ink, PathData, Point, Rect, Shape, Tile, words_at};
 
 /// The height of the frame of a name or a label.
 pub const TAG_HEIGHT: f64 = 19.0;
@@ -23,7 +23,7 @@ impl TagPlaces {
         }
     }
 
-    /// These places are covered only if that saves a text.
+    /// These places are covered only if that saves a text, or a long way.
     #[must_use]
     pub fn avoiding(self, avoided: Vec<Rect>) -> Self {
         Self { avoided, ..self }
@@ -63,6 +63,21 @@ impl TagPlaces {
         ]
     }
 
+    /// The same, with a line to its thing if it has found no place beside that.
+    pub fn tied_label(&mut self, near: Rect, text: &str) -> Vec<Shape> {
+        let label = self.label(near, text);
+        let frame = self.taken.last().copied().unwrap_or(near);
+        let nearest = |rect: Rect, to: Point| (to.x.max(rect.x).min(rect.right()), to.y.max(rect.y).min(rect.bottom()));
+        let end = nearest(near, frame.centre());
+        let line = PathData::lines(&[nearest(frame.inset(TAG_HEIGHT / 2.0), Point::new(end.0, end.1)), end]);
+        let is_apart = !frame.overlaps(&near.inset(-3.0));
+        is_apart
+            .then(|| Ink::Focus.stroke(1.5).path(line))
+            .into_iter()
+            .chain(label)
+            .collect()
+    }
+
     /// The free place for a frame that is nearest to the upper edge of a thing, or else to its lower edge.
     fn find(&mut self, near: Rect, width: f64, has_stem: bool) -> Rect {
         let room = self.room;
@@ -100,11 +115,10 @@ impl TagPlaces {
         places.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
         places.sort_by(|a, b| a.0.total_cmp(&b.0));
         let is_off = |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
-        let mut free = places.iter().filter(|(_, frame)| is_off(&self.taken, frame));
-        let free = free
-            .clone()
-            .find(|(_, frame)| is_off(&self.avoided, frame))
-            .or_else(|| free.next());
+        // A place far from its thing says less than one that covers something.
+        let cost = |(cost, frame): &&(f64, Rect)| cost + if is_off(&self.avoided, frame) { 0.0 } else { 60.0 };
+        let free = places.iter().filter(|(_, frame)| is_off(&self.taken, frame));
+        let free = free.min_by(|a, b| cost(a).total_cmp(&cost(b)));
         let frame = free
             .or(places.first())
             .map_or(place(0, 0, false).1, |(_, frame)| *frame);

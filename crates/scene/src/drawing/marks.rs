@@ -65,9 +65,11 @@ impl Sheet<'_> {
                 continue;
             };
             drawing.labels.push(Ink::Focus.stroke(2.0).rect(rect.inset(-3.0), 12.0));
-            drawing
-                .labels
-                .extend(label.into_iter().flat_map(|text| places.label(rect.inset(-2.0), text)));
+            drawing.labels.extend(
+                label
+                    .into_iter()
+                    .flat_map(|text| places.tied_label(rect.inset(-2.0), text)),
+            );
         }
     }
 

@@ -46,7 +46,6 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             sheet.font,
         );
         let whole = labels.iter().fold(sign, |all, label| all.union(&label.bounds()));
-        let named = labels.first().map_or(sign, |name| sign.union(&name.bounds()));
         shapes.extend(labels.into_iter().map(Shape::Text));
         sheet.layer(format!("reader-{}-{}", reader.group, log.id), shapes);
         sheet.keep_clear(Rect {
@@ -55,7 +54,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         });
         let is_shown = log.topic.is_shown && reader.group == sheet.world.group().name();
         if is_shown && log.copy.id.0.index == 0 {
-            sheet.target(Target::Group, named);
+            sheet.target(Target::Group, sign);
         }
         let click = reader.owner.map(Target::Consumer).or(is_shown.then_some(Target::Group));
         sheet.say(said.clone());
