@@ -85,7 +85,7 @@ fn is_within(event: &Event, selector: &str) -> bool {
 
 /// In front of a class, a click points at a thing. The right button and Enter still open its menu.
 fn only_point(event: &Event) {
-    if is_within(event, ".slide [data-testid=brokers]") {
+    if is_within(event, ".slide .drawing-things") {
         event.prevent_default();
         event.stop_propagation();
     }
