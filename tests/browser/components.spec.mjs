@@ -1,4 +1,4 @@
-// The components that the views share: a change in one place reaches every view.
+// The components that the tables share: a change in one place reaches each of them.
 
 import { expect, open, test } from "./support.mjs";
 
@@ -13,7 +13,6 @@ const cornersOf = (chips) =>
   chips.evaluateAll((all) => [...new Set(all.map((one) => getComputedStyle(one).borderRadius))]);
 
 for (const [name, place, link] of [
-  ["Log", "[data-testid=logs]", "scenario=broker-dies;room=log;at=5.000"],
   ["Queue", "[data-testid=queues]", "scenario=queue-or-stream;room=queue;at=5.000"],
   ["Retries", "[data-testid=retries]", "scenario=retry-topics;room=retries;at=12.000"],
   ["Keys", "[data-testid=keys-view]", "scenario=world-cup;room=keys"],

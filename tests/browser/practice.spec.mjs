@@ -159,7 +159,7 @@ test.describe("on a phone", () => {
     await line.click();
     await expect(id(page, "pair")).toBeVisible();
     await arrive(page);
-    await expect(page.getByRole("row", { name: /^lost/ })).toContainText("517");
+    await expect(page.getByRole("row", { name: /^acknowledged and lost/ })).toContainText("517");
     await expect(id(page, "left-skew")).toBeHidden();
     await button(page, "All figures").click();
     await expect(id(page, "left-skew")).toBeVisible();
