@@ -10,8 +10,8 @@ mod crown;
 mod disc;
 mod heap;
 mod lane;
+mod pile;
 mod producer;
-mod queue;
 mod session;
 mod systems;
 
@@ -23,7 +23,7 @@ pub use crown::{Rule, crown, crown_outline};
 pub use disc::{again_sign, cross_sign, no_entry_sign, tick_sign};
 pub use heap::Heap;
 pub use lane::{commit_mark, lane, position_mark, watermark};
+pub use pile::{Pile, striped};
 pub use producer::{producer, producers};
-pub use queue::{Queue, striped};
 pub use session::{SessionState, heart, ring, session};
 pub use systems::{cylinder, cylinder_paths, plug};

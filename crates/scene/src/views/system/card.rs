@@ -3,7 +3,7 @@
 use super::graph::Node;
 use crate::drawing::{Click, Sheet};
 use crate::trouble_marks::{TroubleMark, trouble_ink};
-use partitura_draw::signs::Queue;
+use partitura_draw::signs::Pile;
 use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::sim::Focus;
@@ -32,7 +32,7 @@ pub(super) struct Row {
     /// The place of its first record.
     pub(super) seat: Rect,
     /// For a lane: the scale of its pile, and the offset at the front.
-    pub(super) pile: Option<(Queue, Offset)>,
+    pub(super) pile: Option<(Pile, Offset)>,
     /// The stretch from left to right in which dots run.
     pub(super) free: (f64, f64),
 }

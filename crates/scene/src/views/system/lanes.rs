@@ -2,7 +2,7 @@
 
 use super::card::{Card, Row, RowOf};
 use crate::trouble_marks::trouble_ink;
-use partitura_draw::signs::{Queue, striped};
+use partitura_draw::signs::{Pile, striped};
 use partitura_draw::{Colour, Ink, Point, Rect, around, signs};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
@@ -79,7 +79,7 @@ impl Card<'_, '_> {
             rect.x + 4.0
         };
         self.shapes.extend(has_label.then(|| Ink::Soft.text(label)));
-        let scale = Queue::with_tiles(0.5, front - left, tile.0, half);
+        let scale = Pile::with_tiles(0.5, front - left, tile.0, half);
         let high = (rect.h - 6.0).min(2.0 * tile.1).max(tile.1);
         if lane.kept > 0 {
             let length = scale.length(lane.kept);

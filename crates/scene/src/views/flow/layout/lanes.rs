@@ -11,7 +11,7 @@ use crate::views::flow::describe::lane_words;
 use crate::views::flow::model::{FlowLane, FlowSource};
 use crate::views::flow::mover::Mover;
 use crate::views::flow::record::PlacedRecord;
-use partitura_draw::signs::Queue;
+use partitura_draw::signs::Pile;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, signs, words_at};
 use partitura_lesson::ViewId;
 use partitura_run::trouble::TroubleKind;
@@ -32,7 +32,7 @@ pub(in crate::views::flow) struct PlacedLane {
     /// The part of that room that has neither records nor text.
     pub(in crate::views::flow) free: (f64, f64),
     pub(super) tile: (f64, f64),
-    pub(in crate::views::flow) scale: Queue,
+    pub(in crate::views::flow) scale: Pile,
     /// The length of the pile.
     pub(in crate::views::flow) pile: f64,
 }
@@ -91,7 +91,7 @@ impl FlowScene {
             right - 5.0
         };
         let room = (left + if columns.is_narrow { 30.0 } else { 60.0 }, front);
-        let scale = Queue::new(room.1 - room.0, tile.0, model.half_lag);
+        let scale = Pile::new(room.1 - room.0, tile.0, model.half_lag);
         for (((lane, (inflow, bands)), height), y) in model.lanes.iter().zip(inflows).zip(heights).zip(centres) {
             let mover = Mover::Lane(lane.partition);
             let (now_y, height) = (

@@ -7,7 +7,7 @@ use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;
-use partitura_draw::signs::{Mood, Queue};
+use partitura_draw::signs::{Mood, Pile};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
@@ -183,7 +183,7 @@ fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (Fl
         // The meter follows a change with a delay. A consumer that works on a long pile has no pause.
         let is_behind = |lane: &FlowLane| {
             lane.late_us > 400_000
-                && lane.waiting > Queue::MOST_TILES
+                && lane.waiting > Pile::MOST_TILES
                 && links.iter().any(|link| Some(link.partition) == lane.partition)
         };
         if consumer.busy && busy > 0.3 && lanes.iter().any(is_behind) {

@@ -5,7 +5,7 @@ use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use crate::worst_first::rank;
-use partitura_draw::signs::Queue;
+use partitura_draw::signs::Pile;
 use partitura_draw::{Colour, RecordLook};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::log::Log;
@@ -190,10 +190,10 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     let named = story.named.iter().filter(|record| record.partition == index);
     let named = named
         .filter_map(|record| record.offset)
-        .filter(|offset| *offset >= front + Queue::MOST_TILES);
+        .filter(|offset| *offset >= front + Pile::MOST_TILES);
     // A record above the high watermark cannot be read yet, but it is there.
     let last = if story.is_slow { log.end() } else { end };
-    for offset in (front..last.min(front + Queue::MOST_TILES)).chain(named) {
+    for offset in (front..last.min(front + Pile::MOST_TILES)).chain(named) {
         let Some(mut record) = waiting_record(moment, story, log, index, offset) else {
             continue;
         };
@@ -283,7 +283,7 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
             None => offset >= state.end,
         };
         let record = waiting_record(moment, story, log, index, offset).filter(|_| is_open);
-        let Some(mut record) = record.filter(|_| (lane.records.len() as u64) < Queue::MOST_TILES) else {
+        let Some(mut record) = record.filter(|_| (lane.records.len() as u64) < Pile::MOST_TILES) else {
             continue;
         };
         if let Some((NodeId::ShareConsumer(member), Some(until_us))) =
@@ -335,7 +335,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
                     || record.came.1 < if lane.stuck == 0 { WAY_MS } else { WAY_MS / 4.0 })
             {
                 lane.arriving.insert(0, record);
-            } else if record.came.1 < WAY_MS && lane.waiting > Queue::MOST_TILES {
+            } else if record.came.1 < WAY_MS && lane.waiting > Pile::MOST_TILES {
                 record.station = Station::Lane;
                 lane.records.push((lane.waiting - 1, record));
             }
@@ -346,7 +346,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
             .detours
             .all()
             .filter(|(_, detour)| (detour.place, detour.partition) == (DetourPlace::Main, index));
-        for (id, detour) in redriven.take(Queue::MOST_TILES as usize) {
+        for (id, detour) in redriven.take(Pile::MOST_TILES as usize) {
             if lane
                 .records
                 .iter()

@@ -1,4 +1,4 @@
-//! A queue: records that wait in their order. Its length is their number. The first ones are tiles, and
+//! A pile: records that wait in their order. Its length is their number. The first ones are tiles, and
 //! the others are pressed into a bar.
 
 use crate::{Colour, Ink, PathData, Point, Rect, Shape};
@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 /// The length of a pile for each number of records. All lanes have the same scale, and it never changes while the run
 /// plays, so a pile that grows is seen to grow.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Queue {
+pub struct Pile {
     /// The number of records that have tiles.
     pub tiles: u64,
     pitch: f64,
@@ -15,7 +15,7 @@ pub struct Queue {
     bar: (f64, f64),
 }
 
-impl Queue {
+impl Pile {
     /// The most records that have tiles.
     pub const MOST_TILES: u64 = 9;
 
