@@ -49,6 +49,16 @@ impl PathData {
         Self::lines(&points.iter().map(place).collect::<Vec<_>>())
     }
 
+    /// Several lines, whose points are given in shares of the rectangle's width and height.
+    pub fn within(rect: Rect, lines: &[&[(f64, f64)]]) -> Self {
+        let place = |(x, y): &(f64, f64)| (rect.x + x * rect.w, rect.y + y * rect.h);
+        let mut path = Self::default();
+        for line in lines {
+            path.add_lines(&line.iter().map(place).collect::<Vec<_>>());
+        }
+        path
+    }
+
     /// The same outline, back to its first point.
     pub fn closed(mut self) -> Self {
         self.add('z', &[]);

@@ -3,6 +3,7 @@
 //! A record is a [`Tile`](crate::Tile), or a [`Dot`](crate::Dot) among too many to follow.
 
 mod badge;
+mod bin;
 mod card;
 mod consumer;
 mod consumer_card;
@@ -10,12 +11,15 @@ mod crown;
 mod disc;
 mod heap;
 mod lane;
+mod lock;
+mod machines;
 mod pile;
 mod producer;
 mod session;
 mod systems;
 
 pub use badge::Badge;
+pub use bin::bin;
 pub use card::{card, dead_card, empty_card};
 pub use consumer::{Consumer, Mood};
 pub use consumer_card::{CardPlaces, ConsumerCard};
@@ -23,6 +27,8 @@ pub use crown::{Rule, crown, crown_outline};
 pub use disc::{again_sign, cross_sign, no_entry_sign, tick_sign};
 pub use heap::Heap;
 pub use lane::{commit_mark, lane, position_mark, watermark};
+pub use lock::{door_key, padlock};
+pub use machines::machines;
 pub use pile::{Pile, striped};
 pub use producer::{producer, producers};
 pub use session::{SessionState, heart, ring, session};

@@ -5,7 +5,7 @@
 
 use super::parts::{card, name, purpose, signed_name, text, title};
 use crate::drawing::Sheet;
-use partitura_draw::{Ink, PathData, Point, Rect, around};
+use partitura_draw::{Ink, PathData, Point, Rect, around, signs};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
 use partitura_lesson::Symptom;
@@ -192,19 +192,12 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
     let room = sheet.drawing.size.0 - lane.rect.right();
     let size = (0.13 * room).min(0.16 * lane.rect.h);
     let (x, y) = (lane.rect.right() + 10.0 + size, lane.key_y());
-    let (pen, tip) = (
-        if has_id {
-            Ink::Focus.stroke(4.0)
-        } else {
-            Ink::Edge.stroke(1.5).dashed()
-        },
-        x + 4.0 * size,
-    );
-    let mut blade = PathData::lines(&[(x + size, y), (tip, y), (tip, y + 0.9 * size)]);
-    blade.add_lines(&[(tip - size, y), (tip - size, y + 0.7 * size)]);
-    sheet
-        .front
-        .extend([pen.circle(Point::new(x, y), size), pen.path(blade)]);
+    let pen = if has_id {
+        Ink::Focus.stroke(4.0)
+    } else {
+        Ink::Edge.stroke(1.5).dashed()
+    };
+    sheet.front.extend(signs::door_key(Point::new(x, y), size, pen));
     let below = Point::new(lane.rect.right() + room / 2.0, y + size + line);
     title(sheet, below, room, id.to_string());
     let epoch = producer

@@ -1,11 +1,10 @@
 //! The bin of a queue, with the last jobs that it has deleted, and a job that was done twice.
 
 use super::consumers::{Deliveries, OtherSide};
-use super::icons;
 use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::tick_sign;
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, signs, words_at};
 use partitura_run::account::other_brokers::ProcessedMessage;
 use partitura_words::counted;
 
@@ -45,7 +44,7 @@ impl Bin {
             let to = Point::new(self.rect.x - 2.0, self.mouth().y);
             shapes.push(Ink::Edge.stroke(1.5).faded(0.5).path(Course::Level(from, to).path()));
         }
-        shapes.extend(icons::bin(self.rect));
+        shapes.extend(signs::bin(self.rect, Ink::Soft));
         let twice = done_twice(side);
         shapes.extend(
             twice

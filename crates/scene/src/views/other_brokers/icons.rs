@@ -12,42 +12,15 @@ fn point(rect: Rect, x: f64, y: f64) -> Point {
     Point::new(x, y)
 }
 
-fn lines(rect: Rect, all: &[&[(f64, f64)]]) -> PathData {
-    let mut path = PathData::default();
-    for line in all {
-        path.add_lines(&line.iter().map(|(x, y)| at(rect, *x, *y)).collect::<Vec<_>>());
-    }
-    path
-}
-
 fn pen(rect: Rect) -> f64 {
     (0.06 * rect.w.min(rect.h)).clamp(1.2, 2.6)
-}
-
-/// A bin with an open lid. Its can begins at a quarter of the height.
-pub(super) fn bin(rect: Rect) -> [Shape; 3] {
-    let can = [(0.04, 0.25), (0.14, 1.0), (0.86, 1.0), (0.96, 0.25), (0.04, 0.25)];
-    let lid: [&[(f64, f64)]; 2] = [
-        &[(0.02, 0.04), (1.0, 0.2)],
-        &[(0.38, 0.1), (0.4, 0.02), (0.68, 0.065), (0.66, 0.145)],
-    ];
-    let ribs: [&[(f64, f64)]; 3] = [
-        &[(0.28, 0.36), (0.32, 0.9)],
-        &[(0.5, 0.36), (0.5, 0.9)],
-        &[(0.72, 0.36), (0.68, 0.9)],
-    ];
-    [
-        Ink::Cell.fill().edged(Ink::Soft, pen(rect)).path(lines(rect, &[&can])),
-        Ink::Soft.stroke(1.3 * pen(rect)).path(lines(rect, &lid)),
-        Ink::Soft.stroke(pen(rect)).path(lines(rect, &ribs)),
-    ]
 }
 
 /// An exchange of RabbitMQ: a diamond in which one way forks into three.
 pub(super) fn exchange(rect: Rect) -> [Shape; 2] {
     let diamond = [(0.0, 0.5), (0.5, 0.0), (1.0, 0.5), (0.5, 1.0), (0.0, 0.5)];
     let fork = point(rect, 0.42, 0.5);
-    let mut ways = lines(rect, &[&[(0.2, 0.5), (0.42, 0.5)]]);
+    let mut ways = PathData::within(rect, &[&[(0.2, 0.5), (0.42, 0.5)]]);
     for tip in [point(rect, 0.6, 0.28), point(rect, 0.8, 0.5), point(rect, 0.6, 0.72)] {
         ways.add_lines(&[(fork.x, fork.y), (tip.x, tip.y)]);
         ways.add_arrow(fork, tip, 0.07 * rect.w);
@@ -56,7 +29,7 @@ pub(super) fn exchange(rect: Rect) -> [Shape; 2] {
         Ink::Panel
             .fill()
             .edged(Ink::Soft, pen(rect))
-            .path(lines(rect, &[&diamond])),
+            .path(PathData::within(rect, &[&diamond])),
         Ink::Soft.stroke(0.8 * pen(rect)).path(ways),
     ]
 }
@@ -74,7 +47,7 @@ pub(super) fn pipe(rect: Rect, head_is_right: bool) -> [Shape; 3] {
         let tip = Point::new(x, rect.centre().y);
         arrows.add_arrow(Point::new(x + back, tip.y), tip, 0.16 * rect.h);
     }
-    let walls = lines(rect, &[&[(0.0, 0.0), (1.0, 0.0)], &[(0.0, 1.0), (1.0, 1.0)]]);
+    let walls = PathData::within(rect, &[&[(0.0, 0.0), (1.0, 0.0)], &[(0.0, 1.0), (1.0, 1.0)]]);
     [
         Ink::Cell.fill().rect(rect, 0.0),
         Ink::Edge.stroke(1.5).faded(0.5).path(arrows),
@@ -105,17 +78,4 @@ pub(super) fn cloud(rect: Rect) -> Shape {
         path.add('A', &[radius, radius, 0.0, 0.0, 1.0, to.x, to.y]);
     }
     Ink::Cell.fill().edged(Ink::Soft, 1.5).path(path)
-}
-
-/// A machine that serves, and stores nothing.
-pub(super) fn server(rect: Rect, ink: Ink) -> [Shape; 2] {
-    let mut boxes = PathData::default();
-    for top in [0.0, 0.55] {
-        boxes.add_box(Rect::new(rect.x, rect.y + top * rect.h, rect.w, 0.45 * rect.h), 2.5);
-    }
-    let lights = lines(rect, &[&[(0.18, 0.22), (0.24, 0.22)], &[(0.18, 0.78), (0.24, 0.78)]]);
-    [
-        ink.stroke(pen(rect)).path(boxes),
-        ink.stroke(1.6 * pen(rect)).path(lights),
-    ]
 }

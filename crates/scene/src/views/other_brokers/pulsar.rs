@@ -4,11 +4,11 @@ use super::consumers::{Deliveries, OtherSide};
 use super::log_strip::{LogStrip, StoredState};
 use super::row::{Job, Row, TileRole, pile_ground};
 use super::worker::{Worker, share_passed};
-use super::{heap, icons, producer};
+use super::{heap, producer};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::signs::{card, cylinder, ring, tick_sign};
-use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, words_at};
+use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, around, signs, words_at};
 use partitura_engine::apps::systems::PulsarOutage;
 use partitura_engine::base::Micros;
 use partitura_words::{counted, seconds_down};
@@ -196,8 +196,10 @@ impl Cluster {
                     seconds_down(until_us.saturating_sub(now))
                 ));
             }
-            None => shapes.extend(icons::server(
-                around(centre, size, size),
+            None => shapes.extend(signs::machines(
+                centre,
+                size,
+                2,
                 if serves { Ink::Text } else { Ink::Edge },
             )),
         }

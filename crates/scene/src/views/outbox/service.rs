@@ -5,7 +5,7 @@ use super::model::Model;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::signs::{card, cross_sign};
-use partitura_draw::{Ink, PathData, Point, Shape, around, between, words_at};
+use partitura_draw::{Ink, PathData, Point, Shape, between, signs, words_at};
 use partitura_engine::base::{ServiceWrites, System};
 
 pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
@@ -43,25 +43,17 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let name = words_at(at.x + 0.6 * size, at.y, sheet.font + 1.0, "Service")
         .strong()
         .middle();
-    shapes.push(
-        ink.stroke(1.5)
-            .path(server(Point::new(name.bounds().x - 0.65 * size, at.y), size)),
-    );
+    shapes.extend(signs::machines(
+        Point::new(name.bounds().x - 0.65 * size, at.y),
+        size,
+        2,
+        ink,
+    ));
     shapes.push(ink.text(name));
     sheet.layer("service", shapes);
     let words = format!("The service {about}.{}", if is_down { " It is down." } else { "" });
     let menu = Click::on(Target::System(SystemPart::System(System::Service), None));
     sheet.part("service", rect, words, menu);
-}
-
-/// The sign of a server: two boxes, each with a light.
-fn server(centre: Point, size: f64) -> PathData {
-    let mut path = PathData::default();
-    for y in [centre.y - 0.27 * size, centre.y + 0.27 * size] {
-        path.add_box(around(Point::new(centre.x, y), size, 0.42 * size), 2.0);
-        path.add_lines(&[(centre.x - 0.28 * size, y), (centre.x - 0.2 * size, y)]);
-    }
-    path
 }
 
 fn way(corners: [Point; 3], is_live: bool, is_cut: bool, width: f64) -> [Shape; 2] {

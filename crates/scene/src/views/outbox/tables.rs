@@ -7,7 +7,7 @@ use super::topic::hole;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::signs::cylinder;
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words, words_at};
 use partitura_engine::base::System;
 use partitura_words::counted;
 
@@ -90,7 +90,7 @@ fn link(layout: &Layout, line: usize, is_torn: bool) -> Vec<Shape> {
 }
 
 /// A frame with a lock, around a row and its event.
-fn transaction(both: Rect, layout: &Layout) -> [Shape; 3] {
+fn transaction(both: Rect, layout: &Layout) -> Vec<Shape> {
     let height = (both.h + 9.0).min(layout.pitch - 3.5).max(both.h + 3.0);
     let frame = Rect::new(
         both.x - layout.strip,
@@ -98,24 +98,11 @@ fn transaction(both: Rect, layout: &Layout) -> [Shape; 3] {
         both.w + layout.strip + 4.0,
         height,
     );
-    let size = (0.5 * layout.strip).min(0.45 * height);
-    let body = around(
-        Point::new(frame.x + layout.strip / 2.0, both.centre().y + 0.25 * size),
-        size,
-        0.8 * size,
-    );
-    let (mut shackle, radius) = (PathData::default(), 0.3 * size);
-    shackle
-        .add('M', &[body.centre().x - radius, body.y])
-        .add('v', &[-0.15 * size]);
-    shackle
-        .add('a', &[radius, radius, 0.0, 0.0, 1.0, 2.0 * radius, 0.0])
-        .add('V', &[body.y]);
-    [
-        Ink::Panel.fill().edged(Ink::Text, 1.5).rect(frame, 6.0),
-        Ink::Text.fill().rect(body, 1.5),
-        Ink::Text.stroke(1.5).path(shackle),
-    ]
+    let size = (0.65 * layout.strip).min(0.58 * height);
+    let foot = Point::new(frame.x + layout.strip / 2.0, both.centre().y + size / 2.0);
+    let mut shapes = vec![Ink::Panel.fill().edged(Ink::Text, 1.5).rect(frame, 6.0)];
+    shapes.extend(signs::padlock(foot, size, Ink::Text));
+    shapes
 }
 
 /// A dot for each entry. The database must keep those after Connect's stored position, and they are filled.

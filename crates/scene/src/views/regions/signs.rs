@@ -1,7 +1,7 @@
 //! The small pictures that say what a part of a region is.
 
 use partitura_draw::signs::{Consumer, Mood, card};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, signs, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
 
 /// A kind of client.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -34,25 +34,6 @@ pub(super) fn client(kind: Client, rect: Rect, name: &str, font: f64, is_down: b
 pub(super) fn client_size(font: f64, height: f64) -> (f64, f64) {
     let height = height.clamp(24.0, 3.1 * font);
     (0.8 * height + 5.6 * font, height)
-}
-
-/// A stack of machines that is `size` wide and high. Their lights are out while they are down.
-pub(super) fn machines(centre: Point, size: f64, count: u8, is_down: bool) -> Vec<Shape> {
-    let (edge, light) = if is_down {
-        (Ink::Bad, Ink::Bad)
-    } else {
-        (Ink::Soft, Ink::Ok)
-    };
-    let pitch = size / f64::from(count.max(2));
-    let one = |place: u8| {
-        let y = centre.y + (f64::from(place) - f64::from(count - 1) / 2.0) * pitch;
-        let rect = around(Point::new(centre.x, y), size, 0.8 * pitch);
-        [
-            Ink::Paper.fill().edged(edge, 1.2).rect(rect, 2.0),
-            light.fill().circle(Point::new(rect.x + 0.2 * size, y), 0.17 * pitch),
-        ]
-    };
-    (0..count).flat_map(one).collect()
 }
 
 /// A straight arrow.

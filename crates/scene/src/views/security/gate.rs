@@ -1,6 +1,6 @@
 //! The three checks, and their signs: a padlock, a key and a list.
 
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around};
+use partitura_draw::{Ink, PathData, Point, Shape, around, signs};
 use partitura_engine::wire::Credentials;
 
 /// A check of a broker, in the order in which a client meets them.
@@ -35,19 +35,8 @@ impl Gate {
         let point = |x: f64, y: f64| Point::new(centre.x + x * size, centre.y + y * size);
         let pen = ink.stroke((size * 0.1).max(1.3));
         match self {
-            Self::Tls => {
-                let (mut shackle, end) = (PathData::lines(&[at(-0.22, 0.0), at(-0.22, -0.2)]), at(0.22, -0.2));
-                shackle.add('A', &[0.22 * size, 0.22 * size, 0.0, 0.0, 1.0, end.0, end.1]);
-                shackle.add('V', &[centre.y]);
-                let body = Rect::new(centre.x - 0.36 * size, centre.y - 0.05 * size, 0.72 * size, 0.52 * size);
-                let hole = Ink::Paper.fill().circle(body.centre(), size * 0.08);
-                vec![pen.path(shackle), ink.fill().rect(body, size * 0.08), hole]
-            }
-            Self::Password => {
-                let mut blade = PathData::lines(&[at(-0.08, 0.0), at(0.46, 0.0), at(0.46, 0.22)]);
-                blade.add_lines(&[at(0.25, 0.0), at(0.25, 0.18)]);
-                vec![pen.circle(point(-0.28, 0.0), size * 0.19), pen.path(blade)]
-            }
+            Self::Tls => signs::padlock(point(0.0, 0.47), 0.92 * size, ink).to_vec(),
+            Self::Password => signs::door_key(point(-0.28, 0.0), 0.19 * size, pen).to_vec(),
             Self::Acl => {
                 let mut lines = PathData::default();
                 for y in [-0.22, 0.0, 0.22] {

@@ -1,7 +1,6 @@
 //! The board in the map: the parts that no record reaches yet, and which part each node stands for.
 
 use super::card::{Card, Heading};
-use super::glyphs;
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
@@ -121,7 +120,7 @@ pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
     match id.kind {
         PartKind::Database => card.shapes.extend(signs::cylinder(sign, false).0),
         PartKind::Producers => card.shapes.extend(signs::producers(body, 1)),
-        PartKind::Service => card.shapes.extend(glyphs::servers(body, 1)),
+        PartKind::Service => card.shapes.extend(signs::machines(sign.centre(), sign.w, 2, Ink::Soft)),
         _ => card
             .shapes
             .extend(signs::Consumer::new(signs::Mood::Spare).shapes(sign.centre(), 0.3 * side)),

@@ -1,6 +1,6 @@
 //! The shape of a bucket, its lid, and the places of the records in it.
 
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 
 /// A bucket with more records than this shows a level in place of tiles.
 const MOST_TILES: u64 = 64;
@@ -129,19 +129,4 @@ impl Bucket {
     pub(super) fn lid_width(&self) -> f64 {
         (0.05 * self.rect.h).clamp(4.0, 9.0)
     }
-}
-
-/// A padlock that is `size` high, and stands on `foot`.
-pub(super) fn padlock(foot: Point, size: f64, ink: Ink) -> [Shape; 3] {
-    let body = around(Point::new(foot.x, foot.y - 0.3 * size), 0.8 * size, 0.6 * size);
-    let radius = 0.23 * size;
-    let mut shackle = PathData::lines(&[(foot.x - radius, body.y), (foot.x - radius, body.y - 0.12 * size)]);
-    shackle
-        .add('a', &[radius, radius, 0.0, 0.0, 1.0, 2.0 * radius, 0.0])
-        .add('V', &[body.y]);
-    [
-        ink.stroke(0.12 * size).path(shackle),
-        ink.fill().rect(body, 0.1 * size),
-        Ink::Paper.fill().circle(body.centre(), 0.1 * size),
-    ]
 }

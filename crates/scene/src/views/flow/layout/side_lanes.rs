@@ -6,7 +6,7 @@ use crate::drawing::Click;
 use crate::views::flow::describe::side_lane_words;
 use crate::views::flow::model::SideLane;
 use crate::views::flow::record::{FlowRecordId, PlacedRecord, Station};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, between, signs, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, between, signs, words_at};
 use partitura_lesson::ViewId;
 use partitura_words::{grouped, time_exact};
 
@@ -122,7 +122,7 @@ impl FlowScene {
             .max(1);
         shapes.extend(match lane.tier {
             Some((_, delay_us)) => clock(sign, radius, 0.75 * delay_us as f64 / longest as f64, sign_ink),
-            None => bin(sign, radius, sign_ink),
+            None => signs::bin(around(sign, 1.7 * radius, 2.1 * radius), sign_ink).to_vec(),
         });
         let text = lane
             .tier
@@ -224,15 +224,6 @@ fn clock(centre: Point, radius: f64, share: f64, ink: Ink) -> Vec<Shape> {
         ink.stroke(1.8).path(knob),
         ink.fill().path(sector),
     ]
-}
-
-fn bin(centre: Point, radius: f64, ink: Ink) -> Vec<Shape> {
-    let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
-    let mut path = PathData::lines(&[at(-0.9, -0.6), at(0.9, -0.6)]);
-    path.add_lines(&[at(-0.3, -0.6), at(-0.3, -1.0), at(0.3, -1.0), at(0.3, -0.6)]);
-    path.add_lines(&[at(-0.7, -0.6), at(-0.55, 1.0), at(0.55, 1.0), at(0.7, -0.6)]);
-    path.add_lines(&[at(0.0, -0.15), at(0.0, 0.55)]);
-    vec![ink.stroke(1.8).path(path)]
 }
 
 /// A few records are large. Many are small, in several rows.

@@ -127,5 +127,8 @@ fn draw_queue(sheet: &mut Sheet, row: &mut Row, board: &Board, columns: &Columns
         w: lane.right() - head,
         ..lane
     };
-    icons::pipe(pipe, false).into_iter().chain(icons::bin(bin)).collect()
+    icons::pipe(pipe, false)
+        .into_iter()
+        .chain(signs::bin(bin, Ink::Soft))
+        .collect()
 }

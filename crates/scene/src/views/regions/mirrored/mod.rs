@@ -10,13 +10,13 @@ mod offsets;
 mod scale;
 
 use super::captions::Captions;
-use super::signs::{Client, machines};
+use super::signs::Client;
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use layout::Layout;
 use model::{LogPair, RegionLog, is_down};
 use partitura_draw::signs::cross_sign;
-use partitura_draw::{Ink, Point, Rect, words_at};
+use partitura_draw::{Ink, Point, Rect, signs, words_at};
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
 use partitura_words::{capitalised, grouped};
@@ -131,7 +131,12 @@ fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     // The name comes first if there is no room for both.
     if end - x > 1.25 * size + 3.5 * layout.font {
         let centre = Point::new(x + size / 2.0, title.y);
-        shapes.extend(machines(centre, size, 3, is_down));
+        shapes.extend(signs::machines(
+            centre,
+            size,
+            3,
+            if is_down { Ink::Bad } else { Ink::Soft },
+        ));
         shapes.extend(
             is_down
                 .then(|| cross_sign(centre, 0.42 * size, Ink::Bad))

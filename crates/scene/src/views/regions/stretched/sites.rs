@@ -4,8 +4,7 @@ use super::layout::Layout;
 use super::model::{Site, Stretched};
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
-use crate::views::regions::signs::machines;
-use partitura_draw::signs::{Rule, card, crown, lane, ring};
+use partitura_draw::signs::{Rule, card, crown, lane, machines, ring};
 use partitura_draw::{Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
@@ -71,7 +70,7 @@ fn head(site: &Site, rect: Rect, name: &str, leads: bool, font: f64) -> Vec<Shap
     let centre = Point::new(lane_of(rect).x + 0.6 * size, y);
     let mut shapes = match site.session_left {
         Some(left) => ring(centre, 0.55 * size, left, Ink::Bad).to_vec(),
-        None => machines(centre, size, 2, site.is_down),
+        None => machines(centre, size, 2, if site.is_down { Ink::Bad } else { Ink::Soft }),
     };
     let (x, crown_x) = (centre.x + 0.9 * size, rect.right() - 0.6 * size - 14.0);
     let label = |text: String| words_at(x, y, font, text).strong();

@@ -1,0 +1,26 @@
+//! What is closed, and what opens it.
+
+use crate::{Ink, Paint, PathData, Point, Shape, around};
+
+/// A padlock that is `size` high, and stands on `foot`.
+pub fn padlock(foot: Point, size: f64, ink: Ink) -> [Shape; 3] {
+    let body = around(Point::new(foot.x, foot.y - 0.3 * size), 0.8 * size, 0.6 * size);
+    let radius = 0.23 * size;
+    let mut shackle = PathData::lines(&[(foot.x - radius, body.y), (foot.x - radius, body.y - 0.12 * size)]);
+    shackle
+        .add('a', &[radius, radius, 0.0, 0.0, 1.0, 2.0 * radius, 0.0])
+        .add('V', &[body.y]);
+    [
+        ink.stroke(0.12 * size).path(shackle),
+        ink.fill().rect(body, 0.1 * size),
+        Ink::Paper.fill().circle(body.centre(), 0.1 * size),
+    ]
+}
+
+/// The key of a door, whose ring has that centre and radius. Its blade reaches four radii to the right.
+pub fn door_key(centre: Point, radius: f64, pen: Paint) -> [Shape; 2] {
+    let at = |x: f64, y: f64| (centre.x + x * radius, centre.y + y * radius);
+    let mut blade = PathData::lines(&[at(1.0, 0.0), at(4.0, 0.0), at(4.0, 1.0)]);
+    blade.add_lines(&[at(2.9, 0.0), at(2.9, 0.8)]);
+    [pen.circle(centre, radius), pen.path(blade)]
+}
