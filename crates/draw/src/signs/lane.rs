@@ -1,6 +1,6 @@
 //! A partition, and the marks in it.
 
-use crate::{Ink, PathData, Rect, Shape};
+use crate::{Ink, PathData, Point, Rect, Shape};
 
 /// The ground of a partition, or of one copy of it. Its trouble tints it.
 pub fn lane(rect: Rect, trouble: Option<Ink>) -> Vec<Shape> {
@@ -15,11 +15,12 @@ pub fn lane(rect: Rect, trouble: Option<Ink>) -> Vec<Shape> {
     [ground].into_iter().chain(trouble.into_iter().flat_map(tint)).collect()
 }
 
-/// A reader's position: a line from `top` to `bottom` with a pointer on it. It is dashed while nothing reads.
-pub fn position_mark(x: f64, (top, bottom): (f64, f64), is_read: bool) -> [Shape; 2] {
+/// A reader's position: a line from `head` to `foot`, with a pointer at its head. It is dashed while nothing reads.
+pub fn position_mark(x: f64, (head, foot): (f64, f64), is_read: bool) -> [Shape; 2] {
     let ink = if is_read { Ink::Text } else { Ink::Faint };
-    let pointer = PathData::lines(&[(x - 5.0, top - 5.0), (x + 5.0, top - 5.0), (x, top + 2.0)]);
-    let line = PathData::lines(&[(x, top), (x, bottom)]);
+    let size = (0.11 * (foot - head).abs()).clamp(5.0, 7.5).copysign(foot - head);
+    let pointer = PathData::figure(Point::new(x, head), size, &[(-1.0, -1.0), (1.0, -1.0), (0.0, 0.4)]);
+    let line = PathData::lines(&[(x, head), (x, foot)]);
     [ink.stroke(2.0).dashed_if(!is_read).path(line), ink.fill().path(pointer)]
 }
 

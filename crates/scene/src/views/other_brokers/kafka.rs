@@ -196,7 +196,7 @@ impl<'r> Lane<'r> {
         shapes.extend(self.strip.draw(sheet, row, &entry, |offset| {
             Some((job_at(self.log, offset)?, state(offset)))
         }));
-        shapes.extend(self.marker_shapes(row));
+        shapes.extend(self.marker_shapes());
         shapes.extend(self.way_back(sheet, row));
         row.layer(sheet, &format!("log-{index}"), shapes);
 
@@ -214,19 +214,8 @@ impl<'r> Lane<'r> {
     }
 
     /// A pin between the records that are processed and those that wait.
-    fn marker_shapes(&self, row: &Row) -> [Shape; 2] {
-        let (foot, top, size) = (self.marker(), self.rect.y, 0.2 * row.unit);
-        let head = [
-            (foot.x - size, top - 0.6 * size),
-            (foot.x + size, top - 0.6 * size),
-            (foot.x, top + size),
-        ];
-        [
-            Ink::Text
-                .stroke(2.5)
-                .path(PathData::lines(&[(foot.x, top), (foot.x, foot.y)])),
-            Ink::Text.fill().path(PathData::lines(&head)),
-        ]
+    fn marker_shapes(&self) -> [Shape; 2] {
+        signs::position_mark(self.marker().x, (self.rect.y, self.marker().y), true)
     }
 
     /// An arrow from where the marker has been, if the group reads records again.

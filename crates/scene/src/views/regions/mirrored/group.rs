@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::arrow;
 use partitura_draw::signs::{again_sign, striped};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
 use partitura_engine::trace::Region;
 use partitura_words::counted;
 
@@ -18,24 +18,20 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, column: &Column, captions
     }
     for (log, lane) in column.logs() {
         let is_shown = log.is_read || column.shows_offsets || log.region == column.origin();
-        let ink = if log.is_read { Ink::Text } else { Ink::Soft };
         let at = log.group_at.filter(|_| is_shown).map(|at| column.scale.x(at));
-        shapes.extend(at.into_iter().flat_map(|x| pointer(lane, log.region, x, ink)));
+        shapes.extend(at.into_iter().flat_map(|x| pointer(lane, log.region, x, log.is_read)));
     }
     shapes.extend(translation(sheet, layout, column, captions).unwrap_or_default());
     sheet.layer(format!("group-{}", column.origin().name()), shapes);
 }
 
 /// A line across the lane, with a head on the side of the clients.
-fn pointer(lane: Rect, region: Region, x: f64, ink: Ink) -> [Shape; 2] {
-    let (tip, end) = (outer_edge(lane, region, x), inner_edge(lane, region, x));
-    let size = (0.16 * lane.h).max(6.0);
-    let y = tip.y + size.copysign(tip.y - end.y);
-    let head = PathData::lines(&[(x, tip.y), (x - 0.8 * size, y), (x + 0.8 * size, y)]);
-    [
-        ink.stroke(2.0).path(PathData::lines(&[(x, tip.y), (x, end.y)])),
-        ink.fill().path(head),
-    ]
+fn pointer(lane: Rect, region: Region, x: f64, is_read: bool) -> [Shape; 2] {
+    signs::position_mark(
+        x,
+        (outer_edge(lane, region, x).y, inner_edge(lane, region, x).y),
+        is_read,
+    )
 }
 
 /// A line along all that a region's group has processed.
@@ -114,7 +110,7 @@ pub(super) fn keep_arrow_free(column: &Column, captions: &mut Captions) {
 fn translation(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut Captions) -> Option<Vec<Shape>> {
     let ((from, to), target) = (arrow_ends(column)?, column.origin().other());
     let mut shapes = vec![arrow(from, to, (0.2 * layout.font).max(2.5), Ink::Warn)];
-    shapes.extend(pointer(column.copy_lane, target, to.x, Ink::Warn));
+    shapes.extend(pointer(column.copy_lane, target, to.x, false));
     let text = if sheet.is_narrow() {
         "translated"
     } else {
