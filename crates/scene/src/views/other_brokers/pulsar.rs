@@ -169,8 +169,8 @@ impl Cluster {
             (false, true) => Vec::new(),
         };
         match (serves, has_died && !is_down) {
-            (true, _) => shapes.push(Ink::Panel.fill().edged(Ink::Ok, 2.5).rect(rect, 11.0)),
-            (false, true) => shapes.push(Ink::Edge.stroke(1.2).dashed().rect(rect, 11.0)),
+            (true, _) => shapes.extend(card(rect, false, Some(Ink::Ok))),
+            (false, true) => shapes.push(signs::empty_card(rect)),
             (false, false) => shapes.extend(card(rect, is_down, None)),
         }
         let (size, name) = (0.58 * rect.h, words_at(0.0, 0.0, sheet.font, "broker"));

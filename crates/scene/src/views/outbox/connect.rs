@@ -23,9 +23,6 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let clear = (0.2 * middle.w).min((middle.w - 52.0) / 2.0).max(3.0);
     let rect = Rect::new(middle.x + clear, top, middle.w - 2.0 * clear, middle.bottom() - top);
     let mut shapes = card(rect, is_down, None);
-    if is_down {
-        shapes.push(Ink::Bad.fill().faded(0.1).rect(rect, 11.0));
-    }
     let name = words_at(rect.centre().x, rect.y + 0.9 * font, font, "Connect")
         .strong()
         .middle();

@@ -33,9 +33,6 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     }
     let (rect, at) = (layout.service, layout.service.centre());
     shapes.extend(card(rect, is_down, None));
-    if is_down {
-        shapes.push(Ink::Bad.fill().faded(0.14).rect(rect, 11.0));
-    }
     let (ink, size) = (
         if is_down { Ink::Bad } else { Ink::Text },
         (0.5 * rect.h).min(0.17 * rect.w),

@@ -31,7 +31,6 @@ pub(super) fn draw(sheet: &mut Sheet, model: &Model, layout: &Layout) {
     let height = rect.bottom() - top - 1.6 * font;
     let zone = |from: f64, to: f64| Rect::new(rect.x + from * rect.w, top, (to - from) * rect.w, height);
     if is_down {
-        shapes.push(Ink::Bad.fill().faded(0.1).rect(rect, 11.0));
         shapes.extend(cross_sign(zone(0.0, 0.55).centre(), 0.36 * height, Ink::Bad));
     } else {
         shapes.extend(trial(model, zone(0.04, 0.5), font));

@@ -108,8 +108,7 @@ pub(super) fn note_places(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout) 
 /// The outline of a part, with the sign of its kind.
 pub(super) fn draw_loose(card: &mut Card, id: &PartId) {
     let (rect, body) = (card.ports.rect, card.body);
-    card.shapes
-        .push(Ink::Paper.fill().edged(Ink::Edge, 1.5).dashed().rect(rect, 11.0));
+    card.shapes.push(signs::empty_card(rect));
     let side = body.w.min(body.h).min(72.0);
     let sign = Rect::new(
         body.centre().x - 0.4 * side,

@@ -189,8 +189,11 @@ pub(super) fn draw_regions(sheet: &mut Sheet, graph: &Graph, layout: &MapLayout)
         let name = words_at(frame.right() - 14.0, frame.y + 12.0, sheet.font, &words)
             .strong()
             .end();
-        let mut shapes = vec![ink.fill().faded(0.07).rect(frame, 14.0), ink.text(name)];
-        shapes.extend((!is_up).then(|| ink.stroke(1.5).dashed().rect(frame, 14.0)));
+        let mut shapes = match is_up {
+            true => vec![ink.fill().faded(0.07).rect(frame, 14.0)],
+            false => signs::dead_card(frame, ink),
+        };
+        shapes.push(ink.text(name));
         sheet.layer(region.name(), shapes);
         sheet.part(
             region.name(),

@@ -117,14 +117,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
 fn draw_band(sheet: &mut Sheet, layout: &Layout, region: Region) {
     let (rect, name) = (layout.band(region), region.name());
     let is_down = sheet.run.world().region(region).is_some_and(is_down);
-    let mut shapes = if is_down {
-        vec![
-            Ink::Bad.fill().faded(0.07).rect(rect, 14.0),
-            Ink::Bad.stroke(2.0).dashed().rect(rect, 14.0),
-        ]
-    } else {
-        vec![Ink::Panel.fill().edged(Ink::Edge, 1.0).rect(rect, 14.0)]
-    };
+    let mut shapes = signs::card(rect, is_down, None);
     let (title, size) = (layout.title(region), 0.2 * rect.h);
     let [producer, consumer] = [Client::Producer, Client::Consumer].map(|kind| layout.client(region, kind).x);
     let (mut x, end) = (title.x, producer.min(consumer));

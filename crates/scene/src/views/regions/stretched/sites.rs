@@ -27,9 +27,6 @@ pub(super) fn draw(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
     for (place, (site, rect)) in model.sites.iter().zip(layout.sites).enumerate() {
         let (id, leads) = (sheet.shown.view.broker_ids.of(site.broker), model.leader == Some(place));
         let mut shapes = card(rect, site.is_down, None);
-        if site.is_down {
-            shapes.insert(1, Ink::Bad.fill().faded(0.12).rect(rect, 11.0));
-        }
         shapes.extend(head(site, rect, &format!("broker {id}"), leads, sheet.font));
         shapes.extend(lane(lane_of(rect), None));
         if site.is_in_sync && !site.is_down {
