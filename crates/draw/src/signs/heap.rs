@@ -89,7 +89,7 @@ impl Heap {
     pub fn squares(&self, count: u64) -> PathData {
         let mut path = PathData::default();
         for place in (0..count.min(self.capacity())).map(|number| self.place(number)) {
-            path.add_box(place, if place.w >= 9.0 { place.w / 5.0 } else { 0.0 });
+            path.add_record(place);
         }
         path
     }

@@ -18,6 +18,7 @@ mod producer;
 mod session;
 mod systems;
 
+pub use crate::tile::empty_places;
 pub use badge::Badge;
 pub use bin::bin;
 pub use card::{card, dead_card, empty_card};

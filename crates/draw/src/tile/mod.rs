@@ -1,8 +1,10 @@
 //! A record at its place. All pictures draw their records as tiles.
 
+mod outline;
 mod peg;
 mod shapes;
 
+pub use outline::empty_places;
 pub use peg::{Peg, PegForm, pegged};
 pub(crate) use shapes::NAME_SIZE;
 pub use shapes::draw_tiles;

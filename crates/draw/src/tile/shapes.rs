@@ -1,6 +1,6 @@
 //! The shapes that draw a tile.
 
-use super::{RecordLook, Tile, pegged};
+use super::{RecordLook, Tile, outline, pegged};
 use crate::{Ink, Paint, PathData, Point, Rect, Shape, words_at};
 use partitura_words::ordinal;
 use std::collections::BTreeMap;
@@ -69,7 +69,7 @@ impl Tile {
     /// The record without its name.
     pub fn shapes(&self) -> Vec<Shape> {
         let (rect, centre) = (self.rect, self.rect.centre());
-        let (key, corner) = (Ink::Key(self.mark.colour), rect.w.min(rect.h) / 5.0);
+        let (key, corner) = (Ink::Key(self.mark.colour), outline::corner(rect));
         let mut shapes = Vec::new();
         let radius = rect.w.hypot(rect.h) / 2.0 + 3.0;
         if let Some(left) = self.timer {
@@ -103,7 +103,7 @@ impl Tile {
             _ => (key.fill(), Ink::OnKey),
         };
         shapes.push(match self.pegs.as_slice() {
-            [] => paint.rect(rect, corner),
+            [] => paint.record(rect),
             pegs => paint.path(pegged(rect, pegs)),
         });
         let slash = || PathData::lines(&[(rect.x + 2.0, rect.bottom() - 2.0), (rect.right() - 2.0, rect.y + 2.0)]);
@@ -204,7 +204,7 @@ pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shap
     let mut rows: Vec<Shape> = Vec::new();
     for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {
         let path = paths.entry(look).or_default();
-        path.add_box(tile.rect, tile.rect.w.min(tile.rect.h) / 5.0);
+        path.add_record(tile.rect);
         let Some((text, size)) = tile.letters() else { continue };
         let (centre, middle) = (tile.rect.centre(), (text.chars().count() as f64 - 1.0) / 2.0);
         let own = (0..).zip(text.chars());

@@ -29,7 +29,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             "The leader does not have this record. This copy will delete it.",
         ),
         (
-            vec![Ink::Edge.stroke(1.0).dashed().rect(around(at, 20.0, 22.0), 2.0)],
+            vec![signs::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
             "A record that this copy does not have yet.",
         ),
         (

@@ -239,9 +239,8 @@ impl Cell<'_> {
             }
         }
         let mut shapes = draw_tiles(tiles.iter());
-        let mut empty = PathData::default();
-        (self.shown.len()..face.count).for_each(|place| empty.add_box(face.slot(place).inset(1.0), 2.0));
-        shapes.extend((!empty.is_empty()).then(|| Ink::Edge.stroke(1.0).dashed().path(empty)));
+        let empty = (self.shown.len()..face.count).map(|place| face.slot(place));
+        shapes.extend((self.shown.len() < face.count).then(|| signs::empty_places(empty, Ink::Edge)));
         if sheet.shown.details.has(Detail::Acks) {
             shapes.extend(self.answers());
         }
@@ -385,13 +384,10 @@ impl Cell<'_> {
         let places = face.count.saturating_sub(cut.first.len())..face.count;
         let tile = |place| {
             let slot = face.slot(place);
-            Ink::Bad.fill().faded(1.0 - gone).rect(
-                Rect {
-                    y: slot.y + 54.0 * gone,
-                    ..slot
-                },
-                3.0,
-            )
+            Ink::Bad.fill().faded(1.0 - gone).record(Rect {
+                y: slot.y + 54.0 * gone,
+                ..slot
+            })
         };
         places.filter(|_| gone < 1.0).map(tile).collect()
     }

@@ -102,7 +102,7 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
         last_age_us = Some(age_us);
         let along = courses.len() as f64 * age_us as f64 / travel_us as f64;
         let side = (0.6 * width).clamp(7.0, 16.0);
-        parcels.add_box(around(courses[along as usize].at(along.fract()), side, side), 2.0);
+        parcels.add_record(around(courses[along as usize].at(along.fract()), side, side));
     }
     let id = format!("parcels-{}", sheet.drawing.layers.len());
     sheet.layer(id, vec![ink.fill().edged(Ink::Paper, 1.0).path(parcels)]);

@@ -115,7 +115,7 @@ fn tile(entry: &MetadataEntry, rect: Rect, (is_committed, opacity): (bool, f64),
         (Ink::Paper.fill().edged(ink, 2.0), Ink::Text)
     };
     let sign = if opacity < 1.0 { Ink::Soft } else { sign };
-    let mut shapes = vec![Ink::Paper.fill().rect(rect, 3.0), paint.rect(rect, 3.0)];
+    let mut shapes = vec![Ink::Paper.fill().record(rect), paint.record(rect)];
     let text = match &entry.record {
         MetadataRecord::LeaderChange { .. } => {
             shapes.push(sign.fill().path(crown_outline(rect.centre(), rect.w.min(rect.h) * 0.7)));

@@ -5,7 +5,7 @@ use super::lines::LineKind;
 use super::tasks::{PlacedLine, Task};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::{cross_sign, tick_sign};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, signs, words_at};
 use partitura_engine::base::KeyId;
 use partitura_lesson::Symptom;
 
@@ -76,7 +76,7 @@ pub(super) fn draw(sheet: &mut Sheet, tasks: &[Task]) {
 fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let (pieces, line) = (Pieces::new(placed.rect), &placed.line);
     let (row, (knob, radius)) = (pieces.row, pieces.knob());
-    let (sign, corner) = ((pieces.sign.centre(), pieces.sign.w / 2.0), row.h / 5.0);
+    let sign = (pieces.sign.centre(), pieces.sign.w / 2.0);
     let colour = Ink::Key(sheet.shown.palette.colour(placed.key));
     let paint = colour.fill().faded(if sheet.is_quiet(placed.key) { 0.7 } else { 1.0 });
     let label = |text: String| {
@@ -90,15 +90,15 @@ fn line_shapes(sheet: &Sheet, placed: &PlacedLine) -> Vec<Shape> {
     let (mut shapes, fault) = (Vec::new(), sheet.shown.ink_of(Symptom::Dropped));
     match (placed.kind, line.record) {
         (LineKind::Row, record) if line.count > 0 || record.is_some() => {
-            shapes.extend([paint.rect(row, corner), Ink::Panel.fill().circle(knob, radius + 2.0)]);
+            shapes.extend([paint.record(row), Ink::Panel.fill().circle(knob, radius + 2.0)]);
             shapes.push(Ink::OnKey.text(label(reading(sheet, placed.key, line.row))));
             shapes.extend(record.into_iter().flat_map(|_| tick_sign(sign.0, sign.1)));
         }
         (LineKind::Miss | LineKind::Dropped, Some(_)) => {
             let is_miss = placed.kind == LineKind::Miss;
             if is_miss {
-                shapes.push(fault.fill().faded(0.12).rect(row, corner));
-                shapes.push(fault.stroke(2.0).dashed().rect(row, corner));
+                shapes.push(fault.fill().faded(0.12).record(row));
+                shapes.push(signs::empty_places([row], fault));
             }
             shapes.push(fault.text(label(if is_miss { "no row" } else { "dropped" }.to_owned())));
             shapes.extend(cross_sign(sign.0, sign.1, fault));
@@ -142,6 +142,6 @@ fn gap_between(sheet: &Sheet, miss: &PlacedLine, row: &PlacedLine) -> [Shape; 2]
     ];
     [
         fault.stroke(2.5).dashed().path(PathData::rounded(&corners, 14.0)),
-        fault.stroke(2.0).rect(row, row.h / 5.0 + 1.0),
+        fault.stroke(2.0).record(row),
     ]
 }

@@ -122,10 +122,7 @@ impl LogStrip {
             let stands_out = is_named(sheet, job.id) || matches!(state, StoredState::Failed(_));
             if !stands_out && (is_done || rect.w < LEAST_TILE) {
                 let ink = Ink::without_letters(sheet.shown.palette.colour(job.id.0));
-                paths
-                    .entry((ink, is_done))
-                    .or_default()
-                    .add_box(rect, rect.w.min(rect.h) / 5.0);
+                paths.entry((ink, is_done)).or_default().add_record(rect);
                 continue;
             }
             let rect = if stands_out {

@@ -5,7 +5,7 @@ use super::line::{Gap, Line, Place};
 use super::model::Model;
 use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::{Consumer, Mood, card, cross_sign, lane};
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, words_at};
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape, signs, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
 use partitura_words::counted;
@@ -81,7 +81,7 @@ pub(super) fn draw_events(sheet: &mut Sheet, model: &Model, layout: &Layout) {
         let cells = [false, true].map(|is_repeat| layout.cell(layout.topic, place, is_repeat));
         match line.gap {
             Some(Gap::NoEvent) => shapes.extend(hole(cells[0])),
-            Some(Gap::Waits) => shapes.push(Ink::Warn.stroke(2.0).dashed().rect(cells[0], 5.0)),
+            Some(Gap::Waits) => shapes.push(signs::empty_places([cells[0]], Ink::Warn)),
             Some(Gap::NoRow) | None => {}
         }
         if line.has_hole() {
@@ -125,7 +125,7 @@ fn effects(
     if times == 0 {
         let is_never = line.gap == Some(Gap::NoEvent);
         return is_never
-            .then(|| Ink::Bad.stroke(1.5).dashed().rect(cells[0], 5.0))
+            .then(|| signs::empty_places([cells[0]], Ink::Bad))
             .into_iter()
             .collect();
     }
@@ -148,7 +148,7 @@ fn effects(
 
 /// The place of a tile that is missing.
 pub(super) fn hole(cell: Rect) -> Vec<Shape> {
-    let mut shapes = vec![Ink::Paper.fill().edged(Ink::Bad, 2.0).dashed().rect(cell, 5.0)];
+    let mut shapes = vec![Ink::Paper.fill().record(cell), signs::empty_places([cell], Ink::Bad)];
     shapes.extend(cross_sign(cell.centre(), (0.42 * cell.h).max(7.0), Ink::Bad));
     shapes
 }

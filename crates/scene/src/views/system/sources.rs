@@ -97,8 +97,7 @@ fn record_and_gate(card: &mut Card, room: Rect) {
     card.shapes.push(Ink::Text.stroke(5.0).path(wall));
     let is_refused = card.focus.writes().too_large > 0 && card.may_tell();
     let record = around(Point::new(x - 6.0 - side / 2.0, y), side, side);
-    card.shapes
-        .push(Ink::Key(Colour::from_rank(0)).fill().rect(record, 0.08 * side));
+    card.shapes.push(Ink::Key(Colour::from_rank(0)).fill().record(record));
     if is_refused {
         card.shapes.extend(signs::cross_sign(
             Point::new(x - 4.0, y),

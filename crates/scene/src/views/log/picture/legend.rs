@@ -1,6 +1,5 @@
 //! The signs of a log, each with its meaning.
 
-use super::records::gap;
 use super::segments::segment;
 use super::watermarks::last_stable;
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
@@ -21,7 +20,7 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "A tombstone: it has no value, and deletes its key.",
         ),
         (
-            vec![gap(around(at, 20.0, 22.0))],
+            vec![signs::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
             "The cleaner or retention has removed the record. Its offset stays empty.",
         ),
         (

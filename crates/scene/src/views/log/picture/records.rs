@@ -7,16 +7,8 @@ use crate::palette::offset_on_tile;
 use crate::target::Target;
 use crate::views::log::brackets::Outcome;
 use crate::views::log::strip::{ColumnContent, StripColumn};
-use partitura_draw::{Ink, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at};
+use partitura_draw::{Ink, RecordLook, Rect, Tile, draw_tiles, signs, words_at};
 use partitura_words::grouped;
-
-/// The place of a record that compaction or retention has removed.
-pub(super) fn gap(rect: Rect) -> Shape {
-    Ink::Edge
-        .stroke(1.2)
-        .dashed()
-        .rect(rect.inset(0.5), rect.w.min(rect.h) / 5.0)
-}
 
 /// The tile of a column that has a record.
 pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, place: usize, rect: Rect) -> Option<Tile> {
@@ -77,7 +69,7 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
                 shapes.extend(signs::cross_sign(centre, radius, outcome_ink(sheet, Outcome::Aborted)));
             }
             (ColumnContent::More, _) => shapes.push(Ink::Soft.text(words_at(centre.x, centre.y, size, "…").middle())),
-            _ => shapes.push(gap(rect)),
+            _ => shapes.push(signs::empty_places([rect], Ink::Edge)),
         }
         let label = words_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column, rect.w)).middle();
         // Offsets that would cover each other are left out.

@@ -6,7 +6,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, pile_ground};
 use partitura_draw::signs::{cross_sign, cylinder};
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 use partitura_words::{counted, grouped};
 
@@ -59,7 +59,7 @@ pub(super) fn draw_cuts(sheet: &mut Sheet, board: &Board, columns: &Columns) {
 
 /// Adds the tiles of a job's effects, and returns their arrows, or the job's empty place.
 fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &Column, slot: Rect) -> Vec<Shape> {
-    let (x, corner, mut shapes) = (slot.centre().x, slot.w / 5.0, Vec::new());
+    let (x, mut shapes) = (slot.centre().x, Vec::new());
     let fault = if column.is_twice() {
         Some((
             Rect::new(slot.x - 2.0, slot.y - 0.65 * slot.h, slot.w + 4.0, 2.3 * slot.h),
@@ -81,7 +81,7 @@ fn draw_column(sheet: &mut Sheet, rows: &mut [Row; 2], board: &Board, column: &C
     if column.is_lost {
         shapes.extend(cross_sign(slot.centre(), 0.36 * slot.w.min(slot.h), Ink::Bad));
     } else if !column.outcomes.contains(&MigrationOutcome::Effect) {
-        shapes.push(Ink::Edge.stroke(1.2).dashed().rect(slot, corner));
+        shapes.push(signs::empty_places([slot], Ink::Edge));
     }
     for side in MigrationSide::BOTH {
         let (from, down) = (board.gap(side).0, if side == MigrationSide::Queue { 1.0 } else { -1.0 });

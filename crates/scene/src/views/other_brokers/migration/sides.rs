@@ -75,7 +75,7 @@ pub(super) fn draw(
             row.put(sheet, tile);
         } else if column.is_processed_by(side) && !is_queue {
             let ink = Ink::without_letters(sheet.shown.palette.colour(id.0));
-            shapes.push(ink.fill().faded(0.38).rect(rect, rect.w / 5.0));
+            shapes.push(ink.fill().faded(0.38).record(rect));
         }
     }
     let (near, far) = board.gap(side);

@@ -9,7 +9,7 @@ use crate::palette::{record_of, tile_id};
 use crate::views::regions::captions::Captions;
 use crate::views::regions::signs::Client;
 use partitura_draw::signs::{cross_sign, lane, striped};
-use partitura_draw::{Ink, Point, RecordLook, Rect, Shape, Tile, around, between, words_at};
+use partitura_draw::{Ink, Point, RecordLook, Rect, Tile, around, between, signs, words_at};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::trace::Region;
 use partitura_run::account::traffic::RecordId;
@@ -54,15 +54,9 @@ fn draw_tail(sheet: &mut Sheet, layout: &Layout, column: &Column, captions: &mut
         return;
     }
     let is_lost = pair.source.is_down;
-    let gap = if is_lost {
-        Ink::Bad.stroke(1.8)
-    } else {
-        Ink::Edge.stroke(1.2)
-    }
-    .dashed();
     let slots = (tail.start.max(scale.tiles().start)..tail.end).map(|offset| scale.tile(column.copy_lane, offset));
     let empty = scale.in_bar(column.copy_lane, &tail).into_iter().chain(slots);
-    let mut shapes: Vec<Shape> = empty.map(|rect| gap.rect(rect, 4.0)).collect();
+    let mut shapes = vec![signs::empty_places(empty, if is_lost { Ink::Bad } else { Ink::Edge })];
     let own = scale.stretch(column.source_lane, &tail);
     let own = around(own.centre(), own.w.max(4.0) + 3.0, own.h);
     let name = origin.name();
