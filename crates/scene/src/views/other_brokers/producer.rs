@@ -12,7 +12,9 @@ const MOST_FOLLOWED: f64 = 14.0;
 
 pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
     let mut shapes = card(rect, false, None);
-    shapes.extend(signs::producer(rect.centre(), 0.3 * rect.w, Ink::Soft));
+    // It flies into the picture.
+    let radius = (0.3 * rect.w).copysign(sheet.size.0 / 2.0 - rect.x);
+    shapes.extend(signs::producer(rect.centre(), radius, Ink::Soft));
     sheet.layer(id, shapes);
     let words = format!(
         "The producer sends {} a second.",

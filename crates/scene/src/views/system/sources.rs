@@ -98,6 +98,12 @@ fn record_and_gate(card: &mut Card, room: Rect) {
     let is_refused = card.focus.writes().too_large > 0 && card.may_tell();
     let record = around(Point::new(x - 6.0 - side / 2.0, y), side, side);
     card.shapes.push(Ink::Key(Colour::from_rank(0)).fill().record(record));
+    let free = record.x - room.x;
+    if free >= 16.0 {
+        let radius = (0.4 * free).min(0.3 * room.h).min(20.0);
+        card.shapes
+            .extend(signs::producer(Point::new(room.x + free / 2.0, y), radius, Ink::Soft));
+    }
     if is_refused {
         card.shapes.extend(signs::cross_sign(
             Point::new(x - 4.0, y),

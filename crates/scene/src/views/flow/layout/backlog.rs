@@ -23,9 +23,9 @@ impl FlowScene {
         );
         if !self.model.has_keys {
             // It stands on the producers.
-            let foot = (columns.rows.0 + columns.rows.1) / 2.0 - 26.0;
+            let foot = (columns.rows.0 + columns.rows.1) / 2.0 - if columns.is_narrow { 26.0 } else { 58.0 };
             let (height, width) = (
-                share * (foot - columns.rows.0 - 30.0),
+                share * (foot - columns.rows.0 - 30.0).max(5.0),
                 columns.source - columns.keys - 8.0,
             );
             let mut rows = PathData::default();

@@ -221,6 +221,7 @@ impl FlowScene {
                 false => (Point::new(x + 16.0, y - 38.0), 16.0),
             };
             shapes.extend(signs::producer(centre, radius, trouble.map_or(Ink::Soft, |_| bar)));
+            self.kept_clear.push(around(centre, 2.0 * radius, 2.0 * radius));
         }
         if source.subject.is_some() {
             let chip = Rect::new(

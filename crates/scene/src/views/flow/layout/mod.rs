@@ -55,6 +55,8 @@ pub(in crate::views::flow) struct FlowScene {
     pub(super) side_lanes: Vec<PlacedSideLane>,
     /// The texts on the bands. Dots pass behind them.
     pub(super) covered: Vec<Rect>,
+    /// Signs that the labels of a step should not cover.
+    kept_clear: Vec<Rect>,
     /// The width of a band for one record per second.
     pub(super) width_per_rate: f64,
 }
@@ -84,6 +86,7 @@ impl FlowScene {
             links: Vec::new(),
             side_lanes: Vec::new(),
             covered: Vec::new(),
+            kept_clear: Vec::new(),
             width_per_rate: full_width / model.full_rate,
         };
         let bands = model.sources.iter().flat_map(|source| &source.bands);

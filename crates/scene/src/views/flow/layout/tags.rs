@@ -35,7 +35,8 @@ impl FlowScene {
                 .map(|tile| tile.rect.inset(-3.0)),
         );
         let (size, top) = (self.columns.size, Columns::HEAD - 4.0);
-        let mut places = TagPlaces::new(Rect::new(0.0, top, size.0, size.1 - top), taken);
+        let mut places =
+            TagPlaces::new(Rect::new(0.0, top, size.0, size.1 - top), taken).avoiding(self.kept_clear.clone());
         // The list of the records that were read has their names.
         let list = if model.tail.is_some() {
             self.columns.tail.0
