@@ -9,6 +9,8 @@ use partitura_draw::{Ink, Label, PathData, Rect, Shape, words_at};
 const GAP: f64 = 15.0;
 /// The room in a box, left and right of its texts.
 const PAD: f64 = 7.0;
+/// The room between a step and its result, in one line.
+const BESIDE: f64 = 12.0;
 /// The width of 32 bits.
 const BITS: f64 = 80.0;
 
@@ -100,7 +102,7 @@ fn draw_chain(chain: &HashChain, row: Rect, form: Form, shapes: &mut Vec<Shape>)
         let (step, result) = (step(one), result(one));
         let [step_at, result_at] = match form {
             Form::Line if is_bare => [(left, y), (left, y)],
-            Form::Line => [(left, y), (left + step.width() + 5.0, y)],
+            Form::Line => [(left, y), (left + step.width() + BESIDE, y)],
             _ => [(left, y - 8.0), (left, y + 7.0)],
         };
         let placed = |label: Label, (x, y): (f64, f64)| label.fit(space).at(x, y + 4.3);
@@ -134,7 +136,7 @@ fn width(one: &HashBox, form: Form) -> f64 {
     };
     2.0 * PAD
         + if form == Form::Line {
-            step + 5.0 + result
+            step + BESIDE + result
         } else {
             step.max(result).max(bits)
         }
