@@ -12,6 +12,13 @@ impl Sheet<'_> {
         if !self.has_own_marks {
             self.draw_labels();
         }
+        let names = self
+            .drawing
+            .tiles
+            .iter()
+            .filter_map(|tile| Some(tile.callout.as_ref()?.0));
+        let labels = self.drawing.labels.iter().filter_map(Shape::text_bounds);
+        self.drawing.before_dots.extend(names.chain(labels));
         self.note_records();
         let is_selected =
             |thing: &&Thing| thing.click.target.is_some() && thing.click.target == self.request.choices.selected;

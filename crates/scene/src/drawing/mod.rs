@@ -25,7 +25,7 @@ use crate::marks::MarkPlace;
 use crate::shown::ShownRun;
 use edge::Stream;
 use partitura_design::board::PartId;
-use partitura_draw::{Dot, Layer, Point, Rect, Shape, Sprites, Still, Tile, draw_tiles};
+use partitura_draw::{Dot, Layer, Point, Rect, Shape, Sprites, Still, Tile, around, draw_tiles};
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};
 use std::rc::Rc;
@@ -98,6 +98,8 @@ pub struct Drawing {
     pub board_places: Vec<(PartId, Rect)>,
     /// The records that keep their identity.
     pub(crate) tiles: Vec<Tile>,
+    /// The places of texts that lie on the way of dots. The dots pass behind them.
+    pub(crate) before_dots: Vec<Rect>,
     pub(crate) movement: Option<Rc<dyn Movement>>,
     /// Whether the drawing before it was of a distant moment, as on the way to the step of a link.
     has_jumped: bool,
@@ -113,6 +115,10 @@ impl Drawing {
         self.movement
             .iter()
             .for_each(|movement| movement.add_under_way(run, under_way));
+        let is_behind = |dot: &Dot, text: &Rect| text.overlaps(&around(dot.centre, 8.0, 6.0));
+        under_way
+            .dots
+            .retain(|dot| !self.before_dots.iter().any(|text| is_behind(dot, text)));
     }
 
     /// Gives the sprites their new places and ways. While the run is paused, a new record is at its place at once.

@@ -213,6 +213,7 @@ pub(super) fn draw_badges(sheet: &mut Sheet, cluster: &Cluster) {
             grid.in_row(row.place, 0.0, 0.0).bottom() + (0.3 * grid.gap()).max(7.0),
         );
         shapes.extend(badge.iter().flat_map(|badge| badge.shapes(at)));
+        sheet.drawing.before_dots.extend(badge.map(|badge| badge.frame(at)));
     }
     sheet.layer("row-badges", shapes);
 }

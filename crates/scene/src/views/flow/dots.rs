@@ -1,7 +1,7 @@
 //! Records that are too many to follow. Some of them are dots that run along the bands and the links.
 
 use super::layout::FlowScene;
-use partitura_draw::{Dot, Point, around, on_curve};
+use partitura_draw::{Dot, Point, on_curve};
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::{Sample, Samples, Traffic};
 
@@ -65,10 +65,4 @@ pub(super) fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut
             );
         }
     }
-    dots.retain(|dot| {
-        !scene
-            .covered
-            .iter()
-            .any(|text| text.overlaps(&around(dot.centre, 8.0, 6.0)))
-    });
 }

@@ -39,7 +39,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     drawing.targets = scene.mark_places();
     (drawing.layers, drawing.hints) = (take(&mut scene.layers), take(&mut scene.hints));
     (drawing.labels, drawing.things) = (take(&mut scene.labels), take(&mut scene.things));
-    drawing.tiles = take(&mut scene.tiles);
+    (drawing.tiles, drawing.before_dots) = (take(&mut scene.tiles), take(&mut scene.covered));
     drawing.movement = Some(Rc::new(scene));
 }
 
