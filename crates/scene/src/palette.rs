@@ -152,16 +152,6 @@ fn first_letters(text: &str) -> &str {
     if end == 0 { "?" } else { &text[..end] }
 }
 
-/// An offset for a tile of that width. A dot stands for the digits that do not fit: `·64`.
-pub(crate) fn offset_on_tile(offset: u64, width: f64) -> String {
-    let (text, fitting) = (offset.to_string(), Tile::letters_that_fit(width));
-    match fitting {
-        _ if text.len() <= fitting => text,
-        0 | 1 => String::new(),
-        _ => format!("·{}", &text[text.len() + 1 - fitting..]),
-    }
-}
-
 /// The id of a tile of that record. `copy` tells apart several tiles of one record.
 pub(crate) fn tile_id((subject, sequence): RecordId, copy: u16) -> TileId {
     TileId {

@@ -10,6 +10,7 @@ pub(crate) use shapes::NAME_SIZE;
 pub use shapes::draw_tiles;
 
 use crate::{KeyMark, Point, Rect};
+use std::iter::once;
 
 /// Tells the tiles of a picture apart. It is the same from one moment to the next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -152,15 +153,26 @@ impl Tile {
 
     /// With this text in place of the letter of its key, if it fits: `Anna: Bern`.
     pub fn reading(mut self, text: &str) -> Self {
-        if text.chars().count() <= Self::letters_that_fit(self.rect.w) {
+        if Self::width_for(text) <= self.rect.w {
             text.clone_into(&mut self.mark.letters);
         }
         self
     }
 
-    /// How many letters a tile of that width can show.
-    pub fn letters_that_fit(width: f64) -> usize {
-        ((width - 1.0) / 6.61) as usize
+    /// The least width of a tile that shows that text.
+    pub fn width_for(text: &str) -> f64 {
+        1.1 + shapes::LEAST_SIZE * text.chars().map(shapes::em).sum::<f64>()
+    }
+
+    /// With that offset in place of the letter of its key. An ellipsis stands for the digits that do not fit: `…64`.
+    pub fn numbered(mut self, offset: u64) -> Self {
+        let text = offset.to_string();
+        let cut = (1..text.len()).map(|left_out| format!("…{}", &text[left_out..]));
+        let fitting = once(text.clone())
+            .chain(cut)
+            .find(|text| Self::width_for(text) <= self.rect.w);
+        self.mark.letters = fitting.unwrap_or_default();
+        self
     }
 
     /// With its fields as pegs on its right side.
@@ -200,5 +212,17 @@ impl Tile {
     /// Whether a step of the lesson has written its name.
     pub fn has_label(&self) -> bool {
         self.title.as_ref().is_some_and(|title| title.is_label)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_offset_is_never_cut_without_a_sign() {
+        let tile = |width| Tile::new(TileId::default(), KeyMark::blank(), Rect::new(0.0, 0.0, width, 20.0));
+        let letters = [28.0, 25.0, 18.0, 12.0].map(|width| tile(width).numbered(1428).mark.letters);
+        assert_eq!(letters, ["1428", "…28", "…8", ""]);
     }
 }

@@ -10,6 +10,14 @@ const QUIET: f64 = 0.7;
 /// The font size of a name.
 pub(crate) const NAME_SIZE: f64 = 12.0;
 
+/// A tile has no letters rather than smaller ones.
+pub(super) const LEAST_SIZE: f64 = 10.0;
+
+/// The width of a letter on a tile, for a font size of 1.
+pub(super) fn em(letter: char) -> f64 {
+    if letter == '…' { 0.95 } else { 0.66 }
+}
+
 /// What the tiles have in common that are drawn as one path.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct PlainLook {
@@ -59,11 +67,11 @@ impl Tile {
     fn letters(&self) -> Option<(String, f64)> {
         let rank = self.title.as_ref().and_then(|title| title.rank);
         let text = rank.map_or_else(|| self.mark.letters.clone(), ordinal);
-        let size = (0.46 * self.rect.h).clamp(10.0, (0.3 * self.rect.h).clamp(14.0, 20.0));
+        let size = (0.46 * self.rect.h).clamp(LEAST_SIZE, (0.3 * self.rect.h).clamp(14.0, 20.0));
         // The margin goes before the letters get too small.
-        let within = |margin: f64| (self.rect.w - margin) / (0.66 * text.chars().count() as f64);
-        let size = size.min(within(7.0).max(10.0)).min(within(1.0));
-        (size >= 10.0 && self.rect.h >= 13.0).then_some((text, size))
+        let within = |margin: f64| (self.rect.w - margin) / text.chars().map(em).sum::<f64>();
+        let size = size.min(within(7.0).max(LEAST_SIZE)).min(within(1.0));
+        (size >= LEAST_SIZE && !text.is_empty() && self.rect.h >= 13.0).then_some((text, size))
     }
 
     /// The record without its name.
@@ -206,9 +214,12 @@ pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shap
         let path = paths.entry(look).or_default();
         path.add_record(tile.rect);
         let Some((text, size)) = tile.letters() else { continue };
-        let (centre, middle) = (tile.rect.centre(), (text.chars().count() as f64 - 1.0) / 2.0);
-        let own = (0..).zip(text.chars());
-        let own = own.map(|(place, letter)| (letter, centre.x + (f64::from(place) - middle) * 0.64 * size));
+        let centre = tile.rect.centre();
+        let left = centre.x - size * text.chars().map(em).sum::<f64>() / 2.0;
+        let own = text.chars().scan(left, |x, letter| {
+            *x += size * em(letter);
+            Some((letter, *x - size * em(letter) / 2.0))
+        });
         let baseline = centre.y + 0.36 * size;
         match rows.last_mut() {
             Some(Shape::Letters {

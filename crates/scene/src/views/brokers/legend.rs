@@ -19,7 +19,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             vec![signs::crown(at, 24.0, Rule::Toppled)],
             "A leader that does not answer.",
         ),
-        (tile(RecordLook::Plain), "A record, with the last digits of its offset."),
+        (tile(RecordLook::Plain), "A record, with its offset."),
         (
             tile(RecordLook::Uncommitted),
             "Not committed yet: consumers cannot read it.",

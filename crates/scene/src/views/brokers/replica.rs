@@ -5,12 +5,9 @@ use super::rows::Row;
 use super::{Cluster, words};
 use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
-use crate::palette::offset_on_tile;
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use partitura_draw::{
-    Colour, Ink, KeyMark, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at,
-};
+use partitura_draw::{Colour, Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use partitura_lesson::Detail;
@@ -66,6 +63,15 @@ impl Face {
         }
     }
 
+    /// With up to a third fewer tiles, to make room for the digits of that offset.
+    fn with_room_for(self, offset: u64) -> Self {
+        let (width, fewest) = (Tile::width_for(&offset.to_string()), self.count - self.count / 3);
+        let mut faces = (fewest..=self.count).rev().map(|count| Self { count, ..self });
+        faces
+            .find(|face| face.slot(0).w >= width)
+            .unwrap_or(Self { count: fewest, ..self })
+    }
+
     /// The x in front of the tile at that place.
     fn border(&self, place: usize) -> f64 {
         self.slots.x + self.slots.w * place as f64 / self.count as f64
@@ -112,7 +118,10 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
             let Some(column) = cluster.column(replica.broker) else {
                 continue;
             };
-            let (broker, face) = (&view.brokers[column], Face::new(cluster.grid.cell(row.place, column)));
+            let (broker, face) = (
+                &view.brokers[column],
+                Face::new(cluster.grid.cell(row.place, column)).with_room_for(longest),
+            );
             let behind = longest.saturating_sub(replica.log_end);
             let filled = face.count - behind.min(face.count as u64 / 2) as usize;
             let copy = Cell {
@@ -271,11 +280,9 @@ impl Cell<'_> {
             Some(colour) if !self.is_pale => colour,
             _ => Colour::NONE,
         };
-        let letters = offset_on_tile(record.offset, rect.w);
-        Tile {
-            mark: KeyMark { letters, colour },
-            ..tile.quiet_if(self.is_pale)
-        }
+        let mut tile = tile.quiet_if(self.is_pale).numbered(record.offset);
+        tile.mark.colour = colour;
+        tile
     }
 
     /// A tick below each record that is acknowledged, and a dot below the others. Only a leader acknowledges.

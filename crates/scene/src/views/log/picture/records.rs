@@ -3,7 +3,6 @@
 use super::places::PlacedLog;
 use super::transactions::outcome_ink;
 use crate::drawing::{Click, Sheet};
-use crate::palette::offset_on_tile;
 use crate::target::Target;
 use crate::views::log::brackets::Outcome;
 use crate::views::log::strip::{ColumnContent, StripColumn};
@@ -71,9 +70,12 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             (ColumnContent::More, _) => shapes.push(Ink::Soft.text(words_at(centre.x, centre.y, size, "…").middle())),
             _ => shapes.push(signs::empty_places([rect], Ink::Edge)),
         }
-        let label = words_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column, rect.w)).middle();
+        let label = words_at(centre.x, rect.bottom() + 0.5 * log.line, size, number(column)).middle();
         // Offsets that would cover each other are left out.
-        if !label.text.is_empty() && label.bounds().x >= taken.max(log.lane.x) {
+        if !label.text.is_empty()
+            && label.bounds().x >= taken.max(log.lane.x)
+            && label.bounds().right() <= log.lane.right()
+        {
             taken = label.bounds().right() + 0.4 * size;
             shapes.push(Ink::Soft.text(label));
         }
@@ -84,9 +86,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     sheet.keep_clear(log.span(0..log.end(), log.tiles));
 }
 
-fn number(column: &StripColumn, width: f64) -> String {
+fn number(column: &StripColumn) -> String {
     match (column.offsets.start, column.offsets.end - 1) {
-        (first, last) if first == last => offset_on_tile(first, width.max(21.0)),
+        (first, last) if first == last => first.to_string(),
         (first, last @ ..1_000) if column.content == ColumnContent::Deleted => format!("{first}–{last}"),
         _ => String::new(),
     }
@@ -132,7 +134,7 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
             .is_marking
             .then_some(Target::Offset(index, column.offsets.start));
         // Its number is a part of it.
-        let h = rect.h + 0.7 * log.line;
+        let h = rect.h + 0.9 * log.line;
         for target in pointed.targets.iter().copied().filter(is_here).chain(own) {
             sheet.target(target, Rect { h, ..rect });
         }
