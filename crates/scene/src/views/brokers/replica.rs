@@ -266,7 +266,8 @@ impl Cell<'_> {
 
     fn tile(&self, sheet: &Sheet, row: &Row, record: &RecordView, rect: Rect) -> Tile {
         let look = match record.offset {
-            offset if offset >= self.replica.parts_at && record.acknowledged => RecordLook::Lost,
+            // The new leader can have acknowledged its retry.
+            offset if offset >= self.replica.parts_at && record.acknowledged && row.lost > 0 => RecordLook::Lost,
             offset if offset >= self.replica.parts_at => RecordLook::Void,
             offset if row.repeats.contains(&offset) => RecordLook::Again,
             offset if offset >= self.replica.high_watermark => RecordLook::Uncommitted,

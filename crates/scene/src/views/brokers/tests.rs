@@ -125,6 +125,23 @@ fn lost_records_lie_in_a_pile_once_the_question_is_answered() {
 }
 
 #[test]
+fn a_record_that_was_sent_again_does_not_look_lost_on_the_old_leader() {
+    let looks_lost = |step: usize, broker: u8| {
+        let until_us = open_step("clean-restart", step, 0).step().unwrap().until_us();
+        let picture = picture(&open_step("clean-restart", step, until_us - 1));
+        assert!(
+            picture
+                .thing(&format!("cell-P0-B{broker}"))
+                .words
+                .contains("The leader does not have")
+        );
+        let is_cross = |shape: &Shape| matches!(shape, Shape::Figure(_, paint) if paint.stroke.is_some_and(|(ink, _)| ink == Ink::Paper));
+        layer(&picture, &format!("records-P0-B{broker}")).iter().any(is_cross)
+    };
+    assert_eq!((looks_lost(2, 1), looks_lost(3, 3)), (true, false));
+}
+
+#[test]
 fn at_the_limits_the_worst_comes_first_and_the_rest_is_summed_up() {
     let playback = open(
         "empty-cluster;brokers=12;partitions=128;rate=50;@2=crash:b5",
