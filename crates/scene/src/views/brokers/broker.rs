@@ -151,7 +151,7 @@ fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
         let own = held.iter().filter(|(is_held, ..)| *is_held);
         let badge = |(_, words, is_filled): &(bool, [&str; 3], bool)| Badge {
             is_filled: *is_filled,
-            ..Badge::new(words[length], Ink::Focus)
+            ..Badge::new(words[length], Ink::Soft)
         };
         own.map(badge).collect::<Vec<_>>()
     };

@@ -92,8 +92,8 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
 fn lag(sheet: &Sheet, consumer: &ConsumerView, width: f64) -> String {
     let is_owned = |drain: &&Drain| consumer.owned.iter().any(|owned| owned.partition == drain.partition);
     let slowest = drains::last(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));
-    match drains::short(slowest).filter(|_| width >= 140.0) {
-        Some(when) => format!("lag {} {when}", grouped(consumer.lag)),
+    match drains::short(slowest).filter(|_| width >= 185.0) {
+        Some(when) => format!("lag {} · {when}", grouped(consumer.lag)),
         None => format!("lag {}", grouped(consumer.lag)),
     }
 }

@@ -168,7 +168,7 @@ fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
                 } else {
                     format!("✕{number}")
                 },
-                if runs { Ink::Focus } else { Ink::Bad },
+                if runs { Ink::Soft } else { Ink::Bad },
             )
         };
         at.x -= badge.width() + 4.0;

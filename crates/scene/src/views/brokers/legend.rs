@@ -83,7 +83,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             Detail::Offices,
-            badge("coord.", Ink::Focus),
+            badge("coord.", Ink::Soft),
             "The coordinator: the broker that looks after the consumer group.",
         ),
         (
