@@ -103,7 +103,11 @@ impl PathData {
                 let shift = (-side * from_width.min(to_width) * slope).clamp(-most, most);
                 let middle = (from.x + to.x) / 2.0 + if shift.is_finite() { shift } else { 0.0 };
                 let (from_y, to_y) = (from.y + side * from_width, to.y + side * to_width);
-                self.add('C', &[middle, from_y, middle, to_y, to.x, to_y]);
+                if (from_y - to_y).abs() < 0.05 {
+                    self.add('H', &[to.x]);
+                } else {
+                    self.add('C', &[middle, from_y, middle, to_y, to.x, to_y]);
+                }
             }
         }
         self.add('z', &[]);

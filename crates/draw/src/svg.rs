@@ -1,6 +1,7 @@
 //! Shapes as the text of an SVG. A file has no styles, because programs for slides and drawings do not read them all.
 
 use crate::{Ink, Outline, Paint, Shape, Theme, words_at};
+use partitura_words::joined;
 use std::fmt::Write;
 
 /// A picture as a list of shapes, from the back to the front.
@@ -84,16 +85,20 @@ impl Writer {
                 }
                 self.text(label.ink, &label.text);
             }
+            Shape::Letters { letters, y, size, ink } if self.theme.is_none() => self.letters(letters, *y, *size, *ink),
             // Only browsers place the letters of one text one by one.
             Shape::Letters { letters, y, size, ink } => {
-                for (letter, x) in letters {
-                    self.svg += "<text";
-                    self.lengths(&[("x", *x), ("y", *y), ("font-size", *size)]);
-                    self.svg += " text-anchor=\"middle\" font-weight=\"600\"";
-                    self.text(*ink, letter.encode_utf8(&mut [0; 4]));
-                }
+                letters.chunks(1).for_each(|one| self.letters(one, *y, *size, *ink));
             }
         }
+    }
+
+    fn letters(&mut self, letters: &[(char, f64)], y: f64, size: f64, ink: Ink) {
+        self.svg += "<text";
+        self.attribute("x", Some(&joined(letters.iter().map(|(_, x)| px(*x)), " ")));
+        self.lengths(&[("y", y), ("font-size", size)]);
+        self.svg += " text-anchor=\"middle\" font-weight=\"600\"";
+        self.text(ink, &String::from_iter(letters.iter().map(|(letter, _)| letter)));
     }
 
     fn text(&mut self, ink: Ink, text: &str) {
