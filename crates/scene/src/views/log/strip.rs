@@ -2,10 +2,11 @@
 
 use crate::palette::Palette;
 use partitura_draw::KeyMark;
-use partitura_engine::base::{Offset, ProducerId};
+use partitura_engine::base::{KeyId, Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry};
 use partitura_run::account::traffic::RecordId;
 use partitura_words::shortened;
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The most columns of a strip.
@@ -124,6 +125,19 @@ impl LogStrip {
             });
         }
         strip
+    }
+
+    /// The column with the newest record of each subject; `None` if the strip leaves records out.
+    pub(crate) fn newest_of_each_key(&self) -> Option<BTreeMap<KeyId, usize>> {
+        let mut newest = BTreeMap::new();
+        for (place, column) in self.columns.iter().enumerate() {
+            match column.content {
+                ColumnContent::Record { id, .. } => newest.insert(id.0, place),
+                ColumnContent::More => return None,
+                _ => continue,
+            };
+        }
+        Some(newest)
     }
 
     /// The number of columns that end at or before an offset, which is the place of a line in front of that offset.

@@ -2,6 +2,7 @@
 
 mod cards;
 mod head;
+mod latest;
 mod legend;
 mod lifetimes;
 mod places;
@@ -52,6 +53,7 @@ pub(in crate::views) fn draw(sheet: &mut Sheet) {
         records::draw(sheet, log);
         watermarks::draw(sheet, log);
         readers::draw(sheet, log);
+        latest::draw(sheet, log);
     }
     cards::draw(
         sheet,

@@ -33,6 +33,8 @@ pub(super) struct PlacedLog<'s> {
     /// The line below the lane, for the names of the lines in it. It can have no height.
     pub(super) foot: Rect,
     pub(super) readers: Vec<Rect>,
+    /// The room for the newest record of each key.
+    pub(super) latest: Option<Rect>,
     /// The x in front of each column, and behind the last one.
     borders: Vec<f64>,
 }
@@ -137,6 +139,20 @@ fn slots(topic: &Topic) -> usize {
         .unwrap_or(COLUMNS)
 }
 
+/// Whether the picture has only a short compacted log. Its table then takes the room of the readers.
+fn has_latest(scene: &LogScene) -> bool {
+    const MOST_KEYS: usize = 8;
+    let [topic] = &scene.topics[..] else { return false };
+    let [copy] = &topic.copies[..] else { return false };
+    topic.is_table
+        && !topic.has_transactions
+        && copy.readers.is_empty()
+        && copy
+            .strip
+            .newest_of_each_key()
+            .is_some_and(|newest| newest.len() <= MOST_KEYS)
+}
+
 /// The logs from the top of the room, and the lower edge of the last one.
 fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<PlacedLog<'_>>, f64) {
     let (Scale { line, tile, .. }, mut y, mut logs) = (scale, room.y, Vec::new());
@@ -196,6 +212,7 @@ fn stack(scene: &LogScene, room: Rect, scale: Scale, is_free: bool) -> (Vec<Plac
                     .iter()
                     .map(|_| row((READER * tile).clamp(16.0, 76.0) + line))
                     .collect(),
+                latest: has_latest(scene).then(|| row(0.9 * tile + 6.0 * line)),
                 borders: [tiles.x].into_iter().chain(ends).collect(),
             });
         }

@@ -12,6 +12,7 @@ use crate::process::ProcessStatus;
 use crate::target::Target;
 use crate::trouble_marks::TopicMarks;
 use crate::worst_first::rank;
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
 use partitura_engine::observe::{ClusterView, PartitionView};
@@ -49,6 +50,8 @@ pub(crate) struct Topic {
     pub(crate) policy: String,
     /// Whether those are Kafka's defaults.
     pub(crate) is_usual: bool,
+    /// Whether it is compacted, and the key of each record is its subject.
+    pub(crate) is_table: bool,
     /// The leader of each partition, and the followers that are opened or pointed at.
     pub(crate) copies: Vec<LogCopy>,
     /// What is wrong now, beside the title and at the partitions.
@@ -285,6 +288,7 @@ impl TopicFacts<'_> {
             is_shown,
             policy: policy(config),
             is_usual: *config == LogConfig::default(),
+            is_table: config.cleanup.compact && *self.world.key_rule() == KeyRule::Subject,
             copies,
             marks: TopicMarks::default(),
             hidden,

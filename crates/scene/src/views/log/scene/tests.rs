@@ -1,7 +1,8 @@
 //! The data of the view *Log* in runs of the built-in lessons.
 
 use super::*;
-use crate::drawing::tests::assert_steps_are_legible;
+use crate::drawing::tests::{assert_steps_are_legible, drawing};
+use crate::playing::{WIDE, open_step};
 use crate::views::log::files::rows;
 use crate::views::log::strip::{COLUMNS, ColumnContent, StripColumn};
 use crate::views::log::writers::writers;
@@ -326,4 +327,15 @@ fn bars_show_the_time_that_timestamps_leave() {
     );
     let replaced = |left, label: &str| (left, None, label.to_owned(), true);
     assert_eq!(bars(67_200), [replaced(9, ""), replaced(10, "1970")]);
+}
+
+#[test]
+fn compaction_does_not_change_the_newest_record_of_a_key() {
+    let said = |step: usize| {
+        let until_us = open_step("user-profiles", step, 0).step().unwrap().until_us();
+        let picture = drawing(&open_step("user-profiles", step, until_us - 1), ViewId::Log, WIDE);
+        picture.thing("latest").words.to_lowercase()
+    };
+    assert!(said(1).contains("anna at offset 4, ben at offset 5"), "{}", said(1));
+    assert!(said(2).contains("anna at offset 4, ben at offset 5"), "{}", said(2));
 }

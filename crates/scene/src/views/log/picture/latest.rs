@@ -1,0 +1,52 @@
+//! A compacted log as a table: each key, with a line from its newest record.
+
+use super::places::PlacedLog;
+use super::records::tile;
+use crate::drawing::{Click, Sheet};
+use partitura_draw::{Course, Ink, Point, Rect, Tile, around, signs, words_at};
+use partitura_words::listed;
+
+const TITLE: &str = "The newest record of each key";
+
+pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
+    let Some(room) = log.latest else { return };
+    let frame = Rect::new(room.x, room.y + 0.4 * room.h, room.w, 0.6 * room.h);
+    let title = words_at(frame.centre().x, frame.bottom() - 0.7 * log.line, sheet.font, TITLE);
+    let mut shapes = signs::card(frame, false, None);
+    shapes.push(Ink::Soft.text(title.middle().fit(frame.w)));
+    let (newest, mut said) = (log.copy.strip.newest_of_each_key().unwrap_or_default(), Vec::new());
+    let (pitch, height) = (frame.w / newest.len().max(1) as f64, frame.h - 2.9 * log.line);
+    for (number, (key, place)) in newest.into_iter().enumerate() {
+        let centre = Point::new(
+            frame.x + pitch * (number as f64 + 0.5),
+            frame.y + 0.5 * log.line + height / 2.0,
+        );
+        let rect = around(centre, (0.8 * pitch).min(3.0 * height), height);
+        let Some(tile) = tile(sheet, log, place, rect) else {
+            continue;
+        };
+        let from = Point::new(log.tile(place).centre().x, log.lane.bottom());
+        let course = Course::Upright(from, Point::new(centre.x, rect.y));
+        shapes.push(Ink::without_letters(tile.mark.colour).stroke(3.0).path(course.path()));
+        shapes.extend(Tile { title: None, ..tile }.shapes());
+        let name = sheet.shown.palette.text(key);
+        let label = words_at(centre.x, rect.bottom() + 0.6 * log.line, sheet.font, name);
+        shapes.push(Ink::Text.text(label.strong().middle().fit(pitch - 4.0)));
+        said.push(format!(
+            "{name} at offset {}",
+            log.copy.strip.columns[place].offsets.start
+        ));
+    }
+    sheet.layer("latest", shapes);
+    sheet.keep_clear(frame);
+    let words = format!(
+        "{TITLE}: {}.",
+        if said.is_empty() {
+            "none yet".to_owned()
+        } else {
+            listed(said)
+        }
+    );
+    sheet.say(words.clone());
+    sheet.thing("latest".to_owned(), frame, words, Click::NOTHING);
+}
