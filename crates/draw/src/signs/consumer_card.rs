@@ -2,6 +2,7 @@
 
 use super::{Consumer, Mood, card, empty_card};
 use crate::{Ink, Point, Rect, Shape, words_at};
+use partitura_words::percent_rounded;
 
 /// The places on a card that fills the rectangle.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -73,7 +74,7 @@ impl ConsumerCard {
             if busy < 0.005 {
                 "idle".to_owned()
             } else {
-                format!("{:.0} %", 100.0 * busy)
+                percent_rounded((1_000.0 * busy) as u64)
             }
         });
         let timeout = self.timeout.clone().filter(|_| card.has_two_rows());

@@ -10,6 +10,7 @@ use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
 use partitura_run::trouble::is_cut_off;
+use partitura_words::time_exact;
 
 /// The most important thing to report about a broker, a consumer or any other process. A process that is paused or
 /// gone is always reported as that.
@@ -177,7 +178,7 @@ impl ProcessStatus {
             Self::Idle => "waits",
             Self::Unassigned => "has no partition",
             Self::Joining(state) => state,
-            Self::Slow(us) => return format!("{} ms each", us / 1_000),
+            Self::Slow(us) => return time_exact(us) + " each",
             Self::Stalled => "no poll()",
             Self::Leaving => "leaving",
             Self::Stopping => "stopping",
@@ -222,7 +223,7 @@ impl ProcessStatus {
         match self {
             Self::Stalled => Some("hangs".to_owned()),
             Self::Joining(state) if state.len() > 8 => Some("waiting".to_owned()),
-            Self::Slow(us) => Some(format!("{} ms", us / 1_000)),
+            Self::Slow(us) => Some(time_exact(us)),
             _ => self.notice(),
         }
     }

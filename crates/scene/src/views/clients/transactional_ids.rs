@@ -10,6 +10,7 @@ use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
 use partitura_lesson::Symptom;
 use partitura_run::account::clients::{IdTaken, TransactionOutcome};
+use partitura_words::time_exact;
 
 const MARGIN: f64 = 12.0;
 const LEAST_ROW: f64 = 84.0;
@@ -221,7 +222,7 @@ fn draw_foot(sheet: &mut Sheet, lane: Rect) {
         Ink::Faint,
         Point::new(lane.x + 30.0, y),
         90.0,
-        format!("{} s ago", SHOWN_US / 1_000_000),
+        time_exact(SHOWN_US) + " ago",
     );
     text(sheet, Ink::Faint, Point::new(lane.right() - 14.0, y), 60.0, "now");
     let kinds = [

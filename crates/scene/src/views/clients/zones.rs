@@ -272,13 +272,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
         let share = (delay_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
         let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);
         let ink = if share > 0.5 { Ink::Warn } else { Ink::Soft };
-        text(
-            sheet,
-            ink,
-            last,
-            rect.w,
-            format!("delay {} ms", grouped(delay_us / 1_000)),
-        );
+        text(sheet, ink, last, rect.w, format!("delay {}", time_down(delay_us)));
         let bar = Rect {
             w: (track.w * share).max(2.0),
             ..track

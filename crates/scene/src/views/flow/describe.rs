@@ -4,7 +4,7 @@ use super::model::{FlowConsumer, FlowLane, FlowModel, FlowSource, SideLane, Tail
 use super::record::{FlowRecord, FlowRecordId, Station};
 use crate::rates::rate_words;
 use partitura_draw::RecordLook;
-use partitura_words::{counted, grouped, time_exact};
+use partitura_words::{counted, grouped, percent_rounded, time_exact};
 
 /// The whole picture in a few sentences.  The page puts what is wrong in front of them.
 pub(super) fn describe(model: &FlowModel) -> String {
@@ -132,7 +132,11 @@ pub(super) fn consumer_words(consumer: &FlowConsumer, model: &FlowModel) -> Stri
     let lanes: Vec<String> = links.map(|link| format!("P{}", link.partition)).collect();
     let mut parts: Vec<String> = consumer.notice.iter().cloned().collect();
     parts.extend((!lanes.is_empty()).then(|| format!("has {}", lanes.join(", "))));
-    parts.extend(consumer.busy.map(|busy| format!("{:.0} % busy", 100.0 * busy)));
+    parts.extend(
+        consumer
+            .busy
+            .map(|busy| percent_rounded((1_000.0 * busy) as u64) + " busy"),
+    );
     format!("{}: {}", consumer.name, parts.join(", "))
 }
 

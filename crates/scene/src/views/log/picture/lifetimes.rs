@@ -5,6 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::views::log::lifetimes::Beyond;
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
 use partitura_engine::setup::Setting;
+use partitura_words::percent_rounded;
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if log.copy.lifetimes.is_empty() {
@@ -31,7 +32,10 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
             Some(Beyond::Future) => (Ink::Bad, log.lives.y + log.line, "is in the future".to_owned()),
             Some(Beyond::Past) => (Ink::Bad, floor - 2.0 * half, "was too old when it was sent".to_owned()),
             None => {
-                let said = format!("leaves it {:.0} % of retention.ms", lifetime.left * 100.0);
+                let said = format!(
+                    "leaves it {} of retention.ms",
+                    percent_rounded((1_000.0 * lifetime.left) as u64)
+                );
                 (Ink::Soft, floor - ((floor - limit) * lifetime.left).max(2.0), said)
             }
         };
