@@ -1,16 +1,15 @@
 //! The state of a process, as words, colours and buttons. Every view and menu takes them from here.
 
 pub mod history;
+mod look;
+mod words;
 
-use partitura_draw::Ink;
-use partitura_draw::signs::Mood;
 use partitura_engine::apps::work_queue::WorkerState;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
 use partitura_run::trouble::is_cut_off;
-use partitura_words::time_exact;
 
 /// The most important thing to report about a broker, a consumer or any other process. A process that is paused or
 /// gone is always reported as that.
@@ -145,18 +144,6 @@ impl ProcessStatus {
         }
     }
 
-    /// How the sign of a consumer shows it.
-    pub(crate) fn mood(self, has_partitions: bool) -> Mood {
-        match self {
-            Self::Crashed | Self::DiskLost | Self::PoweredOff => Mood::Crashed,
-            Self::Closed | Self::Stopped => Mood::Closed,
-            Self::Paused | Self::Stalled => Mood::Hangs,
-            Self::Joining(_) | Self::Leaving if !has_partitions => Mood::Waits,
-            _ if has_partitions => Mood::Works,
-            _ => Mood::Spare,
-        }
-    }
-
     /// Whether there is no process. A paused one is still there.
     pub fn is_gone(self) -> bool {
         matches!(
@@ -168,99 +155,6 @@ impl ProcessStatus {
     /// Whether the process is there, and is not paused.
     pub fn runs(self) -> bool {
         !self.is_gone() && self != Self::Paused
-    }
-
-    /// The state in a word or two: `crashed`, `200 ms each`.
-    pub fn words(self) -> String {
-        let words = match self {
-            Self::Running => "runs",
-            Self::Working => "works",
-            Self::Idle => "waits",
-            Self::Unassigned => "has no partition",
-            Self::Joining(state) => state,
-            Self::Slow(us) => return time_exact(us) + " each",
-            Self::Stalled => "no poll()",
-            Self::Leaving => "leaving",
-            Self::Stopping => "stopping",
-            Self::CutOff => "cut off",
-            Self::Fenced => "fenced",
-            Self::Paused => "paused",
-            Self::Closed => "closed",
-            Self::Stopped => "stopped",
-            Self::Crashed => "crashed",
-            Self::DiskLost => "disk lost",
-            Self::PoweredOff => "no power",
-            Self::Removed => "removed",
-        };
-        words.to_owned()
-    }
-
-    /// The words for a broker in that state: `cut off, fenced`. The controller fences a broker only when it notices.
-    pub fn broker_words(self, broker: &BrokerView) -> String {
-        if broker.unfenced || matches!(self, Self::Fenced | Self::Removed) {
-            self.words()
-        } else {
-            self.words() + ", fenced"
-        }
-    }
-
-    /// The same where it does not matter how a process has ended: `down`.
-    pub fn simple_words(self) -> String {
-        if self.is_gone() && self != Self::Removed {
-            "down".to_owned()
-        } else {
-            self.words()
-        }
-    }
-
-    /// Its [words](Self::words); `None` if there is nothing to report.
-    pub fn notice(self) -> Option<String> {
-        (self != Self::Running).then(|| self.words())
-    }
-
-    /// The same for a narrow box.
-    pub(crate) fn short_notice(self) -> Option<String> {
-        match self {
-            Self::Stalled => Some("hangs".to_owned()),
-            Self::Joining(state) if state.len() > 8 => Some("waiting".to_owned()),
-            Self::Slow(us) => Some(time_exact(us)),
-            _ => self.notice(),
-        }
-    }
-
-    /// What the state means for a consumer, in sentences; `None` if it does its work.
-    pub(crate) fn consumer_meaning(self) -> Option<&'static str> {
-        Some(match self {
-            Self::Crashed => "Its partitions wait until session.timeout.ms is over.",
-            Self::Closed => "It can be started again.",
-            Self::Leaving => "It commits what it has processed, and leaves the group.",
-            Self::Paused => "Its process is frozen, and sends no heartbeats.",
-            Self::Stalled => {
-                "Its application hangs in a record. It sends heartbeats until max.poll.interval.ms is over."
-            }
-            Self::Joining(_) => "It waits for its partitions.",
-            _ => return None,
-        })
-    }
-
-    /// The colour of its words in a picture.
-    pub(crate) fn ink(self) -> Ink {
-        match self {
-            Self::Running | Self::Working | Self::Idle | Self::Closed | Self::Removed => Ink::Soft,
-            Self::Fenced | Self::Crashed | Self::DiskLost | Self::PoweredOff => Ink::Bad,
-            _ => Ink::Warn,
-        }
-    }
-
-    /// The CSS class for the colour of its badge; `None` for a plain one.
-    pub fn badge_class(self) -> Option<&'static str> {
-        match self {
-            Self::Idle | Self::Removed => None,
-            Self::Running | Self::Working => Some("good"),
-            Self::Closed | Self::Stopped => Some("warn"),
-            _ if self.runs() => Some("warn"),
-            _ => Some("bad"),
-        }
     }
 
     /// Starts a process that is gone, resumes one that is paused, and kills one that runs.

@@ -1,4 +1,4 @@
-//! The lane of each partition: its pile, and what is wrong with it.
+//! The lane of each partition: its place, its name, and what is wrong with it.
 
 use super::{FlowScene, PlacedBand};
 use crate::destination::Destination;
@@ -10,12 +10,9 @@ use crate::views::flow::columns::spread;
 use crate::views::flow::describe::lane_words;
 use crate::views::flow::model::{FlowLane, FlowSource};
 use crate::views::flow::mover::Mover;
-use crate::views::flow::record::PlacedRecord;
 use partitura_draw::signs::Pile;
 use partitura_draw::{Ink, Motion, Point, Rect, Shape, around, signs, words_at};
 use partitura_lesson::ViewId;
-use partitura_run::trouble::TroubleKind;
-use partitura_words::{grouped, seconds_down};
 
 /// A lane at its place.
 #[derive(Debug, Clone, PartialEq)]
@@ -26,7 +23,7 @@ pub(in crate::views::flow) struct PlacedLane {
     pub(super) goal_y: f64,
     /// The widths of its bands together, and their number.
     pub(in crate::views::flow) inflow: f64,
-    bands: usize,
+    pub(super) bands: usize,
     /// The room for the pile. Its right edge is the front.
     pub(super) room: (f64, f64),
     /// The part of that room that has neither records nor text.
@@ -205,136 +202,5 @@ impl FlowScene {
             Ink::Key(source.mark.colour).fill().rect(stripe, 1.5)
         };
         own.map(stripe).collect()
-    }
-
-    fn draw_pile(&mut self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
-        // A timer is a ring around its record.
-        let ring = if lane.records.first().is_some_and(|(_, first)| first.timer.is_some()) {
-            0.45 * placed.tile.1
-        } else {
-            0.0
-        };
-        let (scale, front, y) = (placed.scale, placed.room.1 - 2.0 * ring, placed.rect.centre().y);
-        let mut shapes = match (
-            Point::new(front - 1.5, y),
-            (placed.tile.1, (placed.rect.h - 10.0).max(placed.tile.1)),
-        ) {
-            // The lane of all other partitions has no tiles.
-            (front, heights) if lane.partition.is_none() => scale.plain(lane.waiting, front, heights),
-            (front, heights) => scale.pressed(lane.waiting, lane.again, &lane.stripes, front, heights),
-        };
-        let mut tiles: Vec<PlacedRecord> = Vec::new();
-        for (in_front, record) in &lane.records {
-            let is_pressed = *in_front >= scale.tiles && record.title.is_none();
-            if is_pressed && !record.travels {
-                continue;
-            }
-            let mut tile = PlacedRecord::new(record, Point::new(front - scale.centre(*in_front), y), placed.tile);
-            if *in_front == 0 {
-                tile.rect.x += ring;
-            }
-            tile.merges = is_pressed;
-            if record.title.is_some() {
-                // Two named records keep their order, however close they are in the bar.
-                let before = tiles
-                    .iter()
-                    .filter(|other| other.record.title.is_some())
-                    .map(|other| other.rect.x - 6.0);
-                let right = before.fold(tile.rect.right().min(front + ring), f64::min);
-                tile.rect.x = (right - tile.rect.w).max(placed.rect.x);
-            }
-            tiles.push(tile);
-        }
-        let band = self
-            .bands
-            .iter()
-            .filter(|band| self.lanes[band.lane].partition == lane.partition);
-        let entrance = band.map(|band| band.points[3].x).next().unwrap_or(placed.rect.x);
-        for (place, record) in lane.arriving.iter().enumerate().rev() {
-            let x = entrance - placed.tile.0 / 2.0 - 3.0 - (0.6 * placed.tile.0) * place.min(5) as f64;
-            tiles.push(PlacedRecord::new(record, Point::new(x, y), placed.tile));
-        }
-        let room = (placed.room.0, front);
-        let count = self.count(lane, &PlacedLane { room, ..placed.clone() }, &tiles);
-        shapes.extend(self.add_tiles(tiles));
-        shapes.extend(count);
-        shapes
-    }
-
-    /// The number beside the pile, or on it if the pile is long.
-    fn count(&self, lane: &FlowLane, placed: &PlacedLane, tiles: &[PlacedRecord]) -> Vec<Shape> {
-        let trouble = lane
-            .held
-            .as_ref()
-            .or(lane.closed.as_ref().or(lane.weak.as_ref()).filter(|_| lane.stuck == 0));
-        let ink = trouble.map_or(Ink::Soft, |trouble| trouble_ink(trouble.severity));
-        let count = grouped(lane.waiting);
-        let texts = match trouble {
-            _ if lane.partition.is_none() && lane.waiting > 0 => {
-                vec![format!("at most {count} wait in each"), format!("≤ {count}")]
-            }
-            Some(trouble) if lane.waiting <= placed.scale.tiles + 5 => vec![trouble.kind.label().to_owned()],
-            Some(trouble) if trouble.kind == TroubleKind::LagGrows => {
-                vec![
-                    format!("{count} wait · {} late", seconds_down(lane.late_us)),
-                    format!("{count} wait"),
-                    count,
-                ]
-            }
-            Some(trouble) => vec![
-                format!("{count} wait · {}", trouble.kind.label()),
-                format!("{count} wait"),
-                count,
-            ],
-            None if lane.waiting > placed.scale.tiles + 5 => vec![format!("{count} wait"), count],
-            None if lane.partition.is_none() => vec!["more partitions".to_owned()],
-            None => return Vec::new(),
-        };
-        let left = placed.free.0;
-        let named = tiles
-            .iter()
-            .filter(|tile| tile.record.title.is_some() && tile.rect.x >= placed.rect.x);
-        let named = named.map(|tile| tile.rect.x - 3.0).fold(f64::INFINITY, f64::min);
-        let (y, size) = (
-            placed.rect.centre().y,
-            if self.columns.is_narrow || placed.rect.h < 22.0 {
-                11.0
-            } else {
-                13.0
-            },
-        );
-        let label = |text: &String| words_at(0.0, y, size, text).strong_if(trouble.is_some());
-        let back = placed.back().min(named) - 6.0;
-        let on_bar =
-            (placed.room.1 - placed.scale.length(placed.scale.tiles)).min(named) - placed.back().max(left) - 16.0;
-        // Records that travel must not cover the number.
-        let is_crossed = self.model.story.is_slow && placed.rect.h >= 34.0;
-        for label in texts.iter().map(label) {
-            let baseline = label.at.y;
-            if label.width() <= back - left && !is_crossed {
-                return vec![ink.text(label.at(back, baseline).end())];
-            } else if label.width() <= on_bar {
-                let frame = Rect::new(placed.back().max(left) + 4.0, y - 10.0, label.width() + 8.0, 20.0);
-                return vec![
-                    Ink::Paper.fill().rect(frame, 6.0),
-                    ink.text(label.at(frame.centre().x, baseline).middle()),
-                ];
-            }
-        }
-        let Some(label) = texts
-            .iter()
-            .map(label)
-            .map(|label| label.size(11.5))
-            .find(|label| label.width() + 70.0 <= placed.room.1 - left)
-            .or(texts.last().map(label))
-        else {
-            return Vec::new();
-        };
-        let frame = Rect::new(left, placed.rect.y - 6.0, label.width() + 8.0, 16.0);
-        let label = label.at(frame.centre().x, frame.centre().y + 4.0).middle();
-        vec![
-            Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, 6.0),
-            ink.text(label),
-        ]
     }
 }

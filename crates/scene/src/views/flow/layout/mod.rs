@@ -11,6 +11,7 @@ mod heads;
 mod lanes;
 mod links;
 mod marks;
+mod piles;
 mod side_lanes;
 mod tags;
 mod tail;

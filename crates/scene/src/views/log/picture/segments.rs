@@ -8,7 +8,7 @@ use partitura_draw::{Ink, Point, Rect, Shape, signs, words_at};
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let copy = log.copy;
     let mut shapes = if copy.is_down {
-        signs::dead_card(log.lane, Ink::Bad)
+        signs::card(log.lane, true, None)
     } else {
         signs::lane(log.lane, None)
     };

@@ -1,0 +1,39 @@
+//! The colour and the sign for the state of a process.
+
+use super::ProcessStatus;
+use partitura_draw::Ink;
+use partitura_draw::signs::Mood;
+
+impl ProcessStatus {
+    /// How the sign of a consumer shows it.
+    pub(crate) fn mood(self, has_partitions: bool) -> Mood {
+        match self {
+            Self::Crashed | Self::DiskLost | Self::PoweredOff => Mood::Crashed,
+            Self::Closed | Self::Stopped => Mood::Closed,
+            Self::Paused | Self::Stalled => Mood::Hangs,
+            Self::Joining(_) | Self::Leaving if !has_partitions => Mood::Waits,
+            _ if has_partitions => Mood::Works,
+            _ => Mood::Spare,
+        }
+    }
+
+    /// The colour of its card and its words in a picture.
+    pub(crate) fn ink(self) -> Ink {
+        match self {
+            Self::Running | Self::Working | Self::Idle | Self::Closed | Self::Removed => Ink::Soft,
+            Self::Fenced | Self::Crashed | Self::DiskLost | Self::PoweredOff => Ink::Bad,
+            _ => Ink::Warn,
+        }
+    }
+
+    /// The CSS class for the colour of its badge; `None` for a plain one.
+    pub fn badge_class(self) -> Option<&'static str> {
+        match self {
+            Self::Idle | Self::Removed => None,
+            Self::Running | Self::Working => Some("good"),
+            Self::Closed | Self::Stopped => Some("warn"),
+            _ if self.runs() => Some("warn"),
+            _ => Some("bad"),
+        }
+    }
+}

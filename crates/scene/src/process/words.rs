@@ -1,0 +1,80 @@
+//! The state of a process in words.
+
+use super::ProcessStatus;
+use partitura_engine::observe::BrokerView;
+use partitura_words::time_exact;
+
+impl ProcessStatus {
+    /// The state in a word or two: `crashed`, `200 ms each`.
+    pub fn words(self) -> String {
+        let words = match self {
+            Self::Running => "runs",
+            Self::Working => "works",
+            Self::Idle => "waits",
+            Self::Unassigned => "has no partition",
+            Self::Joining(state) => state,
+            Self::Slow(us) => return time_exact(us) + " each",
+            Self::Stalled => "no poll()",
+            Self::Leaving => "leaving",
+            Self::Stopping => "stopping",
+            Self::CutOff => "cut off",
+            Self::Fenced => "fenced",
+            Self::Paused => "paused",
+            Self::Closed => "closed",
+            Self::Stopped => "stopped",
+            Self::Crashed => "crashed",
+            Self::DiskLost => "disk lost",
+            Self::PoweredOff => "no power",
+            Self::Removed => "removed",
+        };
+        words.to_owned()
+    }
+
+    /// The words for a broker in that state: `cut off, fenced`. The controller fences a broker only when it notices.
+    pub fn broker_words(self, broker: &BrokerView) -> String {
+        if broker.unfenced || matches!(self, Self::Fenced | Self::Removed) {
+            self.words()
+        } else {
+            self.words() + ", fenced"
+        }
+    }
+
+    /// The same where it does not matter how a process has ended: `down`.
+    pub fn simple_words(self) -> String {
+        if self.is_gone() && self != Self::Removed {
+            "down".to_owned()
+        } else {
+            self.words()
+        }
+    }
+
+    /// Its [words](Self::words); `None` if there is nothing to report.
+    pub fn notice(self) -> Option<String> {
+        (self != Self::Running).then(|| self.words())
+    }
+
+    /// The same for a narrow box.
+    pub(crate) fn short_notice(self) -> Option<String> {
+        match self {
+            Self::Stalled => Some("hangs".to_owned()),
+            Self::Joining(state) if state.len() > 8 => Some("waiting".to_owned()),
+            Self::Slow(us) => Some(time_exact(us)),
+            _ => self.notice(),
+        }
+    }
+
+    /// What the state means for a consumer, in sentences; `None` if it does its work.
+    pub(crate) fn consumer_meaning(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Crashed => "Its partitions wait until session.timeout.ms is over.",
+            Self::Closed => "It can be started again.",
+            Self::Leaving => "It commits what it has processed, and leaves the group.",
+            Self::Paused => "Its process is frozen, and sends no heartbeats.",
+            Self::Stalled => {
+                "Its application hangs in a record. It sends heartbeats until max.poll.interval.ms is over."
+            }
+            Self::Joining(_) => "It waits for its partitions.",
+            _ => return None,
+        })
+    }
+}
