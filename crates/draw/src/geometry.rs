@@ -17,7 +17,8 @@ impl Point {
 
     /// The length of the straight line to the other point.
     pub fn distance(self, other: Point) -> f64 {
-        (self.x - other.x).hypot(self.y - other.y)
+        // Each dot needs dozens of these in each frame, and wasm has no instruction for `hypot`.
+        ((self.x - other.x).powi(2) + (self.y - other.y).powi(2)).sqrt()
     }
 }
 

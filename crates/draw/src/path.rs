@@ -1,8 +1,8 @@
 //! Paths in SVG's syntax.
 
+use crate::length::write_length;
 use crate::{Point, Rect, between};
 use std::f64::consts::TAU;
-use std::fmt::Write;
 
 /// A path in SVG's syntax, to a tenth of a unit.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -18,13 +18,8 @@ impl PathData {
     pub fn add(&mut self, command: char, numbers: &[f64]) -> &mut Self {
         self.0.push(command);
         for number in numbers {
-            // Whole numbers are written much faster than floats.
-            let tenths = (number * 10.0).round() as i64;
-            let sign = if tenths < 0 { "-" } else { "" };
-            let _ = match tenths.abs() % 10 {
-                0 => write!(self.0, "{} ", tenths / 10),
-                rest => write!(self.0, "{sign}{}.{rest} ", tenths.abs() / 10),
-            };
+            write_length(&mut self.0, *number);
+            self.0.push(' ');
         }
         self
     }

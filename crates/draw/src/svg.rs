@@ -1,6 +1,6 @@
 //! Shapes as the text of an SVG. A file has no styles, because programs for slides and drawings do not read them all.
 
-use crate::{Ink, Outline, Paint, Shape, Theme, words_at};
+use crate::{Ink, Outline, Paint, Shape, Theme, px, words_at};
 use partitura_words::joined;
 use std::fmt::Write;
 
@@ -58,11 +58,6 @@ pub fn svg_elements(shapes: &[Shape], theme: Option<Theme>) -> String {
     };
     shapes.iter().for_each(|shape| writer.shape(shape));
     writer.svg
-}
-
-/// A length to a tenth of a pixel, without trailing zeros.
-pub fn px(value: f64) -> String {
-    ((value * 10.0).round() / 10.0).to_string()
 }
 
 struct Writer {

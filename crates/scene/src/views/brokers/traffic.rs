@@ -92,7 +92,15 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
         ];
         sheet.layer(format!("ways-P{}", row.partition.index), shapes);
         all.extend(ways.into_iter().filter(|_| is_slow).map(|way| {
-            let points = way.courses.iter().flat_map(|course| course.points()).collect();
+            // Each record walks along them in each frame, so a straight piece has only its ends.
+            let points = way
+                .courses
+                .iter()
+                .flat_map(|course| match *course {
+                    Course::Arc(from, to, 0.0) => vec![from, to],
+                    _ => course.points().collect(),
+                })
+                .collect();
             (way, points)
         }));
     }

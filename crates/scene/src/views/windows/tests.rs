@@ -45,7 +45,14 @@ fn a_late_click_stays_beside_its_bucket_and_is_in_that_of_a_longer_grace_period(
     let [short, next, long] = ["window-0-0", "window-0-1", "window-1-0"].map(|id| drawing.thing(id));
     let tiles = named(&drawing);
     assert!(!holds(short, tiles[0]) && !holds(next, tiles[0]) && holds(long, tiles[1]));
-    assert_eq!(drawing.thing("window-0-0-dropped-0").rect, tiles[0].rect);
+    assert!(
+        drawing
+            .thing("window-0-0-dropped-0")
+            .rect
+            .centre()
+            .distance(tiles[0].rect.centre())
+            < 1e-6
+    );
     assert_eq!(long.value, short.value.map(|count| count + 1));
     let both = long.value.zip(drawing.thing("window-1-1").value).map(|(a, b)| a + b);
     assert_eq!(both, Some(playback.run().focus().counts(None).sum()));

@@ -1,0 +1,33 @@
+//! Lengths as the text of an SVG.
+
+use std::fmt::Write;
+
+/// A length to a tenth of a pixel, without trailing zeros.
+pub fn px(value: f64) -> String {
+    let mut text = String::new();
+    write_length(&mut text, value);
+    text
+}
+
+pub(crate) fn write_length(text: &mut String, value: f64) {
+    // Whole numbers are written much faster than floats.
+    let tenths = (value * 10.0).round() as i64;
+    let (sign, size) = (if tenths < 0 { "-" } else { "" }, tenths.unsigned_abs());
+    let _ = match size % 10 {
+        0 => write!(text, "{}", tenths / 10),
+        rest => write!(text, "{sign}{}.{rest}", size / 10),
+    };
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_length_has_at_most_one_decimal() {
+        assert_eq!(
+            [2.04, 2.96, 12.34, -0.5, -0.01].map(px),
+            ["2", "3", "12.3", "-0.5", "0"]
+        );
+    }
+}
