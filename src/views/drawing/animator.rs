@@ -31,6 +31,8 @@ pub(super) struct Animator {
     /// Whether records are in flight, or may set off.
     has_travellers: bool,
     is_blank: bool,
+    /// Whether the canvas has got its size since the last render.
+    is_fitted: bool,
     last_frame_ms: Option<f64>,
     next_frame: Option<AnimationFrame>,
 }
@@ -70,6 +72,7 @@ impl Animator {
         if animator.pen.as_ref().is_none_or(|(_, old)| *old != made_for) {
             animator.pen = Pen::new(canvas).map(|pen| (pen, made_for));
         }
+        animator.is_fitted = false;
         // Some records have just changed between the canvas and the SVG.
         animator.draw();
         if animator.next_frame.is_none() && animator.is_busy() {
@@ -95,7 +98,11 @@ impl Animator {
         if std::mem::replace(&mut self.is_blank, is_blank) && is_blank {
             return;
         }
-        pen.clear(drawing.size);
+        if std::mem::replace(&mut self.is_fitted, true) {
+            pen.clear(drawing.size);
+        } else {
+            pen.fit(drawing.size);
+        }
         pen.dots(&mut self.under_way.dots);
         self.under_way.shapes.iter().for_each(|shape| pen.shape(shape));
         let shapes = tiles.iter().flat_map(Tile::shapes);

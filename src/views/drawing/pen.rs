@@ -38,7 +38,12 @@ impl Pen {
         })
     }
 
-    pub(super) fn clear(&mut self, size: (f64, f64)) {
+    pub(super) fn clear(&self, (width, height): (f64, f64)) {
+        self.context.clear_rect(0.0, 0.0, width, height);
+    }
+
+    /// Gives the canvas that size, and empties it.
+    pub(super) fn fit(&mut self, size: (f64, f64)) {
         // A canvas with a new size has forgotten its font.
         if clear(&self.context, size, self.zoom) {
             self.style = (None, None);

@@ -110,7 +110,7 @@ fn svg(drawing: &Drawing, animator: &RefCell<Animator>) -> Html {
     html! {
         <svg class="drawing-picture" width={px(width)} height={px(height)} viewBox={view_box} aria-hidden="true">
             <g>
-                { for drawing.layers.iter().map(|layer| html! {
+                { for drawing.layers.iter().filter(|layer| !layer.shapes.is_empty()).map(|layer| html! {
                     <Shapes key={&*layer.id} name={layer.id.clone()} shapes={layer.shapes.clone()} />
                 }) }
             </g>
