@@ -28,8 +28,9 @@ test("a crashed consumer loses its partitions, stays visible, and can be started
   await playFast(page);
   await playUntil(page, (expect) => expect(id(page, "group")).toHaveAccessibleName(/gen 2/));
   await playUntil(page, (expect) => expect(id(page, "consumer-2")).toHaveAccessibleName(/P0/));
-  await playUntil(page, (expect) => expect(cell).toHaveAccessibleName(/Position \d+: the next one to process/));
+  await playUntil(page, (expect) => expect(cell).not.toHaveAccessibleName(/No consumer owns it/));
   await pause(page);
+  await expect(cell).toHaveAccessibleName(/Position [\d\s]+: the next one to process/);
   await expect(first).toHaveAccessibleName(/crashed/);
   await first.click();
   await choose(page, /^Start again/);

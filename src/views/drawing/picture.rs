@@ -13,7 +13,7 @@ use crate::views::mark_area::mark_areas;
 use partitura_draw::Shape;
 use partitura_lesson::ViewId;
 use partitura_run::Side;
-use partitura_scene::drawing::{Drawing, DrawingRequest, Thing};
+use partitura_scene::drawing::{Drawing, DrawingRequest};
 use partitura_scene::views::DrawnView;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -87,8 +87,8 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
             if !props.is_preview {
                 <Things
-                    things={Rc::<[Thing]>::from(&*drawing.things)}
-                    size={drawing.size}
+                    drawing={drawing.clone()}
+                    {is_playing}
                     on_choice={(*on_choice).clone()}
                     label={view.about}
                     {summary}

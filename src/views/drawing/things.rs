@@ -2,12 +2,13 @@
 
 use crate::components::svg::px;
 use partitura_draw::{ArrowKey, Rect};
-use partitura_scene::drawing::{Click, Thing};
+use partitura_scene::drawing::{Click, Drawing, Thing};
 use partitura_scene::target::Target;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, SvgElement};
 use yew::prelude::*;
+use yew::virtual_dom::Key;
 
 /// A click on a thing, or Enter.
 #[derive(Clone)]
@@ -23,9 +24,8 @@ pub struct Choice {
 
 #[derive(Properties)]
 pub struct ThingsProps {
-    pub things: Rc<[Thing]>,
-    /// That of the picture.
-    pub size: (f64, f64),
+    pub drawing: Rc<Drawing>,
+    pub is_playing: bool,
     pub on_choice: Callback<Choice>,
     /// What the picture shows.
     pub label: &'static str,
@@ -35,7 +35,8 @@ pub struct ThingsProps {
 
 impl PartialEq for ThingsProps {
     fn eq(&self, other: &Self) -> bool {
-        (self.size, &self.things) == (other.size, &other.things)
+        let (own, others) = (&self.drawing, &other.drawing);
+        (self.is_playing, own.size, &own.things) == (other.is_playing, others.size, &others.things)
     }
 }
 
@@ -48,7 +49,7 @@ pub fn Things(props: &ThingsProps) -> Html {
         use_state_eq(|| None::<String>),
         use_node_ref(),
     );
-    let (things, (width, height)) = (&props.things, props.size);
+    let (things, (width, height)) = (&props.drawing.things, props.drawing.size);
     let first = things
         .iter()
         .find(|thing| matches!(thing.click.target, Some(Target::Partition(_))))
@@ -59,10 +60,10 @@ pub fn Things(props: &ThingsProps) -> Html {
         .or(first)
         .map(|thing| &thing.id);
     let choose = {
-        let (things, on_choice, focused) = (props.things.clone(), props.on_choice.clone(), focused.clone());
+        let (drawing, on_choice, focused) = (props.drawing.clone(), props.on_choice.clone(), focused.clone());
         move |event: &Event, at: Option<(f64, f64)>, is_menu: bool| {
             let Some((element, id)) = thing_of(event) else { return };
-            let Some(thing) = things.iter().find(|thing| thing.id == id) else {
+            let Some(thing) = drawing.things.iter().find(|thing| thing.id == id) else {
                 return;
             };
             event.prevent_default();
@@ -91,7 +92,7 @@ pub fn Things(props: &ThingsProps) -> Html {
         }
     };
     let onkeydown = {
-        let (things, host, choose, focused) = (props.things.clone(), host.clone(), choose.clone(), focused.clone());
+        let (drawing, host, choose, focused) = (props.drawing.clone(), host.clone(), choose.clone(), focused.clone());
         move |event: KeyboardEvent| {
             let Some((_, id)) = thing_of(&event) else { return };
             if event.ctrl_key() || event.alt_key() || event.meta_key() {
@@ -100,6 +101,7 @@ pub fn Things(props: &ThingsProps) -> Html {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 choose(&event, None, event.shift_key());
             } else if let Some(step) = ArrowKey::named(&event.key()) {
+                let things = &drawing.things;
                 let from = things.iter().find(|thing| thing.id == id);
                 if let Some(next) = from.and_then(|from| step.next(from.rect, things.iter().map(|thing| thing.rect))) {
                     focused.set(things[next].id.clone());
@@ -123,8 +125,14 @@ pub fn Things(props: &ThingsProps) -> Html {
             .filter(|(element, _)| element.matches(":focus-visible") == Ok(true))
             .map(|(_, id)| id)
     });
-    let area =
-        |thing: &Thing| html! { <Area key={&*thing.id} thing={thing.clone()} is_stop={Some(&thing.id) == stop} /> };
+    let area = |thing: &Thing| {
+        let mut thing = thing.clone();
+        if props.is_playing {
+            thing.figures.clear();
+        }
+        let (key, is_stop) = (Key::from(&*thing.id), Some(&thing.id) == stop);
+        html! { <Area {key} {thing} {is_stop} /> }
+    };
     html! {
         <>
             <svg
@@ -167,7 +175,7 @@ fn Area(AreaProps { thing, is_stop }: &AreaProps) -> Html {
             rx="9"
             role={if thing.click == Click::NOTHING { "img" } else { "button" }}
             tabindex={if *is_stop { "0" } else { "-1" }}
-            aria-label={thing.words.clone()}
+            aria-label={thing.words.clone() + &thing.figures}
             data-testid={thing.id.clone()}
             data-value={thing.value.map(|value| value.to_string())}
         />
@@ -200,5 +208,5 @@ fn tip(thing: &Thing, (width, height): (f64, f64)) -> Html {
     let top = if above { thing.rect.y - 8.0 } else { end + 8.0 };
     let style = format!("left:{left:.0}px;top:{top:.0}px;width:{}px", SIZE.0);
     let class = classes!("stage-tip", above.then_some("above"));
-    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &thing.words }</div> }
+    html! { <div {class} {style} aria-hidden="true" data-screen-only="">{ &thing.words }{ &thing.figures }</div> }
 }

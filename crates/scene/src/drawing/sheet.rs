@@ -199,6 +199,7 @@ impl<'r> Sheet<'r> {
             click,
             rect,
             words,
+            figures: String::new(),
             value: None,
         });
         &mut self.drawing.things[place]

@@ -56,6 +56,9 @@ pub struct Thing {
     pub rect: Rect,
     /// What it is and how it is doing, for a tooltip and for screen readers.
     pub words: String,
+    /// Further words, which change with each record. A screen reader gets them only during a pause, because it begins
+    /// again whenever a name changes.
+    pub figures: String,
     /// The number that its size shows, such as the records in a pile.
     pub value: Option<u64>,
 }

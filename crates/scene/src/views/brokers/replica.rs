@@ -186,8 +186,9 @@ impl Cell<'_> {
             sheet.target(Target::Leader(index), rect);
         }
         let click = Click::inside(Target::Replica(index, broker), Destination::ReplicaLog(index, broker));
-        let words = words::of_copy(cluster.view, row.partition, self.replica, self.role, self.behind);
-        sheet.thing(format!("cell-{}", self.id()), rect, words, click);
+        let words = words::of_copy(cluster.view, row.partition, self.replica, self.role);
+        sheet.thing(format!("cell-{}", self.id()), rect, words, click).figures =
+            words::offsets(row.partition, self.replica, self.behind);
     }
 
     /// The role beside the place of the crown, and at the right what has happened to the log, if both fit.

@@ -178,13 +178,7 @@ pub(super) fn of_row(sheet: &Sheet, cluster: &Cluster, row: &Row) -> String {
     )
 }
 
-pub(super) fn of_copy(
-    view: &ClusterView,
-    partition: &PartitionView,
-    copy: &ReplicaView,
-    role: Role,
-    behind: u64,
-) -> String {
+pub(super) fn of_copy(view: &ClusterView, partition: &PartitionView, copy: &ReplicaView, role: Role) -> String {
     let mut said = format!(
         "P{} on broker {}: {}",
         copy.partition,
@@ -193,23 +187,16 @@ pub(super) fn of_copy(
     );
     if role.has_crown() {
         said += &format!(", epoch {}", partition.leader_epoch);
-    } else if behind > 0 {
-        said += &format!(", {behind} behind");
     }
-    said += &format!(
-        ". Log {} to {}, high watermark {}.",
-        copy.log_start, copy.log_end, copy.high_watermark
-    );
+    said.push('.');
     if let Some(committed) = partition.committed {
         said += &format!(
             " Committed {}: the next record to read after a restart.",
             grouped(committed)
         );
     }
-    match partition.position {
-        Some(position) => said += &format!(" Position {}: the next one to process.", grouped(position)),
-        None if partition.committed.is_some() => said += " No consumer owns it now.",
-        None => {}
+    if partition.position.is_none() && partition.committed.is_some() {
+        said += " No consumer owns it now.";
     }
     if copy.parts_at < copy.log_end {
         said += &format!(" The leader does not have the last {}.", copy.log_end - copy.parts_at);
@@ -220,6 +207,21 @@ pub(super) fn of_copy(
             cut.to,
             counted(cut.records, "record")
         );
+    }
+    said
+}
+
+/// The offsets of a copy that is `behind` records shorter than the longest one. They follow the words of [`of_copy`].
+pub(super) fn offsets(partition: &PartitionView, copy: &ReplicaView, behind: u64) -> String {
+    let mut said = format!(
+        " Log {} to {}, high watermark {}.",
+        copy.log_start, copy.log_end, copy.high_watermark
+    );
+    if behind > 0 {
+        said += &format!(" It is {} behind.", grouped(behind));
+    }
+    if let Some(position) = partition.position {
+        said += &format!(" Position {}: the next one to process.", grouped(position));
     }
     said
 }

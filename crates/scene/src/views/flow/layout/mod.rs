@@ -132,6 +132,7 @@ impl FlowScene {
             click,
             rect,
             words,
+            figures: String::new(),
             value,
         });
     }
