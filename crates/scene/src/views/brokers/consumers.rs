@@ -9,7 +9,7 @@ use partitura_draw::{Ink, Point, Rect, around, words_at};
 use partitura_engine::observe::{ConsumerView, Drain};
 use partitura_lesson::{Detail, ViewId};
 use partitura_run::trouble::Trouble;
-use partitura_words::{counted, grouped};
+use partitura_words::{compact_down, counted, grouped};
 use std::cmp::Reverse;
 
 /// The least distance between two cards.
@@ -31,7 +31,7 @@ pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
     let has_rest = all.len() > most;
     if has_rest {
         let is_troubled = |consumer: &ConsumerView| cluster.troubles.of_consumer(consumer.node.number()).is_some();
-        all.sort_by_cached_key(|consumer| Reverse((first_row(consumer).is_some(), is_troubled(consumer))));
+        all.sort_by_cached_key(|consumer| Reverse((is_troubled(consumer), first_row(consumer).is_some())));
         all.truncate(most - 1);
         all.sort_by_cached_key(|consumer| first_row(consumer).unwrap_or(usize::MAX));
     }
@@ -88,12 +88,13 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
     }
 }
 
-/// `lag 412`. A wide card also says when that is gone.
+/// `lag 412`. A wide card also says when that is gone, and a narrow one has only the number.
 fn lag(sheet: &Sheet, consumer: &ConsumerView, width: f64) -> String {
     let is_owned = |drain: &&Drain| consumer.owned.iter().any(|owned| owned.partition == drain.partition);
     let slowest = drains::last(sheet.shown.drains.iter().filter(is_owned).map(|drain| drain.when));
     match drains::short(slowest).filter(|_| width >= 185.0) {
         Some(when) => format!("lag {} · {when}", grouped(consumer.lag)),
+        None if width < 110.0 => compact_down(consumer.lag),
         None => format!("lag {}", grouped(consumer.lag)),
     }
 }

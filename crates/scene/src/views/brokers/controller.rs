@@ -152,7 +152,7 @@ fn draw_wires(sheet: &mut Sheet, cluster: &Cluster, controller: Rect) -> Vec<Hea
 /// The controllers with a process of their own, in the upper right corner.
 fn draw_seats(sheet: &mut Sheet, cluster: &Cluster) {
     let (view, above) = (cluster.view, cluster.grid.above);
-    let word = if above.w >= 300.0 * view.controllers.len() as f64 {
+    let word = if above.w >= 300.0 * view.controllers.len() as f64 && cluster.grid.right.w >= 100.0 {
         "controller "
     } else {
         "K"

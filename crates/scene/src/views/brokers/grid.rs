@@ -104,6 +104,7 @@ impl Grid {
         };
         let (right, before_right) = match (parts.consumers, parts.lost) {
             (true, _) if is_wide => (share(0.15, 112.0), 26.0),
+            (true, _) if width >= 480.0 => (84.0, 10.0),
             (true, _) => (share(0.13, 40.0), 10.0),
             (_, true) => (share(0.11, 44.0), gap),
             _ => (0.0, 0.0),

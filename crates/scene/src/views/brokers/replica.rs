@@ -337,7 +337,7 @@ impl Cell<'_> {
             self.face
                 .border((offset.saturating_sub(first) as usize).min(self.shown.len()))
         };
-        let below = slots.bottom() + self.face.below().min(10.0);
+        let below = slots.bottom() + self.face.below().clamp(6.0, 10.0);
         let committed = partition
             .committed
             .map(|offset| signs::commit_mark(x(offset), (slots.bottom(), below)));

@@ -92,7 +92,10 @@ impl<'v> Rows<'v> {
                 lost: if may_tell { ledger.fates.lost } else { 0 },
             }
         };
-        (others.drain(first..first + rows).enumerate().map(row).collect(), others)
+        // The rows keep their order when one gets worse than another.
+        let mut shown: Vec<&PartitionView> = others.drain(first..first + rows).collect();
+        shown.sort_unstable_by_key(|partition| partition.index);
+        (shown.into_iter().enumerate().map(row).collect(), others)
     }
 }
 
