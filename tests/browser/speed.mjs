@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { countDrawing } from "./drawing.mjs";
-import { failover, hotKey, lateStep, limits, oneRun } from "./scenes.mjs";
+import { hotKey, lateStep, limits } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 
 const PLAYED_MS = 5_000;
@@ -122,13 +122,6 @@ const MEASURES = [
   { what: "the way to a late step, four times slower", units: ["ms"], measure: seekTime },
   { what: "a hot key, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, hotKey) },
   { what: "the limits, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, limits) },
-  ...Object.entries({ "a failover": failover, "12 partitions": oneRun, "the limits": `${limits};room=brokers` }).map(
-    ([what, link]) => ({
-      what: `${what} in Brokers, playing for 5 s`,
-      units: whilePlaying,
-      measure: (...at) => playTime(...at, link),
-    }),
-  ),
   { what: "a paused page, in 2 s", units: ["frames, calls, changes and animations"], measure: pausedDrawing },
   { what: "20,000 pasted partitions, until their table is there", units: ["ms"], measure: pasteTime },
 ];
