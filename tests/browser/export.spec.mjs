@@ -14,24 +14,29 @@ async function download(page, name) {
   return readFileSync(await file.path());
 }
 
-/** Saves the picture in both formats. Returns the texts of the SVG, and the PNG's pixels in the first key's colour. */
-async function exportPicture(page) {
+const [ORANGE, BLUE] = [0xff009fe6, 0xffe9b456];
+
+/** Saves the picture in both formats. Returns the texts of the SVG, and the PNG's pixels in a colour, as ABGR. */
+async function exportPicture(page, colour = ORANGE) {
   const files = [String(await download(page, "SVG")), (await download(page, "PNG")).toString("base64")];
   // An image in the file is text in Base64, which can have any three letters.
   expect(files[0].replace(/base64,[^"]*/g, "")).not.toMatch(/var\(|foreignObject|NaN/);
-  const found = await page.evaluate(async ([svg, png]) => {
-    const file = new DOMParser().parseFromString(svg, "image/svg+xml");
-    const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
-    await image.decode();
-    const pen = new OffscreenCanvas(image.width, image.height).getContext("2d");
-    pen.drawImage(image, 0, 0);
-    const pixels = new Uint32Array(pen.getImageData(0, 0, image.width, image.height).data.buffer);
-    return {
-      errors: file.querySelectorAll("parsererror").length,
-      texts: [...file.querySelectorAll("text")].map((text) => text.textContent),
-      ofFirstKey: pixels.filter((pixel) => pixel === 0xff009fe6).length,
-    };
-  }, files);
+  const found = await page.evaluate(
+    async ([svg, png, colour]) => {
+      const file = new DOMParser().parseFromString(svg, "image/svg+xml");
+      const image = Object.assign(new Image(), { src: `data:image/png;base64,${png}` });
+      await image.decode();
+      const pen = new OffscreenCanvas(image.width, image.height).getContext("2d");
+      pen.drawImage(image, 0, 0);
+      const pixels = new Uint32Array(pen.getImageData(0, 0, image.width, image.height).data.buffer);
+      return {
+        errors: file.querySelectorAll("parsererror").length,
+        texts: [...file.querySelectorAll("text")].map((text) => text.textContent),
+        coloured: pixels.filter((pixel) => pixel === colour).length,
+      };
+    },
+    [...files, colour],
+  );
   expect(found.errors).toBe(0);
   return found;
 }
@@ -61,16 +66,16 @@ test("the trace is that of the command line, and the figures count its events", 
 });
 
 test("the picture is an SVG that parses, and a PNG with the colours of the keys", async ({ page }) => {
-  for (const [link, words] of [
-    ["at=15.000", "Broker 1 now leads P0"],
-    ["at=15.000;room=log", "match-events P0"],
+  for (const [link, words, colour] of [
+    ["at=15.000", "Broker 1 now leads P0", BLUE],
+    ["at=15.000;room=log", "match-events P0", ORANGE],
   ]) {
     await open(page, `./#v1;scenario=broker-dies;${link}`);
-    const found = await exportPicture(page);
+    const found = await exportPicture(page, colour);
     expect(found.texts).toContain(words);
     // Buttons, and text for screen readers.
     expect(found.texts.join("\n")).not.toMatch(/^(Crash|Add it to this run)$|the same records three times|^At 15/m);
-    expect(found.ofFirstKey).toBeGreaterThan(500);
+    expect(found.coloured).toBeGreaterThan(500);
   }
 });
 
@@ -86,10 +91,10 @@ const NAMED = `${HOT};at=10;@9=send:anna:GOAL%20Messi`;
 test("an exported flow has its lanes, its keys and its named records, also while it plays", async ({ page }) => {
   await openFlow(page, NAMED);
   for (const state of ["paused", "playing"]) {
-    const { texts, ofFirstKey } = await exportPicture(page);
+    const { texts, coloured } = await exportPicture(page);
     expect(texts, state).toEqual(expect.arrayContaining(["P0", "P1", "P2", "P3", "anna", "GOAL Messi"]));
     expect(texts.join("\n"), state).not.toMatch(/Type a key|›|Records flow through/);
-    expect(ofFirstKey, state).toBeGreaterThan(2_000);
+    expect(coloured, state).toBeGreaterThan(2_000);
     await playInRealTime(page);
     await frames(page, 3);
   }

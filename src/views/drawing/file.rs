@@ -21,7 +21,10 @@ pub fn svg(context: &RunContext) -> String {
         let still = shown.of(side)?.still(run);
         Some(
             match StatusLine::from_playback(&page.playback, side, &context.shown(side).troubles) {
-                Some(line) => still.with_caption(&line.text),
+                Some(line) => line
+                    .beside
+                    .iter()
+                    .fold(still.with_caption(&line.text), |still, news| still.with_caption(news)),
                 None => still,
             },
         )
