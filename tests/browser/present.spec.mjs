@@ -188,7 +188,7 @@ test("small windows keep the picture readable and in view", async ({ page }) => 
   await id(page, "lab").click();
   await id(page, "view-brokers").click();
   // Those that do not fit are summed up, and the one that falls behind is not among them.
-  const behind = inFlow.and(page.getByLabel("never catches up"));
+  const behind = page.locator('[data-layer="consumer-4"]').getByText("156");
   await expect(behind).toBeInViewport();
   await id(page, "fold-reader").click();
   await expect(behind).toBeInViewport();
