@@ -271,7 +271,8 @@ impl Cell<'_> {
             offset if offset >= self.replica.parts_at && record.acknowledged && row.lost > 0 => RecordLook::Lost,
             offset if offset >= self.replica.parts_at => RecordLook::Void,
             offset if row.repeats.contains(&offset) => RecordLook::Again,
-            offset if offset >= self.replica.high_watermark => RecordLook::Uncommitted,
+            // A dead broker has only the watermark of its last checkpoint.
+            offset if offset >= self.replica.high_watermark && !self.is_pale => RecordLook::Uncommitted,
             _ => RecordLook::Plain,
         };
         // A record can be in a log twice.
