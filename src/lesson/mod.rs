@@ -1,11 +1,12 @@
 //! A lesson on the page: its questions and texts, the line above the picture, and the editor.
 
-mod basis;
 pub mod caption;
 pub mod control;
 pub mod editor;
 pub mod progress;
 pub mod text;
+pub mod verdict;
+mod why;
 
 pub use text::LessonText;
 

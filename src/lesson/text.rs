@@ -1,6 +1,5 @@
 //! The text of a lesson: the question of the open step or what the step tells, and the buttons to the next one.
 
-use super::basis::rests_on;
 use super::control::{StepControl, live_text};
 use crate::components::button::button;
 use crate::components::icon::Icon;
@@ -8,7 +7,7 @@ use crate::components::term::Term;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_lesson::practice::PathPage;
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
-use partitura_run::guess::{Given, Verdict};
+use partitura_run::guess::Given;
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::{next_after, place_before_interview};
@@ -125,39 +124,34 @@ fn watching(ask: &Ask, shown: &Shown) -> Html {
 fn summary(scenario: &Scenario) -> Html {
     let sentence = |text: &Text| html! { <li>{ prose(text, &scenario.glossary) }</li> };
     html! {
-        <>
-            <section class="remember" data-testid="remember">
-                <h2>{ "Remember" }</h2>
-                <ol>{ for scenario.remember.iter().map(sentence) }</ol>
-            </section>
-            { rests_on(scenario) }
-        </>
+        <section class="remember" data-testid="remember">
+            <h2>{ "Remember" }</h2>
+            <ol>{ for scenario.remember.iter().map(sentence) }</ol>
+        </section>
     }
 }
 
-/// What the step tells.
+/// What the step tells. After a guess, the reply takes the place of the paragraphs, which would say it again.
 fn told(step: &Step, playback: &Playback) -> Html {
-    let (glossary, number) = (&playback.run().scenario().glossary, playback.step_number());
-    let guess = playback.guess().zip(step.ask.as_ref());
-    let paragraph = |text: &Text| html! { <p>{ prose(text, glossary) }</p> };
+    let scenario = playback.run().scenario();
+    let (glossary, guess) = (&scenario.glossary, playback.guess().zip(step.ask.as_ref()));
+    let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
+    let has_reply = verdict.as_ref().is_some_and(|verdict| verdict.right.is_some());
+    let (open, folded) = step
+        .paragraphs
+        .split_at(if has_reply { 0 } else { step.paragraphs.len() });
     html! {
-        <>
+        <div class="told">
             <h2 data-testid="step-title">{ unbroken(&step.title) }</h2>
-            if let Some(verdict) = guess.and_then(|(guess, ask)| guess.verdict(ask)) {
-                { self::verdict(&verdict, glossary) }
+            if let Some(verdict) = &verdict {
+                { super::verdict::view(verdict, has_reply, glossary) }
             } else if let Some(words) = guess.and_then(|(guess, ask)| guess.words(ask)) {
                 <p class="guess" data-testid="guess">{ "You said: " }<strong>{ words }</strong></p>
             }
-            { for step.paragraphs.iter().map(paragraph) }
+            { for open.iter().map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
             if let Some(say) = &step.say { <blockquote class="say">{ prose(say, glossary) }</blockquote> }
-            if !step.why.is_empty() {
-                <details class="why" key={number} data-testid="step-why">
-                    <summary>{ "Why?" }</summary>
-                    { for step.why.iter().map(paragraph) }
-                </details>
-            }
-            { rests_on(playback.run().scenario()) }
-        </>
+            { super::why::view(folded.iter().chain(&step.why), scenario) }
+        </div>
     }
 }
 
@@ -304,33 +298,5 @@ fn number_field(unit: &str, on_answer: &Callback<Given>) -> Html {
             <span>{ unit.to_owned() }</span>
             <button type="submit" class="quiet" data-testid="answer-check">{ "Check" }</button>
         </form>
-    }
-}
-
-pub fn verdict(verdict: &Verdict, glossary: &Glossary) -> Html {
-    let (class, head) = match (verdict.right, &verdict.given) {
-        (Some(true), Some(given)) => ("right", format!("You said “{given}”. That is right.")),
-        (Some(false), Some(given)) => ("wrong", format!("You said “{given}”.")),
-        _ => ("shown", "The answer".to_owned()),
-    };
-    let solution = verdict.solution.as_ref();
-    let lead = if verdict.right == Some(false) {
-        "The answer: "
-    } else {
-        ""
-    };
-    html! {
-        <section class={format!("verdict {class}")} role="status" data-testid="verdict">
-            <h3>{ head }</h3>
-            if let Some(why_not) = &verdict.why_not { <p>{ prose(why_not, glossary) }</p> }
-            if let Some((answer, why)) = solution {
-                <p>
-                    if verdict.right != Some(true) { <strong>{ lead }{ answer.clone() }{ ". " }</strong> }
-                    { prose(why, glossary) }
-                </p>
-            } else {
-                <p>{ "You changed the run, so none of the answers is right." }</p>
-            }
-        </section>
     }
 }

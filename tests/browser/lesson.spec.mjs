@@ -99,8 +99,9 @@ test("the subject of the text has a label on the stage", async ({ page }) => {
 test("a step says what its lesson rests on", async ({ page }) => {
   await visit(page, "./#v1;scenario=clean-restart");
   const basis = id(page, "rests-on");
-  await expect(basis.locator("summary")).toHaveText("Played · Measured on Kafka 4.4.0 · Assumed");
-  await basis.locator("summary").press("Enter");
+  await expect(basis).toBeHidden();
+  await id(page, "step-why").locator("summary").press("Enter");
+  await expect(basis.locator("dt")).toContainText(["Played", "Measured on Kafka 4.4.0", "Assumed"]);
   await expect(basis.getByText("The old leader is busy")).toBeVisible();
   await expectAccessible(page);
 });
@@ -136,9 +137,7 @@ test("a record that newer records have moved out of view keeps its label", async
 test("a question can be answered with a number key, and a right answer is confirmed", async ({ page }) => {
   await visit(page, `${LEADER_DIES};step=2`);
   await page.keyboard.press("2");
-  await playUntil(page, (expect) =>
-    expect(id(page, "verdict")).toContainText("You said “After about 9 seconds”. That is right."),
-  );
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("That is right: After about 9 seconds."));
 });
 
 test("the wait for the answer can be skipped, and reduced motion has none", async ({ page }) => {

@@ -68,13 +68,15 @@ test("a term leads to the moment that shows it, also with the keyboard", async (
   await visit(page, "./#v1;scenario=fan-out;step=3");
   await page.locator(".answers button").first().click();
   await id(page, "finish-clip").click();
+  await id(page, "step-why").locator("summary").click();
   await expect(page.locator(".term").first()).toHaveText("lag");
   await page.locator(".term").first().focus();
   await page.keyboard.press("Tab");
   const link = page.getByRole("tooltip").getByRole("link");
   await expect(link).toBeFocused();
   await expect(link).toHaveAttribute("href", /^#v1;scenario=[a-z-]+;step=\d$/);
-  await page.keyboard.press("Tab");
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Shift+Tab");
   await expect(id(page, "step-why").locator("summary")).toBeFocused();
   await expect(page.getByRole("tooltip")).toHaveCount(0);
 });

@@ -36,18 +36,6 @@ impl fmt::Display for Evidence {
     }
 }
 
-/// The kinds of evidence in one line, each once: `Played · Measured on Kafka 4.4.0`.
-#[must_use]
-pub fn evidence_line(bases: &[Basis]) -> String {
-    let mut kinds: Vec<String> = Vec::new();
-    for kind in bases.iter().map(|basis| basis.evidence.to_string()) {
-        if !kinds.contains(&kind) {
-            kinds.push(kind);
-        }
-    }
-    kinds.join(" · ")
-}
-
 /// Reads `rests_on`, which may be missing.
 pub(crate) fn read(root: &Table, glossary: &Glossary, faults: &mut Faults) -> Result<Vec<Basis>, Told> {
     let Some(value) = root.get("rests_on") else {

@@ -32,7 +32,7 @@ mod view;
 mod view_id;
 
 pub use ask::{Answers, Ask, Choice, Number, Solution};
-pub use basis::{Basis, Evidence, evidence_line};
+pub use basis::{Basis, Evidence};
 pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, question_of};
 pub use checkpoint::Checkpoint;
 pub use clip::LEAST_VIEWING_US;

@@ -1,0 +1,21 @@
+//! *Why?*: more about a step for those who ask, and what its lesson rests on.
+
+use super::text::prose;
+use partitura_lesson::{Basis, Scenario, Text};
+use yew::{Html, html};
+
+pub(super) fn view<'t>(paragraphs: impl Iterator<Item = &'t Text>, scenario: &Scenario) -> Html {
+    let (mut paragraphs, glossary) = (paragraphs.peekable(), &scenario.glossary);
+    let line = |basis: &Basis| {
+        html! { <><dt>{ basis.evidence.to_string() }</dt><dd>{ prose(&basis.text, glossary) }</dd></> }
+    };
+    html! {
+        if paragraphs.peek().is_some() || !scenario.rests_on.is_empty() {
+            <details class="why" data-testid="step-why">
+                <summary>{ "Why?" }</summary>
+                { for paragraphs.map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
+                <dl class="rests-on" data-testid="rests-on">{ for scenario.rests_on.iter().map(line) }</dl>
+            </details>
+        }
+    }
+}
