@@ -104,7 +104,6 @@ fn view(shown: &Shown) -> Html {
 fn watching(ask: &Ask, shown: &Shown) -> Html {
     let playback = shown.playback;
     let words = playback.guess().and_then(|guess| guess.words(ask));
-    let finish = button("quiet", "finish-clip").screen_only();
     html! {
         <>
             <h2 data-testid="watch">{ "Watch the picture" }</h2>
@@ -114,7 +113,6 @@ fn watching(ask: &Ask, shown: &Shown) -> Html {
             }
             <div class="watching">
                 <progress max="1000" value={playback.clip_permille().to_string()} aria-label="The clip"></progress>
-                { finish.on(shown.on_intent.reform(|_| Intent::FinishClip)).text("Skip to the answer") }
             </div>
         </>
     }
@@ -177,9 +175,13 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
     let back = button("quiet", "back")
         .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())
         .on(shown.on_intent.reform(|_| Intent::PreviousStep));
+    let awaits_answer = shown.playback.awaits_verdict() && !shown.playback.is_at_summary();
     let on = if shown.playback.is_asking() && !shown.playback.is_at_summary() {
         let show = shown.on_intent.reform(|_| Intent::Answer(Given::Pass));
         button("strong", "show-me").on(show).text("Show me")
+    } else if awaits_answer {
+        let finish = shown.on_intent.reform(|_| Intent::FinishClip);
+        button("strong", "finish-clip").on(finish).text("Show the answer")
     } else if let Some(id) = next.as_ref().map(|next| next.id) {
         button("strong", "next-lesson")
             .on(shown.on_open.reform(move |_| id))

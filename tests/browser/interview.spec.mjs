@@ -23,7 +23,7 @@ test("it shows its lessons beforehand, and their minutes add up to its length", 
 async function finishLesson(page, last) {
   await expect(id(page, "step-number")).toBeVisible();
   while (!(await id(page, last).isVisible())) {
-    await id(page, "show-me").or(id(page, "next")).click();
+    await id(page, "show-me").or(id(page, "finish-clip")).or(id(page, "next")).click();
     await arrive(page);
   }
 }
@@ -32,8 +32,7 @@ test("each lesson leads to the next one, and the last one to the wrong guesses a
   await visit(page, "./#v1;scenario=broker-dies;step=2;path=interview");
   const question = await id(page, "question").textContent();
   await id(page, "answer-1").click();
-  // Next does not skip the answer.
-  await id(page, "next").click();
+  await id(page, "finish-clip").click();
   await playUntil(page, (expect) => expect(id(page, "verdict")).toHaveClass(/wrong/));
   await finishLesson(page, "next-lesson");
   await id(page, "next-lesson").click();

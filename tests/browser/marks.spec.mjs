@@ -22,6 +22,7 @@ async function goToStep(page, number) {
   for (;;) {
     await press("show-me");
     if ((await id(page, "step-number").textContent()).includes(`Step ${number} of`)) return;
+    await press("finish-clip");
     await press("next");
     await frames(page);
   }

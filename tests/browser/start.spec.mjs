@@ -100,7 +100,7 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
   await page.locator("#continue").click();
   for (let step = 2; step <= 4; step++) {
     await id(page, "next").click();
-    if (await id(page, "show-me").isVisible()) await id(page, "show-me").click();
+    for (const name of ["show-me", "finish-clip"]) if (await id(page, name).isVisible()) await id(page, name).click();
   }
   await id(page, "next").click();
   await expect(id(page, "remember").getByRole("listitem")).toHaveCount(3);

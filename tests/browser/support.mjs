@@ -135,6 +135,7 @@ async function clickIfThere(page, name) {
 
 /** Opens the next step, and skips its question. */
 export async function goOn(page) {
+  await clickIfThere(page, "finish-clip");
   await id(page, "next").click();
   await clickIfThere(page, "show-me");
   await arrive(page);

@@ -48,8 +48,8 @@ pub struct ChangeCounts {
 impl PageState {
     /// Carries out an intent, and lets the page follow.
     pub fn execute(&mut self, intent: Intent) {
-        // The path before an interview ends with the wrong guesses, so it leaves no guess without its answer.
-        let owes_answer = self.layout.before_interview && self.playback.awaits_verdict();
+        // No guess is left without its answer. A slide has beats of its own for that.
+        let owes_answer = self.playback.awaits_verdict() && !self.layout.is_presenting;
         let intent = match intent {
             Intent::NextStep if owes_answer && !self.playback.is_off_the_story() => Intent::FinishClip,
             other => other,
