@@ -10,7 +10,6 @@ use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{Event, MarkKind};
-use partitura_run::history::Mark;
 use partitura_run::intent::Intent;
 use partitura_scene::timeline::layout::{Curves, PlacedMark, percent, place, place_marks, ticks};
 use partitura_scene::timeline::scene::TimelineScene;
@@ -30,7 +29,7 @@ pub struct AxisProps {
     pub playhead: Rc<Playhead>,
     /// Shows the causes of an event.
     pub on_why: Callback<Event>,
-    /// Below a lesson: without figures, and with a play button.
+    /// Below a lesson: one line with its steps, and a play button.
     pub plain: bool,
     pub playing: bool,
     pub on_intent: Callback<Intent>,
@@ -97,11 +96,8 @@ impl Component for Axis {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let (props, shown) = (ctx.props(), &ctx.props().shown);
-        // Marks before the start of a lesson do not belong to it.
-        let first = props.steps.first().filter(|_| props.plain);
-        let first = first.map_or(0, |(at_us, _)| at_us.saturating_sub(500_000));
-        let marks: Vec<Mark> = shown.marks.iter().filter(|mark| mark.at_us >= first).cloned().collect();
-        let placed = place_marks(&marks, shown.span_us, self.width);
+        let marks = if props.plain { &[][..] } else { &shown.marks[..] };
+        let placed = place_marks(marks, shown.span_us, self.width);
         html! {
             <section class={if props.plain { "timeline plain" } else { "timeline" }} aria-label="Timeline">
                 if props.plain {

@@ -7,8 +7,8 @@ const clock = (page) => id(page, "clock");
 
 /** The point of the axis at a fraction of its length. */
 async function point(page, fraction) {
-  const { x, y, width } = await id(page, "scrubber").boundingBox();
-  return [x + width * fraction, y + 70];
+  const { x, y, width, height } = await id(page, "scrubber").boundingBox();
+  return [x + width * fraction, y + Math.min(70, height - 4)];
 }
 
 /** Moves the slider of the timeline to each place, from 0 to 100, and returns the digests. */
