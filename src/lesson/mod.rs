@@ -23,11 +23,7 @@ pub fn TextPanel() -> Html {
     let page = context.read();
     let is_folded = page.layout.is_text_folded;
     let playback = &page.playback;
-    let phase = [
-        playback.is_asking(),
-        playback.is_at_summary(),
-        playback.control_use().is_some(),
-    ];
+    let phase = [playback.is_asking(), playback.is_at_summary()];
     let text = (playback.step_number(), phase);
     use_effect_with(Some(text).filter(|_| !is_folded), |text| {
         if text.is_some() {
@@ -51,7 +47,7 @@ pub fn TextPanel() -> Html {
     }
 }
 
-/// On a phone, the page itself scrolls.
+/// In the lab on a phone, the page itself scrolls.
 fn scroll_to_top() {
     if let Ok(Some(body)) = gloo::utils::document().query_selector(".lesson-body") {
         body.set_scroll_top(0);

@@ -51,13 +51,8 @@ fn view(shown: &Shown) -> Html {
     let place = place_before_interview(&scenario.id).filter(|_| shown.before_interview);
     let name = scenario.question.as_ref().unwrap_or(&scenario.title);
     let is_summary = playback.is_at_summary();
-    let has_control = playback.control().is_some() && !is_summary;
-    let is_live = has_control && playback.control_use().is_some();
-    let class = classes!(
-        "lesson-body",
-        has_control.then_some("has-control"),
-        is_live.then_some("is-live")
-    );
+    let live = live_text(playback, &shown.on_intent);
+    let text_class = classes!("step-text", live.is_some().then_some("is-live"));
     let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
         std::cmp::Ordering::Less => "done",
         std::cmp::Ordering::Equal => "on",
@@ -76,11 +71,11 @@ fn view(shown: &Shown) -> Html {
                     }
                     if is_summary { { "Summary" } } else { { format!("Step {} of {count}", number + 1) } }
                 </p>
-                <p class="lesson-name" data-testid="lesson-name">{ name }</p>
+                if number == 0 { <p class="lesson-name" data-testid="lesson-name">{ name }</p> }
                 <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
                 { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
-            <div {class} key={number} tabindex="-1" aria-live="polite">
+            <div class="lesson-body" key={number} tabindex="0" role="group" aria-label="Text" aria-live="polite">
                 if playback.is_off_the_story() { { changed(shown) } }
                 if is_summary {
                     { summary(scenario) }
@@ -89,11 +84,10 @@ fn view(shown: &Shown) -> Html {
                 } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.awaits_verdict()) {
                     { watching(ask, shown) }
                 } else {
-                    { told(step, playback) }
-                    { for live_text(playback, &shown.on_intent) }
+                    <div class={text_class}>{ told(step, playback) }{ live }</div>
+                    <StepControl />
                 }
             </div>
-            if has_control { <StepControl /> }
             { way_on(shown, number + 1 == count && !playback.has_summary_next()) }
         </>
     }

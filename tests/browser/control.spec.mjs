@@ -42,6 +42,7 @@ for (const viewport of [{ width: 1280, height: 720 }, phone]) {
     await page.setViewportSize(viewport);
     await openControl(page, "celebrity-ad", "control-slider");
     const slider = id(page, "control-slider");
+    await id(page, "control").scrollIntoViewIfNeeded();
     await expect(slider).toBeInViewport({ ratio: 1 });
     const box = await slider.boundingBox();
     await page.mouse.move(box.x + box.width * 0.6, box.y + box.height / 2);

@@ -211,8 +211,8 @@ test.describe("on a phone", () => {
   test("the stage stays visible while the text scrolls", async ({ page }) => {
     await visit(page, `${LEADER_DIES};step=4`);
     await id(page, "step-why").locator("summary").click();
-    await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
-    expect(await page.evaluate(() => scrollY)).toBeGreaterThan(100);
+    await id(page, "rests-on").locator("dd").last().scrollIntoViewIfNeeded();
+    await expect(id(page, "step-title")).not.toBeInViewport();
     await expect(id(page, "brokers")).toBeInViewport({ ratio: 0.9 });
     await expect(id(page, "caption")).toBeInViewport();
   });
