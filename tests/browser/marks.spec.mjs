@@ -1,41 +1,30 @@
 // Each thing that a step of a built-in lesson marks is drawn and in view, on a small laptop and on a phone.
 
-import { readdirSync, readFileSync } from "node:fs";
+import { lessonsWith, press } from "./lessons.mjs";
 import { unseenMarks } from "./marks.mjs";
 import { expect, frames, id, phone, test, visit } from "./support.mjs";
 
-const folder = new URL("../../scenarios/", import.meta.url);
-const scenario = (name) => readFileSync(new URL(`${name}.toml`, folder), "utf8");
-const files = readdirSync(folder).flatMap((file) => file.match(/^(.+)\.toml$/)?.[1] ?? []);
-const lessons = files.filter((name) => markingSteps(name).length > 0);
+const lessons = lessonsWith(/^highlight = \[\s*["{]/m);
 const sizes = { laptop: { width: 1280, height: 720 }, phone };
 
-/** The numbers of the steps that mark something. */
-function markingSteps(lesson) {
-  const steps = scenario(lesson).split(/^\[\[step\]\]/m);
-  return steps.flatMap((step, number) => (/^highlight = \[\s*["{]/m.test(step) ? [number] : []));
-}
-
-/** Goes on to that step, and skips its question. A click of the page's own takes less time than one of the mouse. */
+/** Goes on to that step, and skips its question. */
 async function goToStep(page, number) {
-  const press = (name) => id(page, name).evaluateAll((buttons) => buttons[0]?.click());
   for (;;) {
-    await press("show-me");
+    await press(page, "show-me");
     if ((await id(page, "step-number").textContent()).includes(`Step ${number} of`)) return;
-    await press("finish-clip");
-    await press("next");
+    await press(page, "finish-clip", "next");
     await frames(page);
   }
 }
 
-for (const lesson of lessons) {
+for (const [lesson, steps] of lessons) {
   for (const [device, size] of Object.entries(sizes)) {
     test(`${lesson} shows what it marks on a ${device}`, async ({ page }) => {
       const unseen = [];
       await page.setViewportSize(size);
       await visit(page, `./#v1;scenario=${lesson}`);
       await expect(id(page, "lesson-name")).toBeVisible({ visible: size === phone });
-      for (const number of markingSteps(lesson)) {
+      for (const number of steps) {
         await goToStep(page, number);
         unseen.push(...(await page.evaluate(unseenMarks)).map((problem) => `step ${number}: ${problem}`));
         await expect(page.locator("[data-marked]").first()).toBeAttached();
