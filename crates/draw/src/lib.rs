@@ -37,4 +37,4 @@ pub use sprites::Sprites;
 pub use svg::{Still, escaped, svg_elements, svg_file};
 pub use tag_places::{TAG_HEIGHT, TagPlaces};
 pub use theme::Theme;
-pub use tile::{Peg, PegForm, RecordLook, RecordTitle, Tile, TileId, Travel, draw_tiles, pegged};
+pub use tile::{Peg, PegForm, READ_OPACITY, RecordLook, RecordTitle, Tile, TileId, Travel, draw_tiles, pegged};

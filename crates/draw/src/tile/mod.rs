@@ -7,7 +7,7 @@ mod shapes;
 pub use outline::empty_places;
 pub use peg::{Peg, PegForm, pegged};
 pub(crate) use shapes::NAME_SIZE;
-pub use shapes::draw_tiles;
+pub use shapes::{READ_OPACITY, draw_tiles};
 
 use crate::{KeyMark, Point, Rect};
 use std::iter::once;
@@ -28,6 +28,8 @@ pub struct TileId {
 pub enum RecordLook {
     /// Nothing is special about it.
     Plain,
+    /// Its reader has passed it, and it stays in its log.
+    Read,
     /// It is read, or was read, for the second time.
     Again,
     /// It was read after a later one.

@@ -7,6 +7,8 @@ use std::collections::BTreeMap;
 
 /// The opacity of a record that is not of the story.
 const QUIET: f64 = 0.7;
+/// The opacity of a record that its reader has passed.
+pub const READ_OPACITY: f64 = 0.38;
 /// The font size of a name.
 pub(crate) const NAME_SIZE: f64 = 12.0;
 
@@ -24,6 +26,7 @@ struct PlainLook {
     ink: Ink,
     is_quiet: bool,
     is_hollow: bool,
+    is_read: bool,
 }
 
 impl PlainLook {
@@ -31,6 +34,7 @@ impl PlainLook {
     fn paint(self) -> (Paint, Ink) {
         let opacity = if self.is_quiet { QUIET } else { 1.0 };
         match self.is_hollow {
+            _ if self.is_read => (self.ink.fill().faded(READ_OPACITY), Ink::Faint),
             true => (Ink::Paper.fill().edged(self.ink, 1.5).faded(opacity), Ink::Text),
             false => (self.ink.fill().faded(opacity), Ink::OnKey),
         }
@@ -47,12 +51,16 @@ impl Tile {
             ink,
             is_quiet,
             is_hollow: self.look == RecordLook::Uncommitted,
+            is_read: self.look == RecordLook::Read,
         };
         match self.look {
             _ if is_word || !self.pegs.is_empty() || self.title.is_some() || self.timer.is_some() => None,
             // Those of a batch lie on top of each other.
             _ if self.batch.is_some() => None,
-            RecordLook::Plain | RecordLook::Uncommitted => Some(look(Ink::Key(self.mark.colour), self.is_quiet)),
+            RecordLook::Plain | RecordLook::Uncommitted | RecordLook::Read => {
+                Some(look(Ink::Key(self.mark.colour), self.is_quiet))
+            }
+
             RecordLook::Failed if self.rect.h < 13.0 => Some(look(Ink::Warn, false)),
             RecordLook::Dead if self.rect.h < 13.0 => Some(look(Ink::Bad, false)),
             _ => None,
@@ -105,6 +113,7 @@ impl Tile {
             RecordLook::Failed if rect.h < 13.0 => (Ink::Warn.fill().edged(Ink::Paper, 1.0), Ink::Paper),
             RecordLook::Dead if rect.h < 13.0 => (Ink::Bad.fill(), Ink::Paper),
             RecordLook::Uncommitted | RecordLook::Tombstone => (Ink::Paper.fill().edged(key, 1.5), Ink::Text),
+            RecordLook::Read => (key.fill().faded(READ_OPACITY), Ink::Soft),
             RecordLook::Void => (key.fill().faded(0.3), Ink::Soft),
             RecordLook::Lost => (Ink::Bad.fill(), Ink::Paper),
             RecordLook::Plain => (key.fill().faded(self.opacity()), Ink::OnKey),

@@ -31,6 +31,10 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "A record. It shows a part of its key: 7 for cart-7.",
         ),
         (
+            tile(RecordLook::Read, None),
+            "A record that the group has read. It stays in its partition, behind the black mark.",
+        ),
+        (
             band,
             "The records of one key. The more come in a second, the wider it is. The dots are some of them.",
         ),

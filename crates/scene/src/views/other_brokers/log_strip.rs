@@ -5,7 +5,7 @@
 
 use super::row::{Job, Row, TileRole, Way, is_named};
 use crate::drawing::Sheet;
-use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, Shape};
+use partitura_draw::{Ink, PathData, Point, READ_OPACITY, RecordLook, Rect, Shape};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -145,7 +145,7 @@ impl LogStrip {
             );
         }
         let shape = |((ink, is_done), path): ((Ink, bool), PathData)| {
-            ink.fill().faded(if is_done { 0.38 } else { 1.0 }).path(path)
+            ink.fill().faded(if is_done { READ_OPACITY } else { 1.0 }).path(path)
         };
         paths.into_iter().map(shape).collect()
     }

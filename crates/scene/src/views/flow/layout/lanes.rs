@@ -45,7 +45,7 @@ impl PlacedLane {
     }
 
     /// Where an arriving record meets the pile.
-    pub(super) fn back(&self) -> f64 {
+    pub(in crate::views::flow) fn back(&self) -> f64 {
         self.room.1 - self.pile
     }
 }
@@ -82,11 +82,13 @@ impl FlowScene {
             .clamp(14.0, if columns.is_narrow { 20.0 } else { 36.0 })
             .round();
         let tile = ((0.76 * tile_height).round().max(15.0), tile_height);
-        let front = if has_marks {
-            right - 0.3 * (right - left)
-        } else {
-            right - 5.0
+        // The share of a lane that lies behind its reader.
+        let behind = match (has_marks, model.expects_lag) {
+            (false, true) => 0.22,
+            (false, false) if !columns.is_narrow => 0.45,
+            _ => 0.3,
         };
+        let front = right - (behind * (right - left)).max(23.0);
         let room = (left + if columns.is_narrow { 30.0 } else { 60.0 }, front);
         let scale = Pile::new(room.1 - room.0, tile.0, model.half_lag);
         for (((lane, (inflow, bands)), height), y) in model.lanes.iter().zip(inflows).zip(heights).zip(centres) {
@@ -122,6 +124,7 @@ impl FlowScene {
                 .partition
                 .map_or_else(|| "lane-rest".to_owned(), |index| format!("lane-{index}"));
             self.add_layer(&id, self.trough(lane, &placed));
+            self.add_layer(format!("{id}-read"), self.read_records(lane, &placed));
             let mut shapes = self.draw_pile(lane, &placed);
             shapes.extend(self.marks(lane, &placed, place == 0));
             shapes.extend(self.entrance(lane, &placed));

@@ -9,6 +9,19 @@ use partitura_lesson::Symptom;
 use partitura_words::grouped;
 
 impl FlowScene {
+    /// The x of the committed offset. If that is not drawn, it is the position's.
+    pub(super) fn committed_x(&self, lane: &FlowLane, placed: &PlacedLane) -> f64 {
+        let (rect, position, uncommitted) = (placed.rect, placed.room.1 + 1.0, lane.uncommitted.unwrap_or(0));
+        let records = uncommitted.unsigned_abs();
+        match uncommitted {
+            0.. => {
+                position
+                    + (rect.right() - position - 10.0) * records as f64 / (records as f64 + 0.35 * self.model.half_lag)
+            }
+            _ => position - placed.scale.length(records.min(lane.waiting)),
+        }
+    }
+
     /// The first lane says what the marks are called.
     pub(super) fn marks(&self, lane: &FlowLane, placed: &PlacedLane, is_first: bool) -> Vec<Shape> {
         let Some(uncommitted) = lane.uncommitted else {
@@ -16,13 +29,7 @@ impl FlowScene {
         };
         let (rect, position, y) = (placed.rect, placed.room.1 + 1.0, placed.rect.centre().y);
         let records = uncommitted.unsigned_abs();
-        let committed = match uncommitted {
-            0.. => {
-                position
-                    + (rect.right() - position - 10.0) * records as f64 / (records as f64 + 0.35 * self.model.half_lag)
-            }
-            _ => position - placed.scale.length(records.min(lane.waiting)),
-        };
+        let committed = self.committed_x(lane, placed);
         let is_stake = !lane.is_read && records > 0;
         let skipped = symptom_ink(Symptom::Skipped, self.model.intended);
         let stretch = Rect::new(

@@ -12,6 +12,7 @@ mod lanes;
 mod links;
 mod marks;
 mod piles;
+mod read;
 mod side_lanes;
 mod tags;
 mod tail;

@@ -6,7 +6,7 @@ use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use crate::worst_first::rank;
 use partitura_draw::signs::Pile;
-use partitura_draw::{Colour, RecordLook};
+use partitura_draw::{Colour, KeyMark, RecordLook};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::PartitionView;
@@ -31,6 +31,8 @@ pub(in crate::views::flow) struct FlowLane {
     pub(in crate::views::flow) records: Vec<(u64, FlowRecord)>,
     /// A sample of the whole pile, for its bar: the number of records in front, the colour, and whether it is quiet.
     pub(in crate::views::flow) stripes: Vec<(u64, Colour, bool)>,
+    /// Records that the group has passed, the newest first. They are still in the log.
+    pub(in crate::views::flow) read: Vec<KeyMark>,
     /// That many records at the front were processed before.
     pub(in crate::views::flow) again: u64,
     /// Records on their way into the lane, the oldest first.
@@ -202,9 +204,32 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
         }
         lane.records.push((offset - front, record));
     }
+    // Those that are not committed have a bar of their own.
+    lane.read = read(
+        moment,
+        story,
+        log,
+        front.saturating_sub(lane.uncommitted.unwrap_or(0).max(0) as u64),
+    );
     block(moment, index, front, &mut lane);
     lane.stripes = stripes(story, log, front, end);
     lane
+}
+
+/// Some records in front of that offset. If they come too fast for the eye, they change about once a second.
+fn read(moment: &Moment, story: &Story, log: &Log, end: Offset) -> Vec<KeyMark> {
+    const MOST: u64 = 12;
+    let per_s = f64::from(moment.world.rate()) * story.speed / moment.view.partitions.len() as f64;
+    let stride = if story.is_slow {
+        1
+    } else {
+        (per_s.min(1e9) as u64).next_power_of_two()
+    };
+    let end = (end - end % stride).max(end.min(log.start() + MOST));
+    let records = (end.saturating_sub(MOST)..end)
+        .rev()
+        .filter_map(|offset| record_at(log, offset));
+    records.map(|((subject, _), ..)| story.mark(subject)).collect()
 }
 
 fn waiting_record(moment: &Moment, story: &Story, log: &Log, index: u16, offset: Offset) -> Option<FlowRecord> {
@@ -269,7 +294,7 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
     let Some(state) = group.partitions.iter().find(|state| state.partition == index) else {
         return;
     };
-    lane.waiting = state.lag;
+    (lane.waiting, lane.read) = (state.lag, read(moment, story, log, state.start));
     let lock_us = moment.world.share_group_config(&group.id).record_lock_duration_us;
     let last = if story.is_slow {
         log.end()

@@ -56,6 +56,8 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) tail: Option<Tail>,
     /// The rate that has the full width, in records per second.
     pub(super) full_rate: f64,
+    /// Whether the lanes keep most of their room for a pile.
+    pub(super) expects_lag: bool,
     /// The lag that has half of the full length.
     pub(super) half_lag: f64,
     /// What the open step points at, each with its label.
@@ -177,6 +179,7 @@ impl FlowModel {
             backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
             producers_trouble: troubles.of_producers().cloned(),
             full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
+            expects_lag: moment.draws(Detail::Lag) || world.group().application.processing_us > 0,
             half_lag,
             pointed: if shown.details.is_free() {
                 Vec::new()

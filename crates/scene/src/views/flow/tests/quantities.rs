@@ -42,7 +42,7 @@ fn a_longer_lag_is_a_longer_pile() {
     let scene = scene(&open_step("celebrity-ad", 2, 17_000_000));
     let (hot, cold) = (&scene.lanes[3], &scene.lanes[2]);
     assert!(
-        hot.pile > 0.6 * hot.rect.w && hot.pile > 2.5 * cold.pile,
+        hot.pile > 0.6 * (hot.back() + hot.pile - hot.rect.x) && hot.pile > 2.5 * cold.pile,
         "{} and {}",
         hot.pile,
         cold.pile
@@ -205,4 +205,23 @@ fn records_that_wait_for_a_broker_pile_up_in_front_of_their_lane() {
 
     let lane = scene.model.lanes.iter().find(|lane| lane.stuck > 0).unwrap();
     assert!(texts(&scene).iter().any(|text| text.contains(&lane.stuck.to_string())));
+}
+
+#[test]
+fn a_record_that_is_read_stays_in_its_lane_until_it_is_deleted() {
+    let mut playback = open(
+        "empty-cluster;partitions=1;@5=send:anna:one;@5.5=send:dan:two;@15=delete-records:0:1",
+        0,
+    );
+    let mut read_at = |seconds: u64| {
+        go_to(&mut playback, seconds * 1_000_000);
+        let scene = scene_in(&playback, SIZES[0]);
+        let layer = scene.layers.iter().find(|layer| layer.id == "lane-0-read").unwrap();
+        let letters = layer.shapes.iter().flat_map(|shape| match shape {
+            partitura_draw::Shape::Letters { letters, .. } => &letters[..],
+            _ => &[],
+        });
+        String::from_iter(letters.map(|(letter, _)| letter))
+    };
+    assert_eq!([4, 14, 16].map(&mut read_at), ["", "DA", "D"]);
 }

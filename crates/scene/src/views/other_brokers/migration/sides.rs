@@ -7,7 +7,7 @@ use crate::target::Target;
 use crate::views::other_brokers::row::{Job, Row, TileRole, Way, title};
 use crate::views::other_brokers::{icons, producer};
 use partitura_draw::signs::{Consumer, Mood};
-use partitura_draw::{Course, Ink, Point, Rect, Shape, around, signs};
+use partitura_draw::{Course, Ink, Point, READ_OPACITY, Rect, Shape, around, signs};
 use partitura_engine::apps::application::{Migration, MigrationOutcome, MigrationSide};
 
 pub(super) fn draw(
@@ -75,7 +75,7 @@ pub(super) fn draw(
             row.put(sheet, tile);
         } else if column.is_processed_by(side) && !is_queue {
             let ink = Ink::without_letters(sheet.shown.palette.colour(id.0));
-            shapes.push(ink.fill().faded(0.38).record(rect));
+            shapes.push(ink.fill().faded(READ_OPACITY).record(rect));
         }
     }
     let (near, far) = board.gap(side);
