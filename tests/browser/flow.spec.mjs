@@ -355,3 +355,12 @@ for (const viewport of [{ width: 1440, height: 900 }, { width: 1280, height: 720
     }
   });
 }
+
+test("the steps inside murmur2 open on a click, and close again", async ({ page }) => {
+  await openFlow(page, `${HOT};at=10`);
+  for (const count of [0, 1, 0]) {
+    await expect(layer(page, "hash").getByText("final mix")).toHaveCount(count);
+    await id(page, "flow-hash").click();
+    await settle(page);
+  }
+});

@@ -15,6 +15,8 @@ pub struct Choices {
     pub record: Option<RecordName>,
     /// In *Flow*: the share group that takes the place of the consumer group.
     pub share_group: Option<String>,
+    /// In *Flow*: whether the steps inside murmur2 are open.
+    pub has_hash_steps: bool,
     /// In *Brokers*: the thing whose events are listed. It keeps its place.
     pub selected: Option<Target>,
     /// If not all partitions fit: how many times the next ones were asked for.

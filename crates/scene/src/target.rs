@@ -41,6 +41,8 @@ pub enum Target {
     System(SystemPart, Option<ViewId>),
     /// An alert or a rebalance, by the event that began it.
     Cause(EventId),
+    /// The steps inside the hash function.
+    HashSteps,
     /// The partitions that have no row.
     MorePartitions,
 }
@@ -88,6 +90,7 @@ impl Target {
             | Self::Controller(_)
             | Self::System(..)
             | Self::Cause(_)
+            | Self::HashSteps
             | Self::MorePartitions => {
                 return None;
             }

@@ -45,6 +45,7 @@ fn carry_out(context: &RunContext, side: Side, Choice { click, at, is_menu, .. }
         (Some(Target::Files(partition, broker)), _) => context.change(|page| {
             page.layout.copy = Some((partition, broker)).filter(|copy| page.layout.copy != Some(*copy));
         }),
+        (Some(Target::HashSteps), _) => choices.reduce_mut(|own| own.choices.has_hash_steps ^= true),
         (Some(Target::MorePartitions), _) => choices.reduce_mut(|own| own.choices.page += 1),
         (Some(target), _) if is_menu => menu(target),
         // A slide has no panel, and no bar that leads back.

@@ -26,6 +26,7 @@ pub fn concerns(event: &Event, target: Target, topic: Option<TopicId>) -> bool {
         | Target::Record(_)
         | Target::System(..)
         | Target::Cause(_)
+        | Target::HashSteps
         | Target::MorePartitions => false,
         Target::Group => of_group(&event.fact),
         Target::Key(key) => matches!(
@@ -52,6 +53,7 @@ pub fn words(target: Target, ids: &BrokerIds) -> String {
         | Target::Record(_)
         | Target::System(..)
         | Target::Cause(_)
+        | Target::HashSteps
         | Target::MorePartitions => "one thing".to_owned(),
     }
 }

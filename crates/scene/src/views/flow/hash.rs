@@ -30,7 +30,7 @@ pub(super) struct HashBox {
     pub(super) result: String,
     /// The same as 32 bits, so that one sees how much a single letter changes.
     pub(super) bits: Option<u32>,
-    /// A step inside the hash function. A small screen leaves it out.
+    /// A step inside the hash function. It opens on a click.
     pub(super) is_inner: bool,
 }
 

@@ -2,8 +2,10 @@
 
 use super::FlowScene;
 use crate::drawing::Click;
+use crate::target::Target;
 use crate::views::flow::hash::{HashBox, HashChain};
 use partitura_draw::{Ink, Label, PathData, Rect, Shape, words_at};
+use partitura_lesson::ViewId;
 
 /// The room between two boxes, for an arrow.
 const GAP: f64 = 15.0;
@@ -47,25 +49,44 @@ impl FlowScene {
         let (mut shapes, mut right) = (Vec::new(), 0.3 * width);
         for (place, chain) in model.hash.iter().enumerate() {
             let row = Rect::new(room.x + 5.0, top + pad + pitch * place as f64, room.w - 10.0, pitch);
-            right = right.max(draw_chain(chain, row.inset(1.0), form, &mut shapes) + 5.0);
+            right = right.max(draw_chain(chain, row.inset(1.0), form, model.has_hash_steps, &mut shapes) + 5.0);
         }
         let frame = Rect::new(room.x, top, right.max(self.columns.gate.1 + 12.0) - room.x, room.h);
         shapes.insert(0, Ink::Panel.fill().edged(Ink::Edge, 1.0).rect(frame, 10.0));
         self.add_layer("hash", shapes);
         let words: Vec<String> = model.hash.iter().map(HashChain::words).collect();
-        self.add_thing("flow-hash".to_owned(), Click::NOTHING, frame, words.join(" "), None);
+        let boxes = Vec::from_iter(&model.hash[0].boxes);
+        let fits = length(&boxes, if form == Form::Line { form } else { Form::Tall }) <= room.w - 12.0;
+        let click = match boxes.iter().any(|one| one.is_inner) {
+            false => Click::NOTHING,
+            true if fits => Click::on(Target::HashSteps),
+            true => Click::to(ViewId::Keys.into()),
+        };
+        let hint = words_at(
+            frame.right() + 8.0,
+            frame.centre().y,
+            12.0,
+            if model.has_hash_steps {
+                "‹ less"
+            } else {
+                "its steps ›"
+            },
+        );
+        let hint = Some(hint).filter(|hint| click != Click::NOTHING && hint.bounds().right() <= width);
+        let area = hint.as_ref().map_or(frame, |hint| frame.union(&hint.bounds()));
+        self.hints.extend(hint.map(|hint| Ink::Focus.text(hint)));
+        self.add_thing("flow-hash".to_owned(), click, area, words.join(" "), None);
     }
 }
 
 /// Returns the right edge of its last box.
-fn draw_chain(chain: &HashChain, row: Rect, form: Form, shapes: &mut Vec<Shape>) -> f64 {
-    let length = |boxes: &[&HashBox]| boxes.iter().map(|one| width(one, form) + GAP).sum::<f64>() - GAP;
+fn draw_chain(chain: &HashChain, row: Rect, form: Form, is_open: bool, shapes: &mut Vec<Shape>) -> f64 {
     let mut boxes: Vec<&HashBox> = chain.boxes.iter().collect();
-    if length(&boxes) > row.w {
+    if !is_open || length(&boxes, form) > row.w {
         boxes.retain(|one| !one.is_inner);
     }
     // A line that is still too long leaves out the names of its steps. Then the key is cut, and never a number.
-    let is_bare = form == Form::Line && length(&boxes) > row.w;
+    let is_bare = form == Form::Line && length(&boxes, form) > row.w;
     let own_width = |one: &HashBox| {
         if is_bare {
             result(one).width() + 2.0 * PAD
@@ -117,6 +138,10 @@ fn draw_chain(chain: &HashChain, row: Rect, form: Form, shapes: &mut Vec<Shape>)
         x = rect.right() + GAP;
     }
     x - GAP
+}
+
+fn length(boxes: &[&HashBox], form: Form) -> f64 {
+    boxes.iter().map(|one| width(one, form) + GAP).sum::<f64>() - GAP
 }
 
 fn step(one: &HashBox) -> Label {

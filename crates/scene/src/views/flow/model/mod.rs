@@ -69,6 +69,7 @@ pub(in crate::views::flow) struct FlowModel {
     pub(in crate::views::flow) hash: Vec<HashChain>,
     /// The height of their place below the columns; 0 without one.
     pub(super) hash_height: f64,
+    pub(super) has_hash_steps: bool,
     pub(super) is_preview: bool,
 }
 
@@ -139,8 +140,8 @@ impl FlowModel {
         ) {
             (false, _) => 0.0,
             (true, ..=280.0) => 34.0,
-            (true, ..=430.0) => 46.0,
-            (true, _) => 68.0,
+            (true, 431.0..) if request.choices.has_hash_steps => 68.0,
+            (true, _) => 46.0,
         };
         let room = (request.size.0, request.size.1 - hash_height);
         let columns = Columns::new(room, view.partitions.len(), extras);
@@ -191,6 +192,7 @@ impl FlowModel {
             intended: shown.intended,
             hash,
             hash_height,
+            has_hash_steps: request.choices.has_hash_steps,
             is_preview: request.choices.is_preview,
             story,
             sources,
