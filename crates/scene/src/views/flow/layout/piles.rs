@@ -132,7 +132,12 @@ impl FlowScene {
         else {
             return Vec::new();
         };
-        let frame = Rect::new(left, placed.rect.y - 6.0, label.width() + 8.0, 16.0);
+        let frame = Rect::new(
+            left,
+            placed.rect.y - if placed.rect.h >= 56.0 { 1.0 } else { 6.0 },
+            label.width() + 8.0,
+            16.0,
+        );
         let label = label.at(frame.centre().x, frame.centre().y + 4.0).middle();
         vec![
             Ink::Paper.fill().edged(Ink::Line, 1.0).rect(frame, 6.0),

@@ -1,7 +1,7 @@
 //! The lanes of the retry topics and the dead-letter topic, and the chutes between them. A record crosses a retry
 //! topic while its delay runs down.
 
-use super::{FlowScene, PlacedCard};
+use super::{FlowScene, PlacedCard, PlacedLane};
 use crate::drawing::Click;
 use crate::views::flow::describe::side_lane_words;
 use crate::views::flow::model::SideLane;
@@ -27,7 +27,7 @@ impl FlowScene {
         let Some(dead) = self.side_lanes.last() else {
             return Vec::new();
         };
-        let x = dead.rect.x - if self.columns.is_narrow { 20.0 } else { 38.0 };
+        let x = dead.rect.x - if self.columns.is_narrow { 13.5 } else { 38.0 };
         let low = dead.rect.bottom() - 9.0;
         vec![
             Point::new(dead.rect.x, low),
@@ -54,7 +54,7 @@ impl FlowScene {
                 node: None,
                 rect: Rect::new(columns.card.0, top, columns.card.1 - columns.card.0, height),
             });
-            let (x, between_y) = (rect.x - if columns.is_narrow { 10.0 } else { 18.0 }, top - gap / 2.0);
+            let (x, between_y) = (rect.x - if columns.is_narrow { 9.0 } else { 18.0 }, top - gap / 2.0);
             let placed = PlacedSideLane {
                 station: lane.station(),
                 rect,
@@ -93,13 +93,20 @@ impl FlowScene {
             .side_lanes
             .last()
             .is_some_and(|lane| lane.tier.is_none() && lane.left > 0);
-        if let Some(lane) = self.lanes.last().filter(|_| is_used) {
+        // Each dead letter goes back to the partition of its key. A story has only that of its own records.
+        let named = &model.story.named;
+        let is_goal = |index: u16| named.is_empty() || named.iter().any(|record| record.partition == index);
+        let goals = self
+            .lanes
+            .iter()
+            .filter(|lane| is_used && lane.partition.is_some_and(is_goal));
+        let arrow = |lane: &PlacedLane| {
             let way = self.way_back(lane.rect.bottom() - 8.0);
             let mut path = PathData::rounded(&way, 12.0);
             path.add_arrow(way[2], way[3], 6.0);
-            path.add_arrow(way[1], between(way[1], way[2], 0.5), 6.0);
-            self.add_layer("redrive", vec![Ink::Ok.stroke(2.0).path(path)]);
-        }
+            Ink::Ok.stroke(2.0).path(path)
+        };
+        self.add_layer("redrive", goals.map(arrow).collect());
     }
 
     fn side_trough(&self, lane: &SideLane, placed: &PlacedSideLane) -> Vec<Shape> {
@@ -129,7 +136,12 @@ impl FlowScene {
             .map_or_else(|| "dead".to_owned(), |(_, delay_us)| time_exact(delay_us));
         let (size, room) = if columns.is_narrow { (10.0, 40.0) } else { (13.0, 52.0) };
         shapes.push(Ink::Text.text(words_at(sign.x + radius + 5.0, y, size, text).strong().fit(room)));
-        if !columns.is_narrow {
+        if columns.is_narrow {
+            let name = lane
+                .tier
+                .map_or_else(|| "DLQ".to_owned(), |(tier, _)| format!("retry {tier}"));
+            shapes.push(Ink::Soft.text(words_at(1.0, y, 10.0, name)));
+        } else {
             let (right, is_high) = (rect.x - 46.0, rect.h >= 30.0);
             let name = |text: &str| words_at(right, if is_high { y - 8.0 } else { y }, 12.0, text).end();
             let short = lane
