@@ -4,7 +4,7 @@ use crate::Plan;
 use crate::intent::Intent;
 use crate::link::Link;
 use crate::playback::Playback;
-use partitura_engine::base::Micros;
+use crate::tryout::READY_US;
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_lesson::{EMPTY, Speed};
 
@@ -13,8 +13,6 @@ use partitura_lesson::{EMPTY, Speed};
 pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;room=system";
 /// The `rate` of that link.
 const RATE: &str = "20";
-/// By then the brokers have started, the topic exists, and the group has shared out its partitions.
-const READY_US: Micros = 4_000_000;
 
 impl Link {
     /// Whether it is a run of the free mode, and no file or task.

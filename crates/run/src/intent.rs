@@ -2,6 +2,7 @@
 
 use crate::guess::Given;
 use crate::landmark::Landmark;
+use crate::tryout::Tryout;
 use crate::{On, Plan, Side};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setting;
@@ -53,6 +54,8 @@ pub enum Intent {
     Edit(Box<Plan>, String),
     /// Plays another run of the same design from that moment on, in real time. The text says what happens in it.
     Watch(Box<Plan>, Micros, String),
+    /// Sets up one of the five subjects, and plays it.
+    Try(Tryout),
     /// Pauses at that moment.
     GoTo(Micros),
     /// Follows the present of a run with real clients again. Other runs have none.

@@ -45,6 +45,7 @@ mod topics;
 mod travel;
 pub mod trial;
 pub mod trouble;
+pub mod tryout;
 pub mod turns;
 pub mod units;
 pub mod why;

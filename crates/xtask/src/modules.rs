@@ -216,6 +216,7 @@ mod tests {
         "keyframes",
         "travel",
         "trouble",
+        "tryout",
         "intent",
         "pair",
         "player",

@@ -9,6 +9,7 @@ mod search;
 mod sides;
 mod time;
 mod topics;
+mod tryout;
 mod undo;
 mod verdict;
 
@@ -346,6 +347,7 @@ impl Playback {
             Intent::FollowRecord => self.runs.iter_mut().for_each(|(_, run)| run.follow_next_record()),
             Intent::Edit(plan, _) => return self.edit(*plan),
             Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
+            Intent::Try(tryout) => return self.try_out(tryout),
             Intent::GoToPresent => {}
             Intent::GoTo(at_us) => self.jump(at_us),
             Intent::GoToMark(at_us) => self.scrub(at_us),

@@ -126,8 +126,8 @@ impl Playback {
         Answer::Done
     }
 
-    /// Puts these plans on the screen, at their start.
-    fn load(&mut self, plans: &Sides<Plan>) {
+    /// Puts these plans on the screen, at their start. Each must have a setup.
+    pub(super) fn load(&mut self, plans: &Sides<Plan>) {
         const PLAYED: &str = "invariant plan-was-played-before";
         self.runs.left.play(plans.left.clone()).expect(PLAYED);
         let kept = self.runs.right.take();
@@ -175,6 +175,7 @@ impl Playback {
             Intent::Play(_, what) => return Some(format!("the run with {what}")),
             Intent::Edit(_, what) => return Some(what.clone()),
             Intent::Watch(.., what) => return Some(format!("the run “{what}”")),
+            Intent::Try(tryout) => return Some(format!("“{}”", tryout.row()[0])),
             Intent::Answer(_) => "your answer",
             Intent::BackToLesson => "the return to the lesson",
             Intent::ReleaseScript => "Play them anyway",

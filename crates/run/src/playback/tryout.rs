@@ -1,0 +1,142 @@
+//! Plays a [`Tryout`] from the present moment on.
+
+use super::{Answer, Playback};
+use crate::tryout::Tryout;
+use crate::{On, Sides};
+use partitura_engine::sim::Selection;
+
+impl Playback {
+    pub(super) fn try_out(&mut self, tryout: Tryout) -> Answer {
+        self.show(&Selection::default());
+        self.arrive_soon();
+        let checked = tryout.plans(self.run(), self.moment()).and_then(|plans| {
+            for plan in plans.right.iter().chain([&plans.left]) {
+                plan.setup()?;
+            }
+            Ok(plans)
+        });
+        let plans = match checked {
+            Ok(plans) => plans,
+            Err(problem) => return Answer::Refused(problem),
+        };
+        self.load(&Sides {
+            left: plans.left,
+            right: plans.right,
+        });
+        (self.on, self.seen, self.pause_at) = (On::Right, None, plans.until_us);
+        self.player.set_speed(plans.speed);
+        self.go_to(plans.from_us, true);
+        self.arrive_soon();
+        Answer::Said(tryout.row()[1].to_owned())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Run;
+    use crate::free_mode::FREE_MODE;
+    use crate::intent::{Intent, UndoDirection};
+    use crate::link::Link;
+    use crate::trouble::{TroubleKind, Troubles};
+    use partitura_engine::observe::Measure;
+
+    /// A page of the free mode, with its wall clock.
+    struct Page(Playback, u64);
+
+    impl Page {
+        fn open(settings: &str) -> Self {
+            let link = Link::parse(&format!("{FREE_MODE}{settings}")).0;
+            let mut playback = Playback::new(Run::open(link.plan(link.lesson())).unwrap()).without_scouts();
+            playback.open_free_mode(&link, true);
+            let mut page = Self(playback, 0);
+            page.watch(5);
+            page
+        }
+
+        fn watch(&mut self, tenths: u64) {
+            for _ in 0..tenths {
+                self.1 += 100_000;
+                self.0.frame(self.1, || true);
+            }
+        }
+
+        fn read(&self, measure: &Measure) -> u64 {
+            measure.read(self.0.run().focus(), None, None)
+        }
+
+        fn longest_pile(&self) -> u64 {
+            let partitions = self.0.run().focus().view().partitions;
+            partitions.iter().map(|one| one.unprocessed).max().unwrap()
+        }
+
+        /// Presses the button, and says whether its effect is there after five seconds.
+        fn shows(&mut self, tryout: Tryout) -> bool {
+            assert_eq!(
+                self.0.execute(Intent::Try(tryout)),
+                Answer::Said(tryout.row()[1].to_owned())
+            );
+            self.watch(1);
+            let (pile, lost, dead) = (
+                self.longest_pile(),
+                self.read(Measure::LOST),
+                self.read(Measure::DEAD_LETTERS),
+            );
+            self.watch(49);
+            let lost_beside = self
+                .0
+                .runs()
+                .right
+                .as_ref()
+                .map(|run| Measure::LOST.read(run.focus(), None, None));
+            match tryout {
+                Tryout::HotKey => {
+                    self.longest_pile() > pile + 150
+                        && Troubles::from_run(self.0.run())
+                            .of_kind(TroubleKind::LagGrows)
+                            .is_some()
+                }
+                Tryout::Salt => self.longest_pile() < pile,
+                Tryout::Crash => self.read(Measure::LOST) > lost && lost_beside.is_none(),
+                Tryout::BadRecord => self.read(Measure::DEAD_LETTERS) > dead,
+                Tryout::CompareAcks => self.read(Measure::LOST) > lost && lost_beside == Some(0),
+            }
+        }
+    }
+
+    #[test]
+    fn each_shows_its_effect_within_five_seconds_after_any_other() {
+        let mut failed = Vec::new();
+        for (first, second) in Tryout::ALL
+            .into_iter()
+            .flat_map(|first| Tryout::ALL.map(|second| (first, second)))
+        {
+            // The second press comes in the middle of the first tryout, or after it.
+            for tenths in [2, 15, 50] {
+                let mut page = Page::open("");
+                page.0.execute(Intent::Try(first));
+                page.watch(tenths);
+                failed.extend((!page.shows(second)).then_some((first, tenths, second)));
+            }
+        }
+        assert_eq!(failed, []);
+    }
+
+    #[test]
+    fn each_sets_up_what_it_needs_and_one_undo_takes_all_of_it_back() {
+        for settings in [
+            "",
+            ";partitions=1;consumers=1;replication.factor=1;min.insync.replicas=1;key=none",
+        ] {
+            for tryout in Tryout::ALL {
+                let mut page = Page::open(settings);
+                let before = (page.0.plans(), page.0.moment());
+                assert!(page.shows(tryout), "{tryout:?} with {settings}");
+                let (link, problems) = Link::parse(&page.0.link().to_fragment().unwrap());
+                assert!(problems.is_empty() && link.plan(link.lesson()) == *page.0.run().plan());
+                page.0.execute(Intent::Revert(UndoDirection::Undo));
+                assert!((page.0.plans(), page.0.moment()) == before, "{tryout:?}");
+            }
+        }
+    }
+}
