@@ -11,6 +11,7 @@ mod notices;
 mod page;
 mod paper;
 mod shortcuts;
+mod tryouts;
 
 use crate::browser::announce;
 use crate::components::theme::{SystemWatch, Theme};

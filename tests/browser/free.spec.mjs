@@ -1,7 +1,21 @@
 // The free mode: how it opens, its brokers, a design that falls behind, and the export to a real Kafka.
 
 import { readFile } from "node:fs/promises";
-import { arrive, expect, expectAccessibleEverywhere, id, open, pause, playUntil, set, test } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessibleEverywhere,
+  frames,
+  id,
+  open,
+  pause,
+  phone,
+  playUntil,
+  set,
+  test,
+  value,
+  visit,
+} from "./support.mjs";
 
 const EMPTY = "./#v1;scenario=empty-cluster";
 const FREE = `${EMPTY};rate=20;room=system`;
@@ -80,3 +94,34 @@ test("a design is exported as files, each of which can be downloaded", async ({ 
   await page.keyboard.press("Escape");
   await expect(dialog).toHaveCount(0);
 });
+
+for (const viewport of [{ width: 1280, height: 720 }, phone]) {
+  test(`each of five buttons shows its effect within five seconds, ${viewport.width} px wide`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await visit(page, FREE);
+    await expect(id(page, "settings")).toHaveCount(0);
+    const press = async (name) => {
+      await expect(page.getByRole("button", { name })).toBeInViewport({ ratio: 1 });
+      await page.getByRole("button", { name }).click();
+      await frames(page, 50);
+    };
+    const longestPile = async () =>
+      Math.max(...(await Promise.all([0, 1, 2].map((lane) => value(id(page, `lane-${lane}`))))));
+    await press("Make a key hot");
+    const pile = await longestPile();
+    expect(pile).toBeGreaterThan(200);
+    await press("Salt it");
+    expect(await longestPile()).toBeLessThan(pile / 2);
+    await press("Crash a leader at the worst moment");
+    await expect(id(page, "caption")).toContainText("lost");
+    await press("Send a bad record");
+    await expect(id(page, "dead-letters")).toHaveAttribute("data-value", "1");
+    await expect(id(page, "dead-letters")).toBeInViewport({ ratio: 0.99 });
+    await press("Compare acks");
+    expect(await value(id(page, "left-lost"))).toBeGreaterThan(0);
+    expect(await value(id(page, "right-lost"))).toBe(0);
+    await expectAccessibleEverywhere(page);
+    await page.keyboard.press("Control+z");
+    await expect(id(page, "pair")).toHaveCount(0);
+  });
+}

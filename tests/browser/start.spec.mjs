@@ -133,6 +133,7 @@ test("the calculator opens from the start page, more than once", async ({ page }
 test("the free mode opens on the map with traffic, and all its settings can be changed", async ({ page }) => {
   await visit(page);
   await question(page, "Start with a small system").click();
+  await id(page, "fold-panel").click();
   await expect(id(page, "setting-rate")).toHaveValue("20");
   await arrive(page);
   await expect(id(page, "part-producers of events")).toBeVisible();

@@ -8,7 +8,7 @@ mod views;
 use super::layout::{PageLayout, PanelTab};
 use super::proof::ProofState;
 use crate::browser::prefers_stillness;
-use partitura_lesson::ViewId;
+use partitura_lesson::{EMPTY, ViewId};
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
 use partitura_run::link::{Link, Origin, PagePlace, Task};
@@ -72,7 +72,7 @@ impl PageState {
         let is_answer = matches!(intent, Intent::Answer(_));
         let is_revert = matches!(
             intent,
-            Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..)
+            Intent::Revert(_) | Intent::Return(_) | Intent::Edit(..) | Intent::Watch(..) | Intent::Try(_)
         );
         // A problem with a setting is shown beside it.
         let is_setting = matches!(intent, Intent::Set(..) | Intent::SetSeed(_));
@@ -184,6 +184,12 @@ impl PageState {
     /// Whether the run is a design for a challenge, and not the draft of one in the editor.
     pub fn is_challenge(&self) -> bool {
         self.playback.run().scenario().challenge.is_some() && !self.layout.is_editing
+    }
+
+    /// Whether the run is that of the free mode, and no file, task or draft.
+    pub fn is_free_mode(&self) -> bool {
+        let run = self.playback.run();
+        run.scenario().id == EMPTY && self.origin.is_none() && !run.is_live() && !self.layout.is_editing
     }
 
     /// The run at this moment, to be handed out or edited.

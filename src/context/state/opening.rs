@@ -110,6 +110,9 @@ impl PageState {
     }
 
     fn replace(&mut self, playback: Playback, origin: Option<Rc<Origin>>) {
+        if self.closes_panel() {
+            self.layout.is_panel_folded = is_narrower(TWO_PANELS_PX);
+        }
         self.playback = playback.after(&self.playback);
         self.origin = origin;
         self.layout.real_records.clear();
@@ -120,13 +123,17 @@ impl PageState {
         self.arrange_for_run();
     }
 
+    /// The board needs the room, and has the choices that matter.
+    fn closes_panel(&self) -> bool {
+        self.is_challenge() || self.is_free_mode()
+    }
+
     fn arrange_for_run(&mut self) {
         self.set_editing(false);
         self.make_space();
         self.follow_step();
+        self.layout.is_panel_folded |= self.closes_panel();
         if self.is_challenge() {
-            // The board needs the room, and has the choices that matter.
-            self.layout.is_panel_folded = true;
             self.playback.open_challenge(!prefers_stillness());
         }
     }

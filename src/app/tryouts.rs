@@ -1,0 +1,26 @@
+//! The five buttons above the picture of the free mode.
+
+use crate::components::button::button;
+use crate::context::{Pace, use_run};
+use partitura_run::intent::Intent;
+use partitura_run::tryout::Tryout;
+use yew::prelude::*;
+
+#[component]
+pub(super) fn Tryouts() -> Html {
+    let context = use_run(Pace::Still);
+    let one = |tryout: Tryout| {
+        let play = context.callback(move |context, _| {
+            context.execute(Intent::Try(tryout));
+            context.open_view(tryout.view());
+        });
+        button("quiet", "").on(play).text(tryout.row()[0])
+    };
+    html! {
+        if context.read().is_free_mode() {
+            <div class="tryouts" role="group" aria-label="Things to try" data-screen-only="">
+                { for Tryout::ALL.map(one) }
+            </div>
+        }
+    }
+}
