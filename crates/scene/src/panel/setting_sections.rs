@@ -113,60 +113,62 @@ const ALWAYS: [Section; 8] = [
     },
 ];
 
-const SYSTEM: [Section; 5] = [
-    section(
-        "Running it",
-        &[
-            Setting::ALERTS,
-            Setting::RESTART_ORDER,
-            Setting::DISK_BYTES,
-            Setting::SECURITY_PROTOCOL,
-            Setting::CREDENTIALS,
-        ],
-    ),
-    section(
-        "Other brokers",
-        &[
-            Setting::RABBITMQ_QUEUE,
-            Setting::RABBITMQ_TYPE,
-            Setting::RABBITMQ_PREFETCH,
-            Setting::SQS_QUEUE,
-            Setting::PULSAR_SUBSCRIPTION,
-            Setting::DELIVERY_DELAY_MS,
-            Setting::MIGRATION_STEP,
-            Setting::MIGRATION_SWITCH,
-        ],
-    ),
-    section(
-        "A service with a database",
-        &[
-            Setting::SERVICE_TOPIC,
-            Setting::SERVICE_WRITES,
-            Setting::SCHEMA_REGISTRY,
-            Setting::SCHEMA_COMPATIBILITY_LEVEL,
-            Setting::SERVICE_SCHEMA,
-        ],
-    ),
-    section(
-        "Stream processing",
-        &[
-            Setting::STREAM_OPERATION,
-            Setting::STATE_RESTORE,
-            Setting::WINDOW_SIZE_MS,
-            Setting::WINDOW_GRACE_MS,
-        ],
-    ),
-    section(
-        "Two regions",
-        &[
-            Setting::MIRROR_TOPIC,
-            Setting::MIRROR_DIRECTION,
-            Setting::MIRROR_LATENCY_MS,
-            Setting::SYNC_GROUP_OFFSETS_ENABLED,
-            Setting::EAST_CONSUMER_ISOLATION_LEVEL,
-        ],
-    ),
-];
+const RUNNING: [Section; 1] = [section(
+    "Running it",
+    &[
+        Setting::ALERTS,
+        Setting::RESTART_ORDER,
+        Setting::DISK_BYTES,
+        Setting::SECURITY_PROTOCOL,
+        Setting::CREDENTIALS,
+    ],
+)];
+
+const OTHER_BROKERS: [Section; 1] = [section(
+    "Other brokers",
+    &[
+        Setting::RABBITMQ_QUEUE,
+        Setting::RABBITMQ_TYPE,
+        Setting::RABBITMQ_PREFETCH,
+        Setting::SQS_QUEUE,
+        Setting::PULSAR_SUBSCRIPTION,
+        Setting::DELIVERY_DELAY_MS,
+        Setting::MIGRATION_STEP,
+        Setting::MIGRATION_SWITCH,
+    ],
+)];
+
+const SERVICE: [Section; 1] = [section(
+    "A service with a database",
+    &[
+        Setting::SERVICE_TOPIC,
+        Setting::SERVICE_WRITES,
+        Setting::SCHEMA_REGISTRY,
+        Setting::SCHEMA_COMPATIBILITY_LEVEL,
+        Setting::SERVICE_SCHEMA,
+    ],
+)];
+
+const STREAMS: [Section; 1] = [section(
+    "Stream processing",
+    &[
+        Setting::STREAM_OPERATION,
+        Setting::STATE_RESTORE,
+        Setting::WINDOW_SIZE_MS,
+        Setting::WINDOW_GRACE_MS,
+    ],
+)];
+
+const REGIONS: [Section; 1] = [section(
+    "Two regions",
+    &[
+        Setting::MIRROR_TOPIC,
+        Setting::MIRROR_DIRECTION,
+        Setting::MIRROR_LATENCY_MS,
+        Setting::SYNC_GROUP_OFFSETS_ENABLED,
+        Setting::EAST_CONSUMER_ISOLATION_LEVEL,
+    ],
+)];
 
 const LOG: [Section; 3] = [
     section(
@@ -334,13 +336,9 @@ const AREAS: [(Area, &str); 13] = [
     (Area::Run, "Run"),
 ];
 
-/// The sections of a view: its own ones, then the common ones. The map shows everything, so it begins with those.
+/// The sections of a view: its own ones, then the common ones.
 pub fn of(view_id: ViewId) -> impl Iterator<Item = &'static Section> {
-    let (first, second) = match view_id {
-        ViewId::System => (&ALWAYS[..], own(view_id)),
-        _ => (own(view_id), &ALWAYS[..]),
-    };
-    first.iter().chain(second)
+    own(view_id).iter().chain(&ALWAYS)
 }
 
 /// The settings of a section in a view. A setting appears only in the first section that lists it.
@@ -366,7 +364,12 @@ pub fn others(view_id: ViewId) -> impl Iterator<Item = (&'static str, Vec<&'stat
 
 fn own(view_id: ViewId) -> &'static [Section] {
     match view_id {
-        _ if view_id.main_view() == ViewId::System => &SYSTEM,
+        // A run has each of these views only if it has their parts.
+        ViewId::OtherBrokers => &OTHER_BROKERS,
+        ViewId::Outbox | ViewId::Schemas => &SERVICE,
+        ViewId::Windows | ViewId::Join => &STREAMS,
+        ViewId::Regions => &REGIONS,
+        ViewId::Controllers | ViewId::Security => &RUNNING,
         ViewId::Log => &LOG,
         ViewId::Groups => &GROUPS,
         ViewId::Retries => &RETRIES,
