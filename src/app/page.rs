@@ -46,6 +46,7 @@ pub(super) fn Page() -> Html {
             data-challenge={is_challenge.then_some("")}
             data-view={layout.view.name()}
             data-presenting={layout.is_presenting.then_some("")}
+            data-run-details={layout.has_run_details.then_some("")}
             data-text={folded(layout.is_text_folded)}
             data-side={if has_panel { folded(layout.is_panel_folded) } else { "none" }}
             data-marking={shown.pointed.is_marking.then_some("")}

@@ -48,6 +48,8 @@ pub struct PageLayout {
 
     pub is_text_folded: bool,
     pub is_panel_folded: bool,
+    /// Whether the seed, the digest, the last event and the microseconds are shown.
+    pub has_run_details: bool,
     pub tab: PanelTab,
     /// The key whose records the lesson wants to have in *Read*, and a count of its wishes.
     pub read_key: (Option<KeyId>, u64),

@@ -1,6 +1,6 @@
 //! The axis of the timeline, with its curves, marks and steps.
 
-use super::{Playhead, lanes, tools};
+use super::{Playhead, RunDetailsButton, lanes, tools};
 use crate::browser::{clear, context_of, theme_values};
 use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
@@ -206,6 +206,7 @@ fn head(figures: &TimelineScene, tools: Html) -> Html {
                     <span class="key broken" aria-hidden="true"></span><span>{ "right" }</span>
                 }
             </p>
+            <RunDetailsButton />
             <p class="identity mono">
                 <span>{ "seed " }<b data-testid="seed">{ figures.seed }</b></span>
                 <span>

@@ -4,6 +4,7 @@ mod axis;
 mod lanes;
 mod tools;
 
+use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use crate::panel::events::show_causes;
 use axis::Axis;
@@ -42,6 +43,17 @@ pub fn Timeline() -> Html {
             on_why={context.callback(|context, event| show_causes(context, &event))}
         />
     }
+}
+
+#[component]
+fn RunDetailsButton() -> Html {
+    let context = use_run(Pace::Still);
+    let is_open = context.read().layout.has_run_details;
+    button("ghost", "run-details")
+        .title("The seed, the digest, the last event, and microseconds")
+        .pressed(is_open)
+        .on(context.on_change(|page, _| page.layout.has_run_details ^= true))
+        .text("Details")
 }
 
 /// The frame loop moves it, without Yew.

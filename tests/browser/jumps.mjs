@@ -33,7 +33,7 @@ async function open(browser, address) {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.addInitScript(prepare);
   await page.goto(address);
-  await page.getByTestId("digest").waitFor();
+  await page.getByTestId("digest").waitFor({ state: "attached" });
   return page;
 }
 

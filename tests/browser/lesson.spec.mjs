@@ -59,7 +59,9 @@ for (const [width, height] of sizes) {
       for (const name of ["seed", "digest", "events", "setting-brokers", "panel-tab-0"])
         await expect(id(page, name)).toHaveCount(0);
       await id(page, "lab").click();
-      for (const name of ["seed", "digest", "events"]) await expect(id(page, name)).toBeAttached();
+      await expect(id(page, "seed")).toBeHidden();
+      await id(page, "run-details").click();
+      for (const name of ["seed", "digest", "events"]) await expect(id(page, name)).toBeVisible();
       await id(page, "lesson").click();
       await expect(id(page, "seed")).toHaveCount(0);
       await expect(id(page, "step-title")).toBeVisible();
