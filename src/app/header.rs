@@ -132,7 +132,10 @@ fn compare(context: &RunContext, is_comparing: bool) -> Html {
         .pressed(is_comparing)
         .label("Compare: two runs side by side")
         .title(title)
-        .on(context.callback(|context, _| context.toggle_comparison()))
+        .on(match is_comparing {
+            true => context.callback(|context, _| context.toggle_comparison()),
+            false => open_menu(context, MenuOf::Compare),
+        })
         .html(with_icon(Icon::Beside, "Compare"))
 }
 

@@ -8,7 +8,9 @@ use crate::panel::events;
 use gloo::timers::callback::Timeout;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
+use partitura_scene::compare;
 use partitura_scene::menu::{self, Entry, Menu, MenuAction, entry};
+use partitura_scene::panel::result::{self, Trial};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -52,6 +54,7 @@ fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
             Some(menu).filter(|menu| !menu.entries.is_empty())
         }
         MenuOf::Submenu(submenu) => menu::more(submenu, &shown.view),
+        MenuOf::Compare => Some(compare::menu::menu(&trials(context))),
         MenuOf::More => Some(menu::more::menu(page.layout.view)),
         MenuOf::Lessons => {
             let id = page.playback.run().scenario().id.as_str();
@@ -67,6 +70,11 @@ fn entries(context: &RunContext, of: MenuOf) -> Option<Menu> {
             Some(menu)
         }
     }
+}
+
+fn trials(context: &RunContext) -> Vec<Trial> {
+    let page = context.read();
+    result::trials(page.playback.run().plan(), page.playback.run(), None)
 }
 
 fn file_entries(open_file: Option<&str>) -> impl Iterator<Item = Entry> {
@@ -98,6 +106,13 @@ fn choose(context: &RunContext, action: MenuAction) {
             }
         }
         MenuAction::Open(id) => context.open_lesson(id),
+        MenuAction::Compare(title) => match trials(context)
+            .iter()
+            .find(|trial| Some(&trial.title) == title.as_ref())
+        {
+            Some(trial) => context.compare(trial),
+            None => context.toggle_comparison(),
+        },
         MenuAction::Search => crate::search::open(context),
         MenuAction::File => files::ask(),
         MenuAction::Visit(fragment) => _ = gloo::utils::window().location().set_hash(fragment),

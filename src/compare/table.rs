@@ -1,33 +1,54 @@
 //! Renders the comparison table.
 
+use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_scene::compare::table::{ComparedRow, ComparedSection, ComparedValue, Comparison};
 use yew::{Html, component, html};
-use yewdux::{Store, use_store_value};
+use yewdux::{Store, use_store};
 
-/// The ids of the only measures that the table shows. `None` means all.
+/// The rows that the table shows.
 #[derive(Default, Clone, PartialEq, Store)]
-pub struct ChosenFigures(pub Option<Vec<String>>);
+pub enum ChosenFigures {
+    #[default]
+    Differing,
+    /// The measures with these ids.
+    Only(Vec<String>),
+    All,
+}
 
 /// One row for each measure, with the values of both runs. A sign marks the better one.
 #[component]
 pub fn ComparisonTable() -> Html {
     let context = use_run(Pace::Table);
-    let chosen = use_store_value::<ChosenFigures>();
+    let (chosen, dispatch) = use_store::<ChosenFigures>();
     let page = context.read();
     let mut table = Comparison::from_runs(page.run(Side::Left), page.run(Side::Right));
-    if let Some(measures) = &chosen.0 {
-        table.keep_only(measures);
-    }
-    if table.groups.is_empty() {
-        return Html::default();
-    }
+    // A print has this table also for a single run.
+    let is_alone = !page.playback.is_comparing();
+    table.keep_only(|row| match &*chosen {
+        ChosenFigures::Differing => is_alone || row.differs(),
+        ChosenFigures::Only(measures) => measures.iter().any(|id| id == row.id),
+        ChosenFigures::All => true,
+    });
+    let switch = |text, rows: ChosenFigures| {
+        button("ghost", "equal-figures")
+            .on(dispatch.set_callback(move |_| rows.clone()))
+            .text(text)
+    };
+    let switch = match *chosen {
+        ChosenFigures::Differing => switch("Show equal figures, too", ChosenFigures::All),
+        ChosenFigures::All => switch("Show only what differs", ChosenFigures::Differing),
+        ChosenFigures::Only(_) if table.groups.is_empty() => return Html::default(),
+        ChosenFigures::Only(_) => Html::default(),
+    };
     html! {
         <section class="compared" aria-label="Comparison" data-screen-only="" data-testid="compared" tabindex="0">
-            { for table.groups.iter().map(group) }
+            if table.groups.is_empty() { <p class="empty">{ "No figure differs so far." }</p> }
+            <>{ for table.groups.iter().map(group) }</>
+            { switch }
         </section>
     }
 }

@@ -117,6 +117,7 @@ pub enum MenuOf {
     Thing(Target),
     /// A menu that an entry of another one opens.
     Submenu(Submenu),
+    Compare,
     Lessons,
     More,
 }

@@ -21,9 +21,13 @@ pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     let measures = question.compared_measures();
     let has_few = measures.is_some() && !*shows_all;
     let chosen = use_dispatch::<ChosenFigures>();
-    use_effect_with(measures.clone().filter(|_| has_few), move |measures| {
-        chosen.set(ChosenFigures(measures.clone()));
-        move || chosen.set(ChosenFigures(None))
+    let rows = measures
+        .clone()
+        .filter(|_| has_few)
+        .map_or(ChosenFigures::All, ChosenFigures::Only);
+    use_effect_with(rows, move |rows| {
+        chosen.set(rows.clone());
+        move || chosen.set(ChosenFigures::Differing)
     });
     let back = match way_back.section() {
         PracticeSection::Practice => "Back to the question",

@@ -33,8 +33,10 @@ test("a link opens two runs, and each has the same digest as alone", async ({ pa
   await expect(id(page, "title-left")).toHaveText("partitions = 6, acks = all");
   await expect(id(page, "title-right")).toHaveText("partitions = 12, acks = 1");
   await expect(side(page, "left").getByTestId("row-P6")).toHaveCount(0);
-  await expect(side(page, "right").getByTestId("summary-row")).toHaveAccessibleName(/\d more partitions/);
+  await expect(side(page, "right").getByTestId("row-P11")).toBeVisible();
 
+  await expect(id(page, "left-refused")).toHaveCount(0);
+  await id(page, "equal-figures").click();
   const digests = { left: await digest(page, "left"), right: await digest(page, "right") };
   for (const [name, settings] of [
     ["left", ""],
@@ -62,6 +64,7 @@ test("Compare shows the same run twice, and one setting makes them differ", asyn
   await arrived(page, `${plan};at=10.000`, "00:10.000");
   const before = await id(page, "digest").innerText();
   await id(page, "compare").click();
+  await page.getByRole("menuitem", { name: /^Another setting/ }).click();
   await arrive(page);
   await expect(id(page, "pair")).toBeVisible();
   await expect(id(page, "title-right")).toHaveText("the same so far");
@@ -133,6 +136,7 @@ test("the right run can be kept, and the browser's back button undoes that", asy
   const alone = await id(page, "digest").innerText();
   await id(page, "compare").focus();
   await page.keyboard.press("Enter");
+  await page.getByRole("menuitem", { name: /^Another setting/ }).press("Enter");
   await arrive(page);
   await set(page, "partitions", 9);
   await expect(side(page, "right").getByTestId("row-P8")).toBeVisible();
@@ -147,6 +151,16 @@ test("the right run can be kept, and the browser's back button undoes that", asy
   await page.goBack();
   await playUntil(page, (expect) => expect(id(page, "digest")).toHaveText(alone));
   await expect(id(page, "row-P8")).toHaveCount(0);
+});
+
+test("Compare asks what should differ", async ({ page }) => {
+  await arrived(page, `${plan};at=5.000`, "00:05.000");
+  await id(page, "compare").getByText("Compare").click();
+  await page
+    .getByRole("menu", { name: "What should differ?" })
+    .getByRole("menuitem", { name: /^acks=1/ })
+    .click();
+  await expect(id(page, "title-right")).toHaveText("acks = 1");
 });
 
 test("a suggested setting can be tried side by side", async ({ page }) => {
@@ -175,7 +189,7 @@ test("a phone shows one part at a time: the left run, the right run or the table
   await expect(side(page, "right").getByTestId("summary-row")).toBeVisible();
   await expect(side(page, "left")).toBeHidden();
   await id(page, "pane-table").click();
-  await expect(id(page, "right-sent")).toBeVisible();
+  await expect(id(page, "right-moved-keys")).toBeVisible();
   await expectNothingSticksOut(page);
   await expectAccessibleInBothThemes(page);
 });

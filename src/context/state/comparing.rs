@@ -52,7 +52,7 @@ impl PageState {
         if is_trial && self.playback.is_comparing() {
             self.layout.pane = Pane::Right;
         }
-        (self.layout.tab, self.layout.is_panel_folded) = (PanelTab::Settings, false);
+        (self.layout.tab, self.layout.is_panel_folded) = (PanelTab::Settings, is_trial && self.layout.is_panel_folded);
         self.layout.is_text_folded |= is_narrower(WIDE_PX);
     }
 

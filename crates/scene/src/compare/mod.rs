@@ -6,5 +6,6 @@
 //! **Invariant:** nothing here changes a run.
 
 pub mod differs;
+pub mod menu;
 pub mod moved;
 pub mod table;

@@ -42,6 +42,13 @@ pub struct ComparedRow {
     pub better: Option<Side>,
 }
 
+impl ComparedRow {
+    /// Whether the two sides read differently. No value counts as 0.
+    pub fn differs(&self) -> bool {
+        self.left.text != self.right.text && self.left.value.unwrap_or(0) != self.right.value.unwrap_or(0)
+    }
+}
+
 /// The value of one side.
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct ComparedValue {
@@ -54,10 +61,10 @@ pub struct ComparedValue {
 }
 
 impl Comparison {
-    /// Removes the rows of all other measures than those with these ids, and the sections that are empty then.
-    pub fn keep_only(&mut self, measures: &[String]) {
+    /// Removes all other rows, and the sections that are empty then.
+    pub fn keep_only(&mut self, is_kept: impl Fn(&ComparedRow) -> bool) {
         self.groups.retain_mut(|section| {
-            section.rows.retain(|row| measures.iter().any(|id| id == row.id));
+            section.rows.retain(&is_kept);
             !section.rows.is_empty()
         });
     }
@@ -207,7 +214,7 @@ mod tests {
     #[test]
     fn a_table_of_chosen_measures_has_no_empty_section() {
         let mut table = Comparison::from_runs(&run(&[]), &run(&[]));
-        table.keep_only(&["lost".to_owned(), "no_such_measure".to_owned()]);
+        table.keep_only(|row| row.id == "lost");
         let ids = |section: &ComparedSection| section.rows.iter().map(|row| row.id).collect::<Vec<_>>();
         assert_eq!(table.groups.iter().map(ids).collect::<Vec<_>>(), [["lost"]]);
     }

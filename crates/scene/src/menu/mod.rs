@@ -65,6 +65,8 @@ pub enum MenuAction {
     Visit(&'static str),
     /// Opens the scenario with that id.
     Open(&'static str),
+    /// Puts another run beside this one: that of the trial with this title, or else the same.
+    Compare(Option<String>),
     /// Opens the search.
     Search,
     /// Asks for a scenario file.
