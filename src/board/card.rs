@@ -1,7 +1,6 @@
 //! The card of a part: its name, its connections and its choices. The page stays usable while it is open.
 
 use super::{OpenCard, apply, choices, close_card, connections};
-use crate::browser::window_size;
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::context::{Pace, RunContext, use_run};
@@ -17,12 +16,6 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// The id of the frame around the open part.
-pub(super) const ANCHOR: &str = "board-chosen";
-const GAP: f64 = 12.0;
-/// A card needs this much room to grow in.
-const LEAST_HEIGHT: f64 = 300.0;
-
 #[derive(PartialEq, Properties)]
 pub(super) struct PartCardProps {
     pub card: OpenCard,
@@ -31,7 +24,7 @@ pub(super) struct PartCardProps {
 #[component]
 pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
     let (context, node) = (use_run(Pace::Still), use_node_ref());
-    use_place(&node, card);
+    use_focus(&node, card);
     use_dismissal(&context);
     let page = context.read();
     let (run, board) = (page.playback.run(), Board::from_run(page.playback.run()));
@@ -143,9 +136,9 @@ fn selection_of(part: Option<&PartId>, run: &Run, board: &Board) -> Option<Selec
     })
 }
 
-/// Puts the card beside its part, and gives it the focus. When the card closes, the focus goes back.
+/// Gives the card the focus. When the card closes, the focus goes back.
 #[hook]
-fn use_place(node: &NodeRef, card: &OpenCard) {
+fn use_focus(node: &NodeRef, card: &OpenCard) {
     use_effect_with((), |()| {
         let before = document().active_element();
         move || {
@@ -156,14 +149,13 @@ fn use_place(node: &NodeRef, card: &OpenCard) {
             }
         }
     });
-    let (placed, is_new) = (node.clone(), use_mut_ref(|| card.is_new));
+    let (node, is_new) = (node.clone(), use_mut_ref(|| card.is_new));
     use_effect_with(card.offers.is_some(), move |_| {
-        // The map draws the frame of the part in the same turn.
+        // The press that has opened it takes the focus first.
         let timer = Timeout::new(0, move || {
-            let Some(card) = placed.cast::<HtmlElement>() else {
+            let Some(card) = node.cast::<HtmlElement>() else {
                 return;
             };
-            place(&card);
             let name = card.query_selector("input").ok().flatten().filter(|_| is_new.take());
             match name.and_then(|name| name.dyn_into::<HtmlInputElement>().ok()) {
                 Some(name) => _ = name.focus().map(|()| name.select()),
@@ -172,33 +164,6 @@ fn use_place(node: &NodeRef, card: &OpenCard) {
         });
         move || drop(timer)
     });
-}
-
-/// Below the part, where it covers no neighbour, or else beside it. The styles keep it inside the window.
-fn place(card: &HtmlElement) {
-    let anchor = document().get_element_by_id(ANCHOR);
-    let anchor = anchor.or_else(|| document().query_selector("[data-testid=board-brokers]").ok()?);
-    let Some(part) = anchor.map(|anchor| anchor.get_bounding_client_rect()) else {
-        return;
-    };
-    let ((width, height), own) = (window_size(), f64::from(card.offset_width()));
-    let tall = f64::from(card.offset_height());
-    let (left, top) = if part.bottom() + tall.max(LEAST_HEIGHT) + 2.0 * GAP <= height {
-        let centred = part.left() + (part.width() - own) / 2.0;
-        (centred.min(width - own - GAP), part.bottom() + GAP)
-    } else {
-        let fits_right = part.right() + own + 2.0 * GAP <= width;
-        let left = if fits_right {
-            part.right() + GAP
-        } else {
-            part.left() - GAP - own
-        };
-        (left, part.top().min(height - tall - 6.0 * GAP))
-    };
-    for (name, value) in [("--left", left.max(GAP)), ("--top", top.max(5.0 * GAP))] {
-        let _ = card.style().set_property(name, &format!("{value:.0}px"));
-    }
-    let _ = card.set_attribute("data-placed", "");
 }
 
 /// A press beside the card closes it, unless it chooses a part.

@@ -1,6 +1,6 @@
 //! What the board draws over the map: the frame of the open part, and what can be connected to it.
 
-use super::card::{ANCHOR, PartCard};
+use super::card::PartCard;
 use super::{BoardState, close_card};
 use crate::context::{Pace, use_run};
 use partitura_design::board::{Offer, PartId};
@@ -38,7 +38,7 @@ pub fn BoardMarks(BoardMarksProps { places }: &BoardMarksProps) -> Html {
     };
     html! {
         <div class="board-marks" data-screen-only="">
-            if let Some(Some(rect)) = own { <div id={ANCHOR} class="board-chosen" style={style(rect)}></div> }
+            if let Some(Some(rect)) = own { <div class="board-chosen" style={style(rect)}></div> }
             <div>{ for card.offers.iter().flat_map(|(_, offers)| offers.iter()).filter_map(offered) }</div>
             // The picture would cut it off.
             { create_portal(html! { <PartCard key={card.number} card={card.clone()} /> }, gloo::utils::body().into()) }

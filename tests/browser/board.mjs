@@ -17,7 +17,13 @@ export async function openCard(page, name) {
   await arrive(page);
   await id(page, `part-${name}`).click({ position: { x: 20, y: 12 } });
   await arrive(page);
-  await expect(card(page)).toHaveAttribute("data-placed");
+  await expectDocked(page);
+}
+
+/** Fails if the card covers a part of the map's room. */
+export async function expectDocked(page) {
+  const [own, map] = [await card(page).boundingBox(), await id(page, "system").boundingBox()];
+  expect(Math.max(own.x - map.x - map.width, own.y - map.y - map.height)).toBeGreaterThan(-1);
 }
 
 /** Adds a part of that kind, and types its name. */

@@ -1,6 +1,6 @@
 // The board of the free mode: adding, naming, connecting and removing parts, by mouse, keyboard and touch.
 
-import { add, card, choose, connect, openCard, press } from "./board.mjs";
+import { add, card, choose, connect, expectDocked, openCard, press } from "./board.mjs";
 import {
   arrive,
   expect,
@@ -106,6 +106,7 @@ test.describe("on a phone", () => {
     await id(page, "more-partitions").tap();
     await arrive(page);
     await expect(card(page).locator('[data-field="partitions"]')).toHaveValue("4");
+    await expectDocked(page);
     await expect(card(page)).toBeInViewport({ ratio: 1 });
     await expectNothingSticksOut(page);
   });
