@@ -25,10 +25,10 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
             });
             html! { <span class="board-chip">{ &other.name }{ cut }</span> }
         };
-        let own = id.clone();
-        let connect = button(if others.is_empty() { "quiet is-needed" } else { "ghost" }, test_id)
+        let (own, is_needed) = (id.clone(), others.is_empty());
+        let connect = button(if is_needed { "quiet is-needed" } else { "ghost" }, test_id)
             .label(format!("Connect: {verb}"))
-            .on(context.callback(move |context, _| begin(context, &own, direction)));
+            .on(context.callback(move |context, _| begin(context, &own, direction, is_needed)));
         Some(html! {
             <div class="board-side">
                 <p>{ verb }</p>
@@ -48,8 +48,16 @@ pub(super) fn list(context: &RunContext, board: &Board, id: &PartId) -> Html {
     }
 }
 
-fn begin(context: &RunContext, id: &PartId, direction: Direction) {
+/// A side without a connection gets one at once if only one part fits.
+fn begin(context: &RunContext, id: &PartId, direction: Direction, is_needed: bool) {
     let offers = Offer::all(context.read().playback.run().plan(), id, direction);
+    if let ([only], true) = (
+        &Vec::from_iter(offers.iter().filter_map(|offer| offer.edit.as_ref()))[..],
+        is_needed,
+    ) {
+        apply(context, only);
+        return;
+    }
     change_card(context, |card| {
         (card.offers, card.problem) = (Some((direction, offers.into())), None);
     });

@@ -40,7 +40,8 @@ export async function add(page, kind, name) {
 /** Connects the open part on its side `in` or `out`. */
 export async function connect(page, side, name) {
   await press(page, `connect-${side}`);
-  await press(page, `offer-${name}`);
+  if (await id(page, "cancel-connect").isVisible()) await press(page, `offer-${name}`);
+  await expect(card(page).locator(".board-chip", { hasText: name })).toBeVisible();
 }
 
 /** Makes a choice of the open part: a number, or the words of an option. */

@@ -44,7 +44,7 @@ test("a pipeline with retries is built in the map, carries records, and is in th
 });
 
 test("what cannot be connected says why before it is tried, and a click in the map connects", async ({ page }) => {
-  await visit(page, FREE);
+  await visit(page, `${FREE};more.groups=audit:1`);
   await add(page, "database", "rows");
   await press(page, "connect-in");
   await expect(id(page, "offer-events")).toContainText("A database does not read Kafka");
@@ -79,14 +79,9 @@ test("the keyboard alone adds a part, connects it, and returns to where it was",
   await id(page, "add-consumers").press("Enter");
   await arrive(page);
   await expect(id(page, "part-name")).toBeFocused();
-  for (const keys of [
-    ["Tab", "Tab", "Enter"],
-    ["Tab", "Tab", "Tab", "Enter"],
-  ]) {
-    for (const key of keys) await page.keyboard.press(key);
-    await arrive(page);
-    await expect(card(page)).toBeFocused();
-  }
+  // Only one topic fits, so there is nothing to choose.
+  for (const key of ["Tab", "Tab", "Enter"]) await page.keyboard.press(key);
+  await arrive(page);
   await expect(id(page, "cut-events")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(id(page, "add-consumers")).toBeFocused();

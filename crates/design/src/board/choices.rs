@@ -57,6 +57,7 @@ impl Chooser<'_> {
                 format!("salt:16:{key}"),
             )
         }));
+        keys.push((format!("the {subject} and the user"), "compound:user:1000".to_owned()));
         keys.push(("none".to_owned(), "none".to_owned()));
         self.list("Key", Setting::KEY, &keys)
     }
