@@ -54,14 +54,16 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
         <li class={classes!("demand", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
             data-testid={format!("demand-{}", props.place + 1)}>
             <i aria-hidden="true">{ icon.map(sign) }</i>
-            <h4><span class="visually-hidden">{ word }</span>{ &demand.title }</h4>
-            <p>
-                if let Some(verdict) = verdict {
-                    <b>{ &verdict.figure }</b>{ &verdict.rest }
-                } else {
-                    { demand_terms(challenge, demand) }
-                }
-            </p>
+            <details open={state != "met"}>
+                <summary><h4><span class="visually-hidden">{ word }</span>{ &demand.title }</h4></summary>
+                <p>
+                    if let Some(verdict) = verdict {
+                        <b>{ &verdict.figure }</b>{ &verdict.rest }
+                    } else {
+                        { demand_terms(challenge, demand) }
+                    }
+                </p>
+            </details>
             if is_failed {
                 <p class="demand-terms">{ demand_terms(challenge, demand) }</p>
                 <p class="demand-ways">{ watch }{ toggle.text("Hint") }</p>

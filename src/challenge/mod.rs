@@ -62,7 +62,20 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         Some(test) if test.played() < test.runs() => format!("Played {} of {} runs", test.played(), test.runs()),
         Some(_) => format!("Your design passes {met} of {}", challenge.demands.len()),
     };
-    let demands = challenge.demands.iter().enumerate().map(|(place, own)| {
+    // The rows stay in their order while the runs are played.
+    let is_judged = examination.is_some_and(|test| test.played() >= test.runs());
+    let has_failed = |place: usize| {
+        is_judged
+            && verdicts
+                .as_ref()
+                .is_some_and(|all| all[place].state == DemandState::Failed)
+    };
+    let (failed, others): (Vec<_>, Vec<_>) = challenge
+        .demands
+        .iter()
+        .enumerate()
+        .partition(|(place, _)| has_failed(*place));
+    let demands = failed.into_iter().chain(others).map(|(place, own)| {
         let verdict = verdicts.as_ref().map(|verdicts| verdicts[place].clone());
         html! { <demand::DemandRow key={place} {place} demand={own.clone()} {verdict} is_stale={!is_current} /> }
     });
@@ -86,7 +99,10 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 if let Some(examination) = examination.filter(|_| has_passed) {
                     { result::view(&context, examination, number, &props.on_more) }
                 } else {
-                    <p class="challenge-task">{ prose(&scenario.summary, &scenario.glossary) }</p>
+                    <details class="challenge-task" open={examination.is_none()}>
+                        <summary>{ "The task" }</summary>
+                        <p>{ prose(&scenario.summary, &scenario.glossary) }</p>
+                    </details>
                     if let Some(task) = page.task().filter(|task| !task.text.is_empty()) { <p>{ &task.text }</p> }
                 }
                 <h3 class="eyebrow" aria-live="polite" data-testid="verdict">{ heading }</h3>

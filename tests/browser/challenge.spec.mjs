@@ -33,6 +33,7 @@ test("a click counter goes from failing to passing without All settings", async 
   await choose(page, "replication.factor", 3);
   await testDesign(page);
 
+  await expect(page.locator(".demand").first()).toHaveAttribute("data-state", "failed");
   const viral = id(page, "demand-2");
   await expect(viral).toHaveAttribute("data-state", "failed");
   await expect(viral).toContainText(/late, 3 s allowed.*ad-1 sends/);
