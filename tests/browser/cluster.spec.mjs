@@ -124,7 +124,7 @@ test("a click before the app has arrived opens the dialog afterwards", async ({ 
   const isClicked = new Promise((done) => (resolve = done));
   await page.route(/partitura-app.*\.wasm$/, (route) => isClicked.then(() => route.continue()), { times: 1 });
   await page.goto("./", { waitUntil: "domcontentloaded" });
-  await press(page, "Your cluster");
+  await page.getByRole("button", { name: /^Your cluster/ }).click();
   resolve();
   await expect(dialog(page)).toBeVisible();
 });

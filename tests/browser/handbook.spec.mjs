@@ -7,7 +7,7 @@ const heading = (page, name) => page.getByRole("heading", { name });
 
 test("a chapter has tables, links to other chapters, and an address for each heading", async ({ page }) => {
   await visit(page);
-  await link(page, "Read the handbook").click();
+  await link(page, /^Handbook/).click();
   await expect(heading(page, "The handbook")).toBeFocused();
   await expectAccessible(page);
   await link(page, "Other clients").click();

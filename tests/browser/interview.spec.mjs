@@ -7,8 +7,8 @@ const lessons = (page) => page.locator(".path-lessons a");
 
 test("it shows its lessons beforehand, and their minutes add up to its length", async ({ page }) => {
   await visit(page);
-  const length = await link(page, "Before an interview").locator("small").textContent();
-  await link(page, "Before an interview").click();
+  const length = await link(page, "Interview tomorrow?").locator("small").textContent();
+  await link(page, "Interview tomorrow?").click();
   await expect(id(page, "path-length")).toHaveText(length);
   const minutes = (await lessons(page).locator("small").allTextContents()).map((text) => Number.parseInt(text, 10));
   expect(`${minutes.length} lessons, ${minutes.reduce((a, b) => a + b)} minutes`).toBe(length);

@@ -34,7 +34,7 @@ async function answer(page, isKnown) {
 
 test("a round has a timer, and a missed question comes back until it was known twice", async ({ page }) => {
   await visit(page);
-  await link(page, "Practise for an interview").click();
+  await link(page, /^Practice/).click();
   await page.getByLabel("Level").selectOption("Senior");
   await page.getByRole("combobox", { name: "Questions" }).selectOption("5");
   await page.getByLabel("Time for each").selectOption("30 seconds");

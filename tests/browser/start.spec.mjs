@@ -34,6 +34,12 @@ for (const [width, height] of sizes) {
       const diagrams = page.getByRole("region", { name: "Five diagrams" }).locator("a svg");
       await expect(diagrams).toHaveCount(5);
       for (const diagram of await diagrams.all()) await expect(diagram).toBeInViewport({ ratio: 0.9 });
+      for (const part of [
+        page.locator("#live"),
+        page.getByLabel("Search").first(),
+        question(page, "Interview tomorrow?"),
+      ])
+        await expect(part).toBeInViewport({ ratio: 0.99 });
       await expect(page.locator(".subjects h3").first()).toHaveText("The basics");
       const failover = question(page, "What happens when a leader dies?");
       await expect(failover).toContainText(/Leader failover · junior · \d min/);
@@ -112,7 +118,7 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
 test("lessons and practice have the same subjects", async ({ page }) => {
   await visit(page);
   const ofLessons = await page.locator(".subjects section:has([data-lesson]) h3").allTextContents();
-  await question(page, "Practise for an interview").click();
+  await question(page, /^Practice/).click();
   const ofPractice = page.getByLabel("Subject").locator("option");
   await expect(ofPractice).toHaveText(["All subjects", ...ofLessons, "True or false?"]);
 });
@@ -132,7 +138,7 @@ test("the calculator opens from the start page, more than once", async ({ page }
 
 test("the free mode opens on the map with traffic, and all its settings can be changed", async ({ page }) => {
   await visit(page);
-  await question(page, "Start with a small system").click();
+  await question(page, /^Free mode/).click();
   await id(page, "fold-panel").click();
   await expect(id(page, "setting-rate")).toHaveValue("20");
   await arrive(page);

@@ -63,7 +63,7 @@ fn question(
 fn path() -> String {
     let whole: u64 = BEFORE_AN_INTERVIEW.map(minutes).iter().sum();
     let length = format!("{} lessons, {whole} minutes", BEFORE_AN_INTERVIEW.len());
-    format!("            <a href=\"#interview\">Before an interview <small>{length}</small></a>\n")
+    format!("          <a class=\"start-first\" href=\"#interview\">Interview tomorrow? <small>{length}</small></a>\n")
 }
 
 /// The picture of `src/start/live.rs` at one moment.
