@@ -30,7 +30,7 @@ impl TagPlaces {
     }
 
     fn widest(&self) -> f64 {
-        (0.45 * self.room.w).min(250.0)
+        (0.5 * self.room.w).min(250.0)
     }
 
     /// Gives a tile that has a name a frame for it.

@@ -3,7 +3,7 @@
 use super::*;
 use crate::playing::{SIZES, go_to, open_step};
 use crate::views::DrawnView;
-use partitura_draw::{Ink, Motion};
+use partitura_draw::{Ink, Motion, Rect, Shape};
 use partitura_lesson::{BUILT_IN, Scenario, ViewId};
 use std::collections::BTreeSet;
 
@@ -24,6 +24,26 @@ pub(crate) fn drawing_with(playback: &Playback, view: ViewId, size: (f64, f64), 
         wants_words: true,
     };
     DrawnView::of(view).unwrap().draw(request, &mut Motion::default())
+}
+
+/// Texts that leave the sheet, lie on another, or are cut to less than four letters.
+pub(crate) fn text_faults(shapes: impl Iterator<Item = Shape>, sheet: Rect) -> Vec<String> {
+    let text = |shape: Shape| match shape {
+        Shape::Text(label) if label.ink != Ink::OnKey && !label.text.is_empty() => Some((label.bounds(), label.text)),
+        _ => None,
+    };
+    let mut faults = Vec::new();
+    let texts: Vec<(Rect, String)> = shapes.filter_map(text).collect();
+    for (place, (rect, text)) in texts.iter().enumerate() {
+        faults.extend((!sheet.contains(rect)).then(|| format!("\"{text}\" is cut off")));
+        let is_stump = text
+            .strip_suffix('…')
+            .is_some_and(|kept| (1..4).contains(&kept.chars().count()));
+        faults.extend(is_stump.then(|| format!("\"{text}\" is cut to nothing")));
+        let covered = texts[..place].iter().filter(|(other, _)| other.overlaps(rect));
+        faults.extend(covered.map(|(_, other)| format!("\"{text}\" covers \"{other}\"")));
+    }
+    faults
 }
 
 impl Drawing {
@@ -54,25 +74,14 @@ impl Drawing {
 
     /// Texts that overlap or are cut off, and ids that occur twice.
     pub(crate) fn faults(&self) -> Vec<String> {
-        let (mut faults, sheet) = (Vec::new(), Rect::new(0.0, 0.0, self.size.0, self.size.1));
+        let sheet = Rect::new(0.0, 0.0, self.size.0, self.size.1);
         let shapes = self
             .layers
             .iter()
             .flat_map(|layer| layer.shapes.iter())
             .chain(&self.labels);
-        let text = |shape: Shape| match shape {
-            Shape::Text(label) if label.ink != Ink::OnKey && !label.text.is_empty() => {
-                Some((label.bounds(), label.text))
-            }
-            _ => None,
-        };
         let names = self.tiles.iter().flat_map(Tile::name_shapes);
-        let texts: Vec<(Rect, String)> = shapes.cloned().chain(names).filter_map(text).collect();
-        for (place, (rect, text)) in texts.iter().enumerate() {
-            faults.extend((!sheet.contains(rect)).then(|| format!("\"{text}\" is cut off")));
-            let covered = texts[..place].iter().filter(|(other, _)| other.overlaps(rect));
-            faults.extend(covered.map(|(_, other)| format!("\"{text}\" covers \"{other}\"")));
-        }
+        let mut faults = text_faults(shapes.cloned().chain(names), sheet);
         let layers = self.layers.iter().map(|layer| format!("layer {}", layer.id));
         let things = self.things.iter().map(|thing| format!("thing {}", thing.id));
         let tiles = self.tiles.iter().map(|tile| format!("tile {:?}", tile.id));

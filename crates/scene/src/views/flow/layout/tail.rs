@@ -157,16 +157,17 @@ impl FlowScene {
                 slot.centre().y
             };
             let mut tile = PlacedRecord::new(record, Point::new(0.0, y), (22.0, (slot.h - 10.0).min(26.0)));
-            tile.rect.x = slot.x + 10.0;
+            let (pad, size) = if columns.is_narrow { (4.5, 10.0) } else { (10.0, 11.5) };
+            tile.rect.x = slot.x + pad;
             let name = record.title.as_ref().map_or("", |title| &title.words);
             let (x, name_y) = if is_high {
                 (slot.x + 8.0, slot.y + 0.8 * slot.h)
             } else {
-                (tile.rect.right() + 9.0, y)
+                (tile.rect.right() + pad, y)
             };
             let room = slot.right() - 3.0 - x;
-            let line = |y: f64, text: &str| words_at(x, y, if columns.is_narrow { 10.0 } else { 11.5 }, text);
-            let lines = match middle_space(name).filter(|_| is_high && line(0.0, name).width() > room) {
+            let line = |y: f64, text: &str| words_at(x, y, size, text);
+            let lines = match middle_space(name).filter(|_| slot.h >= 24.0 && line(0.0, name).width() > room) {
                 Some((first, second)) => vec![line(name_y - 7.0, first), line(name_y + 5.0, second)],
                 None => vec![line(name_y, name)],
             };
@@ -177,9 +178,10 @@ impl FlowScene {
             };
             to.extend(lines.into_iter().map(|line| Ink::Text.text(line.fit(room))));
             if is_late && is_high {
-                let text = |text| words_at(tile.rect.right() + 12.0, y, 11.5, text).strong();
-                shapes
-                    .push(Ink::Warn.text(text("overtaken").or(text("late"), slot.right() - tile.rect.right() - 14.0)));
+                let text = |text| words_at(tile.rect.right() + pad + 2.0, y, size, text).strong();
+                shapes.push(
+                    Ink::Warn.text(text("overtaken").or(text("late"), slot.right() - tile.rect.right() - pad - 4.0)),
+                );
             }
             tiles.push(tile);
         }

@@ -1,12 +1,12 @@
 //! Each step that shows the flow, at each size: no two texts overlap, and each named record is in view.
 
 use super::*;
+use crate::drawing::tests::text_faults;
 use crate::palette::record_of;
-use partitura_draw::{Ink, Rect, Shape, Tile};
+use partitura_draw::{Rect, Tile};
 use partitura_lesson::{BUILT_IN, Scenario};
 
 fn faults(scene: &FlowScene) -> Vec<String> {
-    let mut faults = Vec::new();
     let sheet = Rect::new(
         0.0,
         0.0,
@@ -19,16 +19,7 @@ fn faults(scene: &FlowScene) -> Vec<String> {
         .iter()
         .flat_map(|layer| layer.shapes.iter())
         .chain(&scene.labels);
-    let text = |shape: Shape| match shape {
-        Shape::Text(label) if label.ink != Ink::OnKey && !label.text.is_empty() => Some((label.bounds(), label.text)),
-        _ => None,
-    };
-    let texts: Vec<(Rect, String)> = shapes.cloned().chain(names).filter_map(text).collect();
-    for (place, (rect, text)) in texts.iter().enumerate() {
-        faults.extend((!sheet.contains(rect)).then(|| format!("\"{text}\" is cut off")));
-        let covered = texts[..place].iter().filter(|(other, _)| other.overlaps(rect));
-        faults.extend(covered.map(|(_, other)| format!("\"{text}\" covers \"{other}\"")));
-    }
+    let mut faults = text_faults(shapes.cloned().chain(names), sheet);
     for record in scene.model.story.named.iter().filter(|record| record.handled.is_none()) {
         let mut tiles = scene.tiles.iter().filter(|tile| record_of(tile) == Some(record.id));
         let is_seen = |tile: &Tile| sheet.contains(&tile.rect) && !tile.merges && tile.callout.is_some();
