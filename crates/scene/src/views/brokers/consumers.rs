@@ -77,7 +77,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
                 .or(of_group)
                 .map(|trouble: &Trouble| trouble.severity),
             notice: match has_lag {
-                true => Some(lag(sheet, consumer, rect.w)),
+                true => (rect.w >= 70.0).then(|| lag(sheet, consumer, rect.w)),
                 false => (status == ProcessStatus::Running && has_partitions).then(|| "reads".to_owned()),
             },
         };

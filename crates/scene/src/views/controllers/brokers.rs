@@ -97,7 +97,8 @@ fn head(sheet: &Sheet, view: &ClusterView, broker: &BrokerView, session: Session
     let mut shapes = signs::session(centre, 1.15 * radius, session.left, session.state, None);
     let (status, id) = (ProcessStatus::from_broker(broker, view), view.broker_ids.of(broker.id));
     let (start, size) = (centre.x + radius * 1.2 + 4.0, sheet.font.min(room.h * 0.45).max(10.0));
-    let state = status.notice().filter(|_| room.h >= 22.0);
+    let has_room = room.h >= 22.0 && room.right() - start >= 4.0 * size;
+    let state = status.notice().filter(|_| has_room);
     let line = |down: f64, text: String| words_at(start, centre.y + down * size, size, text);
     let (up, width) = (if state.is_some() { -0.55 } else { 0.0 }, room.right() - start);
     let name = line(up, format!("Broker {id}")).strong();

@@ -138,7 +138,10 @@ fn head(sheet: &mut Sheet, view: &ClusterView, controller: &ControllerView, rect
     let line = |down: f64, text: &str| words_at(left, centre.y + down * size, size, text);
     let name = line(-0.55, &format!("Controller {number}")).strong();
     let name = name.clone().or(name.text(format!("Ctrl {number}")), width);
-    let short = role.rsplit(' ').next().unwrap_or_default();
+    let short = match status.runs() {
+        true => role.rsplit(' ').next().unwrap_or_default(),
+        false => "off",
+    };
     let mut shapes = card(rect, !status.runs(), None);
     shapes.extend([
         Ink::Text.text(name),
