@@ -23,8 +23,16 @@ impl PartitionHealth {
 
 /// A key to sort by: the worst trouble first, then the longest pile, then the most records.
 pub(crate) fn rank(partition: &PartitionView, troubles: &Troubles) -> impl Ord + use<> {
-    // Sizes count in coarse steps, so that partitions seldom change places.
-    let step = |records: u64| records.checked_ilog(4).map_or(0, |power| power + 1);
-    let sizes = (step(partition.unprocessed / LEAST_LAG), step(partition.sent));
+    let sizes = (lag_step(partition.unprocessed), step(partition.sent));
     (PartitionHealth::new(partition, troubles), Reverse(sizes))
+}
+
+/// The size of a pile of that many records, to sort by.
+pub(crate) fn lag_step(records: u64) -> u32 {
+    step(records / LEAST_LAG)
+}
+
+/// Sizes count in coarse steps, so that things seldom change places.
+fn step(records: u64) -> u32 {
+    records.checked_ilog(4).map_or(0, |power| power + 1)
 }

@@ -5,6 +5,7 @@ use crate::drains;
 use crate::drawing::{Click, ConsumerLook, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
+use crate::worst_first::lag_step;
 use partitura_draw::{Ink, Point, Rect, around, words_at};
 use partitura_engine::observe::{ConsumerView, Drain};
 use partitura_lesson::{Detail, ViewId};
@@ -31,7 +32,13 @@ pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
     let has_rest = all.len() > most;
     if has_rest {
         let is_troubled = |consumer: &ConsumerView| cluster.troubles.of_consumer(consumer.node.number()).is_some();
-        all.sort_by_cached_key(|consumer| Reverse((is_troubled(consumer), first_row(consumer).is_some())));
+        all.sort_by_cached_key(|consumer| {
+            Reverse((
+                is_troubled(consumer),
+                lag_step(consumer.lag),
+                first_row(consumer).is_some(),
+            ))
+        });
         all.truncate(most - 1);
         all.sort_by_cached_key(|consumer| first_row(consumer).unwrap_or(usize::MAX));
     }
