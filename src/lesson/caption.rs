@@ -19,10 +19,11 @@ pub fn time_sign(playback: &Playback) -> Html {
         (None, Some(_)) => ("fast-forward", "fast forward".to_owned()),
         (None, None) => return Html::default(),
     };
+    let is_earlier = playback.later().is_some_and(|later| later.is_earlier);
     let class = classes!("later", playback.later().is_none().then_some("is-fast"));
     html! {
         <p {class} role="status" data-screen-only="" data-testid={id}>
-            { sign(Icon::FastForward) }<span>{ words }</span>
+            { sign(if is_earlier { Icon::Replay } else { Icon::FastForward }) }<span>{ words }</span>
         </p>
     }
 }
@@ -57,7 +58,7 @@ pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Inten
         format!("In {seconds} s: {}.", ahead.text)
     });
     let is_watched = playback.is_lesson() && !playback.is_asking();
-    let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && now >= step.until_us();
+    let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && playback.is_clip_over();
     let is_over = playback.step().is_some_and(has_ended) && !playback.is_playing() && playback.control_use().is_none();
     let play = on_intent.reform(|_| Intent::TogglePlay);
     let (icon, label) = if playback.is_playing() {

@@ -11,7 +11,7 @@ use toml_edit::{ArrayOfTables, Item, Table};
 /// A recorded step starts and ends at whole milliseconds.
 const MILLISECOND_US: Micros = 1_000;
 /// The fields of a step that describe its run.
-const MARKS_AND_CHECKS: [&str; 6] = ["highlight", "figure", "skip", "fast", "shows", "expect"];
+const MARKS_AND_CHECKS: [&str; 7] = ["highlight", "figure", "rest", "skip", "fast", "shows", "expect"];
 
 /// What the page shows while a step is recorded.
 #[derive(Debug, Clone, PartialEq, Eq)]

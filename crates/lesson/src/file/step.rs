@@ -14,7 +14,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::format_seconds;
 use std::ops::Range;
 
-const FIELDS: [&str; 20] = [
+const FIELDS: [&str; 21] = [
     "at",
     "topic",
     "group",
@@ -28,6 +28,7 @@ const FIELDS: [&str; 20] = [
     "intended",
     "speed",
     "run",
+    "rest",
     "skip",
     "fast",
     "shows",
@@ -74,6 +75,13 @@ fn read_moment(at: &Value, number: usize, allowed: std::ops::RangeInclusive<Micr
     Ok(at_us)
 }
 
+fn read_clip_moment(moment: &Value, name: &str, clip: &Range<Micros>) -> FieldResult<Micros> {
+    match moment.seconds()? {
+        at if clip.contains(&at) => Ok(at),
+        _ => Err(moment.error(format!("{name} must be a moment of the step's clip"))),
+    }
+}
+
 fn read_step(
     table: &mut Table,
     number: usize,
@@ -93,6 +101,7 @@ fn read_step(
     });
     let run_us = table.read_if_there("run", faults, Value::seconds);
     let clip = at_us.unwrap_or(0)..at_us.unwrap_or(0) + run_us.as_ref().ok().copied().flatten().unwrap_or(0);
+    let rest_us = table.read_if_there("rest", faults, |rest| read_clip_moment(rest, "rest", &clip));
     let skips = table.read_if_there("skip", faults, |skip| clip::read_parts(skip, &clip, &[]));
     let skipped = skips.as_ref().ok().and_then(Option::as_deref).unwrap_or_default();
     let fast = table.read_if_there("fast", faults, |fast| clip::read_parts(fast, &clip, skipped));
@@ -133,6 +142,7 @@ fn read_step(
         say: say.transpose()?,
         speed: speed?,
         run_us: run_us?,
+        rest_us: rest_us?,
         skips: skips?.unwrap_or_default(),
         fast: fast?.unwrap_or_default(),
         shows: shows.transpose()?.unwrap_or_default(),
@@ -179,10 +189,7 @@ fn read_pointer(item: &Value, known: &Known, clip: &Range<Micros>, faults: &mut 
         _ => Err(label.error(format!("a label has at most {} characters", Pointer::LONGEST_LABEL))),
     });
     let mut moment = |name, otherwise| {
-        let moment = table.read_if_there(name, faults, |moment| match moment.seconds()? {
-            at if clip.contains(&at) => Ok(at),
-            _ => Err(moment.error(format!("{name} must be a moment of the step's clip"))),
-        });
+        let moment = table.read_if_there(name, faults, |moment| read_clip_moment(moment, name, clip));
         moment.map(|moment| moment.unwrap_or(otherwise))
     };
     let (from, until) = (moment("from", ALWAYS.start)?, moment("until", ALWAYS.end)?);

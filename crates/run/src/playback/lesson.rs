@@ -9,6 +9,7 @@ use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
 use partitura_lesson::{Details, Pointer, Speed, Step, Symptoms, ViewId};
+use partitura_words::counted;
 use std::ops::Range;
 
 /// Waiting that is skipped: `8 seconds later`.
@@ -16,6 +17,8 @@ use std::ops::Range;
 pub struct Later {
     /// Its length, in virtual time.
     pub us: Micros,
+    /// The picture has gone back instead.
+    pub is_earlier: bool,
     /// Since when it is reported, on the wall clock.
     since_us: Option<u64>,
 }
@@ -27,17 +30,28 @@ impl Later {
     const LEAST_US: Micros = 1_000_000;
 
     fn new(us: Micros) -> Option<Self> {
-        (us >= Self::LEAST_US).then_some(Self { us, since_us: None })
+        (us >= Self::LEAST_US).then_some(Self {
+            us,
+            is_earlier: false,
+            since_us: None,
+        })
     }
 
-    /// `8 seconds later`, `2 minutes later`.
+    pub(super) fn earlier(us: Micros) -> Option<Self> {
+        Self::new(us).map(|later| Self {
+            is_earlier: true,
+            ..later
+        })
+    }
+
+    /// `8 seconds later`, `2 minutes earlier`.
     pub fn words(self) -> String {
         let seconds = (self.us + 500_000) / 1_000_000;
-        match (seconds, seconds / 60) {
-            (1, _) => "1 second later".to_owned(),
-            (_, 0 | 1) => format!("{seconds} seconds later"),
-            (_, minutes) => format!("{minutes} minutes later"),
-        }
+        let length = match seconds / 60 {
+            0 | 1 => counted(seconds, "second"),
+            minutes => counted(minutes, "minute"),
+        };
+        format!("{length} {}", if self.is_earlier { "earlier" } else { "later" })
     }
 }
 
@@ -299,7 +313,7 @@ impl Playback {
             self.set_playing(false);
         } else if self.control_use().is_some() {
             self.play_controlled();
-        } else if has_clip && self.now() >= until {
+        } else if has_clip && self.is_clip_over() {
             self.go_to_step(self.step);
         } else {
             self.pause_at = has_clip.then_some(until);

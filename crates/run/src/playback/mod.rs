@@ -5,6 +5,7 @@ mod branch;
 mod control;
 mod lesson;
 mod live;
+mod rest;
 mod search;
 mod sides;
 mod time;
@@ -260,6 +261,7 @@ impl Playback {
             self.pause_at = None;
             self.player.set_playing(false);
             self.end_clip();
+            self.come_to_rest();
         } else {
             self.look_ahead(&mut may_go_on);
             self.prepare(wall_us, &mut may_go_on);

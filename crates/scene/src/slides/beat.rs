@@ -46,7 +46,7 @@ impl Beat {
             _ if playback.is_asking() => Move::Do(Intent::Answer(Given::Pass)),
             // The answer is counted from the start of the clip, so the run has to get there first.
             Self::Watch if playback.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),
-            Self::Watch if playback.run().now() < step.until_us() => Move::Finish(step.until_us()),
+            Self::Watch if !playback.is_clip_over() => Move::Finish(step.until_us()),
             Self::Watch => Move::Show(Self::Point),
             _ if playback.step_number() + 1 < scenario.steps.len() => Move::Do(Intent::NextStep),
             Self::Point if !scenario.remember.is_empty() => Move::Show(Self::Remember),
