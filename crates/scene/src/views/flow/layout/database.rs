@@ -39,7 +39,11 @@ impl FlowScene {
                 )
                 .strong(),
             ),
-            Ink::Soft.text(text(y + 23.0, 11.5, "stored".to_owned())),
+            Ink::Soft.text(
+                words_at(x, y + 23.0, 11.5, format!("stored, of {} sent", grouped(*sent)))
+                    .middle()
+                    .or(text(y + 23.0, 11.5, "stored".to_owned()), body.w),
+            ),
         ];
         let length = |records: u64| (body.w - 8.0) * records as f64 / (records as f64 + 40.0);
         if effects.repeated > 0 {
