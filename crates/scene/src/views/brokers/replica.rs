@@ -211,7 +211,10 @@ impl Cell<'_> {
             .filter(|_| role == Role::Leader && sheet.shown.details.has(Detail::Load));
         let taken = name.as_ref().map_or(left, |name| name.bounds().right());
         let note = match self.truncation(sheet.now) {
-            Some(cut) => Some(note(Ink::Bad, format!("{} deleted", grouped(cut.records))).strong()),
+            Some(cut) => {
+                let ink = if row.lost > 0 { Ink::Bad } else { Ink::Soft };
+                Some(note(ink, format!("{} deleted", grouped(cut.records))).strong())
+            }
             None if let Some(load) = load => {
                 let (ink, share) = (words::load_ink(load), percent_rounded(load.into()));
                 Some(note(ink, format!("load {share}")).or(note(ink, share), right - taken - 2.0))
