@@ -18,7 +18,7 @@ pub(super) struct Lane<'w> {
     pub(super) waiting: u64,
     /// That many at the front were processed before.
     pub(super) again: u64,
-    /// The records of its log, if they are drawn behind the pile.
+    /// The records of its log, also those that were read. They are drawn behind the pile.
     pub(super) kept: u64,
     pub(super) records: Records<'w>,
     pub(super) trouble: Option<Severity>,
@@ -82,7 +82,7 @@ impl Card<'_, '_> {
         let scale = Pile::with_tiles(0.5, front - left, tile.0, half);
         let high = (rect.h - 6.0).min(2.0 * tile.1).max(tile.1);
         if lane.kept > 0 {
-            let length = scale.length(lane.kept);
+            let length = scale.length(lane.kept).round();
             self.shapes.extend(striped(
                 Rect::new(front - length, y - high / 2.0, length, high),
                 Ink::Line,

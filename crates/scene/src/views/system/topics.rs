@@ -15,7 +15,7 @@ use partitura_engine::observe::TierView;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
-use partitura_lesson::{Detail, ViewId};
+use partitura_lesson::ViewId;
 use partitura_run::account::system::{Party, Passage};
 use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubles};
 use partitura_words::{counted, grouped, time_down};
@@ -217,18 +217,12 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
         None => (log.records() as f64 * (1.0 - restored.unwrap_or(0.0))) as u64,
     };
     let trouble = slowest.and_then(|(_, reader)| reader.troubles.of_partition_in(id.index, TroubleArea::Reading));
-    let shows_log = card
-        .sheet
-        .shown
-        .details
-        .chosen()
-        .is_some_and(|details| details.has(Detail::Offsets));
     Lane {
         of: RowOf::Partition(id.index),
         label: String::new(),
         waiting,
         again: reached.saturating_sub(front).min(waiting),
-        kept: if shows_log { log.records() } else { 0 },
+        kept: log.records(),
         records: Records::Log(log, front, end),
         trouble: trouble.map(|trouble| trouble.severity),
     }
