@@ -59,6 +59,7 @@ details! {
     Hash = "hash", "How a key finds its partition.";
     Sum = "sum", "How the consumers' counts of a key add up to one total.";
     Effects = "effects", "The database that the consumers write to, and what it gets twice.";
+    Service = "service", "In Flow: the service that the consumers call, also while it is up.";
     OneGroup = "one-group", "In System: only the step's group, with its topic and all that it writes.";
     Order = "order", "What each consumer has handled last, and what has overtaken what.";
 }

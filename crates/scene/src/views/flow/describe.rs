@@ -84,6 +84,7 @@ pub(super) fn describe(model: &FlowModel) -> String {
                 "The database has stored {stored} records, {twice} of them twice. It has ignored {ignored} repeats."
             ));
         }
+        Some(Tail::Service { is_down: true }) => sentences.push("The service that they call is down.".to_owned()),
         Some(Tail::Order(records)) if !records.is_empty() => {
             let names: Vec<String> = records.iter().map(|record| record_name(record, model)).collect();
             sentences.push(format!("Read in this order: {}.", names.join("; ")));

@@ -1,7 +1,6 @@
 //! The database that the consumers write to. A record that comes twice is stored twice, or bounces off.
 
 use super::FlowScene;
-use super::tail::left_edge;
 use crate::trouble_marks::symptom_ink;
 use crate::views::flow::model::FlowDatabase;
 use partitura_draw::signs::{cylinder_paths, striped};
@@ -11,18 +10,10 @@ use partitura_words::grouped;
 
 impl FlowScene {
     pub(super) fn draw_database(&mut self, FlowDatabase { effects, sent }: &FlowDatabase) {
-        let (columns, left) = (self.columns, left_edge(&self.model));
-        let (y, height) = (
-            (columns.rows.0 + columns.rows.1) / 2.0,
-            (0.36 * (columns.rows.1 - columns.rows.0)).clamp(70.0, 150.0),
-        );
-        let body = Rect::new(left, y - height / 2.0, columns.tail.1 - left, height);
+        let (columns, (body, lines)) = (self.columns, self.tail_box());
+        let (left, y) = (body.x, body.centre().y);
         let (x, bow) = (body.centre().x, 0.1 * body.w);
         let [side, whole] = cylinder_paths(body, bow, body.y);
-        let mut lines = PathData::default();
-        for card in &self.cards {
-            lines.add_curve(Point::new(card.rect.right(), card.rect.centre().y), Point::new(left, y));
-        }
         let level = (effects.applied as f64 / (*sent).max(1) as f64).min(1.0);
         let [filled, _] = cylinder_paths(body, bow, body.bottom() - level * body.h);
         let text = |y: f64, size: f64, text: String| words_at(x, y, size, text).middle().fit(body.w + 8.0);

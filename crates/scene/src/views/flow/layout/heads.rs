@@ -133,6 +133,7 @@ fn heads(model: &FlowModel) -> Vec<ColumnHead> {
         let text = match (tail, columns.is_narrow) {
             (Tail::Sum(_), _) => "Total",
             (Tail::Database(_), _) => "Database",
+            (Tail::Service { .. }, _) => "Service",
             (Tail::Order(_), true) => "Read",
             (Tail::Order(_), false) => "Read in this order",
         };

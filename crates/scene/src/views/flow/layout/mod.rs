@@ -13,6 +13,7 @@ mod links;
 mod marks;
 mod piles;
 mod read;
+mod service;
 mod side_lanes;
 mod tags;
 mod tail;

@@ -27,9 +27,25 @@ impl FlowScene {
         match &self.model.clone().tail {
             Some(Tail::Sum(sum)) => self.draw_sum(sum),
             Some(Tail::Database(database)) => self.draw_database(database),
+            Some(Tail::Service { is_down }) => self.draw_service(*is_down),
             Some(Tail::Order(records)) => self.draw_order(records),
             None => {}
         }
+    }
+
+    /// The place of what all consumers call, and their lines to it.
+    pub(super) fn tail_box(&self) -> (Rect, PathData) {
+        let (columns, left) = (self.columns, left_edge(&self.model));
+        let (y, height) = (
+            (columns.rows.0 + columns.rows.1) / 2.0,
+            (0.36 * (columns.rows.1 - columns.rows.0)).clamp(70.0, 150.0),
+        );
+        let body = Rect::new(left, y - height / 2.0, columns.tail.1 - left, height);
+        let mut lines = PathData::default();
+        for card in &self.cards {
+            lines.add_curve(Point::new(card.rect.right(), card.rect.centre().y), Point::new(left, y));
+        }
+        (body, lines)
     }
 
     fn draw_sum(&mut self, sum: &FlowSum) {

@@ -1,4 +1,4 @@
-//! What comes after the consumers: the sum of their counts, their database, or the order of the named records.
+//! What comes after the consumers: a sum, their database, the service that they call, or the order of the named records.
 
 use super::consumers::handled;
 use super::sources::salt;
@@ -15,6 +15,9 @@ use partitura_run::account::traffic::{Handler, NamedRecord, RecordId, RouteKey, 
 pub(in crate::views::flow) enum Tail {
     Sum(FlowSum),
     Database(FlowDatabase),
+    Service {
+        is_down: bool,
+    },
     /// The named records that were read, the first one first.
     Order(Vec<FlowRecord>),
 }
@@ -60,6 +63,10 @@ impl Tail {
                 (effects.repeated, effects.ignored) = (0, 0);
             }
             return Some(Self::Database(FlowDatabase { effects, sent }));
+        }
+        let is_down = moment.world.is_sink_down();
+        if is_down || is_asked(Detail::Service) {
+            return Some(Self::Service { is_down });
         }
         let has_names = moment.draws(Detail::Order) && story.named.len() > 1;
         if !is_asked(Detail::Sum) && (is_asked(Detail::Order) || has_names) {
