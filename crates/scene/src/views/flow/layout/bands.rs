@@ -1,6 +1,7 @@
 //! The keys, the hash, and the bands through it. A band is as wide as its rate.
 
 use super::FlowScene;
+use super::suffixes::pill;
 use crate::destination::Destination;
 use crate::drawing::Click;
 use crate::rates::rate_words;
@@ -259,15 +260,8 @@ impl FlowScene {
             shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit(room)));
             shapes.extend(is_wide.then(|| Ink::Soft.text(words_at(x, y + 9.0, 12.0, &rate).fit(room))));
         }
-        for (band, placed) in source.bands.iter().zip(&self.bands[first..]).filter(|_| has_salts) {
-            let is_apart = self.bands[first..]
-                .iter()
-                .all(|other| other == placed || (other.points[1].y - placed.points[1].y).abs() > 10.0);
-            let salt = band.salt.as_ref().filter(|_| is_apart && !source.is_quiet);
-            shapes.extend(
-                salt.into_iter()
-                    .flat_map(|salt| pill(columns.gate.0 - 5.0, placed.points[1].y, salt, ink)),
-            );
+        if has_salts && !source.is_quiet {
+            shapes.extend(self.suffixes(source, &self.bands[first..], y));
         }
         if let ([band], false) = (&source.bands[..], columns.is_narrow)
             && let (Some(from), Some(to)) = (band.moved_from, self.model.lanes[band.lane].partition)
@@ -352,20 +346,9 @@ impl FlowScene {
     }
 }
 
-/// A few characters on a band, which end at `right`.
-fn pill(right: f64, y: f64, text: &str, ink: Ink) -> [Shape; 2] {
-    let label = words_at(0.0, y, 10.0, text).strong();
-    let frame = Rect::new(right - label.width() - 7.0, y - 6.25, label.width() + 7.0, 12.5);
-    let baseline = label.at.y;
-    [
-        ink.fill().rect(frame, 4.0),
-        Ink::OnKey.text(label.at(frame.centre().x, baseline).middle()),
-    ]
-}
-
 /// The height that a band takes at the hash. The bands of one key lie apart there only if they have keys of their own.
 fn slot(source: &FlowSource, width: f64, pitch: f64) -> f64 {
-    let is_salted = source.bands.iter().any(|band| band.salt.is_some());
+    let is_salted = source.bands.iter().any(|band| band.suffix.is_some());
     match (is_salted, source.is_quiet) {
         (false, _) => width,
         (true, true) => width + 1.0,

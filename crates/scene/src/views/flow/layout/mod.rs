@@ -15,6 +15,7 @@ mod piles;
 mod read;
 mod service;
 mod side_lanes;
+mod suffixes;
 mod tags;
 mod tail;
 

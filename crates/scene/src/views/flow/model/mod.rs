@@ -20,6 +20,7 @@ use crate::drawing::DrawingRequest;
 use crate::marks::Pointed;
 use crate::rates::usual_rate;
 use crate::target::Target;
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
@@ -44,6 +45,8 @@ pub(in crate::views::flow) struct FlowModel {
     pub(super) has_real_records: bool,
     /// Whether most records have no key.
     pub(super) is_keyless: bool,
+    /// What stands for any second part of a compound key: `user-n`.
+    pub(super) second_part: Option<String>,
     pub(super) sources: Vec<FlowSource>,
     pub(super) typed: Vec<TypedKey>,
     /// Records that wait in front of `send()`.
@@ -176,6 +179,10 @@ impl FlowModel {
             is_lesson: moment.is_lesson(),
             has_keys: extras.keys,
             has_real_records: world.real_producers().next().is_some(),
+            second_part: match world.key_rule() {
+                KeyRule::Compound { part, .. } => Some(format!("{part}-n")),
+                _ => None,
+            },
             is_keyless: hash::is_keyless(&sources),
             backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
             producers_trouble: troubles.of_producers().cloned(),

@@ -33,8 +33,8 @@ pub(in crate::views::flow) struct FlowBand {
     pub(in crate::views::flow) per_s: f64,
     /// Its records have no key, and no producer sends to its lane just now.
     pub(in crate::views::flow) is_idle: bool,
-    /// What the key has besides the subject: `#3`.
-    pub(in crate::views::flow) salt: Option<String>,
+    /// What the key has besides the subject: a salt such as `#3`, or a second part such as `region-3`.
+    pub(in crate::views::flow) suffix: Option<String>,
     /// The partition that the key had before the number of partitions changed, if that is another one.
     pub(in crate::views::flow) moved_from: Option<u16>,
 }
@@ -147,7 +147,7 @@ pub(super) fn sources(
                 lane,
                 per_s,
                 is_idle: key == RouteKey::None && story.speed <= 0.2 && !current.contains(&Some(lane)),
-                salt: salt(name, text),
+                suffix: suffix(name, text),
                 moved_from: lanes[lane]
                     .partition
                     .filter(|_| is_alone)
@@ -173,11 +173,10 @@ pub(super) fn sources(
     rows.map(source).collect()
 }
 
-/// What a key has besides its subject: `#3` for `ad-1#3`, and for `ad-1|region-3`.
-pub(super) fn salt(subject: &str, key: &str) -> Option<String> {
+/// What a key has besides its subject: `#3` for `ad-1#3`, and `region-3` for `ad-1|region-3`.
+pub(super) fn suffix(subject: &str, key: &str) -> Option<String> {
     let rest = key.strip_prefix(subject).filter(|rest| !rest.is_empty())?;
-    let number = &rest[rest.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
-    Some(format!("#{number}"))
+    Some(rest.trim_start_matches('|').to_owned())
 }
 
 fn moved_from(moment: &Moment, key: &str, now: u16) -> Option<u16> {

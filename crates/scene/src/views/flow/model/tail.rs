@@ -1,7 +1,7 @@
 //! What comes after the consumers: a sum, their database, the service that they call, or the order of the named records.
 
 use super::consumers::handled;
-use super::sources::salt;
+use super::sources::suffix;
 use super::{Moment, Story};
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
 use partitura_draw::{KeyMark, RecordLook};
@@ -110,7 +110,12 @@ fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
             .iter()
             .filter(|part| NodeId::Consumer(part.consumer) == node && part.key != subject);
         let mut parts: Vec<(String, u64)> = own
-            .map(|part| (salt(name, story.palette.text(part.key)).unwrap_or_default(), part.count))
+            .map(|part| {
+                (
+                    suffix(name, story.palette.text(part.key)).unwrap_or_default(),
+                    part.count,
+                )
+            })
             .collect();
         parts.sort();
         let plain = whole.saturating_sub(parts.iter().map(|(_, count)| count).sum());

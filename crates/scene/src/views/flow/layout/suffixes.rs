@@ -1,0 +1,63 @@
+//! What a key has besides its subject, on its band: a salt is one tile, and a compound key has two parts.
+
+use super::{FlowScene, PlacedBand};
+use crate::views::flow::model::FlowSource;
+use partitura_draw::{Ink, Rect, Shape, words_at};
+use partitura_run::account::traffic::RouteKey;
+
+const HEIGHT: f64 = 12.5;
+
+impl FlowScene {
+    /// `y` is the centre line of the source.
+    pub(super) fn suffixes(&self, source: &FlowSource, bands: &[PlacedBand], y: f64) -> Vec<Shape> {
+        let (right, ink) = (self.columns.gate.0 - 3.0, Ink::Key(source.mark.colour));
+        let two_parts = |y: f64, part: &str| {
+            let text = |text: &str| words_at(right - 2.0, y, 10.0, text).end();
+            let value = part.rsplit('-').next().unwrap_or(part);
+            let label = text(part).or(text(value), right - self.columns.source - 12.0);
+            let frame = Rect::new(
+                right - label.width() - 4.0,
+                y - HEIGHT / 2.0,
+                label.width() + 4.0,
+                HEIGHT,
+            );
+            let second = [
+                Ink::Panel.fill().edged(ink, 1.0).rect(frame, 3.0),
+                Ink::Text.text(label),
+            ];
+            [pill(frame.x + 1.0, y, &source.mark.letters, ink), second].concat()
+        };
+        // So many keys have no bands of their own.
+        let has_many = !bands.is_empty() && source.bands.iter().all(|band| band.id.key == RouteKey::Many);
+        if let Some(part) = self.model.second_part.as_ref().filter(|_| has_many) {
+            return two_parts(y, part);
+        }
+        let mut shapes = Vec::new();
+        for (band, placed) in source.bands.iter().zip(bands) {
+            let y = placed.points[1].y;
+            let is_apart = |other: &PlacedBand| other == placed || (other.points[1].y - y).abs() > 10.0;
+            match band.suffix.as_ref().filter(|_| bands.iter().all(is_apart)) {
+                Some(salt) if salt.starts_with('#') => shapes.extend(pill(right - 2.0, y, salt, ink)),
+                Some(part) => shapes.extend(two_parts(y, part)),
+                None => {}
+            }
+        }
+        shapes
+    }
+}
+
+/// A few characters on a band, which end at `right`.
+pub(super) fn pill(right: f64, y: f64, text: &str, ink: Ink) -> [Shape; 2] {
+    let label = words_at(0.0, y, 10.0, text).strong();
+    let frame = Rect::new(
+        right - label.width() - 7.0,
+        y - HEIGHT / 2.0,
+        label.width() + 7.0,
+        HEIGHT,
+    );
+    let baseline = label.at.y;
+    [
+        ink.fill().rect(frame, 4.0),
+        Ink::OnKey.text(label.at(frame.centre().x, baseline).middle()),
+    ]
+}
