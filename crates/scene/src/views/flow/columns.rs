@@ -5,6 +5,8 @@
 pub(super) struct Extras {
     /// The keys and the hash. Without them, the producers are one source.
     pub(super) keys: bool,
+    /// The producers have cards in the place of the keys.
+    pub(super) senders: bool,
     /// The number of characters in the longest of the first keys.
     pub(super) longest_key: usize,
     /// Records wait in front of `send()`.
@@ -55,6 +57,8 @@ impl Columns {
         let is_narrow = width < 620.0;
         let pad = if is_narrow { 6.0 } else { 16.0 };
         let keys_width = match (extras.keys, is_narrow) {
+            (_, false) if extras.senders => 120.0,
+            (_, true) if extras.senders => 66.0,
             (true, false) => (36.0 + 7.7 * extras.longest_key as f64).clamp(84.0, 0.16 * width),
             (true, true) => 24.0,
             (false, false) => 96.0,

@@ -103,9 +103,11 @@ impl FlowScene {
                     slot(source, *width, pitch),
                     filled[band.lane] + width / 2.0,
                 );
-                let split_y = motion.ease_from(own, "split", start + width / 2.0, split + slot / 2.0);
+                let sender_y = self.sender_y(model.lanes[band.lane].partition);
+                let start_y = sender_y.unwrap_or(start + width / 2.0);
+                let split_y = motion.ease_from(own, "split", start_y, sender_y.unwrap_or(split + slot / 2.0));
                 let points = [
-                    Point::new(columns.source, motion.ease(own, "start", start + width / 2.0)),
+                    Point::new(columns.source, motion.ease(own, "start", start_y)),
                     Point::new(columns.source + 0.55 * (columns.gate.0 - columns.source), split_y),
                     Point::new(columns.gate.1, split_y),
                     Point::new(columns.lane.0, motion.ease_from(own, "end", before.unwrap_or(end), end)),
@@ -129,10 +131,14 @@ impl FlowScene {
             }
             let (y, height) = (motion.ease(mover, "y", *centre), motion.ease(mover, "width", whole));
             self.draw_source(source, first);
-            fronts.extend(self.draw_key(source, first, Point::new(y, height), has_room));
+            fronts.extend(match model.senders.is_empty() {
+                true => self.draw_key(source, first, Point::new(y, height), has_room),
+                false => self.draw_senders(source),
+            });
         }
         if model.has_keys {
-            self.draw_gate(centres.first().map(|y| typed_y.first().unwrap_or(y)).copied());
+            let sender_y = self.sender_cards().next().map(|(_, card)| card.y);
+            self.draw_gate(sender_y.or(centres.first().map(|y| typed_y.first().unwrap_or(y)).copied()));
         }
         for typed in &model.typed {
             fronts.extend(self.draw_typed(typed, typed_y.first().copied()));

@@ -63,13 +63,14 @@ fn heads(model: &FlowModel) -> Vec<ColumnHead> {
         mark: None,
     };
     let to_keys = Some((ViewId::Keys, "Where any key goes, and your own keys"));
+    let sources = if model.senders.is_empty() { "Keys" } else { "Producers" };
     let mut heads = Vec::new();
     match (model.has_keys, columns.is_narrow) {
         (true, false) => {
             heads.push(head(
                 "keys",
                 (columns.keys, columns.gate.0 - 40.0),
-                "Keys".to_owned(),
+                sources.to_owned(),
                 to_keys,
             ));
             heads.push(head(
@@ -82,7 +83,7 @@ fn heads(model: &FlowModel) -> Vec<ColumnHead> {
         (true, true) => heads.push(head(
             "keys",
             (columns.keys, columns.lane.0 - 2.0),
-            "Keys".to_owned(),
+            sources.to_owned(),
             to_keys,
         )),
         (false, false) => heads.push(head(

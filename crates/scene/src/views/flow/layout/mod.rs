@@ -13,6 +13,7 @@ mod links;
 mod marks;
 mod piles;
 mod read;
+mod senders;
 mod service;
 mod side_lanes;
 mod suffixes;

@@ -55,7 +55,9 @@ impl FlowScene {
             };
             places.call_out(tile, text);
         }
-        for (target, label) in &model.pointed {
+        // The cards of producers have their labels as names.
+        let is_named = |target: &Target| *target == Target::Producers && !model.senders.is_empty();
+        for (target, label) in model.pointed.iter().filter(|(target, _)| !is_named(target)) {
             let Some(rect) = self.target_rect(*target) else {
                 continue;
             };

@@ -3,6 +3,7 @@
 mod consumers;
 mod lanes;
 mod retries;
+mod senders;
 mod sources;
 mod story;
 mod tail;
@@ -10,6 +11,7 @@ mod tail;
 pub(super) use consumers::{FlowConsumer, FlowLink};
 pub(super) use lanes::FlowLane;
 pub(super) use retries::SideLane;
+pub(super) use senders::FlowSender;
 pub(super) use sources::{FlowBand, FlowSource, TypedKey};
 pub(super) use story::Story;
 pub(super) use tail::{FlowDatabase, FlowSum, Tail};
@@ -48,6 +50,8 @@ pub(in crate::views::flow) struct FlowModel {
     /// What stands for any second part of a compound key: `user-n`.
     pub(super) second_part: Option<String>,
     pub(super) sources: Vec<FlowSource>,
+    /// If there are any, they stand for the only source.
+    pub(super) senders: Vec<FlowSender>,
     pub(super) typed: Vec<TypedKey>,
     /// Records that wait in front of `send()`.
     pub(super) backlog: u64,
@@ -121,9 +125,11 @@ impl FlowModel {
         let story = Story::new(&moment, rate, request.playback.speed_now().virtual_per_wall());
         let tail = Tail::new(&moment, &story);
         let side_lanes = retries::side_lanes(&moment, &story, tail.as_ref());
+        // The members of a share group need the room for their many links.
+        let keys = moment.draws(Detail::Hash) && moment.shared.is_none();
         let extras = Extras {
-            // The members of a share group need the room for their many links.
-            keys: moment.draws(Detail::Hash) && moment.shared.is_none(),
+            keys,
+            senders: keys && senders::are_drawn(&moment),
             longest_key: world
                 .keys()
                 .iter()
@@ -155,6 +161,7 @@ impl FlowModel {
         let (consumers, links) = consumers::consumers(&moment, &story, &lanes, &columns, tail.as_ref());
         lanes::add_travellers(&moment, &story, &mut lanes, &consumers);
         let sources = sources::sources(&moment, &story, &lanes, &columns, extras.keys);
+        let senders = extras.senders.then(|| senders::senders(&moment, &sources)).flatten();
         let hash = extras
             .keys
             .then(|| hash::chains(world, &view, &story, &sources, request.choices.key.as_deref()));
@@ -202,6 +209,7 @@ impl FlowModel {
             has_hash_steps: request.choices.has_hash_steps,
             is_preview: request.choices.is_preview,
             story,
+            senders: senders.unwrap_or_default(),
             sources,
             typed,
             lanes,

@@ -85,7 +85,7 @@ pub(super) fn partition_of(moment: &Moment, key: &str, partitions: u16) -> Optio
     partition_by(partitioners(moment.world, moment.view).first()?, key, partitions)
 }
 
-fn partition_by(class: &PartitionerClass, key: &str, partitions: u16) -> Option<u16> {
+pub(super) fn partition_by(class: &PartitionerClass, key: &str, partitions: u16) -> Option<u16> {
     let hash = class.by_key().hash().filter(|_| partitions > 0)?;
     u16::try_from(hash.partition(class.part_of(key).as_bytes(), partitions.into())?).ok()
 }

@@ -1,0 +1,63 @@
+//! The cards of two producers that write the same key. Each has its own band, unless they agree.
+
+use super::FlowScene;
+use crate::drawing::Click;
+use crate::target::Target;
+use crate::views::flow::model::{FlowSender, FlowSource};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, signs, words_at};
+
+impl FlowScene {
+    pub(super) fn sender_cards(&self) -> impl Iterator<Item = (&FlowSender, Rect)> {
+        let (columns, room) = (self.columns, self.columns.keys_bottom - self.columns.rows.0);
+        let (width, height) = (columns.source - columns.keys - 6.0, (0.28 * room).clamp(50.0, 96.0));
+        let card = |share: f64| {
+            Rect::new(
+                columns.keys,
+                columns.rows.0 + share * room - height / 2.0,
+                width,
+                height,
+            )
+        };
+        self.model.senders.iter().zip([0.25, 0.75].map(card))
+    }
+
+    /// Where the band to that partition begins, if it comes from a card.
+    pub(super) fn sender_y(&self, partition: Option<u16>) -> Option<f64> {
+        let own = self
+            .sender_cards()
+            .filter(|(sender, _)| Some(sender.partition) == partition);
+        own.map(|(_, card)| card.centre().y).reduce(f64::midpoint)
+    }
+
+    pub(super) fn draw_senders(&mut self, source: &FlowSource) -> Vec<Shape> {
+        let cards: Vec<_> = self
+            .sender_cards()
+            .map(|(sender, card)| (sender.clone(), card))
+            .collect();
+        let mut shapes = Vec::new();
+        for (FlowSender { name, hash, partition }, card) in cards {
+            let (Point { x, y }, size) = (card.centre(), if self.columns.is_narrow { 10.5 } else { 13.0 });
+            let band_y = self.sender_y(Some(partition)).unwrap_or(y);
+            let line = PathData::lines(&[(x, y), (x, band_y), (self.columns.source, band_y)]);
+            let text = |share: f64, text: &str| words_at(x, card.y + share * card.h, size, text).middle();
+            shapes.push(Ink::Key(source.mark.colour).stroke(4.0).path(line));
+            shapes.extend(signs::card(card, false, None));
+            shapes.extend(signs::producer(
+                Point::new(x, card.y + 0.27 * card.h),
+                0.16 * card.h,
+                Ink::Soft,
+            ));
+            self.labels.push(Ink::Text.text(text(0.58, &name).strong().fit(card.w)));
+            shapes.push(Ink::Soft.text(text(0.83, &source.name).fit(card.w)));
+            let words = format!("{name} hashes {} with {hash}", source.name);
+            self.add_thing(
+                format!("sender-{name}"),
+                Click::on(Target::Producers),
+                card,
+                words,
+                None,
+            );
+        }
+        shapes
+    }
+}

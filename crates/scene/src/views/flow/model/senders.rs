@@ -1,0 +1,46 @@
+//! Two producers that write one key with different partitioners. They are drawn in the place of that key.
+
+use super::sources::partition_by;
+use super::{FlowSource, Moment};
+use crate::views::flow::hash::partitioners;
+use partitura_lesson::Target;
+
+#[derive(Debug, Clone, PartialEq)]
+pub(in crate::views::flow) struct FlowSender {
+    /// Its label in the open step, or else `producer 2`.
+    pub(in crate::views::flow) name: String,
+    /// The name of its hash function.
+    pub(in crate::views::flow) hash: &'static str,
+    /// Where it puts the key.
+    pub(in crate::views::flow) partition: u16,
+}
+
+/// Whether the topic has such producers.
+pub(super) fn are_drawn(moment: &Moment) -> bool {
+    let (world, view) = (moment.world, moment.view);
+    world.keys().len() == 1 && view.producers.len() == 2 && partitioners(world, view).len() == 2
+}
+
+/// `None` if there are other keys by now, or if a partitioner does not hash.
+pub(super) fn senders(moment: &Moment, sources: &[FlowSource]) -> Option<Vec<FlowSender>> {
+    let [source] = sources else { return None };
+    let sender = |number| {
+        let class = moment.world.partitioner_of(number);
+        let mut pointers = moment
+            .request
+            .playback
+            .step()
+            .into_iter()
+            .flat_map(|step| &step.highlight);
+        let label = pointers
+            .find(|pointer| pointer.target == Target::Producer(number))
+            .and_then(|pointer| pointer.label.clone());
+        Some(FlowSender {
+            name: label.unwrap_or_else(|| format!("producer {number}")),
+            hash: class.by_key().hash()?.algorithm.name(),
+            partition: partition_by(&class, &source.name, moment.view.partitions.len() as u16)?,
+        })
+    };
+    let producers = moment.view.producers.iter();
+    producers.map(|producer| sender(producer.node.number())).collect()
+}
