@@ -3,6 +3,7 @@
 use super::model::{FlowBand, FlowSource, Story};
 use crate::computation;
 use partitura_draw::Colour;
+use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::client::producer::key_hash::Algorithm;
 use partitura_engine::client::producer::murmur2_steps::Murmur2Steps;
@@ -78,11 +79,12 @@ pub(super) fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerC
     classes
 }
 
-pub(super) fn is_keyless(sources: &[FlowSource]) -> bool {
+pub(super) fn is_keyless(world: Focus, sources: &[FlowSource]) -> bool {
     let bands = sources.iter().flat_map(|source| &source.bands);
     let (without, with): (Vec<_>, Vec<_>) = bands.partition(|band| band.id.key == RouteKey::None);
     let rate = |bands: &[&FlowBand]| bands.iter().map(|band| band.per_s).sum::<f64>();
-    !without.is_empty() && rate(&without) >= rate(&with)
+    // The rates follow a new rule only slowly.
+    !without.is_empty() && (matches!(world.key_rule(), KeyRule::None) || rate(&without) >= rate(&with))
 }
 
 /// One chain, or two that the story compares: two salted records, or two partitioners.
@@ -97,7 +99,7 @@ pub(super) fn chains(
     let typed = typed.filter(|key| !key.is_empty());
     let keys: Vec<(Option<KeyId>, &str)> = match typed {
         Some(key) => vec![(world.dictionary().find_key(key), key)],
-        None if is_keyless(sources) => Vec::new(),
+        None if is_keyless(world, sources) => Vec::new(),
         None => {
             let keys = story_keys(story, sources).into_iter();
             keys.map(|(subject, key)| (Some(subject), palette.text(key))).collect()

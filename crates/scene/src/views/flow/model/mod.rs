@@ -190,7 +190,7 @@ impl FlowModel {
                 KeyRule::Compound { part, .. } => Some(format!("{part}-n")),
                 _ => None,
             },
-            is_keyless: hash::is_keyless(&sources),
+            is_keyless: hash::is_keyless(world, &sources),
             backlog: view.producers.iter().map(|producer| producer.backlog).sum(),
             producers_trouble: troubles.of_producers().cloned(),
             full_rate: if rate > 1.3 * usual_rate { rate } else { usual_rate }.max(1.0),
