@@ -39,9 +39,14 @@ impl PageState {
         (layout.view, self.is_touched) = (view, true);
     }
 
-    /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room.
+    /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room. In *Flow* a
+    /// lesson is about one topic at a time, which its heading names.
     pub fn has_topic_bar(&self) -> bool {
-        !self.playback.is_lesson() && !self.is_challenge() || self.layout.view.main_view() != ViewId::System
+        match self.layout.view.main_view() {
+            ViewId::System => !self.playback.is_lesson() && !self.is_challenge(),
+            ViewId::Flow => !self.playback.is_lesson(),
+            _ => true,
+        }
     }
 
     /// Whether a picture has the buttons of its view. A lesson, a slide and two runs need the room.
