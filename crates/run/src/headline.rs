@@ -1,6 +1,7 @@
 //! What is happening, in one line above the picture: `Broker 3 crashed`.
 
 use crate::why::{Words, command_words_of, node, sentence, subject};
+use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{Micros, NodeId, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Election, Event, Fact, GroupStateName, Style};
@@ -65,7 +66,20 @@ impl Headline {
         let told = told(event, &words);
         let is_shown = shown.iter().find(|shown| shown.is(event, world));
         let is_action = matches!(event.fact, Fact::Commanded(_));
+        let is_dead_letter = matches!(
+            event.fact,
+            Fact::RecordSentOn {
+                to: Destination::DeadLetters,
+                ..
+            }
+        );
         let (rank, tone, text) = match (is_shown, told) {
+            // Many dead letters would push the caption of a step away.
+            (None, None) if shown.is_empty() && is_dead_letter => (
+                2,
+                HeadlineTone::Plain,
+                "A record has failed too often: it is a dead letter".to_owned(),
+            ),
             (None, told) => told?,
             (Some(shown), told) => {
                 let tone = told.as_ref().map_or(HeadlineTone::Plain, |(_, tone, _)| *tone);
@@ -228,13 +242,19 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
         ),
         Fact::GroupState {
             state: GroupStateName::Stable,
+            group,
             members,
             ..
-        } => (
-            3,
-            HeadlineTone::Good,
-            format!("The group is ready: {}", counted(members.into(), "consumer")),
-        ),
+        } => {
+            let name = group.map_or_else(String::new, |group| {
+                format!(" {}", words.names.dictionary.key_text(group))
+            });
+            (
+                3,
+                HeadlineTone::Good,
+                format!("The group{name} is ready: {}", counted(members.into(), "consumer")),
+            )
+        }
         Fact::MemberRemoved { consumer } => {
             let who = capitalised(&node(consumer));
             (6, HeadlineTone::Bad, format!("{who} is out of the group"))

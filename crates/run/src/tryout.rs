@@ -48,7 +48,7 @@ partitura_words::table! {
             "With acks=1, the leader confirms records while it is cut off from its followers. Then it dies."
         ],
         /// It passes two retry topics, and ends in the dead letters.
-        BadRecord = ["Send a bad record", "This record always fails. It is tried twice more, and then set aside."],
+        BadRecord = ["Send a bad record", "This record always fails. It passes two retry topics, and is then set aside."],
         /// The same crash with `acks=1` and with `acks=all`.
         CompareAcks = ["Compare acks", "The same crash twice: acks=1 on the left, and acks=all on the right."],
     }
