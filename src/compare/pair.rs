@@ -39,7 +39,7 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
         .contrast()
         .map(|contrast| contrast.titles.or_left(side).clone())
         .unwrap_or_default();
-    let keep = format!("Stop comparing, and keep the {} run", side.word());
+    let keep = format!("Keep only this run, the {} one", side.word());
     let keep = button("ghost", format!("keep-{}", side.word()))
         .screen_only()
         .title(keep.clone())
@@ -56,7 +56,7 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
             <header class="side-title">
                 <span class="eyebrow">{ side.name() }</span>
                 <h2 class="mono" title={title.clone()} data-testid={format!("title-{}", side.word())}>{ title }</h2>
-                { keep.text("Keep") }
+                { keep.text("Keep only this") }
             </header>
             <SideStatus {side} />
             <Picture {side} />
@@ -68,6 +68,8 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
 #[component]
 pub fn SideStatus(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
-    let line = StatusLine::from_playback(&context.read().playback, side, &context.shown(side).troubles);
+    let (own, other) = (context.shown(side), context.shown(side.other()));
+    let line = StatusLine::from_playback(&context.read().playback, side, &own.troubles)
+        .map(|line| line.beside_other_run(&own.troubles, &other.troubles));
     html! { <div class="side-status">{ line.map(|line| status_line(&line, false)) }</div> }
 }

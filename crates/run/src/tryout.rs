@@ -50,7 +50,7 @@ partitura_words::table! {
         /// It passes two retry topics, and ends in the dead letters.
         BadRecord = ["Send a bad record", "This record always fails. It passes two retry topics, and is then set aside."],
         /// The same crash with `acks=1` and with `acks=all`.
-        CompareAcks = ["Compare acks", "The same crash twice: acks=1 on the left, and acks=all on the right."],
+        CompareAcks = ["Compare acks", "The same crash twice. With acks=1 the leader confirms at once. With acks=all it waits for its followers."],
     }
 }
 

@@ -78,6 +78,17 @@ impl StatusLine {
         Some(Self::from_trouble(trouble, troubles, beside))
     }
 
+    /// For one of two runs: says so if only the other one has lost records.
+    #[must_use]
+    pub fn beside_other_run(mut self, own: &Troubles, other: &Troubles) -> Self {
+        let has_lost = |troubles: &Troubles| troubles.of_kind(TroubleKind::RecordsLost).is_some();
+        if has_lost(other) && !has_lost(own) {
+            self.text = format!("Nothing is lost. {}", self.text);
+            self.tone = HeadlineTone::Plain;
+        }
+        self
+    }
+
     /// The headline of a slide. In a lesson that is the title of the step, with what happens beside it. Only an event
     /// that the step shows takes its place, and a title that would give an answer away is left out.
     pub fn for_slide(playback: &Playback, troubles: &Troubles) -> Self {
