@@ -30,6 +30,8 @@ pub fn TextPanel() -> Html {
             scroll_to_top();
         }
     });
+    // A link far down on the start page leads to the top of its run.
+    use_effect_with((), |()| scroll_to_top());
     if is_folded {
         let unfold = button("ghost", "fold-reader").title("Open the text").folded();
         let unfold = unfold.on(context.on_change(|page, _| page.layout.is_text_folded = false));

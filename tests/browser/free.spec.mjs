@@ -98,7 +98,10 @@ test("a design is exported as files, each of which can be downloaded", async ({ 
 for (const viewport of [{ width: 1280, height: 720 }, phone]) {
   test(`each of five buttons shows its effect within five seconds, ${viewport.width} px wide`, async ({ page }) => {
     await page.setViewportSize(viewport);
-    await visit(page, FREE);
+    await visit(page, "./");
+    await page.getByRole("link", { name: /^Free mode/ }).click();
+    await expect(page.locator(".tryouts")).toBeVisible();
+    await frames(page, 5);
     await expect(id(page, "settings")).toHaveCount(0);
     const press = async (name) => {
       await expect(page.getByRole("button", { name })).toBeInViewport({ ratio: 1 });
