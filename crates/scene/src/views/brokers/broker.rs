@@ -144,12 +144,12 @@ fn load_gauge(permille: u32, line: &Label, space: f64) -> Vec<Shape> {
 fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
     let is_active = broker.controller.is_some() && broker.controller == cluster.view.active_controller;
     let held = [
-        (broker.coordinates, ["coordinator", "coord.", "C"], false),
-        (broker.controller.is_some(), ["controller", "ctrl", "K"], is_active),
+        (broker.coordinates, ["coordinator", "coord."], false),
+        (broker.controller.is_some(), ["controller", "ctrl"], is_active),
     ];
     let badges = |length: usize| {
         let own = held.iter().filter(|(is_held, ..)| *is_held);
-        let badge = |(_, words, is_filled): &(bool, [&str; 3], bool)| Badge {
+        let badge = |(_, words, is_filled): &(bool, [&str; 2], bool)| Badge {
             is_filled: *is_filled,
             ..Badge::new(words[length], Ink::Soft)
         };
@@ -162,7 +162,7 @@ fn offices(cluster: &Cluster, broker: &BrokerView, column: Rect) -> Vec<Shape> {
         x -= badge.width() + 3.0;
         badge.shapes(Point::new(x, column.y - 3.0))
     };
-    (0..3)
+    (0..2)
         .map(badges)
         .find(fits)
         .into_iter()

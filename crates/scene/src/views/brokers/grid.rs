@@ -50,7 +50,11 @@ impl Parts {
             buffer: details.has(Detail::Buffer) && !has_only_real_producers(sheet.world),
             lost: is_close_up && details.has(Detail::Lost),
             consumers: !is_close_up,
-            hash: details.has(Detail::Hash) && !is_close_up && has_room && sheet.size.1 >= 300.0,
+            hash: details.has(Detail::Hash)
+                && !is_close_up
+                && has_room
+                && sheet.size.1 >= 300.0
+                && (!details.is_free() || sheet.size.0 >= 620.0),
             rolling,
             lamps,
         }
