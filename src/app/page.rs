@@ -7,6 +7,7 @@ use super::tryouts::Tryouts;
 use crate::challenge::{ChallengePanel, WatchedFigure};
 use crate::compare::Pair;
 use crate::components::button::button;
+use crate::components::focus::{focus_stage, recover_focus};
 use crate::components::topics;
 use crate::context::{Pace, files, use_run};
 use crate::lesson::{Task, TextPanel, caption};
@@ -21,8 +22,6 @@ use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_words::clock_ms;
-use wasm_bindgen::JsCast;
-use web_sys::{FocusOptions, HtmlElement};
 use yew::prelude::*;
 
 #[component]
@@ -58,6 +57,9 @@ pub(super) fn Page() -> Html {
             if layout.is_presenting {
                 <Slide />
             } else {
+                <nav class="skip" aria-label="Shortcut" data-screen-only="">
+                    { button("strong", "skip").on(Callback::from(|_| focus_stage())).text("Skip to the picture") }
+                </nav>
                 <Header />
                 // Not inside an `if`: Yew 0.23 panics if it adds a component before an empty one whose neighbour goes.
                 <BackBar is_hidden={layout.view.is_of_the_run()} />
@@ -89,17 +91,6 @@ fn use_focus_in_view(view: ViewId) {
         let timer = (before.replace(*view) != *view).then(|| Timeout::new(0, recover_focus));
         move || drop(timer)
     });
-}
-
-fn recover_focus() {
-    let document = gloo::utils::document();
-    if document.active_element() == document.body().map(Into::into)
-        && let Ok(Some(view)) = document.query_selector(".place-stage, .keys-view")
-    {
-        let options = FocusOptions::new();
-        options.set_prevent_scroll(true);
-        let _ = view.unchecked_into::<HtmlElement>().focus_with_options(&options);
-    }
 }
 
 /// The middle of the page: the picture, or two of them.

@@ -2,6 +2,7 @@
 
 use super::{OpenCard, apply, choices, close_card, connections};
 use crate::components::button::button;
+use crate::components::focus::focus_stage;
 use crate::components::icon::Icon;
 use crate::context::{Pace, RunContext, use_run};
 use crate::panel::search_settings;
@@ -144,8 +145,10 @@ fn use_focus(node: &NodeRef, card: &OpenCard) {
         move || {
             let is_nowhere = |now: Element| is_within(&now, ".board-card") || now.tag_name() == "BODY";
             let is_lost = document().active_element().is_none_or(is_nowhere);
-            if let Some(before) = before.filter(|before| is_lost && before.is_connected()) {
-                let _ = before.unchecked_into::<HtmlElement>().focus();
+            match before.filter(|before| before.is_connected() && before.tag_name() != "BODY") {
+                _ if !is_lost => {}
+                Some(before) => _ = before.unchecked_into::<HtmlElement>().focus(),
+                None => focus_stage(),
             }
         }
     });

@@ -6,6 +6,7 @@ pub mod button;
 pub mod data_table;
 pub mod dialog;
 pub mod figure;
+pub mod focus;
 pub mod form;
 pub mod icon;
 pub mod menu;

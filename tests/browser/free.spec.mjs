@@ -129,3 +129,9 @@ for (const viewport of [{ width: 1280, height: 720 }, phone]) {
     await expect(id(page, "pair")).toHaveCount(0);
   });
 }
+
+test("the first Tab offers a way past the header", async ({ page }) => {
+  await visit(page, FREE);
+  for (const key of ["Tab", "Enter", "Tab"]) await page.keyboard.press(key);
+  await expect(page.getByRole("button", { name: "Make a key hot" })).toBeFocused();
+});
