@@ -101,10 +101,8 @@ pub fn Things(props: &ThingsProps) -> Html {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 choose(&event, None, event.shift_key());
             } else if let Some(step) = ArrowKey::named(&event.key()) {
-                let things = &drawing.things;
-                let from = things.iter().find(|thing| thing.id == id);
-                if let Some(next) = from.and_then(|from| step.next(from.rect, things.iter().map(|thing| thing.rect))) {
-                    focused.set(things[next].id.clone());
+                if let Some(next) = drawing.neighbour(&id, step) {
+                    focused.set(drawing.things[next].id.clone());
                     move_focus(&host, next);
                 }
             } else {

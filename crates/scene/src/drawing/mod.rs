@@ -25,7 +25,7 @@ use crate::marks::MarkPlace;
 use crate::shown::ShownRun;
 use edge::Stream;
 use partitura_design::board::PartId;
-use partitura_draw::{Dot, Layer, Point, Rect, Shape, Sprites, Still, Tile, around, draw_tiles};
+use partitura_draw::{ArrowKey, Dot, Layer, Point, Rect, Shape, Sprites, Still, Tile, around, draw_tiles};
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};
 use std::rc::Rc;
@@ -96,6 +96,8 @@ pub struct Drawing {
     pub missing: Vec<String>,
     /// The parts of the board, each with the place of a node that stands for it. The first one of a part is its own.
     pub board_places: Vec<(PartId, Rect)>,
+    /// The way of a record that does not fail: the ids of a thing, and of the next one.
+    pub(crate) main_path: Vec<(String, String)>,
     /// The records that keep their identity.
     pub(crate) tiles: Vec<Tile>,
     /// The places of texts that lie on the way of dots. The dots pass behind them.
@@ -107,6 +109,19 @@ pub struct Drawing {
 }
 
 impl Drawing {
+    /// The place in `things` of what an arrow key leads to from the thing with that id. The right one follows the main path.
+    pub fn neighbour(&self, id: &str, key: ArrowKey) -> Option<usize> {
+        let place = |id: &str| self.things.iter().position(|thing| thing.id == id);
+        match self
+            .main_path
+            .iter()
+            .find(|(from, _)| from == id && key == ArrowKey::Right)
+        {
+            Some((_, next)) => place(next),
+            None => key.next(self.things[place(id)?].rect, self.things.iter().map(|thing| thing.rect)),
+        }
+    }
+
     /// Adds what is under way at the present moment of its run, which may be later than the drawing's.
     pub fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
         under_way

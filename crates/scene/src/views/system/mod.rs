@@ -60,6 +60,12 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     for (node, shapes) in graph.nodes.iter().zip(shapes) {
         sheet.layer(format!("part-{}", node.name), shapes);
     }
+    let id = |place: usize| format!("part-{}", graph.nodes[place].name);
+    let main = graph
+        .edges
+        .iter()
+        .filter(|(_, to)| !matches!(graph.nodes[*to].part, Part::Retries | Part::DeadLetters));
+    sheet.drawing.main_path = main.map(|&(from, to)| (id(from), id(to))).collect();
     board::note_places(sheet, &graph, &layout);
     trail::draw(sheet, &graph, &ports, &strands);
     brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip));

@@ -282,3 +282,13 @@ fn parts_that_are_not_connected_wait_at_the_right_and_each_part_has_its_place() 
         assert_eq!(map.board_places.len(), board.parts.len());
     }
 }
+
+#[test]
+fn the_right_arrow_leads_past_the_retry_topics() {
+    let map = map(&open(
+        "empty-cluster;rate=20;failure.policy=retry-topics;dead.letters=on;sink.dedup=on",
+        6_000_000,
+    ));
+    let next = map.neighbour("part-app", partitura_draw::ArrowKey::Right).unwrap();
+    assert!(map.things[next].words.starts_with("Sink"), "{}", map.things[next].id);
+}
