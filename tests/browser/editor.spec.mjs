@@ -20,7 +20,7 @@ test("a lesson is built, recorded, written, previewed, saved, reopened and hande
   await write(page);
   await field(page, "Title of the lesson").fill('One "less"');
   await set(page, "brokers", 4);
-  await set(page, "rate", 20);
+  await expect(id(page, "setting-rate")).toHaveValue("20");
   await press(page, "Record a step");
   await frames(page, 5);
   await id(page, "broker-B2").click({ position: { x: 30, y: 14 } });
@@ -312,4 +312,10 @@ test("a draft that an earlier version has stored opens", async ({ page }) => {
   await press(editorOf(page), "Close");
   await expect(id(page, "step-title")).toHaveText("Look");
   await expect(id(page, "lessons")).toBeFocused();
+});
+
+test("a new lesson can start from a finished diagram", async ({ page }) => {
+  await write(page);
+  await press(page, "Leader failover");
+  await expect(editorOf(page)).toContainText("1. Broker 3 is killed");
 });

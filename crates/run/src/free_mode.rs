@@ -12,7 +12,7 @@ use partitura_lesson::{EMPTY, Speed};
 /// the base of the console, the editor and other links.
 pub const FREE_MODE: &str = "v1;scenario=empty-cluster;rate=20;room=system";
 /// The `rate` of that link.
-const RATE: &str = "20";
+pub const FREE_RATE: &str = "20";
 
 impl Link {
     /// Whether it is a run of the free mode, and no file or task.
@@ -36,7 +36,7 @@ impl Plan {
     #[must_use]
     pub fn unchanged(&self) -> Self {
         let is_traffic = |(scoped, value): &&(ScopedSetting, String)| {
-            self.scenario.id == EMPTY && scoped.setting == Setting::RATE && scoped.of.is_none() && value == RATE
+            self.scenario.id == EMPTY && scoped.setting == Setting::RATE && scoped.of.is_none() && value == FREE_RATE
         };
         Self {
             settings: self.settings.iter().filter(is_traffic).cloned().collect(),

@@ -15,6 +15,7 @@ mod opening;
 mod picture;
 mod question;
 mod recording;
+mod starters;
 mod state;
 mod storage;
 
@@ -95,6 +96,7 @@ pub fn Editor() -> Html {
                 { head("Write a lesson", action("ghost", "Close", EditorHandle::close)) }
                 <div class="editor-body stack">
                     { fields.lesson_forms() }
+                    if open.draft.step_count() == 0 { { starters::view(&editor) } }
                     { fields.script_form() }
                     <DraftsForm />
                 </div>

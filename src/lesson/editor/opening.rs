@@ -3,7 +3,9 @@
 use super::handle::EditorHandle;
 use super::state::Message;
 use crate::context::{Problems, RunContext, address, files};
-use partitura_lesson::{Draft, EMPTY, StoredDraft};
+use partitura_engine::setup::Setting;
+use partitura_lesson::{Draft, EMPTY, FieldPath, StoredDraft};
+use partitura_run::free_mode::FREE_RATE;
 use wasm_bindgen::JsCast;
 use web_sys::{File, HtmlElement};
 use yew::platform::spawn_local;
@@ -76,12 +78,28 @@ impl EditorHandle {
         stored.into_iter().for_each(|stored| self.open_stored(stored));
     }
 
-    /// Starts a lesson with the empty cluster.
+    /// Starts a lesson with the cluster and the traffic of the free mode.
     pub(super) fn start_new(&self) {
+        self.start_from(EMPTY, |draft| {
+            let mut draft = draft.new_with_same_run()?;
+            draft.set_number(&FieldPath::new("settings").key(Setting::RATE.name), FREE_RATE);
+            Ok(draft)
+        });
+    }
+
+    /// Starts with a copy of that built-in lesson.
+    pub(super) fn start_copy(&self, id: &'static str) {
+        self.start_from(id, |mut draft| {
+            // The copy gets an id of its own, from its title.
+            draft.set_title(&draft.title());
+            Ok(draft)
+        });
+    }
+
+    fn start_from(&self, id: &'static str, prepare: fn(Draft) -> Result<Draft, String>) {
         let editor = self.clone();
         spawn_local(async move {
-            let file = files::built_in(EMPTY).await;
-            match file.and_then(|file| Draft::open(&file)?.new_with_same_run()) {
+            match files::built_in(id).await.and_then(|file| prepare(Draft::open(&file)?)) {
                 Ok(draft) => editor.open_new(draft),
                 Err(problem) => editor.did_not_open(problem),
             }
