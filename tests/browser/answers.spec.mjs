@@ -1,7 +1,7 @@
 // After a wrong guess, the right answer, one reply and the sentence to say are in sight: for every question.
 
 import { lessonsWith, press } from "./lessons.mjs";
-import { expect, frames, id, phone, test, visit } from "./support.mjs";
+import { expect, expectAccessibleInBothThemes, frames, id, phone, test, visit } from "./support.mjs";
 
 const sizes = [{ width: 1440, height: 900 }, { width: 1280, height: 720 }, phone];
 
@@ -25,6 +25,8 @@ function faultsOfText(isPhone) {
   if (body.querySelectorAll(".verdict p, .told > p").length !== 1) faults.push("there is more than one reply");
   const line = Number.parseFloat(getComputedStyle(body.querySelector(".say")).lineHeight);
   if (body.clientHeight < 8 * line) faults.push("there is no room for eight lines");
+  const { bottom } = document.querySelector(".lesson-nav").getBoundingClientRect();
+  if (bottom > innerHeight) faults.push("the buttons are out of sight");
   return faults;
 }
 
@@ -54,6 +56,7 @@ for (const [lesson, steps] of lessons) {
       await page.setViewportSize(sizes[0]);
     }
     expect(faults).toEqual([]);
+    await expectAccessibleInBothThemes(page);
   });
 }
 
