@@ -289,3 +289,23 @@ fn every_control_of_every_lesson_changes_the_run_and_has_one_outcome() {
     }
     assert!(wrong.is_empty() && tried > 10, "{tried} tried\n{}", wrong.join("\n"));
 }
+
+#[test]
+fn a_clip_goes_back_to_its_resting_frame_and_keeps_the_verdict_of_its_end() {
+    let lesson = Rc::new(Scenario::built_in("retry-topics").unwrap());
+    let step = &lesson.steps[1];
+    let mut page = Page::new(lesson.clone(), 1);
+    let is_resting = |page: &Page| Some(page.playback.run().now()) == step.rest_us && page.playback.is_clip_over();
+    assert!(is_resting(&page));
+    assert!(page.playback.guess().unwrap().solution.is_some());
+
+    page.does(Intent::TogglePlay);
+    assert!(page.playback.run().now() < step.at_us + SECOND, "Play repeats the clip");
+    page.frames(300);
+    assert!(is_resting(&page));
+    assert_eq!(page.playback.furthest(), step.until_us());
+
+    page.does(Intent::Control(ControlInput::Value(1)));
+    page.frames(10);
+    assert_eq!(page.playback.control_use().unwrap().at_us, step.until_us());
+}
