@@ -80,8 +80,8 @@ pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Inten
             if is_watched && !is_over || !playback.is_lesson() {
                 { button("quiet square phone-play", "caption-play").screen_only().label(label).on(play).icon(icon) }
             } else if is_watched {
-                { button("quiet", "watch-again").screen_only().on(play)
-                    .html(html! { <>{ sign(Icon::Replay) }{ "Watch again" }</> }) }
+                { button("quiet watch-again", "watch-again").screen_only().on(play)
+                    .html(html! { <>{ sign(Icon::Replay) }<span>{ "Watch again" }</span></> }) }
             }
             { time_sign(playback) }
         </div>
