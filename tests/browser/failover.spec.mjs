@@ -50,7 +50,7 @@ test("lost records lie in a pile, and another acks saves them", async ({ page })
   await playUntil(page, (expect) => expect(id(page, "control")).toBeVisible());
   await id(page, "control").getByText("all", { exact: true }).click();
   await playUntil(page, (expect) => expect(page.locator("body")).toContainText("No confirmed order is lost"));
-  await expect(layer(page, "lost-P1")).toHaveCount(0);
+  await expect(layer(page, "lost-P1")).toHaveText("0 lost");
 });
 
 test("records that wait for a broker that is cut off are in the picture", async ({ page }) => {

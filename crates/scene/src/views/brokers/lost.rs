@@ -11,12 +11,19 @@ const MOST_TILES: u64 = 400;
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
-    for row in cluster.rows.iter().filter(|row| grid.parts.lost && row.lost > 0) {
+    for row in cluster.rows.iter().filter(|_| grid.parts.lost) {
         let (rect, id) = (
             grid.in_row(row.place, grid.right.x, grid.right.w),
             format!("lost-P{}", row.partition.index),
         );
         let size = (rect.w / 6.0).min(rect.h / 3.0).clamp(10.0, 22.0).floor();
+        if row.lost == 0 {
+            if !sheet.playback.is_asking() {
+                let label = words_at(rect.centre().x, rect.centre().y, size, "0 lost").middle();
+                sheet.layer(&id, vec![signs::empty_card(rect), Ink::Soft.text(label)]);
+            }
+            continue;
+        }
         // The records drop in from their copy.
         let away = 1.0 - sheet.arrival(&id);
         let room = Rect::new(
