@@ -15,6 +15,8 @@ const YEAR_MS: i64 = 31_556_952_000;
 pub(crate) struct Lifetime {
     /// The time that is left, from 0 to 1. A record with the time of this moment has 1.
     pub(crate) left: f64,
+    /// The same as a time.
+    pub(crate) left_us: Micros,
     /// Where its timestamp is, if the bar has no space for it.
     pub(crate) beyond: Option<Beyond>,
     /// The producer's timestamp, if that is not the time of `send()`: `1970`, `+50 min`. Otherwise empty.
@@ -49,6 +51,7 @@ pub(crate) fn lifetimes(strip: &LogStrip, log: &Log, now: Micros) -> Vec<Option<
         let is_past = end < sent_us.cast_signed();
         Some(Lifetime {
             left: ((end - now.cast_signed()) as f64 / retention_us.max(1) as f64).clamp(0.0, 1.0),
+            left_us: (end - now.cast_signed()).max(0).cast_unsigned(),
             beyond: is_future.then_some(Beyond::Future).or(is_past.then_some(Beyond::Past)),
             label: label(created, sent_us),
             is_replaced: timestamp != created,

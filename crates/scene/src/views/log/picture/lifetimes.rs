@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::views::log::lifetimes::Beyond;
 use partitura_draw::{Ink, PathData, Point, Rect, words_at};
 use partitura_engine::setup::Setting;
-use partitura_words::percent_rounded;
+use partitura_words::{percent_rounded, seconds_down};
 
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     if log.copy.lifetimes.is_empty() {
@@ -62,6 +62,11 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
                     .into_iter()
                     .chain(lifetime.is_replaced.then(|| ink.stroke(1.5).path(struck))),
             );
+        }
+        let left = format!("{} left", seconds_down(lifetime.left_us));
+        let left = words_at(x, top - log.line / 2.0, font - 1.0, left).middle();
+        if lifetime.label.is_empty() && left.width() <= slot.w && top - log.line >= limit {
+            shapes.push(Ink::Soft.text(left));
         }
         let bar = Rect::new(slot.x, top, slot.w, floor - top);
         sheet.keep_clear(bar);
