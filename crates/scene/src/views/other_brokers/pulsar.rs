@@ -173,7 +173,10 @@ impl Cluster {
             (false, true) => shapes.push(signs::empty_card(rect)),
             (false, false) => shapes.extend(card(rect, is_down, None)),
         }
-        let (size, name) = (0.58 * rect.h, words_at(0.0, 0.0, sheet.font, "broker"));
+        let (size, name) = (
+            (0.58 * rect.h).min(0.26 * rect.w),
+            words_at(0.0, 0.0, sheet.font, "broker"),
+        );
         let has_name = rect.w > size + name.width() + 0.4 * rect.h;
         let centre = Point::new(
             if has_name {
