@@ -37,17 +37,20 @@ impl Later {
         })
     }
 
-    pub(super) fn earlier(us: Micros) -> Option<Self> {
-        Self::new(us).map(|later| Self {
+    /// Even a short way back is reported, because a slow clip shows much in little time.
+    pub(super) fn earlier(us: Micros) -> Self {
+        Self {
+            us,
             is_earlier: true,
-            ..later
-        })
+            since_us: None,
+        }
     }
 
     /// `8 seconds later`, `2 minutes earlier`.
     pub fn words(self) -> String {
         let seconds = (self.us + 500_000) / 1_000_000;
         let length = match seconds / 60 {
+            _ if seconds == 0 => "A moment".to_owned(),
             0 | 1 => counted(seconds, "second"),
             minutes => counted(minutes, "minute"),
         };

@@ -19,7 +19,7 @@ impl Playback {
         let is_story = self.is_lesson && self.control_use().is_none() && !self.is_off_the_story();
         let step = self.step().filter(|step| is_story && step.until_us() == self.moment());
         if let Some(rest_us) = step.and_then(|step| step.rest_us) {
-            self.later = Later::earlier(self.moment() - rest_us);
+            self.later = Some(Later::earlier(self.moment() - rest_us));
             self.go_to(rest_us, false);
             self.arrive_soon();
         }
