@@ -183,11 +183,12 @@ test("a phone shows one part at a time: the left run, the right run or the table
   await page.setViewportSize(phone);
   await arrived(page, `${plan};at=5.000;vs.partitions=12`, "00:05.000");
   await expect(side(page, "left")).toBeVisible();
-  await expect(side(page, "right")).toBeHidden();
+  await expect(side(page, "right").locator(".drawing")).toBeHidden();
+  await expect(id(page, "title-right")).toBeVisible();
   await id(page, "pane-right").click();
   // Only the right run has it. A phone sums up the last partitions.
   await expect(side(page, "right").getByTestId("summary-row")).toBeVisible();
-  await expect(side(page, "left")).toBeHidden();
+  await expect(side(page, "left").locator(".drawing")).toBeHidden();
   await id(page, "pane-table").click();
   await expect(id(page, "right-moved-keys")).toBeVisible();
   await expectNothingSticksOut(page);
