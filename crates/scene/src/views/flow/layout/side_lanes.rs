@@ -180,7 +180,7 @@ impl FlowScene {
             let y = if lane.handled.is_empty() { y } else { y - 0.22 * rect.h };
             let (ink, text) = match lane.left {
                 0 => (Ink::Soft, "tries again".to_owned()),
-                left => (Ink::Ok, format!("{} succeeded", grouped(left))),
+                left => (Ink::Ok, format!("{} done", grouped(left))),
             };
             shapes.push(ink.text(words_at(left, y, 12.0, text).fit(right - left)));
         }

@@ -200,7 +200,7 @@ fn consumer(moment: &Moment, consumer: &ConsumerView, lanes: &[FlowLane]) -> (Fl
             Mood::Works | Mood::Waits if consumer.busy && !is_member && moment.view.group.members > 0 => {
                 Some("thrown out".to_owned())
             }
-            Mood::Works if is_failing => Some("service down".to_owned()),
+            Mood::Works if is_failing => Some("fails".to_owned()),
             Mood::Spare => Some("no partition".to_owned()),
             Mood::Waits => Some("waits".to_owned()),
             Mood::Works if trouble.is_some_and(|trouble| trouble.kind == TroubleKind::PartitionBlocked) => {

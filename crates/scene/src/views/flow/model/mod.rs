@@ -169,6 +169,7 @@ impl FlowModel {
         hash.iter_mut()
             .filter(|_| request.playback.is_asking())
             .for_each(hash::conceal);
+        hash.dedup();
         let typed = if extras.keys {
             sources::typed_keys(&moment)
         } else {
