@@ -39,7 +39,7 @@ test("the wait is played: the ring runs down, the buffer fills, and the crown mo
   await expect(id(page, "fast-forward")).toHaveCount(0);
   expect(await isAbove(layer(page, "crown-P0").locator("path").last(), id(page, "cell-P0-B1"))).toBe(true);
   expect((await layer(page, "isr-P0").boundingBox()).width).toBeLessThan(withThree * 0.75);
-  await expect(layer(page, "labels").locator("rect[fill=none]")).toHaveCount(3);
+  await expect(layer(page, "labels").locator("rect[fill=none]")).toHaveCount(2);
   await expectAccessibleInBothThemes(page);
 });
 

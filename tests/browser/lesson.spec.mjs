@@ -27,7 +27,7 @@ for (const [width, height] of sizes) {
     test("a step asks a question, shows the event, and then tells whether the guess was right", async ({ page }) => {
       await visit(page, `${LEADER_DIES};step=2`);
       await expect(id(page, "question")).toContainText("When can producers write to P0 again?");
-      await expect(page.locator("body")).not.toContainText("Nine seconds without a leader");
+      await expect(page.locator("body")).not.toContainText("A new leader after nine seconds");
       await expect(id(page, "figure")).toHaveCount(0);
       await expect(id(page, "caption")).toHaveText("What happens next?");
       for (const answer of ["answer-1", "answer-2", "answer-3"])
@@ -35,14 +35,14 @@ for (const [width, height] of sizes) {
       await expectAccessible(page);
       await id(page, "answer-1").click();
       await expect(id(page, "watch")).toBeVisible();
-      await expect(page.locator("body")).not.toContainText("Nine seconds without a leader");
+      await expect(page.locator("body")).not.toContainText("A new leader after nine seconds");
       await expect(id(page, "guess")).toContainText("At once");
 
       await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Records confirmed\s*0$/));
       await playUntil(page, (expect) => expect(id(page, "fast-forward")).toBeVisible());
       await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 now leads P0"));
       await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
-      await expect(id(page, "step-title")).toHaveText("Nine seconds without a leader");
+      await expect(id(page, "step-title")).toHaveText("A new leader after nine seconds");
       await expect(id(page, "verdict")).toContainText("After about 9 seconds");
       await expect(id(page, "figure")).toHaveText(/Records confirmed\s*[1-9]/);
       await expectAccessible(page);

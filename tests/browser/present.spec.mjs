@@ -169,7 +169,7 @@ test("the embed code makes an iframe of 800x450 that plays, steps and links to t
   const link = frame.getByRole("link", { name: "Open the whole run" });
   await link.hover();
   await visit(page, await link.getAttribute("href"));
-  await expect(id(page, "step-title")).toHaveText("Nine seconds without a leader");
+  await expect(id(page, "step-title")).toHaveText("A new leader after nine seconds");
 });
 
 test("small windows keep the picture readable and in view", async ({ page }) => {
