@@ -1,6 +1,7 @@
 //! For tests: opens runs and lessons at a moment.
 
 use partitura_engine::base::Micros;
+use partitura_lesson::Step;
 use partitura_run::Run;
 use partitura_run::intent::Intent;
 use partitura_run::link::Link;
@@ -44,4 +45,12 @@ fn arrive(playback: &mut Playback) {
     while playback.seek().is_some() {
         playback.frame(0, || true);
     }
+}
+
+/// That many moments of a step's clip, and the one on which it rests.
+pub(crate) fn moments_of(step: &Step, count: u64) -> impl Iterator<Item = Micros> {
+    let length = (step.until_us() - step.at_us).saturating_sub(2);
+    (0..count)
+        .map(move |moment| step.at_us + 1 + length * moment / (count - 1))
+        .chain(step.rest_us)
 }

@@ -1,7 +1,7 @@
 //! Each step that shows a drawing, at each size: no two texts overlap, and all that the step marks is in view.
 
 use super::*;
-use crate::playing::{SIZES, go_to, open_step};
+use crate::playing::{SIZES, go_to, moments_of, open_step};
 use crate::views::DrawnView;
 use partitura_draw::{Ink, Motion, Rect, Shape};
 use partitura_lesson::{BUILT_IN, Scenario, ViewId};
@@ -106,13 +106,12 @@ pub(crate) fn assert_steps_are_legible(view: ViewId) {
     for lesson in BUILT_IN.iter().filter_map(|(id, _)| Scenario::built_in(id)) {
         let own = (1..)
             .zip(&lesson.steps)
-            .filter(|(_, step)| step.view == Some(view.name()));
+            .filter(|(_, step)| step.view.unwrap_or(ViewId::Brokers.name()) == view.name());
         for (number, step) in own {
             let mut playback = open_step(&lesson.id, number, step.at_us + 1);
             let mut missing: [Option<Vec<String>>; SIZES.len()] = Default::default();
             steps += 1;
-            for moment in 0..MOMENTS {
-                let at_us = step.at_us + 1 + (step.until_us() - step.at_us).saturating_sub(2) * moment / (MOMENTS - 1);
+            for at_us in moments_of(step, MOMENTS) {
                 go_to(&mut playback, at_us);
                 for (size, missing) in SIZES.into_iter().zip(&mut missing) {
                     let drawing = drawing(&playback, view, size);

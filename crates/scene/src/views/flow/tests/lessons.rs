@@ -3,6 +3,7 @@
 use super::*;
 use crate::drawing::tests::text_faults;
 use crate::palette::record_of;
+use crate::playing::moments_of;
 use partitura_draw::{Rect, Tile};
 use partitura_lesson::{BUILT_IN, Scenario};
 
@@ -42,8 +43,7 @@ fn no_two_labels_overlap_and_each_named_record_is_in_view() {
         for (number, step) in flowing {
             let mut playback = open_step(&lesson.id, number, step.at_us + 1);
             steps += 1;
-            for moment in 0..MOMENTS {
-                let at_us = step.at_us + 1 + (step.until_us() - step.at_us).saturating_sub(2) * moment / (MOMENTS - 1);
+            for at_us in moments_of(step, MOMENTS) {
                 go_to(&mut playback, at_us);
                 for size in SIZES {
                     let faults = faults(&scene_in(&playback, size)).into_iter();
