@@ -35,6 +35,11 @@ impl Parts {
         tally.failed == 0
     }
 
+    /// Adds parts that have run beside these.
+    pub(crate) fn append(&mut self, other: Self) {
+        self.done.extend(other.done);
+    }
+
     /// Prints a line for each part, and the total as the last line. Returns whether all checks passed.
     pub(crate) fn close(self) -> bool {
         say("Summary");

@@ -5,6 +5,7 @@ use crate::run::{cargo, run, watch};
 use crate::tally::Tally;
 use crate::{Outcome, browser, build, chromium};
 use std::process::Command;
+use std::thread;
 
 /// All crates but the app, which only the browser tests.
 pub(crate) const NATIVE: [&str; 3] = ["--workspace", "--exclude", "partitura"];
@@ -26,7 +27,8 @@ pub(crate) fn only_native() -> Outcome<bool> {
 /// Builds the page, and runs only its tests.
 pub(crate) fn only_page() -> Outcome<bool> {
     let mut parts = Parts::default();
-    page(&mut parts);
+    let built = build::run_parts(&mut parts);
+    page(&mut parts, built);
     Ok(parts.close())
 }
 
@@ -48,8 +50,15 @@ pub(crate) fn monkey(arguments: &[&str]) -> Outcome<bool> {
 
 /// Runs the parts of `test`.
 pub(crate) fn run_parts(parts: &mut Parts) {
-    parts.run("native tests", native);
-    page(parts);
+    // The production build is a chain of crates, which leaves all cores but one idle.
+    let mut building = Parts::default();
+    let built = thread::scope(|scope| {
+        let build = scope.spawn(|| build::run_parts(&mut building));
+        parts.run("native tests", native);
+        build.join().unwrap_or(false)
+    });
+    parts.append(building);
+    page(parts, built);
 }
 
 fn native() -> Outcome<Tally> {
@@ -60,8 +69,7 @@ fn native() -> Outcome<Tally> {
     Ok(tally.closed(status.success()))
 }
 
-fn page(parts: &mut Parts) {
-    let built = build::run_parts(parts);
+fn page(parts: &mut Parts, built: bool) {
     parts.run("browser tests of the whole page", || {
         if !built {
             return Err("Not run: the production build has a problem, named above.".into());
