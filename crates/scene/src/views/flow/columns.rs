@@ -7,7 +7,7 @@ pub(super) struct Extras {
     pub(super) keys: bool,
     /// The producers have cards in the place of the keys.
     pub(super) senders: bool,
-    /// The number of characters in the longest of the first keys.
+    /// The number of characters in the longest of the first keys and the typed one.
     pub(super) longest_key: usize,
     /// Records wait in front of `send()`.
     pub(super) backlog: bool,

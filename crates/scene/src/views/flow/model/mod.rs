@@ -134,7 +134,9 @@ impl FlowModel {
                 .keys()
                 .iter()
                 .take(16)
-                .map(|key| shown.palette.text(*key).chars().count())
+                .map(|key| shown.palette.text(*key))
+                .chain(request.choices.key.as_deref())
+                .map(|key| key.chars().count())
                 .max()
                 .unwrap_or(0),
             backlog: view.producers.iter().any(|producer| producer.backlog > 0),

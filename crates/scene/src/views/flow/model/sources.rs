@@ -63,7 +63,7 @@ pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
         record: FlowRecord {
             id: FlowRecordId::Typed(murmur2(key.as_bytes()), partition),
             mark: KeyMark {
-                letters: shortened(key, 10),
+                letters: shortened(key, if moment.request.size.0 < 900.0 { 10 } else { 16 }),
                 colour: Colour::NONE,
             },
             is_quiet: false,
