@@ -123,7 +123,7 @@ for (const viewport of [{ width: 1280, height: 720 }, phone]) {
     await press("Compare acks");
     expect(await value(id(page, "left-lost"))).toBeGreaterThan(0);
     expect(await value(id(page, "right-lost"))).toBe(0);
-    await expect(id(page, "side-right")).toContainText("Nothing is lost");
+    await expect(id(page, "side-right")).toContainText("No acknowledged record is lost");
     await expectAccessibleEverywhere(page);
     await page.keyboard.press("Control+z");
     await expect(id(page, "pair")).toHaveCount(0);

@@ -78,12 +78,12 @@ impl StatusLine {
         Some(Self::from_trouble(trouble, troubles, beside))
     }
 
-    /// For one of two runs: says so if only the other one has lost records.
+    /// For one of two runs: says so if only the other one has lost acknowledged records.
     #[must_use]
     pub fn beside_other_run(mut self, own: &Troubles, other: &Troubles) -> Self {
         let has_lost = |troubles: &Troubles| troubles.of_kind(TroubleKind::RecordsLost).is_some();
         if has_lost(other) && !has_lost(own) {
-            self.text = format!("Nothing is lost. {}", self.text);
+            self.text = format!("No acknowledged record is lost. {}", self.text);
             self.tone = HeadlineTone::Plain;
         }
         self
