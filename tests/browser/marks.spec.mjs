@@ -7,7 +7,7 @@ import { expect, frames, id, phone, test, visit } from "./support.mjs";
 const lessons = lessonsWith(/^highlight = \[\s*["{]/m);
 const sizes = { laptop: { width: 1280, height: 720 }, phone };
 
-/** Goes on to that step, and skips its question. */
+/** Moves forward to that step, and skips its question. */
 async function goToStep(page, number) {
   for (;;) {
     await press(page, "show-me");

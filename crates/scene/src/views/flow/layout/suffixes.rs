@@ -27,7 +27,7 @@ impl FlowScene {
             ];
             [pill(frame.x + 1.0, y, &source.mark.letters, ink), second].concat()
         };
-        // So many keys have no bands of their own.
+        // If the keys are too many for a band each, one tile stands for all.
         let has_many = !bands.is_empty() && source.bands.iter().all(|band| band.id.key == RouteKey::Many);
         if let Some(part) = self.model.second_part.as_ref().filter(|_| has_many) {
             return two_parts(y, part);
