@@ -11,6 +11,7 @@ use crate::words::count;
 use partitura_run::link::Task;
 use partitura_run::trial::{Reading, Trial, TrialOutcome};
 use partitura_words::joined;
+use tiny_sort::stable::sort_by_key;
 
 /// The number of pairs. Each has another seed, and its trouble comes at another moment.
 pub const RUNS: usize = 20;
@@ -224,7 +225,9 @@ fn stage(
     // The cure is hardest on the partitions with the fewest copies in sync, also if the rule does not concern them.
     let can_be_played = |partition: &&PartitionNow| can_be_reached(&report.state, topic, partition);
     let mut by_need: Vec<&PartitionNow> = topic.partitions.iter().filter(can_be_played).collect();
-    by_need.sort_by_key(|partition| (partition.leader.is_none(), partition.isr.len(), partition.copies()));
+    sort_by_key(&mut by_need, |partition| {
+        (partition.leader.is_none(), partition.isr.len(), partition.copies())
+    });
     let concerned = by_need
         .iter()
         .filter(|partition| concerns(topic, partition))

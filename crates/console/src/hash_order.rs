@@ -1,6 +1,7 @@
 //! The order of a Java `HashMap`, which is the order of many tables.
 
 use partitura_engine::server::coordinator::partition_for::java_hash;
+use tiny_sort::stable::{sort, sort_by_key};
 
 /// A partition as the tools name it. It need not exist.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,24 +39,24 @@ fn bucket(hash: i32, entries: usize, least: usize) -> usize {
 /// Sorts names as a `HashMap` with these keys returns them. Keys of one bucket keep their order.
 pub(crate) fn names_by_hash(names: &mut [String]) {
     let entries = names.len();
-    names.sort_by_key(|name| bucket(java_hash(name), entries, 16));
+    sort_by_key(names, |name| bucket(java_hash(name), entries, 16));
 }
 
 /// The same for a map that was made for that many entries, as the result of `describeTopics` is.
 pub(crate) fn topics_by_hash(names: &mut [String]) {
     let entries = names.len();
-    names.sort_by_key(|name| bucket(java_hash(name), entries, 1));
+    sort_by_key(names, |name| bucket(java_hash(name), entries, 1));
 }
 
 /// The same for partitions.
 pub(crate) fn partitions_by_hash(partitions: &mut [TopicPartition]) {
     let entries = partitions.len();
-    partitions.sort_by_key(|partition| bucket(partition.hash(), entries, 16));
+    sort_by_key(partitions, |partition| bucket(partition.hash(), entries, 16));
 }
 
 /// Sorts, and removes what is there twice.
 pub(crate) fn sorted<T: Ord>(mut items: Vec<T>) -> Vec<T> {
-    items.sort();
+    sort(&mut items);
     items.dedup();
     items
 }

@@ -3,6 +3,7 @@
 
 use crate::{Point, RecordLook, Tile, TileId, between};
 use std::collections::{BTreeMap, VecDeque};
+use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// The wall time in which a record crosses the whole picture. No way takes longer.
 const CROSSING_MS: f64 = 1_400.0;
@@ -54,7 +55,7 @@ impl Sprites {
         // The records of one batch set off one after the other, the oldest first.
         let travellers = tiles.iter().filter_map(|tile| Some((tile, tile.travel.as_ref()?)));
         let mut tiles: Vec<_> = travellers.collect();
-        tiles.sort_by(|(_, a), (_, b)| b.came.1.total_cmp(&a.came.1));
+        sort_by(&mut tiles, |(_, a), (_, b)| b.came.1.total_cmp(&a.came.1));
         let mut set_off: BTreeMap<u16, f64> = BTreeMap::new();
         for (tile, travel) in tiles {
             let sprite = match before.remove(&tile.id) {
@@ -149,7 +150,7 @@ impl Sprites {
         let mut tiles: Vec<Tile> = seen
             .map(|sprite| sprite.tile.moved_to(sprite.at, self.size.0))
             .collect();
-        tiles.sort_by_key(|tile| tile.title.is_some());
+        sort_by_key(&mut tiles, |tile| tile.title.is_some());
         tiles
     }
 }

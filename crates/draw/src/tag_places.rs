@@ -2,6 +2,7 @@
 
 use crate::tile::NAME_SIZE;
 use crate::{Ink, PathData, Point, Rect, Shape, Tile, words_at};
+use tiny_sort::stable::sort_by;
 
 /// The height of the frame of a name or a label.
 pub const TAG_HEIGHT: f64 = 19.0;
@@ -113,7 +114,7 @@ impl TagPlaces {
             TAG_HEIGHT,
         );
         places.extend((has_stem && beside.x >= 0.0).then_some((20.0, beside)));
-        places.sort_by(|a, b| a.0.total_cmp(&b.0));
+        sort_by(&mut places, |a, b| a.0.total_cmp(&b.0));
         let is_off = |others: &[Rect], frame: &Rect| !others.iter().any(|other| other.overlaps(&frame.inset(-1.0)));
         // A place far from its thing says less than one that covers something.
         let cost = |(cost, frame): &&(f64, Rect)| cost + if is_off(&self.avoided, frame) { 0.0 } else { 60.0 };

@@ -4,6 +4,7 @@ use crate::keys::{Keys, Tally};
 use partitura_engine::client::producer::clients::Client;
 use partitura_engine::client::producer::key_hash::{ClientHash, HashAgreement};
 use partitura_engine::client::producer::keyless::Keyless;
+use tiny_sort::stable::sort_by_key;
 
 /// The clients that put a key on the same partition.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -53,12 +54,12 @@ pub fn places(key: &[u8], partitions: u32) -> Vec<ClientPlacement> {
     for place in &mut places {
         place.is_javas = place.clients.iter().any(|client| client.is_java());
     }
-    places.sort_by_key(|place| {
+    sort_by_key(&mut places, |place| {
         let partition = place.partition;
         (!place.is_javas, partition.is_none(), partition)
     });
     for ClientPlacement { partition, clients, .. } in &mut places {
-        clients.sort_by_key(|client| {
+        sort_by_key(clients, |client| {
             let is_as_java = client.agreement_with_java() == Some(HashAgreement::Always);
             let partitioner = client.partitioner();
             let without_key = partition.is_none().then_some(partitioner.without_key);

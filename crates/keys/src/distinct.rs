@@ -1,9 +1,11 @@
 //! The different items of a list.
 
+use tiny_sort::stable::sort;
+
 /// Returns each item once, sorted.
 pub(crate) fn distinct<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut items: Vec<T> = items.into_iter().collect();
-    items.sort_unstable();
+    sort(&mut items);
     items.dedup();
     items
 }

@@ -3,6 +3,7 @@
 
 use partitura_engine::client::producer::clients::Client;
 use partitura_engine::client::producer::key_hash::{HashAgreement, KeyHash};
+use tiny_sort::stable::sort_by_key;
 
 /// Clients that put each key on the same partition with their default settings.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -65,10 +66,10 @@ pub fn one_topic(partitions: u32) -> OneTopic {
     }
     // Java's circle stays first, and the others are sorted by size. Clients without a setting come last.
     let others = answer.circles.get_mut(1..).unwrap_or_default();
-    others.sort_by_key(|circle| usize::MAX - circle.clients.len());
-    answer
-        .cures
-        .sort_by_key(|cure| (cure.setting.is_none(), usize::MAX - cure.clients.len()));
+    sort_by_key(others, |circle| usize::MAX - circle.clients.len());
+    sort_by_key(&mut answer.cures, |cure| {
+        (cure.setting.is_none(), usize::MAX - cure.clients.len())
+    });
     answer
 }
 

@@ -5,6 +5,7 @@ use crate::keys::{KeyAt, Keys};
 use crate::places::KeyPartitions;
 use partitura_engine::client::producer::key_hash::ClientHash;
 use std::borrow::Cow;
+use tiny_sort::stable::sort_by_key;
 
 /// The client rule that the partitions in a file show.
 #[derive(Clone, Debug, Eq, PartialEq)]
@@ -143,7 +144,7 @@ fn numbers(highest: u32, asked: Option<u32>) -> Vec<u32> {
 /// All client rules. Those that are the default of some client come first.
 fn clients() -> Vec<ClientHash> {
     let mut clients = ClientHash::ALL.to_vec();
-    clients.sort_by_key(|client| client.default_of().is_empty());
+    sort_by_key(&mut clients, |client| client.default_of().is_empty());
     clients
 }
 

@@ -1,6 +1,7 @@
 //! Measures for an uneven load.
 
 use crate::keys::Weight;
+use tiny_sort::stable::sort;
 
 /// The skew of a load, in thousandths.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
@@ -22,7 +23,7 @@ impl Skew {
         if total == 0 {
             return Self::default();
         }
-        parts.sort_unstable();
+        sort(&mut parts);
         let max = parts.last().copied().unwrap_or(0);
         // Gini = Σ (2i − n − 1) xᵢ ÷ (n Σ xᵢ), with the parts sorted by size and i from 1.
         let ranked: Weight = (1..).zip(&parts).map(|(rank, part): (Weight, _)| rank * part).sum();

@@ -61,6 +61,7 @@ use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, chec
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_lesson::{Scenario, Step};
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 use travel::Travel;
 
 /// A run: its plan, and the world that the plan has led to.
@@ -355,7 +356,7 @@ impl Run {
         let hold = yours.clone().find(|(_, command)| **command == Command::HoldScript);
         let script_end = hold.map_or(self.now(), |(at, _)| at);
         let mut commands: Vec<(Micros, &Command)> = scripted(&self.setup, script_end).chain(yours).collect();
-        commands.sort_by_key(|(at, _)| *at);
+        sort_by_key(&mut commands, |(at, _)| *at);
         // Only the world has the groups that were created during the run.
         let setup = if setting.of.is_some() || self.is_live() {
             self.world.setup()

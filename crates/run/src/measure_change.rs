@@ -7,6 +7,7 @@ use partitura_engine::sim::World;
 use partitura_lesson::Step;
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
+use tiny_sort::stable::sort_by_key;
 
 /// An author chooses from this number of measures at a glance.
 const MOST: usize = 8;
@@ -49,7 +50,7 @@ impl MeasureChange {
             }
         }
         // The table of measures begins with those that most lessons are about. It decides among equal weights.
-        changes.sort_by_key(|(weight, ..)| Reverse((weight * 5.0).round() as u8));
+        sort_by_key(&mut changes, |(weight, ..)| Reverse((weight * 5.0).round() as u8));
         // Times and sizes change together, so one of each unit is enough.
         let mut units = Vec::new();
         changes.retain(|(_, unit, _)| {

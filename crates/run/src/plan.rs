@@ -6,6 +6,7 @@ use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::Challenge;
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 /// The name of the seed as a setting. The settings catalogue does not contain the seed, because scenarios and
 /// links store it separately.
@@ -97,7 +98,7 @@ impl Plan {
         let is_preset = is_set_by_preset(&self.settings, scoped);
         if value != scoped.read(usual) || is_preset || scoped.is_scripted(&self.scenario.setup) {
             self.settings.push((scoped.clone(), value));
-            self.settings.sort_by_key(|(changed, _)| changed.order());
+            sort_by_key(&mut self.settings, |(changed, _)| changed.order());
         }
         if scoped.setting == Setting::GROUP_PROTOCOL {
             self.leave_other_protocol(scoped);

@@ -6,6 +6,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{validate, write_action};
 use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
+use tiny_sort::stable::sort_by_key;
 
 /// The run lasts this long after its last action, so that a session timeout can pass.
 const AFTERMATH_US: Micros = 15_000_000;
@@ -30,7 +31,7 @@ impl Plan {
                 scenario.until_us = scenario.until_us.max(at_us + AFTERMATH_US);
             }
         }
-        setup.commands.sort_by_key(|(at, _)| *at);
+        sort_by_key(&mut setup.commands, |(at, _)| *at);
         validate(&setup).map_err(|problem| problem.message)?;
         scenario.setup = setup;
         scenario.steps.clear();

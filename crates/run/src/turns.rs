@@ -2,6 +2,7 @@
 //! page.
 
 use crate::Side;
+use tiny_sort::stable::sort_by;
 
 /// A part of the page that Yew draws again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -111,7 +112,7 @@ impl FrameTimes {
     /// The time that 95 of 100 frames stay within.
     pub fn p95(&self) -> Option<f32> {
         let mut sorted = self.ring.clone();
-        sorted.sort_by(f32::total_cmp);
+        sort_by(&mut sorted, f32::total_cmp);
         sorted.get((sorted.len() * 95).div_ceil(100).saturating_sub(1)).copied()
     }
 }

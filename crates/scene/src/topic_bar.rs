@@ -4,6 +4,7 @@ use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
 use partitura_run::Run;
 use partitura_words::counted;
+use tiny_sort::stable::sort_by_key;
 
 /// The most buttons. With more topics, one place goes to the list of the others.
 const MOST_BUTTONS: usize = 5;
@@ -50,7 +51,9 @@ impl TopicBar {
     fn from_entries(mut buttons: Vec<TopicEntry>) -> Self {
         let mut others = Vec::new();
         if buttons.len() > MOST_BUTTONS {
-            buttons.sort_by_key(|entry| (entry.mark.is_none(), entry.mark.as_ref().map(|mark| mark.severity)));
+            sort_by_key(&mut buttons, |entry| {
+                (entry.mark.is_none(), entry.mark.as_ref().map(|mark| mark.severity))
+            });
             let last = MOST_BUTTONS - 2;
             if let Some(shown) = buttons.iter().position(|entry| entry.is_shown).filter(|at| *at > last) {
                 buttons[last..=shown].rotate_right(1);

@@ -8,6 +8,7 @@ use crate::components::form::{NumberField, SelectField, TextField, checkbox, not
 use crate::worker;
 use partitura_engine::observe::Measure;
 use partitura_lesson::{Counted, Draft, FieldPath};
+use tiny_sort::stable::sort;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
@@ -170,7 +171,7 @@ fn MeasureForm(props: &MeasureFormProps) -> Html {
     let mut options: Vec<_> = Measure::all()
         .map(|m| (m.name.to_owned(), m.name.replace('_', " ")))
         .collect();
-    options.sort();
+    sort(&mut options);
     let name = |field| {
         props
             .checkpoints

@@ -4,6 +4,7 @@ use crate::browser::{clear, context_of, theme_values};
 use partitura_draw::{Align, Dot, Ink, Outline, Paint, Shape};
 use std::collections::BTreeMap;
 use std::f64::consts::TAU;
+use tiny_sort::stable::sort_by_key;
 use wasm_bindgen::JsValue;
 use web_sys::js_sys::{Array, parse_float};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, Path2d};
@@ -60,7 +61,7 @@ impl Pen {
 
     /// All dots of one colour are one path.
     pub(super) fn dots(&mut self, dots: &mut [Dot]) {
-        dots.sort_unstable_by_key(|dot| (!dot.is_quiet, dot.ink));
+        sort_by_key(dots, |dot| (!dot.is_quiet, dot.ink));
         for alike in dots.chunk_by(|a, b| (a.is_quiet, a.ink) == (b.is_quiet, b.ink)) {
             let (paint, radius) = alike[0].look();
             self.use_ink(alike[0].ink, CanvasRenderingContext2d::set_fill_style_str);

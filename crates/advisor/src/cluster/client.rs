@@ -4,6 +4,7 @@ use super::client_file::{Application, ClientFact, ClientFile, ClientStatement, F
 use super::profile::DEFAULT_PROFILE;
 use super::{Notation, Role, Settings};
 use std::collections::BTreeSet;
+use tiny_sort::stable::sort_by_key;
 
 /// One producer or one consumer of an application.
 #[derive(Debug, Clone, PartialEq)]
@@ -106,7 +107,7 @@ impl Clients {
             names.extend([application.first_choice(), DEFAULT_PROFILE.to_owned()]);
         }
         let mut names = Vec::from_iter(names);
-        names.sort_by_key(|name| name != DEFAULT_PROFILE);
+        sort_by_key(&mut names, |name| name != DEFAULT_PROFILE);
         names
     }
 

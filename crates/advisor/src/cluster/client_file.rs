@@ -3,6 +3,7 @@
 use super::profile::{ProfileExpression, ProfileRules};
 use super::{Client, ClientLibrary, Notation, Role, SettingValue};
 use std::collections::{BTreeMap, BTreeSet};
+use tiny_sort::stable::sort_by_key;
 
 /// The checked facts of one file. It has no raw text.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -110,9 +111,7 @@ impl<'a> Application<'a> {
             }
         }
         for application in &mut applications {
-            application
-                .files
-                .sort_by_key(|file| (file.part, file.origin.is_properties));
+            sort_by_key(&mut application.files, |file| (file.part, file.origin.is_properties));
         }
         applications
     }
@@ -146,13 +145,13 @@ impl<'a> Application<'a> {
         let mut facts: Vec<_> = facts
             .filter(|fact| fact.conditions.iter().all(|one| one.holds(&active)))
             .collect();
-        facts.sort_by_key(|fact| fact.rank);
+        sort_by_key(&mut facts, |fact| fact.rank);
         let mut clients = Vec::new();
         for role in [Role::Producer, Role::Consumer] {
             let facts: Vec<_> = facts.iter().copied().filter(|fact| fact.role == role).collect();
             clients.extend(clients_of_role(role, &facts, self.files[0].library));
         }
-        clients.sort_by_key(|client| !client.name.is_empty());
+        sort_by_key(&mut clients, |client| !client.name.is_empty());
         clients
     }
 }
@@ -184,7 +183,7 @@ fn clients_of_role(role: Role, facts: &[&ClientFact], library: ClientLibrary) ->
             Some(_) => {}
             None => clients.push(client),
         }
-        clients.sort_by_key(|client| !client.name.is_empty());
+        sort_by_key(&mut clients, |client| !client.name.is_empty());
     }
     clients
 }

@@ -22,6 +22,7 @@ pub use settings::{NotKept, Role, SettingValue, Settings, ValueOrigin};
 pub use topic::{Leader, Partition, Topic};
 
 use std::collections::{BTreeMap, BTreeSet};
+use tiny_sort::stable::sort_by_key;
 
 /// All that is known about one cluster and its clients.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -126,7 +127,7 @@ impl Cluster {
     /// Keeps a quota if it is the smallest of its role.
     pub fn add_quota(&mut self, quota: Quota) {
         self.quotas.push(quota);
-        self.quotas.sort_by_key(|quota| (quota.role, quota.bytes_per_second));
+        sort_by_key(&mut self.quotas, |quota| (quota.role, quota.bytes_per_second));
         self.quotas.dedup_by_key(|quota| quota.role);
     }
 }

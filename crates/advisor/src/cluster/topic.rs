@@ -1,6 +1,7 @@
 //! Topics and partitions, as a text describes them.
 
 use super::{NodeNumber, Notation, Role, SettingValue, Settings, Syntax, ValueOrigin};
+use tiny_sort::stable::sort_by_key;
 
 /// What is known about a topic.
 #[derive(Debug, Clone, PartialEq)]
@@ -133,7 +134,7 @@ impl Topic {
         self.partitions
             .retain(|old| count.is_none_or(|count| old.index < count) && find(&later, old.index).is_none());
         self.partitions.append(&mut later);
-        self.partitions.sort_by_key(|partition| partition.index);
+        sort_by_key(&mut self.partitions, |partition| partition.index);
         let has_room = |count: &u32| self.partitions.last().is_none_or(|last| last.index < *count);
         self.partition_count = count.or(self.partition_count).filter(has_room);
     }

@@ -15,6 +15,7 @@ use partitura_words::for_count;
 use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::mem::discriminant;
+use tiny_sort::stable::sort_by_key;
 
 /// What a setting belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -157,7 +158,7 @@ impl Cure {
             Step::Set { .. } | Step::Repair { .. } | Step::AddBrokers(_) => None,
         };
         let mut steps: Vec<(usize, &Step)> = self.steps.iter().enumerate().collect();
-        steps.sort_by_key(|(_, step)| !matches!(step, Step::AddCopies { .. }));
+        sort_by_key(&mut steps, |(_, step)| !matches!(step, Step::AddCopies { .. }));
         steps.into_iter().filter_map(words).collect()
     }
 

@@ -13,6 +13,7 @@ use crate::state::ClusterState;
 use crate::words::{self, and_list};
 use partitura_words::capitalised;
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort;
 
 /// A row for each broker and each zone.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -135,7 +136,7 @@ fn count_into(rows: &mut [FailureRow], state: &ClusterState) {
                     .flatten()
                     .copied(),
             );
-            concerned.sort_unstable();
+            sort(&mut concerned);
             concerned.dedup();
             let standing = elections.standing(topic, partition);
             for &place in &concerned {

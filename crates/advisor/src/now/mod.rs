@@ -12,6 +12,7 @@ use crate::partition_list::PartitionList;
 use crate::state::{ClusterState, PartitionShape, TopicOrigin, TopicState};
 use crate::words::{self, count};
 use partitura_words::{capitalised, for_count};
+use tiny_sort::stable::sort_by_key;
 
 /// The present state of a cluster.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -89,7 +90,7 @@ impl Now {
         now.about_health(state);
         let text = format!("A reassignment of {} is under way.", count(moving.len(), "partition"));
         now.say_of(Health::Note, text, moving);
-        now.findings.sort_by_key(|finding| finding.health);
+        sort_by_key(&mut now.findings, |finding| finding.health);
         now
     }
 

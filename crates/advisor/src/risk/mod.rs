@@ -17,6 +17,7 @@ use crate::words::{self, and_list};
 use broker_rules::OFFSETS_COPIES;
 use partitura_engine::setup::Setting;
 use partitura_words::capitalised;
+use tiny_sort::stable::sort_by_key;
 
 impl Rule {
     /// All rules. Those that lose records come first.
@@ -28,7 +29,7 @@ impl Rule {
             &consumer_rules::RULES,
         ];
         let mut all: Vec<&Rule> = lists.into_iter().flatten().collect();
-        all.sort_by_key(|rule| !rule.harm.loses_records);
+        sort_by_key(&mut all, |rule| !rule.harm.loses_records);
         all
     }
 }

@@ -15,6 +15,7 @@ use partitura_run::Plan;
 use partitura_run::trial::Script;
 use partitura_words::joined;
 use std::collections::BTreeSet;
+use tiny_sort::stable::sort_by_key;
 
 /// From this millisecond on, the run is in the state of the paste.
 pub(crate) const READY_MS: u64 = 12_000;
@@ -77,7 +78,7 @@ impl Stage {
                 topic.name.as_str()
             ));
         }
-        partitions.sort_by_key(|partition| partition.index);
+        sort_by_key(&mut partitions, |partition| partition.index);
         let others: Vec<NodeNumber> = state
             .brokers
             .ids

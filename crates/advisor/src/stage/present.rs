@@ -5,6 +5,7 @@ use crate::cluster::NodeNumber;
 use crate::state::{ClusterState, PartitionNow, TopicState};
 use partitura_engine::setup::Setting;
 use partitura_run::trial::{Reading, Script};
+use tiny_sort::stable::sort_by_key;
 
 const FALL_BEHIND_MS: u64 = 8_100;
 /// A leader changes its ISR by one request at a time.
@@ -26,7 +27,7 @@ fn first_leader(partition: &PartitionNow) -> NodeNumber {
 /// The replicas with the leader in front. The others keep their order, which decides the next election.
 pub(crate) fn leader_first(partition: &PartitionNow) -> Vec<NodeNumber> {
     let mut replicas = partition.replicas.clone();
-    replicas.sort_by_key(|id| *id != first_leader(partition));
+    sort_by_key(&mut replicas, |id| *id != first_leader(partition));
     replicas
 }
 
@@ -64,7 +65,7 @@ impl Stage {
         // Brokers that are controllers go last. Without a majority, no other broker could hand over its partitions.
         let mut down = state.brokers.down.clone();
         down.retain(|id| self.brokers.contains(id) || self.beside_controllers.contains(id));
-        down.sort_by_key(|id| {
+        sort_by_key(&mut down, |id| {
             state
                 .brokers
                 .quorum

@@ -3,6 +3,7 @@
 use crate::cluster::{Cluster, Leader, NodeNumber};
 use partitura_engine::setup::Setting;
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort;
 
 /// The most brokers that are made up for a file that states only their number.
 const MOST_MADE_UP: u32 = 1_000;
@@ -82,7 +83,7 @@ impl BrokerStates {
             .iter()
             .filter(|(_, broker)| are_named_here || broker.is_up.is_some());
         let mut ids: Vec<NodeNumber> = signs.keys().chain(named.map(|(id, _)| id)).copied().collect();
-        ids.sort_unstable();
+        sort(&mut ids);
         ids.dedup();
 
         let is_known = count.is_some() || !ids.is_empty();
@@ -183,7 +184,7 @@ fn quorum(cluster: &Cluster, brokers: &[NodeNumber]) -> Option<Quorum> {
     if controllers.ids.is_empty() {
         combined = brokers.iter().copied().take(controllers.combined as usize).collect();
     }
-    combined.sort_unstable();
+    sort(&mut combined);
     let is_silent = |id: &&NodeNumber| cluster.silent_controllers.iter().flatten().any(|silent| silent == *id);
     Some(Quorum {
         size: controllers.count,

@@ -10,6 +10,7 @@ pub(crate) use shape::{PartitionShape, ReplicaSet};
 pub use topic::{PartitionNow, TopicOrigin, TopicState};
 
 use crate::cluster::{Cluster, KafkaVersion};
+use tiny_sort::stable::sort_by_key;
 
 /// The topic in which Kafka keeps the committed offsets of all groups.
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
@@ -30,7 +31,7 @@ impl ClusterState {
     pub fn from_cluster(cluster: &Cluster) -> Self {
         let brokers = BrokerStates::from_cluster(cluster);
         let mut topics = placement::topics(cluster, &brokers);
-        topics.sort_by_key(|topic| topic.name.starts_with("__"));
+        sort_by_key(&mut topics, |topic| topic.name.starts_with("__"));
         Self {
             brokers,
             topics,

@@ -213,7 +213,7 @@ pub(super) fn sort(call: &mut Call) -> Outcome {
         }
     };
     let mut lines: Vec<_> = text.lines().map(|line| (key(line), line)).collect();
-    lines.sort();
+    tiny_sort::stable::sort(&mut lines);
     lines.dedup_by(|a, b| has('u') && a.0 == b.0);
     if has('r') {
         lines.reverse();

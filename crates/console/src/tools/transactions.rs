@@ -12,6 +12,7 @@ use partitura_engine::base::ProducerId;
 use partitura_engine::log::{ProducerState, TransactionMetadata, TransactionState};
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_words::joined;
+use tiny_sort::stable::sort_by_key;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-transactions",
@@ -113,7 +114,7 @@ fn list(call: &Call) -> Outcome {
     );
     let mut ids: Vec<String> = call.world().transactions().map(|(id, _)| id.to_string()).collect();
     names_by_hash(&mut ids);
-    ids.sort_by_key(|id| call.world().transaction_coordinator(id));
+    sort_by_key(&mut ids, |id| call.world().transaction_coordinator(id));
     let line = |id: &String| {
         let (coordinator, state) = find(call, id).filter(|(_, state)| now - millis(state.started_us) > longer_ms)?;
         Some(row(&[id, &coordinator, &state.producer_id, &state.state.name()]))

@@ -2,6 +2,7 @@
 
 use super::{Board, Edit, PartId, PartKind};
 use partitura_run::Plan;
+use tiny_sort::stable::sort_by_key;
 
 /// Records pass from one part to another.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -74,7 +75,7 @@ impl Offer {
             }
         };
         let mut offers: Vec<Self> = others.map(offer).collect();
-        offers.sort_by_key(|offer| offer.edit.is_none());
+        sort_by_key(&mut offers, |offer| offer.edit.is_none());
         offers
     }
 

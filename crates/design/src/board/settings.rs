@@ -5,6 +5,7 @@ use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, Setup, check_
 use partitura_lesson::challenge::Challenge;
 use partitura_run::plan::{configured, with_script};
 use partitura_run::{Action, Plan};
+use tiny_sort::stable::sort_by_key;
 
 /// Settings whose value is the name of a topic, and that are no connection.
 const OF_TOPICS: [&Setting; 4] = [
@@ -129,7 +130,7 @@ impl Board {
                 }
             }
         }
-        plan.settings.sort_by_key(|(scoped, _)| scoped.order());
+        sort_by_key(&mut plan.settings, |(scoped, _)| scoped.order());
         let setup = plan.configured()?;
         plan.settings.retain(|(scoped, _)| scoped.check_effect(&setup).is_ok());
         plan.actions = carried(&plan.actions, [&topics, &groups], [old, &setup], changes);

@@ -7,6 +7,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::log::Timestamp;
 use partitura_lesson::challenge::{DatabaseNeed, Flaw};
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort;
 
 /// What has come of the records on their way to one database.
 #[derive(Debug, Clone, Default)]
@@ -154,13 +155,13 @@ impl Arrivals {
     pub(super) fn course(&self, flaw: Flaw, moments: impl Iterator<Item = Micros>) -> Vec<u64> {
         if flaw != Flaw::Late {
             let mut cases = self.cases.get(&flaw).cloned().unwrap_or_default();
-            cases.sort_unstable();
+            sort(&mut cases);
             return moments
                 .map(|now| cases.partition_point(|at| *at <= now) as u64)
                 .collect();
         }
         let mut waits = self.waits.clone();
-        waits.sort_unstable();
+        sort(&mut waits);
         let mut waiting = waits.into_iter().peekable();
         let age = |now: Micros| {
             while waiting.next_if(|(_, at_us)| *at_us <= now).is_some() {}

@@ -1,6 +1,7 @@
 //! The runs of one verdict: which are still to be played, and what has come of the others.
 
 use super::{Design, Examiner, TestOutcome, TestRun};
+use tiny_sort::stable::sort_by_key;
 
 /// The test of one design.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,8 +61,9 @@ impl Examination {
         let place = own.or(is_first.then_some(0)).or_else(fullest)?;
         let run = self.waiting.remove(place);
         if own.is_none() && !is_first {
-            self.waiting
-                .sort_by_key(|other| (other.seed == run.seed).then_some(std::cmp::Reverse(other.trouble)));
+            sort_by_key(&mut self.waiting, |other| {
+                (other.seed == run.seed).then_some(std::cmp::Reverse(other.trouble))
+            });
         }
         Some(run)
     }

@@ -38,6 +38,7 @@ use partitura_engine::wire::Acks;
 use partitura_lesson::challenge::{Challenge, ChallengeDatabase};
 use partitura_run::Plan;
 use std::sync::Arc;
+use tiny_sort::stable::sort_by_key;
 
 /// A design with its challenge. It can be played, and sent to another thread.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -93,7 +94,7 @@ impl Design {
             .collect();
         // In the order in which a record passes them.
         let before = |id| (self.board.parts.iter()).filter(move |other| self.board.leads(&other.id, id));
-        parts.sort_by_key(|part| before(&part.id).count());
+        sort_by_key(&mut parts, |part| before(&part.id).count());
         parts.iter().filter_map(|part| part.home).collect()
     }
 

@@ -2,6 +2,7 @@
 
 use super::numbered::{Claims, Numbered, Owners};
 use std::collections::VecDeque;
+use tiny_sort::stable::sort_by_key;
 
 /// The new owners, and the partitions that another member has to revoke first.
 #[derive(Debug)]
@@ -74,7 +75,7 @@ fn owned_by(group: &Numbered, claims: &Claims, member: usize) -> Vec<usize> {
     let mut owned: Vec<usize> = (0..group.partitions())
         .filter(|&partition| claims.owners[partition] == Some(member))
         .collect();
-    owned.sort_by_key(|&partition| (group.index(partition), partition));
+    sort_by_key(&mut owned, |&partition| (group.index(partition), partition));
     owned
 }
 

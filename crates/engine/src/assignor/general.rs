@@ -1,6 +1,7 @@
 //! The sticky rule for members with different subscriptions (`AbstractStickyAssignor.GeneralAssignmentBuilder`).
 
 use super::numbered::{Claims, Numbered, Owners, loads};
+use tiny_sort::stable::sort_by_key;
 
 /// Keeps owned partitions that are still subscribed, gives the others to the least loaded subscribers, and
 /// then moves partitions from more to less loaded members while that helps. If the moves do not improve the
@@ -43,7 +44,7 @@ pub(super) fn assign(group: &Numbered, claims: &Claims) -> Owners {
 /// Topics with few subscribers first, then by topic and index.
 fn in_order(group: &Numbered) -> Vec<usize> {
     let mut topics: Vec<usize> = group.topics().collect();
-    topics.sort_by_key(|&topic| group.subscribers(topic).count());
+    sort_by_key(&mut topics, |&topic| group.subscribers(topic).count());
     topics.into_iter().flat_map(|topic| group.of(topic)).collect()
 }
 

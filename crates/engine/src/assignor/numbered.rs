@@ -3,6 +3,7 @@
 
 use super::{MemberSubscription, Shares};
 use std::cmp::Ordering;
+use tiny_sort::stable::{sort, sort_by, sort_by_key};
 
 /// The owner of each partition, by number.
 pub(super) type Owners = Vec<Option<usize>>;
@@ -41,7 +42,7 @@ impl Numbered {
             .copied()
             .filter(|(topic, _)| members.iter().any(|member| member.topics.contains(topic)))
             .collect();
-        wanted.sort_by_key(|(topic, _)| *topic);
+        sort_by_key(&mut wanted, |(topic, _)| *topic);
         let mut first = vec![0];
         let mut total = 0;
         for (_, partitions) in &wanted {
@@ -49,18 +50,20 @@ impl Numbered {
             first.push(total);
         }
         let mut places: Vec<usize> = (0..members.len()).collect();
-        places.sort_by(|&a, &b| as_java(members[a].member_id, members[b].member_id));
+        sort_by(&mut places, |&a, &b| {
+            as_java(members[a].member_id, members[b].member_id)
+        });
         let number = |topic: &Topic| wanted.iter().position(|(known, _)| known == topic);
         let claimant = |place: usize| {
             let member = &members[place];
             let mut topics: Vec<usize> = member.topics.iter().filter_map(number).collect();
-            topics.sort_unstable();
+            sort(&mut topics);
             let claim = |(topic, index): &(Topic, u32)| {
                 let topic = number(topic)?;
                 (*index < wanted[topic].1).then(|| first[topic] + *index as usize)
             };
             let mut owned: Vec<usize> = member.owned.iter().filter_map(claim).collect();
-            owned.sort_unstable();
+            sort(&mut owned);
             owned.dedup();
             Claimant {
                 place,

@@ -2,6 +2,7 @@
 //! the server's is no longer sticky, and assigns like the client's (KIP-848, `assignor.RangeAssignor`).
 
 use super::{MemberSubscription, Shares, numbered};
+use tiny_sort::stable::sort_by;
 
 /// Assigns each topic separately: its subscribers get blocks of consecutive partitions of equal size, and the first
 /// ones get the remainder, one each (`RangeAssignor`).
@@ -14,7 +15,7 @@ use super::{MemberSubscription, Shares, numbered};
 /// without metadata for them.
 pub fn assign<Topic: Copy + Eq>(topics: &[(Topic, u32)], members: &[MemberSubscription<'_, Topic>]) -> Shares<Topic> {
     let mut in_order: Vec<usize> = (0..members.len()).collect();
-    in_order.sort_by(|&a, &b| numbered::static_first(&members[a], &members[b]));
+    sort_by(&mut in_order, |&a, &b| numbered::static_first(&members[a], &members[b]));
 
     let mut assignment = vec![Vec::new(); members.len()];
     for &(topic, partitions) in topics {

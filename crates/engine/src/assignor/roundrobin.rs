@@ -1,6 +1,7 @@
 //! The assignor `partition.assignment.strategy=roundrobin`.
 
 use super::{MemberSubscription, Shares, numbered};
+use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// Deals the partitions of all topics to the members in turn, static members first. Skips members that do not
 /// subscribe to a topic (`RoundRobinAssignor`). Unlike range it is balanced over all topics, but one member more or
@@ -10,9 +11,9 @@ pub(crate) fn assign<Topic: Copy + Ord>(
     members: &[MemberSubscription<'_, Topic>],
 ) -> Shares<Topic> {
     let mut topics = topics.to_vec();
-    topics.sort_by_key(|(topic, _)| *topic);
+    sort_by_key(&mut topics, |(topic, _)| *topic);
     let mut in_order: Vec<usize> = (0..members.len()).collect();
-    in_order.sort_by(|&a, &b| numbered::static_first(&members[a], &members[b]));
+    sort_by(&mut in_order, |&a, &b| numbered::static_first(&members[a], &members[b]));
 
     let mut shares = vec![Vec::new(); members.len()];
     let mut next = 0;

@@ -1,6 +1,7 @@
 //! The uniform rule for members with different subscriptions (`UniformHeterogeneousAssignmentBuilder`).
 
 use super::numbered::{Numbered, Owners, loads};
+use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// Most rounds over the topics (`MAX_ITERATION_COUNT`).
 const MOST_ROUNDS: usize = 16;
@@ -36,7 +37,7 @@ pub(super) fn assign(group: &Numbered) -> Owners {
 fn in_order(group: &Numbered) -> Vec<usize> {
     let mut topics: Vec<usize> = group.topics().collect();
     let size = |topic| (group.of(topic).len(), group.subscribers(topic).count());
-    topics.sort_by(|&a, &b| {
+    sort_by(&mut topics, |&a, &b| {
         let ((a_partitions, a_subscribers), (b_partitions, b_subscribers)) = (size(a), size(b));
         let burden = (b_partitions * a_subscribers).cmp(&(a_partitions * b_subscribers));
         burden.then(a_subscribers.cmp(&b_subscribers))
@@ -125,7 +126,7 @@ pub(super) struct Balance {
 impl Balance {
     /// `members` is ascending and not empty.
     pub(super) fn new(mut members: Vec<usize>, loads: &[usize]) -> Self {
-        members.sort_by_key(|&member| loads[member]);
+        sort_by_key(&mut members, |&member| loads[member]);
         let load = |member: Option<&usize>| member.map_or(0, |&member| loads[member] as i64);
         let (least, most, count) = (load(members.first()), load(members.last()), members.len());
         Self {

@@ -50,6 +50,7 @@ use crate::server::controller::ControllerConfig;
 use crate::server::share::ShareGroupSetup;
 use crate::trace::Command;
 use std::ops::Range;
+use tiny_sort::stable::sort;
 
 config! {
     /// The setup of a run: everything but the actions of the person who watches.
@@ -263,7 +264,7 @@ impl Setup {
     #[must_use]
     pub fn rack_names(&self) -> Vec<&str> {
         let mut names: Vec<&str> = self.racks.iter().map(String::as_str).collect();
-        names.sort_unstable();
+        sort(&mut names);
         names.dedup();
         names
     }

@@ -2,6 +2,7 @@
 
 use super::skeleton::{JSON, is_mark, marks_in_front};
 use crate::pattern::{FieldKind, NO_HEADERS, Pattern};
+use tiny_sort::stable::sort;
 
 /// The names in front of the fields, in the order of the output. A timestamp has its name in its own text.
 const NAMES: [(&str, FieldKind); 7] = [
@@ -112,7 +113,7 @@ fn unnamed(rests: &[&str], separator: &str) -> Vec<FieldKind> {
     } else {
         rests.iter().map(|rest| count(rest)).collect()
     };
-    counts.sort_unstable();
+    sort(&mut counts);
     let usual = counts.get(counts.len() / 10).copied().unwrap_or(0);
     let is_none = |rest: &&str| rest.as_bytes().starts_with(NO_HEADERS);
     let is_header = |rest: &&str| {

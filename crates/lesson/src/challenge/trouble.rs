@@ -8,6 +8,7 @@ use crate::file::settings::{named, text_of};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::setup::{Scope, Setting, Setup, parse_action};
 use partitura_engine::sim::Command;
+use tiny_sort::stable::sort_by_key;
 
 /// The key of the record that `broken-record` sends.
 pub const BROKEN_KEY: &str = "broken";
@@ -125,7 +126,7 @@ pub(super) fn read(
         read_steps(action, (databases, setup), until_us, faults)
     });
     let mut steps = steps?.concat();
-    steps.sort_by_key(|step| step.at_us);
+    sort_by_key(&mut steps, |step| step.at_us);
     Ok(ChallengeTrouble {
         id: id?,
         title: title?,

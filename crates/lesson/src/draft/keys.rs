@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Range;
+use tiny_sort::stable::sort_by_key;
 use toml::de::DeTable;
 use toml_edit::{Document, Item, Key};
 
@@ -48,7 +49,7 @@ fn respell(text: &str, mut spell: impl FnMut(&str, &str) -> String) -> Option<St
         let parts: Vec<&str> = path.iter().map(|key| key.get()).collect();
         keys.push((end - line.trim_start().len()..end, parts.join(".")));
     }
-    keys.sort_by_key(|(span, _)| span.start);
+    sort_by_key(&mut keys, |(span, _)| span.start);
     let (mut respelled, mut done) = (String::new(), 0);
     for (span, name) in keys {
         respelled += &text[done..span.start];

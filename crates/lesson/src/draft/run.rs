@@ -7,6 +7,7 @@ use crate::Scenario;
 use crate::file::parse::SCRIPT;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::decimal::{format_seconds, parse_seconds};
+use tiny_sort::stable::{sort, sort_by_key};
 use toml_edit::{ArrayOfTables, Item, Table};
 
 const RUN_FIELDS: [&str; 6] = ["seed", "until", "settings", "topic", "group", "script"];
@@ -192,7 +193,7 @@ impl Draft {
                 script.push(ScriptEntry { path, at_us, text });
             }
         }
-        script.sort_by_key(|entry| entry.at_us);
+        sort_by_key(&mut script, |entry| entry.at_us);
         script
     }
 }
@@ -209,6 +210,6 @@ fn assignments(item: &Item) -> Vec<String> {
             all.push(format!("{path} = {text}"));
         }
     });
-    all.sort();
+    sort(&mut all);
     all
 }

@@ -6,6 +6,7 @@ use crate::Speed;
 use crate::file::write::escape_marks;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
+use tiny_sort::stable::sort_by_key;
 use toml_edit::{ArrayOfTables, Item, Table};
 
 /// A recorded step starts and ends at whole milliseconds.
@@ -100,12 +101,12 @@ impl Draft {
     /// Sorts the steps by their starts. Returns the new index for each old one.
     pub fn sort_steps(&mut self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.step_count()).collect();
-        order.sort_by_key(|step| self.step_start(*step));
+        sort_by_key(&mut order, |step| self.step_start(*step));
         if !order.is_sorted() {
             self.arrange_steps(&order);
         }
         let mut new_indexes: Vec<usize> = (0..order.len()).collect();
-        new_indexes.sort_by_key(|new| order[*new]);
+        sort_by_key(&mut new_indexes, |new| order[*new]);
         new_indexes
     }
 

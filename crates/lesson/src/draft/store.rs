@@ -5,6 +5,7 @@
 use super::{Draft, stored_json};
 use serde_json::{Value, json};
 use std::cmp::Reverse;
+use tiny_sort::stable::sort_by_key;
 
 const PREFIX: &str = "partitura.draft:";
 
@@ -90,7 +91,7 @@ impl<S: DraftStorage> DraftStore<S> {
         };
         let mut all = self.refused.clone();
         all.extend(self.stored_keys().into_iter().filter_map(read));
-        all.sort_by_key(|draft| Reverse(draft.turn));
+        sort_by_key(&mut all, |draft| Reverse(draft.turn));
         all
     }
 

@@ -4,6 +4,7 @@ use super::{Draft, FieldPath};
 use crate::file::parse::FIELDS;
 use crate::file::write::{bare, one_per_line};
 use serde_json::Value as Json;
+use tiny_sort::stable::sort_by_key;
 use toml_edit::{Array, InlineTable, Item, Value};
 
 /// JSON has lost the order of the fields. These come first in their tables.
@@ -64,7 +65,9 @@ fn value(json: &Json, has_settings: bool) -> Value {
         Json::Object(_) if json["#"].is_string() => bare(json["#"].as_str().unwrap_or_default()),
         Json::Object(fields) => {
             let mut fields: Vec<_> = fields.iter().filter(|(_, field)| !field.is_null()).collect();
-            fields.sort_by_key(|(name, _)| LEADING.iter().position(|first| first == name).unwrap_or(usize::MAX));
+            sort_by_key(&mut fields, |(name, _)| {
+                LEADING.iter().position(|first| first == name).unwrap_or(usize::MAX)
+            });
             let mut table = InlineTable::new();
             for (name, field) in fields {
                 match value(field, has_settings) {

@@ -2,6 +2,7 @@
 
 use std::fmt;
 use std::ops::Range;
+use tiny_sort::stable::sort_by_key;
 
 /// A mistake in a scenario or glossary file. Displays as `12:8: partitions must be 1 to 128, not 0`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -33,7 +34,7 @@ pub struct ScenarioErrors {
 impl ScenarioErrors {
     /// Sorts the mistakes by their position in the file.
     pub(crate) fn new(mut errors: Vec<ScenarioError>, unread: Option<&'static str>) -> Self {
-        errors.sort_by_key(|error| (error.line, error.column));
+        sort_by_key(&mut errors, |error| (error.line, error.column));
         Self { errors, unread }
     }
 

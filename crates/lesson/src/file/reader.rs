@@ -7,6 +7,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{decimal, meaning, nearest};
 use partitura_words::grouped_ascii;
 use std::ops::{Range, RangeInclusive};
+use tiny_sort::stable::sort_by_key;
 use toml::de::{DeTable, DeValue};
 
 /// Maximum size of a file, in bytes.
@@ -190,7 +191,7 @@ impl<'a> Table<'a> {
         const SORTED: usize = 1_000;
         let mut fields: Vec<Value> = self.in_any_order().collect();
         if fields.len() <= SORTED {
-            fields.sort_by_key(|field| field.name_span.start);
+            sort_by_key(&mut fields, |field| field.name_span.start);
         }
         fields
     }

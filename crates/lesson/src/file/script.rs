@@ -13,6 +13,7 @@ use partitura_engine::setup::{
     Limits, Scope, Setup, check_command, check_group, check_key, check_nodes, parse_action_for,
 };
 use partitura_engine::sim::Command;
+use tiny_sort::stable::sort_by_key;
 
 const MAX_EVENTS: usize = 10_000;
 const MAX_ACTIONS: usize = 1_000;
@@ -112,7 +113,7 @@ pub(crate) fn read_events(script: &Table, setup: &mut Setup, doubts: &mut Doubts
         }
     }
     for topic in setup.topics.iter_mut() {
-        topic.workload.listed.sort_by_key(|event| event.at_us);
+        sort_by_key(&mut topic.workload.listed, |event| event.at_us);
     }
 }
 
@@ -196,7 +197,7 @@ pub(crate) fn read_actions(
     for ((_, command), value) in commands.iter().zip(&values) {
         check(command, value, (&scripted, &*doubts), faults);
     }
-    commands.sort_by_key(|(at, _)| *at);
+    sort_by_key(&mut commands, |(at, _)| *at);
     commands
 }
 

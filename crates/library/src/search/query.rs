@@ -5,6 +5,7 @@ use super::index::{IN_TITLE, Points, SearchIndex};
 use super::words::{name_key, stem, without_fillers, words};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use tiny_sort::stable::sort_by_key;
 
 /// Later words of a query are not read.
 const MOST_WORDS: usize = 12;
@@ -59,7 +60,7 @@ impl SearchIndex {
         let most = scores.values().map(|score| score.words).max().unwrap_or(0);
         let is_good = |(_, score): &(usize, Score)| score.words == most && 2 * most > wanted.len();
         let mut ranked: Vec<(usize, Score)> = scores.into_iter().filter(is_good).collect();
-        ranked.sort_by_key(|(_, score)| Reverse(score.points));
+        sort_by_key(&mut ranked, |(_, score)| Reverse(score.points));
 
         let stems: BTreeSet<&str> = wanted
             .iter()

@@ -5,6 +5,7 @@ use super::read::Chosen;
 use crate::plan::{configured, is_set_by_preset, unscoped};
 use partitura_engine::setup::{ScopedSetting, validate};
 use partitura_lesson::Scenario;
+use tiny_sort::stable::sort_by_key;
 
 type Settings = Vec<(ScopedSetting, String)>;
 
@@ -35,7 +36,7 @@ pub(super) fn agreeing(
         )
     };
     let mut chosen: Vec<Chosen> = chosen.into_iter().filter(is_other).collect();
-    chosen.sort_by_key(|chosen| chosen.setting.order());
+    sort_by_key(&mut chosen, |chosen| chosen.setting.order());
     let all: Settings = chosen
         .iter()
         .map(|chosen| (chosen.setting.clone(), chosen.value.clone()))

@@ -6,6 +6,7 @@ use crate::{Action, Plan};
 use partitura_engine::setup::ScopedSetting;
 use partitura_lesson::Scenario;
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 /// The differences of the right run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,7 +37,7 @@ impl Link {
             .chain(&right.settings)
             .map(|(setting, _)| setting)
             .collect();
-        changed.sort_by_key(|setting| setting.order());
+        sort_by_key(&mut changed, |setting| setting.order());
         changed.dedup();
         let settings = changed.into_iter().filter_map(|setting| {
             setting.index(&right_lists).ok()?;
@@ -92,6 +93,6 @@ pub(super) fn added(left: &[Action], right: &[Action]) -> Option<Vec<Action>> {
 /// Merges the shared actions with those of the right run only, by time. At the same time, shared actions come first.
 pub(super) fn together(common: &[Action], more: &[Action]) -> Vec<Action> {
     let mut all = [common, more].concat();
-    all.sort_by_key(|action| action.at_us);
+    sort_by_key(&mut all, |action| action.at_us);
     all
 }

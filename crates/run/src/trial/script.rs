@@ -7,6 +7,7 @@ use partitura_engine::setup::{ScopedSetting, Setting, parse_action_for};
 use partitura_lesson::{EMPTY, Scenario};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 /// The worker has no lesson files, and the page may not have fetched this one.
 const SCENARIO_FILE: &str = include_str!("../../../../scenarios/empty-cluster.toml");
@@ -59,7 +60,7 @@ impl Script {
         plan.seed = self.seed;
         let named = |(name, value): &(String, String)| Ok((ScopedSetting::named(name)?, value.clone()));
         let mut settings = self.settings.iter().map(named).collect::<Result<Vec<_>, String>>()?;
-        settings.sort_by_key(|(setting, _)| setting.order());
+        sort_by_key(&mut settings, |(setting, _)| setting.order());
         for (setting, value) in settings {
             plan.set(setting, &value)?;
         }

@@ -7,6 +7,7 @@ use partitura_engine::base::{ErrorCode, Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ConsumerView, GroupView};
 use partitura_engine::sim::ProcessState;
 use partitura_engine::trace::{GroupHistory, SpanEnd};
+use tiny_sort::stable::sort;
 
 /// A partition that moves to another consumer has no owner for less than this.
 const HANDOVER_US: Micros = 500_000;
@@ -112,7 +113,7 @@ fn blocked_partitions(observed: &Observed, known: &[Trouble], list: &mut Vec<Tro
             blocked.push((index, record.node));
         }
     }
-    blocked.sort_unstable();
+    sort(&mut blocked);
     for (index, node) in blocked {
         let records = unprocessed(observed, &[index]);
         let mut sentence = format!("a failing record blocks P{index}");

@@ -29,6 +29,7 @@ use partitura_engine::sim::{Focus, ProcessState};
 use partitura_engine::trace::Style;
 use partitura_lesson::Symptoms;
 use partitura_words::{capitalised, counted};
+use tiny_sort::stable::sort_by_key;
 
 /// One thing that is wrong now.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -130,7 +131,7 @@ impl Troubles {
 
     fn sorted(mut self) -> Self {
         // Sizes change all the time. An order by size would make equal troubles swap places.
-        self.list.sort_by_key(|trouble| (trouble.severity, trouble.kind));
+        sort_by_key(&mut self.list, |trouble| (trouble.severity, trouble.kind));
         self
     }
 

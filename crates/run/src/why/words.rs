@@ -2,6 +2,7 @@
 
 use partitura_engine::base::{BrokerId, NodeId, NodeSet, PartitionId, TopicId};
 use partitura_engine::trace::{Names, Reason, Style};
+use tiny_sort::stable::sort_by_key;
 
 /// The data of a run that sentences need.
 #[derive(Clone, Copy)]
@@ -38,7 +39,7 @@ fn nodes(set: NodeSet, words: &Words) -> String {
         _ => words.node(of),
     };
     let mut parts = set.parts();
-    parts.sort_by_key(|of| !matches!(of, NodeId::Broker(_)));
+    sort_by_key(&mut parts, |of| !matches!(of, NodeId::Broker(_)));
     let named: Vec<String> = parts.into_iter().map(name).collect();
     match named.len() {
         0 => "no node".to_owned(),

@@ -4,6 +4,7 @@ use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_run::plan::SEED;
 use partitura_run::{Run, Sides};
 use partitura_words::{counted, shortened};
+use tiny_sort::stable::sort_by_key;
 
 /// A setting whose values differ between the two runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,7 +57,7 @@ pub fn differences(left: &Run, right: &Run) -> Vec<Difference> {
     {
         *scoped = left.scoped(scoped.setting);
     }
-    changed.sort_by_key(ScopedSetting::order);
+    sort_by_key(&mut changed, ScopedSetting::order);
     changed.dedup();
     let settings = changed.iter().map(|scoped| Difference {
         name: scoped.setting.name,

@@ -6,6 +6,7 @@ mod points;
 pub use points::{Pointed, after_a_change, before_the_answer, pointed};
 
 use partitura_draw::Rect;
+use tiny_sort::stable::sort_by;
 
 /// A thing that a step can mark: its name, and its place in the picture in CSS pixels.
 pub type MarkPlace = (String, Rect);
@@ -55,7 +56,7 @@ impl Pointed {
             }
         }
         // A small thing must not be covered by the one that it is in.
-        places.sort_by(|(_, a), (_, b)| (b.w * b.h).total_cmp(&(a.w * a.h)));
+        sort_by(&mut places, |(_, a), (_, b)| (b.w * b.h).total_cmp(&(a.w * a.h)));
         places
     }
 }

@@ -1,6 +1,7 @@
 //! Finds settings by their names, their values, and the words of their descriptions.
 
 use partitura_engine::setup::Setting;
+use tiny_sort::stable::sort_by_key;
 
 /// The settings that have all words of the query, the best first. None for a query without a word.
 pub fn search(query: &str) -> Vec<&'static Setting> {
@@ -11,7 +12,7 @@ pub fn search(query: &str) -> Vec<&'static Setting> {
     let mut found: Vec<_> = Setting::all()
         .filter_map(|setting| Some((rank(setting, &wanted)?, setting)))
         .collect();
-    found.sort_by_key(|(rank, _)| *rank);
+    sort_by_key(&mut found, |(rank, _)| *rank);
     found.into_iter().map(|(_, setting)| setting).collect()
 }
 

@@ -11,6 +11,7 @@ use partitura_run::intent::UndoDirection;
 use partitura_run::playback::{BranchLane, Playback};
 use partitura_run::{RecordName, Side};
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 /// What the timeline shows of the run.
 #[derive(Clone, PartialEq, Default)]
@@ -68,7 +69,7 @@ impl TimelineScene {
         }
         if let Some(name) = followed {
             marks.extend(retries::followed::marks(run, name));
-            marks.sort_by_key(|mark| mark.at_us);
+            sort_by_key(&mut marks, |mark| mark.at_us);
         }
         let mut curves = layout::curves(history, furthest, span_us);
         let beside = playback.history(Side::Right).map(|right| {

@@ -25,6 +25,7 @@ use found::Found;
 use lines::{Line, Prefix};
 use std::cell::OnceCell;
 use table::Header;
+use tiny_sort::stable::sort;
 
 /// Reads all outputs in a text, and the settings between them. `None` if it has no output.
 pub(super) fn read(text: &str) -> Option<Result<Paste, Refusal>> {
@@ -217,7 +218,7 @@ fn with_other_lines(mut paste: Paste, lines: &[(&Line, &str)]) -> Paste {
         unread = file.unread_lines;
     }
     paste.unread_lines.extend(unread);
-    paste.unread_lines.sort_unstable();
+    sort(&mut paste.unread_lines);
     paste.unread_lines.dedup();
     paste
 }

@@ -6,6 +6,7 @@ use super::lines::{Line, Prefix};
 use super::table::{Header, cells};
 use super::{Reader, Section, values};
 use crate::cluster::{Controllers, NodeNumber};
+use tiny_sort::stable::sort;
 
 const QUORUM: &str = "kafka-metadata-quorum";
 const API_VERSIONS: &str = "kafka-broker-api-versions";
@@ -36,7 +37,7 @@ pub(super) struct NodeTable {
 impl Controllers {
     /// `None` if there is no voter, or an absurd number of them.
     pub(super) fn from_voters(mut ids: Vec<NodeNumber>) -> Option<Self> {
-        ids.sort_unstable();
+        sort(&mut ids);
         ids.dedup();
         (1..=MOST_VOTERS).contains(&ids.len()).then_some(Self {
             count: ids.len() as u32,

@@ -3,6 +3,7 @@
 use super::values::{self, MOST_REPLICAS};
 use crate::cluster::{Leader, NodeNumber, Notation, Partition, Topic};
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort_by_key;
 
 /// The topics that were read so far.
 #[derive(Default)]
@@ -99,7 +100,7 @@ impl TopicDrafts {
                       }| {
             if !partitions.is_sorted_by(|one, next| one.index < next.index) {
                 // Of two lines about one partition, the later one counts.
-                partitions.sort_by_key(|partition| partition.index);
+                sort_by_key(&mut partitions, |partition| partition.index);
                 partitions.dedup_by(|later, earlier| {
                     let is_same = later.index == earlier.index;
                     if is_same {

@@ -8,6 +8,7 @@ use crate::thrown::{Outcome, Stop, Thrown};
 use crate::tools::groups::group_names;
 use partitura_engine::wire::as_double;
 use partitura_words::joined;
+use tiny_sort::stable::sort_by_key;
 
 /// In the order of the tool's `HashMap`.
 const QUOTAS: [&str; 6] = [
@@ -128,7 +129,7 @@ fn quotas(call: &Call, entities: &[Entity]) {
     let configs = &call.image().configs;
     let mut resources = sorted(configs.all().iter().map(|entry| &*entry.resource).collect());
     // The default comes after the entities with a name.
-    resources.sort_by_key(|resource| resource.ends_with('/'));
+    sort_by_key(&mut resources, |resource| resource.ends_with('/'));
     let setup = &call.world().setup().broker;
     let of_run = [
         ("consumer_byte_rate", setup.consumer_byte_rate),
@@ -165,7 +166,9 @@ fn quotas(call: &Call, entities: &[Entity]) {
                 }
             }
             if !values.is_empty() {
-                values.sort_by_key(|value| QUOTAS.iter().position(|name| value.starts_with(name)));
+                sort_by_key(&mut values, |value| {
+                    QUOTAS.iter().position(|name| value.starts_with(name))
+                });
                 call.out(&format!("{what} configs for {title} are {}", values.join(", ")));
             }
         }

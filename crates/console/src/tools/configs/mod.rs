@@ -14,6 +14,7 @@ use crate::hash_order::twice;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::wire::{ConfigDefinition, check_topic_name};
 use partitura_words::joined;
+use tiny_sort::stable::sort_by_key;
 
 /// The names of the configs of groups or of topics.
 pub(crate) fn config_names(of_group: bool) -> impl Iterator<Item = &'static str> {
@@ -157,7 +158,7 @@ fn entities(call: &Call, action: &str) -> Outcome<Vec<Entity>> {
         .map(|(kind, name)| Entity { kind, name })
         .chain(short)
         .collect();
-    entities.sort_by_key(|entity| entity.kind != "users");
+    sort_by_key(&mut entities, |entity| entity.kind != "users");
     match &entities[..] {
         [] => return illegal("At least one entity type must be specified"),
         [_] => {}

@@ -12,6 +12,7 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_words::joined;
+use tiny_sort::stable::sort_by_key;
 
 pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
     names_by_hash(&mut names);
@@ -98,7 +99,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
         Some(_) => call.out(&format!("Request succeeded for deleting offsets from group {name}.")),
     }
     // The tool sorts by the text, so partition 10 comes before 2.
-    rows.sort_by_key(|row| row[..2].concat());
+    sort_by_key(&mut rows, |row| row[..2].concat());
     call.print(&format!("\n{}", spaced("TOPIC:15|PARTITION=10|STATUS=15", &rows)));
     if fields.0.is_empty() {
         Ok(())

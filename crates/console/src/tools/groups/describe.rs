@@ -9,6 +9,7 @@ use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::wire::OffsetSpec;
 use partitura_words::joined;
+use tiny_sort::stable::sort_by_key;
 
 /// All simulated clients run on one machine.
 pub(super) const HOST: &str = "/127.0.0.1";
@@ -59,7 +60,7 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
         .members()
         .map(|(node, id, partitions)| (partitions.to_vec(), row(&[id, &HOST, &client_id(call, node)])))
         .collect();
-    owners.sort_by_key(|(partitions, _)| usize::MAX - partitions.len());
+    sort_by_key(&mut owners, |(partitions, _)| usize::MAX - partitions.len());
     let unowned = group
         .offsets()
         .map(|(id, _)| id)

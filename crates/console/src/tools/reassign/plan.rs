@@ -10,6 +10,7 @@ use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
 use partitura_engine::wire::too_few_brokers;
 use partitura_words::joined;
+use tiny_sort::stable::sort_by;
 
 /// Partitions, sorted, each with the ids of its brokers.
 pub(super) struct Plan(pub(super) Vec<(TopicPartition, Vec<i64>)>);
@@ -38,7 +39,7 @@ impl Plan {
             }
             moves.push((partition, replicas));
         }
-        moves.sort_by(|a, b| a.0.cmp(&b.0));
+        sort_by(&mut moves, |a, b| a.0.cmp(&b.0));
         Ok(Self(moves))
     }
 

@@ -5,6 +5,7 @@ use crate::apps::application::{Emit, StreamConfig};
 use crate::base::{KeyId, Micros};
 use crate::log::Timestamp;
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort_by_key;
 
 /// What an entry of the cache needs beside its key: the count, its timestamp, the pointers of its list, and where its
 /// record came from. It is an estimate.
@@ -58,7 +59,7 @@ impl Unwritten {
     /// Empties the cache, in the order of the last changes. Returns the counts that are to be written now.
     pub(super) fn flush(&mut self, config: &StreamConfig) -> Vec<Update> {
         let mut cached: Vec<(u64, Update)> = std::mem::take(&mut self.cache).into_values().collect();
-        cached.sort_by_key(|(change, _)| *change);
+        sort_by_key(&mut cached, |(change, _)| *change);
         self.cache_bytes = 0;
         let updates = cached.into_iter().map(|(_, update)| update);
         if config.emit == Emit::Suppress {

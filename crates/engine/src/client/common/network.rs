@@ -8,6 +8,7 @@ use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Acks, Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Credentials, Message, Request, RequestBody};
 use std::sync::Arc;
+use tiny_sort::stable::sort_by_key;
 
 /// Extra time, after the rebalance timeout, that a client waits for the JoinGroup response
 /// (`AbstractCoordinator.JOIN_GROUP_TIMEOUT_LAPSE`).
@@ -246,7 +247,7 @@ impl NetworkClient {
             .arm(connection.not_before, ClientTimer::Reconnect, ctx);
         let is_lost = |request: &mut InFlightRequest| request.to == to && request.channel == channel;
         let mut lost: Vec<InFlightRequest> = self.in_flight.extract_if(.., is_lost).collect();
-        lost.sort_by_key(|request| request.correlation);
+        sort_by_key(&mut lost, |request| request.correlation);
         lost
     }
 

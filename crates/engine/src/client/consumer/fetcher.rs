@@ -16,6 +16,7 @@ use crate::wire::{
     ServedBy,
 };
 use std::collections::VecDeque;
+use tiny_sort::stable::sort_by_key;
 
 /// Fetched records of one partition that are not all handed out yet (`CompletedFetch`).
 #[derive(Debug, Clone)]
@@ -52,7 +53,7 @@ impl Fetcher {
                 self.owned.push(Owned::new(*id, since));
             }
         }
-        self.owned.sort_by_key(|owned| owned.id);
+        sort_by_key(&mut self.owned, |owned| owned.id);
         let owned = &self.owned;
         self.completed.retain_mut(|fetch| {
             let slot = owned.binary_search_by_key(&ids[fetch.slot], |owned| owned.id);
@@ -224,7 +225,7 @@ impl Fetcher {
             .filter_map(|owned| Some((owned.read_replica()?, owned)))
             .filter(|(broker, _)| requests.can_ask(*broker, Api::Fetch, now))
             .collect();
-        ready.sort_by_key(|(broker, owned)| (*broker, owned.turn));
+        sort_by_key(&mut ready, |(broker, owned)| (*broker, owned.turn));
         ready
             .chunk_by(|(a, _), (b, _)| a == b)
             .map(|chunk| {

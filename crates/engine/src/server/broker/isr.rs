@@ -5,6 +5,7 @@ use crate::base::{BrokerEpoch, BrokerId, BrokerSet, ErrorCode, EventId, LeaderEp
 use crate::node::Bug;
 use crate::wire::{AlterPartition, AlteredPartition, FetchingReplica, LeaderRecovery};
 use std::sync::Arc;
+use tiny_sort::stable::sort;
 
 /// The state that only a leader has.
 #[derive(Debug, Clone)]
@@ -281,7 +282,7 @@ impl Replica {
 
     fn propose(&mut self, mut members: Vec<BrokerId>, around: &Surroundings) -> IsrProposal {
         // Kafka's leader has them in a hash set, which returns small numbers in ascending order.
-        members.sort_unstable();
+        sort(&mut members);
         let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);
         let mut proposal = IsrProposal {
             from: BrokerSet::default(),

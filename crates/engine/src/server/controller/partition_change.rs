@@ -7,6 +7,7 @@ use crate::base::BrokerId;
 use crate::node::Bug;
 use crate::trace::Election;
 use crate::wire::{LeaderRecovery, PartitionState};
+use tiny_sort::stable::sort;
 
 /// Settings that affect an election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -231,7 +232,7 @@ impl<'a> PartitionChange<'a> {
         self.elr
             .retain(|member| stays(member) && self.unclean_shutdown != Some(*member));
         // Kafka keeps them in a hash set of integers, which iterates small numbers in ascending order.
-        self.elr.sort_unstable();
+        sort(&mut self.elr);
     }
 
     /// Elects a leader (`electLeader`): the current one if it is eligible, else the first eligible replica in
@@ -351,6 +352,6 @@ impl PartitionChange<'_> {
 
 fn in_order<'a>(brokers: impl Iterator<Item = &'a BrokerId>, wanted: impl Fn(&BrokerId) -> bool) -> Vec<BrokerId> {
     let mut chosen: Vec<BrokerId> = brokers.copied().filter(wanted).collect();
-    chosen.sort_unstable();
+    sort(&mut chosen);
     chosen
 }

@@ -7,6 +7,7 @@
 use std::cmp::Ordering;
 use std::fmt;
 use std::sync::Arc;
+use tiny_sort::stable::{sort, sort_by, sort_by_key};
 
 use super::java_random::JavaRandom;
 use crate::server::coordinator::partition_for::java_hash;
@@ -121,7 +122,7 @@ pub fn rack_order(brokers: &[UsableBroker]) -> Vec<Option<&str>> {
     while racks.len() > buckets / 4 * 3 {
         buckets *= 2;
     }
-    racks.sort_by_key(|rack| {
+    sort_by_key(&mut racks, |rack| {
         let hash = rack.map_or(0, java_hash).cast_unsigned();
         (hash ^ hash >> 16) as usize & (buckets - 1)
     });
@@ -160,7 +161,7 @@ struct BrokerList {
 
 impl BrokerList {
     fn initialize(&mut self, random: &mut JavaRandom) {
-        self.brokers.sort_unstable();
+        sort(&mut self.brokers);
         self.start = random_index(random, self.brokers.len());
     }
 
@@ -224,7 +225,7 @@ impl RackList {
             rack.unfenced.initialize(random);
         }
         let mut turns: Vec<usize> = (0..names.len()).collect();
-        turns.sort_by(|&a, &b| compare_names(names[a], names[b]));
+        sort_by(&mut turns, |&a, &b| compare_names(names[a], names[b]));
         let unfenced_brokers = brokers.iter().filter(|broker| !broker.fenced).count();
         let offset = random_index(random, turns.len());
         Self {

@@ -3,6 +3,7 @@
 use crate::base::{EventId, Micros, Offset};
 use crate::wire::QuorumRole;
 use std::cmp::Reverse;
+use tiny_sort::stable::{sort_by, sort_by_key};
 
 #[derive(Debug, Clone)]
 pub(super) enum State {
@@ -128,7 +129,7 @@ impl Leading {
     pub(super) fn majority_end(&self, own_end: Offset, voters: u8) -> Offset {
         let others = self.followers.iter().map(|follower| follower.log_end.unwrap_or(0));
         let mut ends: Vec<Offset> = others.chain([own_end]).collect();
-        ends.sort_by(|a, b| b.cmp(a));
+        sort_by(&mut ends, |a, b| b.cmp(a));
         ends.get(usize::from(majority(voters)) - 1).copied().unwrap_or(0)
     }
 
@@ -136,14 +137,14 @@ impl Leading {
     pub(super) fn majority_heard(&self, voters: u8) -> Option<(Micros, EventId)> {
         let others = usize::from(majority(voters)) - 1;
         let mut heard: Vec<(Micros, EventId)> = self.followers.iter().map(|f| (f.heard_us, f.heard)).collect();
-        heard.sort_by(|a, b| b.cmp(a));
+        sort_by(&mut heard, |a, b| b.cmp(a));
         heard.get(others.checked_sub(1)?).copied()
     }
 
     /// The followers, the longest log first (`LeaderState.nonLeaderVotersByDescendingFetchOffset`).
     pub(super) fn successors(&self) -> Vec<u8> {
         let mut followers: Vec<&Progress> = self.followers.iter().collect();
-        followers.sort_by_key(|follower| (Reverse(follower.log_end), follower.voter));
+        sort_by_key(&mut followers, |follower| (Reverse(follower.log_end), follower.voter));
         followers.into_iter().map(|follower| follower.voter).collect()
     }
 }

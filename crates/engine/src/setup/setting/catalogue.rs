@@ -30,6 +30,7 @@ use crate::setup::{
 use crate::trace::Command;
 use crate::wire::{OffsetSpec, QuotaType, share_settings};
 use std::sync::{Arc, OnceLock};
+use tiny_sort::stable::sort_by_key;
 
 const HOUR_MS: u64 = 3_600_000;
 /// A hundred years.
@@ -132,7 +133,7 @@ pub(super) fn all() -> &'static [&'static Setting] {
     static ALL: OnceLock<Vec<&Setting>> = OnceLock::new();
     ALL.get_or_init(|| {
         let mut all: Vec<&Setting> = PARTS.concat();
-        all.sort_by_key(|setting| setting.place);
+        sort_by_key(&mut all, |setting| setting.place);
         all
     })
 }

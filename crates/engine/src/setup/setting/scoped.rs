@@ -8,6 +8,7 @@ use crate::setup::{Scope, Setup};
 use crate::trace::Command;
 use crate::wire::Acks;
 use std::fmt;
+use tiny_sort::stable::sort_by_key;
 
 /// A setting, and the topic or group that it is set for.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -205,7 +206,7 @@ impl ScopedSetting {
 /// Returns the index in `settings` of the first one that cannot be set, and the reason.
 pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Result<(), (usize, String)> {
     let mut places: Vec<usize> = (0..settings.len()).collect();
-    places.sort_by_key(|place| settings[*place].0.order());
+    sort_by_key(&mut places, |place| settings[*place].0.order());
     for &place in &places {
         let (setting, value) = &settings[place];
         setting.choose(value, setup).map_err(|message| (place, message))?;

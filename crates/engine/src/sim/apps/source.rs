@@ -11,6 +11,7 @@ use crate::sim::{Focus, World};
 use crate::trace::{CommandFact, Fact};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use tiny_sort::stable::sort_by_key;
 
 /// The current state of a topic's workload.
 #[derive(Debug, Clone)]
@@ -136,7 +137,7 @@ impl World {
         let limits = self.resolve_limits(&workload.limits);
         for (place, (number, mut listed)) in setup.producers_of(topic).zip(dealt).enumerate() {
             let application = &mut self.nodes.producer_apps[usize::from(number) - 1];
-            listed.sort_by_key(|(at, _)| *at);
+            sort_by_key(&mut listed, |(at, _)| *at);
             application.configure((workload, place), self.sources[topic].keying.clone(), &limits, listed);
         }
     }

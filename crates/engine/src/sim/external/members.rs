@@ -5,6 +5,7 @@ use crate::server::coordinator::Group;
 use crate::setup::Limits;
 use crate::sim::{Focus, World};
 use std::sync::Arc;
+use tiny_sort::stable::sort_by_key;
 
 /// A real client in a group.
 #[derive(Debug, Clone)]
@@ -37,7 +38,9 @@ impl World {
         let groups = groups.filter_map(|(index, own)| Some((index, self.group_named(own.name())?.1)));
         let members = groups.flat_map(|(index, group)| group.members().map(move |member| (index, group, member)));
         let mut real: Vec<_> = members.filter(|(.., (node, ..))| node.is_external()).collect();
-        real.sort_by_key(|(index, _, (client, ..))| (*index, self.dictionary.client_id(client.number())));
+        sort_by_key(&mut real, |(index, _, (client, ..))| {
+            (*index, self.dictionary.client_id(client.number()))
+        });
         let numbered = real.into_iter().zip((1..=u8::MAX).skip(self.nodes.consumers.len()));
         let shown = numbered.map(
             |((group, at_coordinator, (client, id, partitions)), number)| RealMember {

@@ -12,6 +12,7 @@ pub use faults::CutView;
 use faults::Faults;
 pub(super) use faults::Impairment;
 use link::{Channels, Direction, Link, Parcel};
+use tiny_sort::stable::sort;
 
 /// The links between nodes. Each direction of each pair is its own link, with its own random stream.
 #[derive(Debug, Clone)]
@@ -131,7 +132,7 @@ impl Network {
                 }
             }
         }
-        told.sort_unstable();
+        sort(&mut told);
         told.dedup();
         told
     }

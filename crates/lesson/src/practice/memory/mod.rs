@@ -7,6 +7,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort_by_key;
 
 /// A missed question comes back until it was known this often in a row.
 const TIMES_TO_KNOW: u32 = 2;
@@ -132,7 +133,7 @@ impl PracticeMemory {
     pub fn start_round(&mut self, bank: &QuestionBank, random: &mut impl Rng) {
         let mut ids: Vec<String> = self.options.matching(bank).map(|one| one.id.clone()).collect();
         ids.shuffle(random);
-        ids.sort_by_key(|id| self.status(id));
+        sort_by_key(&mut ids, |id| self.status(id));
         ids.truncate(self.options.round_size(bank));
         self.start_round_of(ids, random);
     }

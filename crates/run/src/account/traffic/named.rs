@@ -6,6 +6,7 @@ use partitura_engine::base::{BrokerId, Dictionary, Micros, NodeId, Offset, Parti
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Event;
 use std::rc::Rc;
+use tiny_sort::stable::sort;
 
 /// A record of the story, and how far it has come.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -50,7 +51,7 @@ impl NamedRecords {
         if self.expected.len() < story.len() {
             let found = |name: &RecordName| Some((texts.find_key(&name.subject)?, name.sequence));
             self.expected = story.iter().filter_map(found).collect();
-            self.expected.sort_unstable();
+            sort(&mut self.expected);
         }
     }
 

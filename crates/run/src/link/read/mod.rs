@@ -19,6 +19,7 @@ use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{BUILT_IN, Scenario, ViewId};
 use percent_encoding::percent_decode_str;
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 /// Maximum number of problems in the report.
 const MOST_PROBLEMS: usize = 50;
@@ -331,7 +332,7 @@ impl LinkReader {
             )));
         }
         self.link.actions = self.possible(wanted, &setup);
-        self.link.actions.sort_by_key(|action| action.at_us);
+        sort_by_key(&mut self.link.actions, |action| action.at_us);
     }
 
     /// Returns the actions that are possible in `setup`, and reports the others.

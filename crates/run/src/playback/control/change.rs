@@ -8,6 +8,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, check_command};
 use partitura_engine::sim::Command;
 use partitura_lesson::{Control, ControlChange, ControlEffect, ControlKind, ControlValue};
+use tiny_sort::stable::sort_by_key;
 
 /// With more actions, the next use starts from the story again. So the link stays short enough.
 const MOST_ACTIONS: usize = Plan::MOST_ACTIONS / 2;
@@ -57,7 +58,7 @@ impl Playback {
         for change in &changes {
             run.add_change(&mut plan, change, used.at_us)?;
         }
-        plan.actions.sort_by_key(|action| action.at_us);
+        sort_by_key(&mut plan.actions, |action| action.at_us);
         let mut replay = self.open_beside(plan)?;
         replay.open_step(self.step);
         replay.keep_keyframes(self.span(), 1);

@@ -13,6 +13,7 @@ use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, Truncati
 use partitura_lesson::Detail;
 use partitura_run::account::traffic::RecordId;
 use partitura_words::{grouped, percent_rounded};
+use tiny_sort::stable::sort_by_key;
 
 /// How long a truncation is shown, in virtual time.
 const FRESH_US: Micros = 5_000_000;
@@ -113,7 +114,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 .filter(|copy| copy.partition == row.partition.index),
         );
         // A record has its name at its leader.
-        copies.sort_by_key(|copy| Some(copy.broker) != row.partition.leader);
+        sort_by_key(&mut copies, |copy| Some(copy.broker) != row.partition.leader);
         for replica in copies {
             let Some(column) = cluster.column(replica.broker) else {
                 continue;

@@ -16,6 +16,7 @@ use partitura_run::trouble::{Heat, Trouble, TroubleKind};
 use partitura_words::{counted, grouped};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+use tiny_sort::stable::{sort, sort_by_key};
 
 /// A partition that is drawn.
 pub(super) struct Row<'v> {
@@ -94,7 +95,7 @@ impl<'v> Rows<'v> {
         };
         // The rows keep their order when one gets worse than another.
         let mut shown: Vec<&PartitionView> = others.drain(first..first + rows).collect();
-        shown.sort_unstable_by_key(|partition| partition.index);
+        sort_by_key(&mut shown, |partition| partition.index);
         (shown.into_iter().enumerate().map(row).collect(), others)
     }
 }
@@ -161,7 +162,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, others: &[&PartitionVie
 fn draw_summary(sheet: &mut Sheet, cluster: &Cluster, rect: Rect, others: &[&PartitionView]) {
     let health = |partition: &&PartitionView| PartitionHealth::new(partition, &cluster.troubles);
     let mut all: Vec<PartitionHealth> = others.iter().map(health).collect();
-    all.sort_unstable();
+    sort(&mut all);
     let mut parts = vec![counted(all.len() as u64, "more partition")];
     parts.extend(all.chunk_by(|a, b| a == b).map(|alike| match alike[0] {
         PartitionHealth::Troubled(_, kind) => format!("{} × {}", alike.len(), kind.label()),

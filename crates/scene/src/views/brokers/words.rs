@@ -14,6 +14,7 @@ use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, Drains, G
 use partitura_engine::sim::Focus;
 use partitura_run::trouble::Heat;
 use partitura_words::{counted, grouped, percent_rounded, seconds_down};
+use tiny_sort::stable::sort;
 
 /// The shortest queue of a broker that is reported.
 const QUEUE_TO_SAY_US: Micros = 50_000;
@@ -293,7 +294,7 @@ pub(super) fn of_group(view: &ClusterView) -> String {
 pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
     let (number, status) = (consumer.node.number(), ProcessStatus::from_consumer(consumer));
     let mut owned: Vec<u16> = consumer.owned.iter().map(|owned| owned.partition).collect();
-    owned.sort_unstable();
+    sort(&mut owned);
     let owns = match owned[..] {
         [] if consumer.owned_elsewhere > 0 => format!("{} elsewhere", consumer.owned_elsewhere),
         [] => "nothing".to_owned(),

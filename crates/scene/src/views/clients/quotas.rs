@@ -11,6 +11,7 @@ use partitura_engine::base::NodeId;
 use partitura_engine::wire::QuotaType;
 use partitura_run::account::clients::Transfers;
 use partitura_words::grouped;
+use tiny_sort::stable::sort;
 
 const MARGIN: f64 = 6.0;
 /// The least height of a client, and of a broker.
@@ -164,7 +165,7 @@ fn draw_gate(sheet: &mut Sheet, gate: &Gate, columns: &Columns, top: f64, broker
         }
         is_throttling |= draw_client(sheet, *client, columns, y);
     }
-    used.sort_unstable();
+    sort(&mut used);
     used.dedup();
     let widest = (0.42 * high).min(110.0).min(high - 52.0);
     let opening = match gate.quota {

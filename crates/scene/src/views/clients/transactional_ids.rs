@@ -11,6 +11,7 @@ use partitura_engine::client::producer::{Producer, ProducerTransactionState};
 use partitura_lesson::Symptom;
 use partitura_run::account::clients::{IdTaken, TransactionOutcome};
 use partitura_words::time_exact;
+use tiny_sort::stable::sort_by_key;
 
 const MARGIN: f64 = 12.0;
 const LEAST_ROW: f64 = 84.0;
@@ -141,7 +142,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
                 .map(|taken| (*taken, lane)),
         );
     }
-    all.sort_by_key(|(taken, _)| taken.at_us);
+    sort_by_key(&mut all, |(taken, _)| taken.at_us);
     let (mut line, mut holders) = (PathData::default(), Vec::new());
     for (place, (taken, lane)) in all.iter().enumerate() {
         let is_same_id = |other: &IdTaken| other.producer_id == taken.producer_id;

@@ -4,6 +4,7 @@ use crate::drawing::Sheet;
 use partitura_draw::Rect;
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
+use tiny_sort::stable::{sort, sort_by_key};
 
 pub(super) struct Places {
     /// Around all controllers.
@@ -59,9 +60,11 @@ impl Places {
         let (client, top) = ((room.w * 0.13).clamp(46.0, 130.0), room.y + room.h * 0.49);
         let middle = Rect::new(room.x + client + gap, top, room.w - 2.0 * (client + gap), room.h * 0.39);
         let mut ids: Vec<BrokerId> = view.brokers.iter().map(|broker| broker.id).collect();
-        ids.sort_by_key(|id| (partition.leader != Some(*id), !partition.replicas.contains(id)));
+        sort_by_key(&mut ids, |id| {
+            (partition.leader != Some(*id), !partition.replicas.contains(id))
+        });
         ids.truncate((((middle.w + gap) / (NARROWEST_BROKER + gap)) as usize).max(1));
-        ids.sort_unstable();
+        sort(&mut ids);
         let (cards, client_top) = (row(middle, ids.len(), gap, 260.0), top + room.h * 0.08);
         let client_at = |x: f64| Rect::new(x, client_top, client, room.bottom() - client_top);
         let narrowest = controllers.iter().map(|card| card.w).fold(room.w, f64::min);

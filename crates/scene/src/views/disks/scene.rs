@@ -9,6 +9,7 @@ use partitura_draw::{Point, Rect};
 use partitura_engine::observe::{BrokerView, PartitionView};
 use partitura_engine::sim::Focus;
 use partitura_lesson::Detail;
+use tiny_sort::stable::sort_by_key;
 
 /// The most partitions that are drawn.
 const MOST_PARTITIONS: usize = 12;
@@ -79,7 +80,7 @@ impl DisksScene {
         let above = if has_receipts { receipts.bottom() + 4.0 } else { LINE };
         let top = above + (height * if has_memory { 0.04 } else { 0.12 }).min(64.0);
         let mut brokers: Vec<&BrokerView> = view.brokers.iter().collect();
-        brokers.sort_by_key(|broker| &broker.rack);
+        sort_by_key(&mut brokers, |broker| &broker.rack);
         let frames = frames(&brokers, Rect::new(margin, top, receipts.w, height - top - LINE));
         let places: Vec<_> = frames
             .iter()

@@ -7,6 +7,7 @@ use crate::trouble_marks::TroubleMark;
 use partitura_engine::base::{Micros, PartitionId};
 use partitura_engine::trace::{MemberDoes, OwnershipSpan, SpanEnd};
 use partitura_words::time_down;
+use tiny_sort::stable::sort_by_key;
 
 /// A horizontal lane of the chart, for one member or one partition.
 #[derive(Debug, Clone, PartialEq)]
@@ -168,7 +169,7 @@ pub(crate) fn of_partitions(past: &Past, axis: &Axis, top: f64) -> Vec<ChartLane
     let mut y = top;
     let lane = |(partition, name): &(PartitionId, String)| {
         let mut spans: Vec<&OwnershipSpan> = past.spans.iter().filter(|span| span.partition == *partition).collect();
-        spans.sort_by_key(|span| span.from_us);
+        sort_by_key(&mut spans, |span| span.from_us);
         let mut bars = Vec::new();
         // Two members own a partition while one of them has not noticed its loss. Then their bars are below each other.
         let mut rows: Vec<Vec<&OwnershipSpan>> = Vec::new();

@@ -15,6 +15,7 @@ use partitura_run::trouble::{TroubleKind, Troubles};
 use partitura_run::why::Words;
 use std::collections::BTreeMap;
 use std::ops::Range;
+use tiny_sort::stable::{sort, sort_by_key};
 
 /// The content of the view *Groups*, for one group.
 #[derive(Debug, Clone, PartialEq)]
@@ -73,7 +74,7 @@ fn members_elsewhere(group: &GroupView, past: &Past, words: &Words) -> Printed {
         let own = past.spans.iter().filter(|span| span.consumer == member.consumer);
         let own = own.filter(|span| span.end == SpanEnd::Open);
         member.assigned = own.map(|span| span.partition.index).collect();
-        member.assigned.sort_unstable();
+        sort(&mut member.assigned);
     }
     let topic = past
         .places
@@ -172,7 +173,7 @@ impl Past {
                 }
             });
             let mut people: Vec<Person> = people.collect();
-            people.sort_by_key(|person| person.consumer);
+            sort_by_key(&mut people, |person| person.consumer);
             let reasons = &run.account().reasons;
             Past::from_history(history, reasons, view.now_us, window, people, |place| {
                 words.partition(place)

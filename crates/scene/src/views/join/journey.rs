@@ -7,6 +7,7 @@ use partitura_engine::sim::Focus;
 use partitura_run::account::streams::StreamOutcome;
 use partitura_run::account::traffic::RecordId;
 use std::collections::BTreeMap;
+use tiny_sort::stable::sort_by_key;
 
 /// The wall time from one stop to the next, in microseconds.
 const LEG_US: f64 = 850_000.0;
@@ -151,7 +152,7 @@ impl Journeys {
             let end = journey.stops.last().filter(|(stop, _)| *stop == Stop::Task(task));
             own.extend(end.map(|(_, at_us)| (*at_us, journey)));
         }
-        own.sort_by_key(|(at_us, _)| *at_us);
+        sort_by_key(&mut own, |(at_us, _)| *at_us);
         let with_state = |(at_us, journey)| (journey, at_us <= self.now);
         own.into_iter().map(with_state).collect()
     }

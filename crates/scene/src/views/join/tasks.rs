@@ -12,6 +12,7 @@ use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_words::{counted, grouped};
+use tiny_sort::stable::sort_by_key;
 
 /// The least and the most height of a line.
 const LINE: (f64, f64) = (17.0, 54.0);
@@ -55,9 +56,11 @@ pub(super) fn all<'j>(sheet: &Sheet, scene: &'j Scene) -> Vec<Task<'j>> {
         let top = sheet.font + (0.06 * rect.h).clamp(5.0, 12.0);
         let side = (0.03 * rect.w).min(12.0);
         let room = Rect::new(rect.x + side, rect.y + top, rect.w - 2.0 * side, rect.h - top - 2.0);
-        own.sort_by_key(|((kind, key), line)| (sheet.is_quiet(*key), line.record.is_none(), *kind != LineKind::Miss));
+        sort_by_key(&mut own, |((kind, key), line)| {
+            (sheet.is_quiet(*key), line.record.is_none(), *kind != LineKind::Miss)
+        });
         own.truncate(((room.h / LINE.0) as usize).clamp(1, 8));
-        own.sort_by_key(|(id, _)| *id);
+        sort_by_key(&mut own, |(id, _)| *id);
         let height = (room.h / own.len().max(3) as f64).clamp(LINE.0, LINE.1);
         let gap = (0.2 * height).max(3.0);
         let placed = own

@@ -11,6 +11,7 @@ use partitura_draw::signs::{card, lane};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, Tile, draw_tiles, words, words_at};
 use partitura_engine::sim::Focus;
 use partitura_words::counted;
+use tiny_sort::stable::sort_by_key;
 
 impl Scene<'_> {
     /// The records that a lane shows, each with its place: the last ones, and those of the story.
@@ -18,9 +19,11 @@ impl Scene<'_> {
         let (slots, stop) = (self.layout.slots(role, index), Stop::Lane(role, index));
         let arrived = |journey| Some((self.journeys.arrival(journey, stop)?, journey));
         let mut own: Vec<_> = self.journeys.all.iter().filter_map(arrived).collect();
-        own.sort_by_key(|(at_us, journey)| std::cmp::Reverse((is_named(sheet, journey), *at_us)));
+        sort_by_key(&mut own, |(at_us, journey)| {
+            std::cmp::Reverse((is_named(sheet, journey), *at_us))
+        });
         own.truncate(slots.len());
-        own.sort_by_key(|(at_us, _)| *at_us);
+        sort_by_key(&mut own, |(at_us, _)| *at_us);
         own.into_iter().map(|(_, journey)| journey).zip(slots).collect()
     }
 }

@@ -2,6 +2,7 @@
 
 use partitura_keys::{Client, ClientHash, ClientPlacement, Keys, disagreement, places, told_apart};
 use partitura_words::{grouped, percent_exact};
+use tiny_sort::stable::sort_by_key;
 
 /// Clients that choose the same partition.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -133,7 +134,7 @@ pub fn verdict(key: &[u8], partitions: u32) -> (bool, String) {
         return (false, text.to_owned());
     }
     // The partition of most clients comes first.
-    others.sort_by_key(|place| usize::MAX - place.clients.len());
+    sort_by_key(&mut others, |place| usize::MAX - place.clients.len());
     others.truncate(PLACES);
     let other = |place: &ClientPlacement| {
         let where_to = place

@@ -8,6 +8,7 @@ use partitura_engine::log::{TransactionMetadata, TransactionState};
 use partitura_engine::sim::{Command, Focus};
 use partitura_run::why::node;
 use partitura_words::{capitalised, counted, time_up};
+use tiny_sort::stable::sort_by_key;
 
 /// The most writers that are listed, and the most partitions in a sentence.
 const LISTED: usize = 6;
@@ -44,7 +45,7 @@ pub(super) struct Transaction {
 pub fn writers(world: Focus) -> Vec<Writer> {
     let mut all: Vec<Writer> = world.world().topics().flat_map(applications).collect();
     let mut known: Vec<_> = world.transactions().collect();
-    known.sort_by_key(|(_, state)| state.producer_id);
+    sort_by_key(&mut known, |(_, state)| state.producer_id);
     for (id, state) in known {
         let owner = world.transaction_owner(id).map(|node| match node {
             NodeId::Relay(consumer) => NodeId::Consumer(consumer),

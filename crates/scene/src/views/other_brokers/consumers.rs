@@ -11,6 +11,7 @@ use partitura_engine::base::System;
 use partitura_run::Run;
 use partitura_run::account::other_brokers::OtherBrokerHistory;
 use partitura_words::{counted, grouped};
+use tiny_sort::stable::sort_by_key;
 
 /// The most tiles in front of a consumer.
 const MOST_PREFETCHED: usize = 24;
@@ -123,7 +124,7 @@ impl Deliveries<'_> {
             .filter_map(|(place, one)| Some((place, one.work()?)))
             .collect();
         // If two consumers have the same job, the first one keeps its tile.
-        tasks.sort_by_key(|(_, work)| work.since_us);
+        sort_by_key(&mut tasks, |(_, work)| work.since_us);
         for (place, work) in tasks {
             self.draw_task(sheet, row, place, &work);
         }

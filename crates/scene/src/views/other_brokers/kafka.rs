@@ -17,6 +17,7 @@ use partitura_run::account::failed_records::BlockingRecord;
 use partitura_run::account::traffic::Handler;
 use partitura_run::trouble::TroubleArea;
 use partitura_words::{counted, grouped};
+use tiny_sort::stable::sort_by_key;
 
 /// A partition at its place.
 struct Lane<'r> {
@@ -68,7 +69,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
         .collect();
     // If not all fit, those come first that read a lane.
     if consumers.len() > MOST_LANES {
-        consumers.sort_by_key(|consumer| {
+        sort_by_key(&mut consumers, |consumer| {
             lanes
                 .iter()
                 .position(|lane| lane.is_read_by(consumer))
@@ -88,7 +89,7 @@ fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v Partiti
     let mut partitions: Vec<&PartitionView> = view.partitions.iter().collect();
     partitions.sort_by_cached_key(|partition| rank(partition, &troubles));
     partitions.truncate(MOST_LANES);
-    partitions.sort_by_key(|partition| partition.index);
+    sort_by_key(&mut partitions, |partition| partition.index);
     partitions
 }
 

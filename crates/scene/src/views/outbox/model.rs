@@ -9,6 +9,7 @@ use partitura_engine::observe::DatabaseAgreement;
 use partitura_engine::sim::Focus;
 use partitura_run::account::requests::{Request, Requests};
 use partitura_run::account::traffic::RecordId;
+use tiny_sort::stable::sort;
 
 /// The groups that have a column.
 const MOST_GROUPS: usize = 2;
@@ -57,7 +58,7 @@ impl<'r> Model<'r> {
         };
         let events = Requests::last_events(topic).map(|record| (record.subject, record.sequence));
         let mut events: Vec<RecordId> = events.collect();
-        events.sort_unstable();
+        sort(&mut events);
         let lines = requests
             .last()
             .map(|request| model.line(request, service, database, &events));

@@ -8,6 +8,7 @@ use partitura_engine::observe::{ClusterView, FailedView, RetriesView};
 use partitura_run::Run;
 use partitura_run::account::failed_records::{FailedRecords, FailureCounts};
 use partitura_words::{counted, grouped, seconds_down, time_exact};
+use tiny_sort::stable::{sort, sort_by_key};
 
 /// Which of the topics a column stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -173,7 +174,7 @@ impl FlowFacts<'_> {
             followed: before.followed,
         };
         let mut waiting: Vec<&FailedView> = tier.first.iter().collect();
-        waiting.sort_by_key(|failed| (failed.headers.due_us, failed.partition));
+        sort_by_key(&mut waiting, |failed| (failed.headers.due_us, failed.partition));
         let mut facts = Vec::new();
         if let Some(head) = waiting.first() {
             facts.push(("next".to_owned(), self.due(head.headers.due_us)));
@@ -234,7 +235,7 @@ impl FlowFacts<'_> {
             Some((until, index))
         });
         let mut paused: Vec<(Micros, u16)> = paused.collect();
-        paused.sort_unstable();
+        sort(&mut paused);
         let shown = paused.iter().take(3).map(|(until, index)| {
             let left = seconds_down(until.saturating_sub(self.now()));
             (format!("P{index}"), format!("paused {left}"))

@@ -8,6 +8,7 @@ use partitura_engine::sim::Focus;
 use partitura_engine::wire::Schema;
 use partitura_run::account::requests::Requests;
 use partitura_run::account::traffic::RecordId;
+use tiny_sort::stable::sort_by_key;
 
 /// The waiting records that have a tile.
 const MOST_WAITING: usize = 24;
@@ -154,7 +155,7 @@ impl<'r> Reader<'r> {
             });
             waiting.extend(all.take(MOST_WAITING));
         }
-        waiting.sort_by_key(|(sent_us, _)| *sent_us);
+        sort_by_key(&mut waiting, |(sent_us, _)| *sent_us);
         let waiting = waiting.into_iter().filter_map(|(_, record)| written(record));
         let waiting: Vec<Written> = waiting.take(MOST_WAITING).collect();
 

@@ -7,6 +7,7 @@ use partitura_engine::sim::Focus;
 use partitura_engine::wire::Credentials;
 use partitura_lesson::Target;
 use partitura_words::counted;
+use tiny_sort::stable::sort_by_key;
 
 /// The producers of one topic. They have the same credentials.
 pub(super) struct Client {
@@ -46,9 +47,9 @@ impl Client {
         if all.iter().any(|client| marked.contains(&&*client.topic)) {
             all.retain(|client| marked.contains(&&*client.topic));
         }
-        all.sort_by_key(|client| client.mistake.is_none());
+        sort_by_key(&mut all, |client| client.mistake.is_none());
         all.truncate(MOST_CLIENTS);
-        all.sort_by_key(|client| client.number);
+        sort_by_key(&mut all, |client| client.number);
         all
     }
 

@@ -9,6 +9,7 @@ use partitura_draw::{Ink, Rect, signs};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;
 use partitura_engine::trace::Region;
+use tiny_sort::stable::sort_by_key;
 
 impl<'w> Graph<'w> {
     /// Adds the parts of the board that the run has not shown yet.
@@ -58,7 +59,7 @@ impl<'w> Graph<'w> {
                 .as_ref()
                 .is_some_and(|id| id.kind == PartKind::Database)
         };
-        waiting.sort_by_key(is_database);
+        sort_by_key(&mut waiting, is_database);
         let Some(source) = others.into_iter().find(|place| !is_fed(place)) else {
             return;
         };

@@ -11,6 +11,7 @@ use partitura_engine::apps::application::{Restore, Role};
 use partitura_engine::base::{Micros, NodeId, System, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_run::account::system::{Party, Passage, RegionTraffic};
+use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// Records that are sent and not stored for this long, beyond `linger.ms`, do not pass.
 const STUCK_US: Micros = 700_000;
@@ -102,7 +103,7 @@ fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
         .flat_map(|passage| passage.since(from_us).take_while(|(at_us, _)| *at_us >= from_us))
         .collect();
     if strand.passages.len() > 1 {
-        passed.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
+        sort_by_key(&mut passed, |(at_us, _)| std::cmp::Reverse(*at_us));
     }
     sheet.stream(&courses, width, passed.into_iter());
 }
@@ -142,7 +143,7 @@ fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports
     }
     let y_of = |row: Option<RowOf>, card: usize| row.and_then(|row| ports[card].row(row)).map_or(0.0, |row| row.rect.y);
     let height = |strand: &Strand| y_of(strand.rows[0], from) + y_of(strand.rows[1], to);
-    strands.sort_by(|a, b| height(a).total_cmp(&height(b)));
+    sort_by(&mut strands, |a, b| height(a).total_cmp(&height(b)));
     strands
 }
 

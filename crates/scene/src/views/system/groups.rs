@@ -21,6 +21,7 @@ use partitura_lesson::ViewId;
 use partitura_run::account::system::{Party, Passage};
 use partitura_run::trouble::Severity;
 use partitura_words::{capitalised, counted, grouped};
+use tiny_sort::stable::sort_by_key;
 
 /// A row of such a card.
 struct Member<'w> {
@@ -237,7 +238,7 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
         return draw_as_discs(card, &members, room);
     }
     if members.len() > card.most_rows {
-        members.sort_by_key(|member| {
+        sort_by_key(&mut members, |member| {
             (
                 member.look.severity.is_none(),
                 member.look.severity,
@@ -269,7 +270,7 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
                 .iter()
                 .flat_map(|passage| passage.since(card.sheet.now).take(8))
                 .collect();
-            last.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
+            sort_by_key(&mut last, |(at_us, _)| std::cmp::Reverse(*at_us));
             card.strip(strip, last.into_iter().map(|(_, record)| record));
         }
         if let Some(NodeId::Consumer(number)) = member.look.node.filter(|_| card.node.region == Region::East) {

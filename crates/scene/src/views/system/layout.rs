@@ -10,6 +10,7 @@ use partitura_engine::base::System;
 use partitura_engine::trace::Region;
 use std::cell::RefCell;
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 /// The usual heights in pixels, before the map is stretched: of a heading, a row, and the counts of a store.
 const HEAD: f64 = 46.0;
@@ -82,7 +83,7 @@ struct Band {
 impl Band {
     /// The crate puts a topic level with one of its readers. Here none of them is the main one.
     fn centre_columns(&mut self) {
-        self.nodes.sort_by_key(|(_, column, ..)| *column);
+        sort_by_key(&mut self.nodes, |(_, column, ..)| *column);
         let mut highest = 0.0;
         for column in self.nodes.chunk_by_mut(|a, b| a.1 == b.1) {
             let top = column.iter().map(|(_, _, y, _)| *y).fold(f64::MAX, f64::min);
@@ -171,7 +172,7 @@ impl Request {
             .filter(|node| band_of[*node] == *node)
             .map(members)
             .collect();
-        bands.sort_by_key(|band| self.nodes[band[0]].region == Region::West);
+        sort_by_key(&mut bands, |band| self.nodes[band[0]].region == Region::West);
         bands
     }
 

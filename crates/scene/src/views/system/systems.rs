@@ -18,6 +18,7 @@ use partitura_run::account::system::Party;
 use partitura_run::account::traffic::RecordId;
 use partitura_run::trouble::Severity;
 use partitura_words::{capitalised, counted, grouped};
+use tiny_sort::stable::sort_by_key;
 
 pub(super) fn draw_system(card: &mut Card, system: System) {
     let world = card.focus.world();
@@ -115,7 +116,7 @@ pub(super) fn draw_sink(card: &mut Card) {
     let mut last: Vec<_> = passages
         .flat_map(|(_, passage)| passage.since(card.sheet.now).take(12))
         .collect();
-    last.sort_by_key(|(at_us, _)| std::cmp::Reverse(*at_us));
+    sort_by_key(&mut last, |(at_us, _)| std::cmp::Reverse(*at_us));
     let name = &group.group().downstream.name;
     let mut heading = Heading::new(
         if name.is_empty() { "Sink" } else { name },

@@ -20,6 +20,7 @@ use partitura_run::account::system::{Party, Passage};
 use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubles};
 use partitura_words::{counted, grouped, time_down};
 use std::rc::Rc;
+use tiny_sort::stable::sort_by_key;
 
 /// A pile of this many records comes and goes with each batch.
 const PASSING: u64 = 9;
@@ -232,9 +233,13 @@ fn lane<'w>(card: &Card, id: PartitionId, replica: &'w Replica, readers: &[Reade
 fn keep_the_worst(lanes: &mut Vec<Lane>, most: usize) {
     // Small piles come and go all the time, and must not reorder the lanes.
     let size = |lane: &Lane| lane.waiting.max(31).ilog2();
-    lanes.sort_by_key(|lane| (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(size(lane))));
+    sort_by_key(lanes, |lane| {
+        (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(size(lane)))
+    });
     let others = lanes.len() + 1 - most;
-    lanes[most - 1..].sort_by_key(|lane| (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(lane.waiting)));
+    sort_by_key(&mut lanes[most - 1..], |lane| {
+        (lane.trouble.is_none(), lane.trouble, std::cmp::Reverse(lane.waiting))
+    });
     lanes.truncate(most);
     if let Some(last) = lanes.last_mut() {
         (last.of, last.label) = (RowOf::Rest, if most > 1 { format!("+{others}") } else { String::new() });

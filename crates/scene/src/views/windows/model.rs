@@ -9,6 +9,7 @@ use partitura_engine::sim::Focus;
 use partitura_run::account::streams::{StreamActivity, StreamOutcome, StreamRecord};
 use partitura_run::account::traffic::RecordId;
 use std::collections::BTreeSet;
+use tiny_sort::stable::sort_by_key;
 
 /// The number of windows on the axis.
 pub(super) const WINDOWS: i64 = 3;
@@ -91,9 +92,9 @@ impl WindowsModel {
         }
         let left_out = stores.len().saturating_sub(most_rows);
         let index = |store: Option<&Store>| store.map(|store| store.partition.index);
-        stores.sort_by_key(|(app, store)| (app.group != main.group, index(*store)));
+        sort_by_key(&mut stores, |(app, store)| (app.group != main.group, index(*store)));
         stores.truncate(most_rows);
-        stores.sort_by_key(|(app, store)| (app.group, index(*store)));
+        sort_by_key(&mut stores, |(app, store)| (app.group, index(*store)));
 
         let (size_us, now) = (config.window_us.cast_signed(), main.now().cast_signed());
         let newest = stores.iter().filter_map(|(_, store)| stream_time((*store)?)).max();

@@ -6,6 +6,7 @@ use crate::assignor::{MemberSubscription, range, server_uniform};
 use crate::base::{MemberId, PartitionId, ServerAssignor, TopicId};
 use crate::server::coordinator::runtime::Turn;
 use crate::trace::Fact;
+use tiny_sort::stable::sort;
 
 impl ConsumerGroup {
     /// Computes the target for the current epoch. If the last one is younger than
@@ -105,7 +106,7 @@ pub(super) fn assign(
     let partition = |(topic, index): (TopicId, u32)| topic.partition_at(u16::try_from(index).unwrap_or(u16::MAX));
     let ascending = |share: Vec<(TopicId, u32)>| {
         let mut share: Vec<PartitionId> = share.into_iter().map(partition).collect();
-        share.sort_unstable();
+        sort(&mut share);
         share
     };
     shares.into_iter().map(ascending).collect()

@@ -4,6 +4,7 @@
 use crate::base::{ErrorCode, Micros, ProducerEpoch, ProducerId};
 use crate::log::{TransactionMetadata, TransactionState};
 use crate::wire::{AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest};
+use tiny_sort::stable::sort;
 
 /// The last epoch that a producer gets. The one after it is for the marker that fences it.
 const LAST_EPOCH: ProducerEpoch = i16::MAX.cast_unsigned() - 1;
@@ -66,7 +67,7 @@ pub(super) fn add_partitions(known: &TransactionMetadata, request: &AddPartition
     } else if request.verify_only {
         return Err(ErrorCode::TransactionAbortable);
     }
-    next.partitions.sort_unstable();
+    sort(&mut next.partitions);
     if known.state != TransactionState::Ongoing {
         (next.state, next.started_us) = (TransactionState::Ongoing, now);
     }

@@ -5,6 +5,7 @@ use crate::views::flow::model::FlowLink;
 use crate::views::flow::mover::Mover;
 use partitura_draw::{Ink, Motion, PathData, Point, between, on_curve};
 use partitura_engine::base::NodeId;
+use tiny_sort::stable::sort;
 
 /// A line that has reached its consumer.
 #[derive(Debug, Clone, PartialEq)]
@@ -28,7 +29,7 @@ impl FlowScene {
             |(partition, node): &(u16, NodeId)| motion.last(Mover::Link(*partition, *node), "reach").is_some();
         let mut ids: Vec<_> = pairs.filter(was_linked).collect();
         ids.extend(model.links.iter().map(|link| (link.partition, link.node)));
-        ids.sort_unstable();
+        sort(&mut ids);
         ids.dedup();
         let mut shapes = Vec::new();
         let (mut flowing, mut thin) = (PathData::default(), PathData::default());

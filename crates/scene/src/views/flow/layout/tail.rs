@@ -7,6 +7,7 @@ use crate::views::flow::record::{FlowRecord, PlacedRecord, Station};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
 use partitura_lesson::Symptom;
 use partitura_words::grouped;
+use tiny_sort::stable::sort_by;
 
 /// The distance between two counts of one consumer.
 const COUNT_PITCH: f64 = 18.0;
@@ -61,7 +62,7 @@ impl FlowScene {
         let mut counts: Vec<_> = counts
             .filter_map(|counts| Some((self.card(counts.node)?.rect, counts)))
             .collect();
-        counts.sort_by(|a, b| a.0.y.total_cmp(&b.0.y));
+        sort_by(&mut counts, |a, b| a.0.y.total_cmp(&b.0.y));
         let pitch = (columns.rows.1 - columns.rows.0) / self.cards.len().max(1) as f64;
         for (card, counts) in counts {
             let whole = [(String::new(), counts.whole)];

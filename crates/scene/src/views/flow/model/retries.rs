@@ -8,6 +8,7 @@ use partitura_engine::apps::application::Role;
 use partitura_engine::base::Micros;
 use partitura_run::account::traffic::{Detour, DetourPlace, Handler, RecordId};
 use partitura_words::seconds_down;
+use tiny_sort::stable::sort_by_key;
 
 /// A retry topic or the dead-letter topic, with all its partitions.
 #[derive(Debug, Clone, PartialEq)]
@@ -57,7 +58,7 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
             .all()
             .filter(|(_, one)| one.place == place)
             .collect();
-        here.sort_by_key(|(_, detour)| detour.since_us);
+        sort_by_key(&mut here, |(_, detour)| detour.since_us);
         let is_few = here.len() <= SideLane::LARGE;
         // The sample is the same from one moment to the next.
         let stride = here.len().div_ceil(SideLane::MOST).next_power_of_two() as u32;

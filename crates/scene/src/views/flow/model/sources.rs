@@ -12,6 +12,7 @@ use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_run::account::traffic::{Route, RouteKey};
 use partitura_words::{counted, shortened};
 use std::collections::{BTreeMap, BTreeSet};
+use tiny_sort::stable::sort_by_key;
 
 /// A key, or several together.
 #[derive(Debug, Clone, PartialEq)]
@@ -203,7 +204,7 @@ fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (V
     let most = most - usize::from(moment.request.choices.key.as_deref().is_some_and(is_new));
     if all > most {
         // The workload has its most frequent subjects first.
-        subjects.sort_by_key(|subject| !story.keys.contains(subject));
+        sort_by_key(&mut subjects, |subject| !story.keys.contains(subject));
         subjects.truncate(most - 1);
     }
     // Few bands cross at first, so a key that moves later is seen to do so.

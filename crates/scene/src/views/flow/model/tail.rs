@@ -10,6 +10,7 @@ use partitura_engine::observe::EffectFigures;
 use partitura_engine::trace::PartialCount;
 use partitura_lesson::Detail;
 use partitura_run::account::traffic::{Handler, NamedRecord, RecordId, RouteKey, Routes};
+use tiny_sort::stable::{sort, sort_by_key};
 
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) enum Tail {
@@ -117,7 +118,7 @@ fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
                 )
             })
             .collect();
-        parts.sort();
+        sort(&mut parts);
         let plain = whole.saturating_sub(parts.iter().map(|(_, count)| count).sum());
         parts.splice(0..0, (plain > 0).then(|| (String::new(), plain)));
         (whole > 0).then_some(ConsumerCounts { node, whole, parts })
@@ -134,7 +135,7 @@ fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
 
 fn order(story: &Story) -> Vec<FlowRecord> {
     let mut read: Vec<&NamedRecord> = story.named.iter().filter(|record| record.handled.is_some()).collect();
-    read.sort_by_key(|record| record.turn);
+    sort_by_key(&mut read, |record| record.turn);
     let listed = |named: &&NamedRecord| {
         let (handler, record) = named.handled?;
         let mut shown = match handler {

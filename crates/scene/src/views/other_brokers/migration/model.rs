@@ -7,6 +7,7 @@ use partitura_engine::apps::application::{MigratedMessage, Migration, MigrationO
 use partitura_engine::apps::systems::OtherConsumer;
 use partitura_engine::wire::WorkItem;
 use std::collections::BTreeSet;
+use tiny_sort::stable::sort;
 
 /// The most waiting jobs that are taken from a queue, a consumer or a partition.
 const MOST_WAITING: usize = 32;
@@ -50,7 +51,7 @@ impl Columns {
             .chain(in_kafka(sheet))
             .filter(|message| !migration.is_processed(*message));
         let mut messages: Vec<MigratedMessage> = recent.chain(waiting).collect();
-        messages.sort_unstable();
+        sort(&mut messages);
         let mut seen = BTreeSet::new();
         messages.retain(|message| seen.insert(message.id));
         let column = |message: MigratedMessage| Column {

@@ -3,6 +3,7 @@
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry, Record};
 use std::ops::Range;
+use tiny_sort::stable::sort;
 
 /// The offsets at which a log is probed for stretches.
 const PROBES: u64 = 64;
@@ -43,7 +44,7 @@ pub(super) fn stretches(all: &Range<Offset>, near: Offset, has: impl Fn(Offset) 
     let even = (0..PROBES).map(|probe| all.start + all.end.saturating_sub(all.start) * probe / PROBES);
     let edges = [near.saturating_sub(1), near, all.end.saturating_sub(1)];
     let mut probes: Vec<Offset> = even.chain(edges).filter(|offset| all.contains(offset)).collect();
-    probes.sort_unstable();
+    sort(&mut probes);
     let mut found = Vec::new();
     let mut open = probes.first().copied().filter(|first| has(*first));
     for pair in probes.windows(2) {
