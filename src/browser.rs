@@ -100,7 +100,7 @@ pub fn make_room(bytes: usize) {
     drop(std::hint::black_box(Vec::<u8>::with_capacity(bytes)));
 }
 
-/// Sends an event of that name to the page's own script (`static/boot.js`).
+/// Sends an event of that name to the window, for `static/boot.js` or another program of the page.
 pub fn announce(name: &str) {
     if let Ok(event) = web_sys::Event::new(name) {
         let _ = window().dispatch_event(&event);
@@ -116,6 +116,18 @@ extern "C" {
     fn locate(path: &str) -> String;
     #[wasm_bindgen(js_namespace = partitura, js_name = takeClusterRequest)]
     fn take_request() -> Option<Vec<web_sys::File>>;
+    /// Whether [`take_cluster_request`] would return one.
+    #[wasm_bindgen(js_namespace = partitura, js_name = hasClusterRequest)]
+    pub fn has_cluster_request() -> bool;
+    #[wasm_bindgen(js_namespace = partitura)]
+    fn start(path: &str) -> Promise;
+}
+
+/// Loads and starts another program of `src/bin`, by its path on the site. `Err` has a sentence for the visitor.
+pub async fn start_program(path: &str) -> Result<JsValue, String> {
+    JsFuture::from(start(path))
+        .await
+        .map_err(|thrown| thrown_message(&thrown))
 }
 
 /// The files that were dropped on the page for *Your cluster*, once. There are none after a click on its button on the

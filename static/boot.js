@@ -22,6 +22,8 @@ function locate(path) {
 
 const loads = new Map();
 let failures = 0;
+/** A browser remembers a failed import, so another try needs another address. */
+const anew = (href) => (failures ? `${href}#${failures}` : href);
 
 /** Calls `load` with the file's address, once. After a failure, the next call tries again. */
 function once(path, load) {
@@ -54,11 +56,18 @@ const partitura = {
   file: async (path) => (await arrived([fetch(locate(path))]))[0].text(),
   /** Any file of the site as a Blob, by its name with the hash. */
   blob: async (name) => (await arrived([fetch(inSite(`./${name}`))]))[0].blob(),
-  /** The module `FOLDER/NAME.js`. A browser remembers a failed import, so another try needs another address. */
-  module: (path) => once(`${path}.js`, (href) => import(failures ? `${href}#${failures}` : href)),
+  /** The module `FOLDER/NAME.js`. */
+  module: (path) => once(`${path}.js`, (href) => import(anew(href))),
   /** Calls a function that the module `FOLDER/NAME.js` exports. */
   call: async (path, exported, values) => (await partitura.module(path))[exported](...values),
-  /** For `src/dialogs/your_cluster`, once for each request. */
+  /** Starts the program `FOLDER/NAME`, which Trunk has built. */
+  start: (path) =>
+    once(`${path}_bg.wasm`, async (href) => {
+      const [program, wasm] = await Promise.all([import(anew(locate(`${path}.js`))), fetch(href)]);
+      await program.default({ module_or_path: wasm });
+    }),
+  hasClusterRequest: () => Boolean(clusterRequest),
+  /** For `src/cluster`, once for each request. */
   takeClusterRequest() {
     const files = clusterRequest;
     clusterRequest = undefined;

@@ -1,12 +1,6 @@
-//! The Web Worker, which plays runs without a picture. `src/worker` is the page's side of it.
-//!
-//! **Invariant:** it uses no other module of the app, so that a change to the app does not build it again.
-
-#[path = "../worker/actor.rs"]
-mod actor;
-
-use gloo::worker::Registrable;
+//! The Web Worker, which plays runs without a picture.
 
 fn main() {
-    actor::JobActor::registrar().register();
+    #[cfg(target_arch = "wasm32")]
+    partitura::start_worker();
 }

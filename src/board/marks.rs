@@ -41,7 +41,9 @@ pub fn BoardMarks(BoardMarksProps { places }: &BoardMarksProps) -> Html {
             if let Some(Some(rect)) = own { <div class="board-chosen" style={style(rect)}></div> }
             <div>{ for card.offers.iter().flat_map(|(_, offers)| offers.iter()).filter_map(offered) }</div>
             // The picture would cut it off.
-            { create_portal(html! { <PartCard key={card.number} card={card.clone()} /> }, gloo::utils::body().into()) }
+            if let Some(place) = gloo::utils::document().get_element_by_id("card") {
+                { create_portal(html! { <PartCard key={card.number} card={card.clone()} /> }, place) }
+            }
         </div>
     }
 }

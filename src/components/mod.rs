@@ -3,6 +3,7 @@
 
 pub mod band;
 pub mod button;
+pub mod code_block;
 pub mod data_table;
 pub mod dialog;
 pub mod figure;

@@ -1,4 +1,4 @@
-//! The worker as `gloo-worker` sees it. Both binaries have this file, so they agree on the messages.
+//! The worker as `gloo-worker` sees it.
 
 use gloo::events::EventListener;
 use gloo::worker::{HandlerId, Worker, WorkerScope};

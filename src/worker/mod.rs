@@ -12,7 +12,7 @@ use futures::StreamExt;
 use futures::future::{AbortHandle, Either, abortable, join, select};
 use gloo::file::{Blob, ObjectUrl};
 use gloo::timers::future::TimeoutFuture;
-use gloo::worker::{Spawnable, WorkerBridge};
+use gloo::worker::{Registrable, Spawnable, WorkerBridge};
 use partitura_design::judge::{TestOutcome, TestRun};
 use partitura_jobs::{Job, JobReply, SentDesign};
 use partitura_run::measure_change::MeasureChange;
@@ -22,8 +22,16 @@ use yew::platform::spawn_local;
 
 const MISSING: &str = "A part of the page did not arrive. Check the connection, then try again.";
 const STOPPED: &str = "The run in the background has stopped with an error. Try again.";
+/// The end of the worker's script. The way for older browsers is much slower.
+const START: &str = "wasm_bindgen.initSync({ module: Uint8Array.fromBase64?.(wasm) ?? \
+    Uint8Array.from(atob(wasm), (letter) => letter.charCodeAt(0)) });";
 /// A worker that cannot start says nothing. Its code is there already, so starting takes a second at most.
 const START_LIMIT_MS: u32 = 30_000;
+
+/// Makes this program the worker.
+pub fn register() {
+    JobActor::registrar().register();
+}
 
 /// A running worker. When this is dropped, it ends its job and closes.
 pub struct JobWorker {
@@ -46,8 +54,7 @@ impl JobWorker {
             .ok_or(MISSING)?;
         // The wasm is inside the script, because a worker of a page from a disk cannot fetch the page's Blobs.
         let wasm = BASE64_STANDARD.encode(wasm);
-        let bytes = format!("Uint8Array.from(atob('{wasm}'), (letter) => letter.charCodeAt(0))");
-        let loader = format!("{glue}\nwasm_bindgen.initSync({{ module: {bytes} }});");
+        let loader = format!("{glue}\nconst wasm = '{wasm}';\n{START}");
         let loader = ObjectUrl::from(Blob::new_with_options(&*loader, Some("text/javascript")));
 
         let (sender, mut messages) = unbounded();

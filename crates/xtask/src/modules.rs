@@ -321,6 +321,7 @@ mod tests {
         "context",
         "panel",
         "dialogs",
+        "cluster",
         "lesson",
         "board",
         "challenge",

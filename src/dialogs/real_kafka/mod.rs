@@ -1,8 +1,8 @@
 //! The dialog *Export to a real Kafka*: the files of a design, each to copy or to download.
 
-use super::your_cluster::code_block;
 use crate::browser::save;
 use crate::components::button::button;
+use crate::components::code_block::code_block;
 use crate::components::dialog::Dialog;
 use crate::context::RunContext;
 use partitura_advisor::real_kafka::{DesignFile, design_files};

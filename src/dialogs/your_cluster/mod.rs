@@ -1,91 +1,88 @@
-//! The dialog *Your cluster*. All its answers and sentences come from `partitura_advisor`.
+//! Loads and opens *Your cluster*, which is a program of its own (`src/cluster`). The two speak by events of the window.
 
-mod failures;
-mod input;
-mod known;
-mod now;
-mod parts;
-mod risks;
-mod store;
-mod what_if;
-
-pub(super) use parts::code_block;
-
-use crate::browser::take_cluster_request;
+use crate::browser::{announce, has_cluster_request, start_program, take_cluster_request};
+use crate::components::button::button;
 use crate::components::dialog::Dialog;
+use crate::context::library::{Loaded, use_loaded};
 use crate::context::{Pace, RunContext, use_run};
-use failures::Failures;
 use gloo::events::EventListener;
-use input::PasteBox;
-use known::Known;
-use now::NowSection;
 use partitura_run::intent::Intent;
-use risks::Risks;
-use store::ClusterStore;
-use what_if::WhatIf;
 use yew::platform::spawn_local;
 use yew::prelude::*;
-use yewdux::{use_selector, use_store};
+use yewdux::{Store, use_selector, use_store};
+
+/// From `static/boot.js`: the person has dropped files, or has pressed the button of the start page.
+const ASKED: &str = "your-cluster";
+/// To the program: it is to open its dialog, and to read the files that were dropped.
+pub const OPEN: &str = "cluster-open";
+/// From the program: the person has closed its dialog.
+pub const CLOSED: &str = "cluster-closed";
+/// From the program: the person has followed a link to a run.
+pub const LEFT: &str = "cluster-left";
+
+#[derive(Default, Clone, PartialEq, Store)]
+struct ClusterState {
+    /// How often the dialog was asked for since it was closed.
+    requests: u32,
+    /// The person has left the start page for a run, and finds the dialog open again on return.
+    opens_at_start: bool,
+}
 
 /// Opens the dialog, and pauses the run behind it.
 pub fn open(context: &RunContext) {
     if context.read().playback.is_playing() {
         context.execute(Intent::TogglePlay);
     }
-    let dispatch = context.dispatch::<ClusterStore>();
+    let dispatch = context.dispatch::<ClusterState>();
     // After a menu has closed and returned the focus, because the dialog returns it to the same place.
-    spawn_local(async move { dispatch.reduce_mut(|store| store.is_open = true) });
+    spawn_local(async move { dispatch.reduce_mut(|state| state.requests += 1) });
 }
 
 /// Whether the dialog covers the page.
 #[hook]
 pub fn use_is_open() -> bool {
-    *use_selector(|store: &ClusterStore| store.is_open)
+    *use_selector(|state: &ClusterState| state.requests > 0)
 }
 
+/// Draws the dialog only while its program is on the way.
 #[component]
 pub fn ClusterDialog() -> Html {
-    let (store, dispatch) = use_store::<ClusterStore>();
-    let is_at_start = use_run(Pace::Still).read().layout.is_at_start;
-    // The start page can ask for the dialog before the app is there, so `static/boot.js` keeps the request.
-    use_effect_with(dispatch.clone(), |dispatch| {
+    let ((state, dispatch), context) = (use_store::<ClusterState>(), use_run(Pace::Still));
+    use_effect_with(context.read().layout.is_at_start, {
         let dispatch = dispatch.clone();
-        let answer = move || {
-            if let Some(files) = take_cluster_request() {
-                dispatch.reduce_mut(|store| store.is_open = true);
-                input::read_files(&dispatch, files);
+        move |&is_at_start| {
+            // The start page can ask before the app is there.
+            if has_cluster_request() || is_at_start && dispatch.get().opens_at_start {
+                dispatch.reduce_mut(|state| (state.requests, state.opens_at_start) = (1, false));
             }
-        };
-        answer();
-        let listener = EventListener::new(&gloo::utils::window(), "your-cluster", move |_| answer());
-        move || drop(listener)
-    });
-    use_effect_with(is_at_start, {
-        let dispatch = dispatch.clone();
-        move |is_at_start| {
-            if *is_at_start && dispatch.get().opens_at_start {
-                dispatch.reduce_mut(|store| (store.is_open, store.opens_at_start) = (true, false));
-            }
+            let listeners = [ASKED, CLOSED, LEFT].map(|event| {
+                let note = dispatch.reduce_mut_callback(move |state| match event {
+                    ASKED => state.requests += 1,
+                    LEFT => (state.requests, state.opens_at_start) = (0, is_at_start),
+                    _ => state.requests = 0,
+                });
+                EventListener::new(&gloo::utils::window(), event, move |_| note.emit(()))
+            });
+            move || drop(listeners)
         }
     });
-    if !store.is_open {
-        return Html::default();
-    }
-    let on_close = dispatch.reduce_mut_callback(|store| store.is_open = false);
-    let on_leave =
-        dispatch.reduce_mut_callback(move |store| (store.is_open, store.opens_at_start) = (false, is_at_start));
-    let report = &store.report;
-    html! {
-        <Dialog title="Your cluster" class="cluster" {on_close}>
-            <PasteBox {report}>
-                if report.has_answers() {
-                    <NowSection {report} />
-                    <Failures {report} on_leave={&on_leave} />
-                    <Risks {report} on_leave={&on_leave} />
-                    <WhatIf {report} on_leave={&on_leave} />
-                    <Known {report} />
-                }
-            </PasteBox>
-        </Dialog>
-    }
+    let program = use_loaded(state.requests > 0, || start_program("cluster/partitura-cluster"));
+    use_effect_with((state.requests, matches!(program, Loaded::Ready(_))), |now| {
+        if let (1.., true) = now {
+            announce(OPEN);
+        }
+    });
+    let inside = match program {
+        Loaded::Waiting if state.requests > 0 => html! { <p role="status">{ "Loading …" }</p> },
+        Loaded::Failed(problem, retry) if state.requests > 0 => {
+            let again = button("strong", "").on(retry.reform(drop)).text("Try again");
+            html! { <><p role="alert">{ problem }</p><p>{ again }</p></> }
+        }
+        _ => return Html::default(),
+    };
+    let on_close = dispatch.reduce_mut_callback(|state| {
+        take_cluster_request();
+        state.requests = 0;
+    });
+    html! { <Dialog title="Your cluster" class="cluster" {on_close}>{ inside }</Dialog> }
 }

@@ -1,9 +1,9 @@
 //! The box for pastes and files, and what became of each.
 
-use super::parts::code_block;
 use super::store::{ClusterStore, SharedReport};
 use crate::browser::{make_room, transferred_text};
 use crate::components::button::button;
+use crate::components::code_block::code_block;
 use crate::components::form::{note, warning};
 use gloo::file::futures::read_as_bytes;
 use gloo::file::{File, FileList};

@@ -1,11 +1,11 @@
-//! What several sections draw: a heading, partitions, commands, a link to a run, and the steps of a cure.
+//! What several sections draw: a heading, partitions, a link to a run, and the steps of a cure.
 
-use crate::browser::{copy_text, save};
+use crate::browser::save;
 use crate::components::button::button;
+use crate::components::code_block::code_block;
 use partitura_advisor::PartitionList;
 use partitura_advisor::instructions::{Block, Instructions};
 use web_sys::Element;
-use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The most topics that a list names at first.
@@ -49,41 +49,6 @@ fn PartitionNames(PartitionNamesProps { first, all }: &PartitionNamesProps) -> H
         <div class="cluster-names">
             { for lines.into_iter().map(|line| html! { <small>{ line }</small> }) }
             if all.is_some() { { button("ghost", "").on(toggle).text(text) } }
-        </div>
-    }
-}
-
-/// Each block is copied by itself, so that a cure and its undoing are never pasted together.
-pub fn code_block(text: &str) -> Html {
-    html! { <CopiedCode key={text} text={text.to_owned()} /> }
-}
-
-#[derive(PartialEq, Properties)]
-struct CopiedCodeProps {
-    text: AttrValue,
-}
-
-#[component]
-fn CopiedCode(CopiedCodeProps { text }: &CopiedCodeProps) -> Html {
-    let (is_copied, block) = (use_state(|| false), use_node_ref());
-    let copy = {
-        let (text, is_copied, block) = (text.clone(), is_copied.setter(), block.clone());
-        Callback::from(move |_| {
-            let (text, is_copied, block) = (text.clone(), is_copied.clone(), block.cast::<Element>());
-            spawn_local(async move {
-                if copy_text(&text).await {
-                    is_copied.set(true);
-                } else if let (Ok(Some(selection)), Some(block)) = (gloo::utils::window().get_selection(), block) {
-                    // Without a clipboard, the text is selected for Ctrl+C.
-                    let _ = selection.select_all_children(&block);
-                }
-            });
-        })
-    };
-    html! {
-        <div class="cluster-code">
-            <pre ref={block} tabindex="0">{ text }</pre>
-            { button("quiet", "").on(copy).text(if *is_copied { "Copied" } else { "Copy" }) }
         </div>
     }
 }

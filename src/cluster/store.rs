@@ -16,8 +16,6 @@ type PlayedProof = (Vec<Trial>, Verdict);
 #[derive(Clone)]
 pub struct ClusterStore {
     pub is_open: bool,
-    /// The person has left the start page for a run, and finds the dialog open again on return.
-    pub opens_at_start: bool,
     pub report: SharedReport,
     /// The verdicts so far, each with its runs. A new paste plays only the risks whose runs have changed.
     pub verdicts: Rc<RefCell<Vec<PlayedProof>>>,
@@ -29,7 +27,6 @@ impl Store for ClusterStore {
         let session = Session::default();
         Self {
             is_open: false,
-            opens_at_start: false,
             report: SharedReport(Rc::new(session.report())),
             verdicts: Rc::default(),
             session: Rc::new(session),

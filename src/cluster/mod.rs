@@ -1,0 +1,68 @@
+//! The dialog *Your cluster*. All its answers and sentences come from `partitura_advisor`.
+//!
+//! It is a program of its own, because its readers are large and no lesson needs them. `dialogs::your_cluster` loads it.
+
+mod failures;
+mod input;
+mod known;
+mod now;
+mod parts;
+mod risks;
+mod store;
+mod what_if;
+
+use crate::browser::{announce, take_cluster_request};
+use crate::components::dialog::Dialog;
+use crate::dialogs::your_cluster::{CLOSED, LEFT, OPEN};
+use failures::Failures;
+use gloo::events::EventListener;
+use input::PasteBox;
+use known::Known;
+use now::NowSection;
+use risks::Risks;
+use store::ClusterStore;
+use what_if::WhatIf;
+use yew::prelude::*;
+use yewdux::{Dispatch, use_store};
+
+/// Starts *Your cluster*. Its dialog opens when the app says so.
+pub fn mount() {
+    let open = |_: &Event| {
+        let dispatch = Dispatch::<ClusterStore>::global();
+        dispatch.reduce_mut(|store| store.is_open = true);
+        input::read_files(&dispatch, take_cluster_request().unwrap_or_default());
+    };
+    EventListener::new(&gloo::utils::window(), OPEN, open).forget();
+    // Inside an element of the app, the app's Yew would take these listeners for its own.
+    if let Some(root) = gloo::utils::document().get_element_by_id("cluster") {
+        yew::Renderer::<ClusterDialog>::with_root(root).render();
+    }
+}
+
+#[component]
+fn ClusterDialog() -> Html {
+    let (store, dispatch) = use_store::<ClusterStore>();
+    if !store.is_open {
+        return Html::default();
+    }
+    let [on_close, on_leave] = [CLOSED, LEFT].map(|event| {
+        dispatch.reduce_mut_callback(move |store| {
+            store.is_open = false;
+            announce(event);
+        })
+    });
+    let report = &store.report;
+    html! {
+        <Dialog title="Your cluster" class="cluster" {on_close}>
+            <PasteBox {report}>
+                if report.has_answers() {
+                    <NowSection {report} />
+                    <Failures {report} on_leave={&on_leave} />
+                    <Risks {report} on_leave={&on_leave} />
+                    <WhatIf {report} on_leave={&on_leave} />
+                    <Known {report} />
+                }
+            </PasteBox>
+        </Dialog>
+    }
+}

@@ -1,0 +1,42 @@
+//! Commands or a file, with a button that copies them.
+
+use super::button::button;
+use crate::browser::copy_text;
+use web_sys::Element;
+use yew::platform::spawn_local;
+use yew::prelude::*;
+
+/// Each block is copied by itself, so that a cure and its undoing are never pasted together.
+pub fn code_block(text: &str) -> Html {
+    html! { <CopiedCode key={text} text={text.to_owned()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct CopiedCodeProps {
+    text: AttrValue,
+}
+
+#[component]
+fn CopiedCode(CopiedCodeProps { text }: &CopiedCodeProps) -> Html {
+    let (is_copied, block) = (use_state(|| false), use_node_ref());
+    let copy = {
+        let (text, is_copied, block) = (text.clone(), is_copied.setter(), block.clone());
+        Callback::from(move |_| {
+            let (text, is_copied, block) = (text.clone(), is_copied.clone(), block.cast::<Element>());
+            spawn_local(async move {
+                if copy_text(&text).await {
+                    is_copied.set(true);
+                } else if let (Ok(Some(selection)), Some(block)) = (gloo::utils::window().get_selection(), block) {
+                    // Without a clipboard, the text is selected for Ctrl+C.
+                    let _ = selection.select_all_children(&block);
+                }
+            });
+        })
+    };
+    html! {
+        <div class="cluster-code">
+            <pre ref={block} tabindex="0">{ text }</pre>
+            { button("quiet", "").on(copy).text(if *is_copied { "Copied" } else { "Copy" }) }
+        </div>
+    }
+}

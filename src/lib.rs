@@ -1,0 +1,37 @@
+//! The page: what a person sees and touches. The run is in `partitura-run`, and the layout of its pictures in
+//! `partitura-scene`.
+//!
+//! The programs in `src/bin` start its parts. The linker gives each of them only what it uses.
+
+// Only the entries at the end are for others, so `pub` means: for the other modules.
+#![allow(unreachable_pub)]
+// Most of it runs only in a browser. The lints for wasm find what is unused.
+#![cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+
+mod app;
+mod board;
+mod browser;
+mod challenge;
+#[cfg(target_arch = "wasm32")]
+mod cluster;
+mod compare;
+mod components;
+mod console;
+mod context;
+mod dialogs;
+mod handbook;
+mod interview;
+mod lesson;
+mod live;
+mod panel;
+mod practice;
+mod search;
+mod site;
+mod slides;
+mod start;
+mod timeline;
+mod views;
+mod worker;
+
+#[cfg(target_arch = "wasm32")]
+pub use {app::mount as start_app, cluster::mount as start_cluster, worker::register as start_worker};
