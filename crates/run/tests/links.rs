@@ -1,7 +1,7 @@
 //! A link opens the same run everywhere. `links.json` has the digests. The browser tests open the same links in the
 //! production build, which compares the engine in wasm with the native one.
 //!
-//! `UPDATE=1 cargo test --test links` rewrites the digests.
+//! `UPDATE=1 cargo test -p partitura-run --test all links` rewrites the digests.
 
 use partitura_lesson::{BUILT_IN, Scenario};
 use partitura_run::Run;

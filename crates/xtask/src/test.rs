@@ -95,6 +95,13 @@ pub(crate) fn clients(parts: &mut Parts, names: &[&str]) {
 
 /// Builds the command line as the native tests do, so that nothing is compiled twice.
 fn build_cli() -> Outcome {
-    let mut cli = cargo(["test", "--quiet", "--no-run", "--test=cli"]);
+    // With an example, Cargo chooses the features of the tests.
+    let mut cli = cargo([
+        "build",
+        "--quiet",
+        "--profile=test",
+        "--bin=partitura",
+        "--example=gallery",
+    ]);
     run(cli.args(NATIVE), "The command line cannot be built: see above.")
 }

@@ -1,0 +1,9 @@
+//! All integration tests of the command line in one program, so that the linker runs only once.
+
+mod advise;
+mod challenge;
+mod cli;
+mod keys;
+mod links;
+mod report;
+mod size;

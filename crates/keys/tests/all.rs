@@ -1,0 +1,5 @@
+//! All integration tests of the crate in one program, so that the linker runs only once.
+
+mod files;
+mod import;
+mod tools;

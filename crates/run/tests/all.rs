@@ -1,0 +1,4 @@
+//! All integration tests of the crate in one program, so that the linker runs only once.
+
+mod links;
+mod practice;
