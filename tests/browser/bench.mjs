@@ -2,15 +2,18 @@
 // folder of the engine's benchmark, and perhaps that of another build to measure beside this one. No result is a failure: the results are printed next to their limits, for a person
 // to judge. The amount of work per frame is tested in `frames.spec.mjs`.
 
+import { existsSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
+import { measureFirstVisit } from "./first-visit.mjs";
+import { measureFrames } from "./frame-cost.mjs";
 import { lastStep, randomJumps } from "./jumps.mjs";
 import { flowAtLimits, millionRows, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
-import { measureSpeed } from "./speed.mjs";
+import { measureSpeed, printMedians } from "./speed.mjs";
 import { measureVerdict } from "./verdict.mjs";
 
 const ROUNDS = 3;
@@ -67,7 +70,7 @@ async function firstText() {
 }
 
 /** Reads the result of the engine's benchmark, which the benchmark writes into the page's title. */
-async function engineTime(folder) {
+async function engineTime(browser, folder) {
   const engine = await serve({ root: folder });
   const page = await browser.newPage();
   const failed = new Promise((_, reject) => page.on("pageerror", reject));
@@ -77,7 +80,7 @@ async function engineTime(folder) {
   const figure = await page.title();
   await page.close();
   await engine.stop();
-  return figure;
+  return [Number.parseInt(figure, 10)];
 }
 
 /** Writes the median of the rounds, with the smallest and the largest value. */
@@ -106,9 +109,7 @@ async function rounds(address, measure) {
   return all;
 }
 
-async function measureAll(engine) {
-  if (engine)
-    tell("a million records through the engine, best of five", await engineTime(engine), "4/3 of the native time");
+async function measureAll() {
   const texts = [];
   for (let round = 0; round < ROUNDS; round++) texts.push(await firstText());
   tell("the first text, at 1.6 Mbit/s with 150 ms latency", told(texts, 0), "1000 ms");
@@ -142,8 +143,15 @@ async function measureAll(engine) {
 }
 
 try {
-  await measureAll(process.argv[2]);
-  await measureSpeed(browser, site.url, process.argv[3]);
+  const [engine, other] = process.argv.slice(2);
+  // The other project has the page of the engine's benchmark if `cargo xtask bench` has run in it.
+  const engines = [engine, other && join(other, "../target/bench")].filter((folder) => folder && existsSync(folder));
+  const million = { what: "a million records through the engine, best of five", units: ["ms"], measure: engineTime };
+  await measureFirstVisit(browser, other);
+  await printMedians(browser, engines, million, ROUNDS);
+  await measureFrames(browser, other);
+  await measureSpeed(browser, site.url, other);
+  await measureAll();
   await measureVerdict(browser, site.url);
 } finally {
   await browser.close();

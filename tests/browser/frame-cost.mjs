@@ -4,6 +4,7 @@
 // both alike.
 
 import { resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { failover, flowAtLimits, hotKey, limits, oneRun } from "./scenes.mjs";
@@ -45,23 +46,28 @@ async function play(browser, baseURL, link) {
   return { context, turn, times: [] };
 }
 
-if (!process.argv[2]) throw new Error("Name the dist/ of the other build.");
-const sites = [await serve(), await serve({ root: resolve(process.argv[2]) })];
-const browser = await chromium.launch(launchOptions);
-for (const [name, link] of Object.entries(SCENES)) {
-  const builds = await Promise.all(sites.map(({ url }) => play(browser, url, link)));
-  // The first three turns warm up.
-  for (let turn = -3; turn < TURNS; turn++) {
-    for (const build of builds) build.times.push(await build.turn());
+/** Prints the time for a frame of the build, and of the one in the folder `earlier`, if there is one. */
+export async function measureFrames(browser, earlier) {
+  const sites = [await serve(), ...(earlier ? [await serve({ root: resolve(earlier) })] : [])];
+  for (const [name, link] of Object.entries(SCENES)) {
+    const builds = await Promise.all(sites.map(({ url }) => play(browser, url, link)));
+    // The first three turns warm up.
+    for (let turn = -3; turn < TURNS; turn++) {
+      for (const build of builds) build.times.push(await build.turn());
+    }
+    console.log(name);
+    for (const [place, part] of ["script, style and layout", "all tasks"].entries()) {
+      const [now, other] = builds.map(({ times }) => (times.at(-1)[place] - times[2][place]) / TURNS / FRAMES);
+      const beside = earlier ? `; the other build: ${other.toFixed(2)}; ratio ${(now / other).toFixed(2)}` : "";
+      console.log(`  ${now.toFixed(2)} ms in ${part}${beside}`);
+    }
+    await Promise.all(builds.map(({ context }) => context.close()));
   }
-  console.log(name);
-  for (const [place, part] of ["script, style and layout", "all tasks"].entries()) {
-    const [now, other] = builds.map(({ times }) => (times.at(-1)[place] - times[2][place]) / TURNS / FRAMES);
-    console.log(
-      `  ${now.toFixed(2)} ms in ${part}; the other build: ${other.toFixed(2)}; ratio ${(now / other).toFixed(2)}`,
-    );
-  }
-  await Promise.all(builds.map(({ context }) => context.close()));
+  await Promise.all(sites.map((site) => site.stop()));
 }
-await browser.close();
-await Promise.all(sites.map((site) => site.stop()));
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const browser = await chromium.launch(launchOptions);
+  await measureFrames(browser, process.argv[2]);
+  await browser.close();
+}

@@ -1,10 +1,11 @@
 // A minimal static host, which serves only the build, below a folder.
 
-import { createReadStream } from "node:fs";
+import { createReadStream, readFileSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 
 export const dist = fileURLToPath(new URL("../../dist", import.meta.url));
 
@@ -20,9 +21,10 @@ const types = {
 
 /**
  * Serves `root` under the path `base`. Returns the address, and a function that stops the server.
- * `intercept(request, response)` returns whether it has taken a request over.
+ * `intercept(request, response)` returns whether it has taken a request over. With `gzip`, it packs each file once.
  */
-export async function serve({ root = dist, base = "/some/where/", port = 0, intercept } = {}) {
+export async function serve({ root = dist, base = "/some/where/", port = 0, intercept, gzip = false } = {}) {
+  const packed = new Map();
   const server = createServer(async (request, response) => {
     if (intercept?.(request, response)) return;
     const file = await fileFor(request.url, root, base);
@@ -30,12 +32,14 @@ export async function serve({ root = dist, base = "/some/where/", port = 0, inte
       response.writeHead(404, { "Content-Type": "text/plain" }).end("Not found\n");
       return;
     }
+    if (gzip && !packed.has(file.path)) packed.set(file.path, gzipSync(readFileSync(file.path)));
     response.writeHead(200, {
       "Content-Type": types[extname(file.path)] ?? "application/octet-stream",
-      "Content-Length": file.size,
+      ...(gzip ? { "Content-Encoding": "gzip" } : { "Content-Length": file.size }),
       "Cache-Control": "no-store",
     });
-    createReadStream(file.path).pipe(response);
+    if (gzip) response.end(packed.get(file.path));
+    else createReadStream(file.path).pipe(response);
   });
   await new Promise((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
   const origin = `http://127.0.0.1:${server.address().port}`;

@@ -119,7 +119,7 @@ async function pasteTime(browser, url) {
 
 const whilePlaying = ["ms in script, style and layout", "ms in all tasks", "frames a second"];
 const MEASURES = [
-  { what: "the way to a late step, four times slower", units: ["ms"], measure: seekTime },
+  { what: "the run of A hot key to 34.34 s, four times slower", units: ["ms"], measure: seekTime },
   { what: "a hot key, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, hotKey) },
   { what: "the limits, playing for 5 s", units: whilePlaying, measure: (...at) => playTime(...at, limits) },
   { what: "a paused page, in 2 s", units: ["frames, calls, changes and animations"], measure: pausedDrawing },
@@ -128,22 +128,25 @@ const MEASURES = [
 
 const median = (figures) => figures.toSorted((a, b) => a - b)[Math.floor(figures.length / 2)];
 
+/** Measures one build, or two in turns. `measure` returns a figure for each of the units. */
+export async function printMedians(browser, urls, { what, units, measure }, rounds) {
+  const results = urls.map(() => []);
+  for (let round = 0; round < rounds; round++) {
+    for (const [build, address] of urls.entries()) results[build].push(await measure(browser, address));
+  }
+  console.log(what);
+  for (const [place, unit] of units.entries()) {
+    const [now, before] = results.map((all) => median(all.map((figures) => figures[place])));
+    const beside = urls[1] ? `; the other build: ${before.toFixed(0)}; ratio ${(now / before).toPrecision(2)}` : "";
+    console.log(`${now.toFixed(0).padStart(8)} ${unit}${beside}`);
+  }
+}
+
 /** Prints the medians of the build at `url`. A build in the folder `other` is measured in turns with it. */
 export async function measureSpeed(browser, url, other, rounds = 3) {
   const earlier = other && (await serve({ root: resolve(other) }));
   const urls = earlier ? [url, earlier.url] : [url];
-  for (const { what, units, measure } of MEASURES) {
-    const results = urls.map(() => []);
-    for (let round = 0; round < rounds; round++) {
-      for (const [build, address] of urls.entries()) results[build].push(await measure(browser, address));
-    }
-    console.log(what);
-    for (const [place, unit] of units.entries()) {
-      const [now, before] = results.map((all) => median(all.map((figures) => figures[place])));
-      const beside = earlier ? `; the other build: ${before.toFixed(0)}; ratio ${(now / before).toFixed(2)}` : "";
-      console.log(`${now.toFixed(0).padStart(8)} ${unit}${beside}`);
-    }
-  }
+  for (const measure of MEASURES) await printMedians(browser, urls, measure, rounds);
   if (earlier) await earlier.stop();
 }
 

@@ -26,6 +26,6 @@ pub(crate) fn bench(other: Option<&str>) -> Outcome {
     if !build::build()? {
         return Err("The page is not measured: its production build has a problem, named above.".into());
     }
-    say("Benchmarks in Chromium (four minutes)");
+    say("Benchmarks in Chromium (about ten minutes)");
     browser::run_benches(&chromium::ensure()?, DIST, other)
 }
