@@ -124,6 +124,19 @@ impl Link {
         }
     }
 
+    /// Whether it opens a step of a built-in lesson as that is written. It may have a task.
+    ///
+    /// # Panics
+    /// In a browser, if its [scenario](Link::scenario_of) is not there.
+    #[must_use]
+    pub fn is_plain_lesson(&self) -> bool {
+        let lesson = self.lesson();
+        let is_own = (self.origin.as_ref()).is_some_and(|origin| origin.file.is_some() || origin.is_changed());
+        let is_moment = self.at_us.is_some() && self.step.is_none();
+        let is_in_lab = is_moment || self.versus.is_some() || self.view_id.is_some() && self.view_key.is_empty();
+        !is_own && !is_in_lab && !lesson.steps.is_empty() && self.plan(lesson).changes() == 0
+    }
+
     /// Its text, without the `#`: `v1;scenario=world-cup;seed=42;partitions=8;@12.350=rate:500`.
     ///
     /// # Errors

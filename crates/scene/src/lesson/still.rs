@@ -31,19 +31,28 @@ impl StepPictures {
 
     /// Plays the clip of that step, from 0, as the page does for a reader who makes no guess.
     pub fn play(&mut self, step: usize) {
+        self.execute(Intent::GoToStep(step));
+        if self.playback.is_asking() {
+            self.execute(Intent::Answer(Given::Pass));
+        }
+    }
+
+    /// Carries out an intent, and plays until the picture stands still.
+    pub fn execute(&mut self, intent: Intent) {
         /// Any length will do, because the clip ends at the same moment.
         const FRAME_US: u64 = 100_000;
         let playback = &mut self.playback;
         let mut wall_us = 0;
-        for intent in [Intent::GoToStep(step), Intent::Answer(Given::Pass)] {
-            if matches!(intent, Intent::GoToStep(_)) || playback.is_asking() {
-                playback.execute(intent);
-            }
-            while playback.is_playing() || playback.seek().is_some() {
-                wall_us += FRAME_US;
-                playback.frame(wall_us, || true);
-            }
+        playback.execute(intent);
+        while playback.is_playing() || playback.seek().is_some() {
+            wall_us += FRAME_US;
+            playback.frame(wall_us, || true);
         }
+    }
+
+    /// The lesson at the moment of the picture.
+    pub fn playback(&self) -> &Playback {
+        &self.playback
     }
 
     /// The picture of the step that was played, for a room of that size in CSS pixels.
@@ -53,7 +62,10 @@ impl StepPictures {
     pub fn picture(&self, size: (f64, f64)) -> Result<Still, ViewId> {
         let playback = &self.playback;
         let view = DrawnView::of(playback.step_view()).ok_or(playback.step_view())?;
-        let control = playback.step().and_then(|step| step.control.as_ref());
+        let control = playback
+            .step()
+            .filter(|_| !playback.is_asking())
+            .and_then(|step| step.control.as_ref());
         let choices = Choices {
             key: control.and_then(|control| match &control.kind {
                 ControlKind::Key(key) => Some(key.clone()),
