@@ -31,10 +31,12 @@ pub fn time_sign(playback: &Playback) -> Html {
 /// It is drawn in the turn of the picture, so that both show the same number.
 #[component]
 fn StepFigure() -> Html {
-    let context = use_run(Pace::Picture(Side::Left));
-    let page = context.read();
+    figure(&use_run(Pace::Picture(Side::Left)).read().playback)
+}
+
+pub fn figure(playback: &Playback) -> Html {
     html! {
-        if let Some((name, value)) = page.playback.figure() {
+        if let Some((name, value)) = playback.figure() {
             <p class="step-figure" data-testid="figure">
                 <Figure form={FigureForm::NameFirst} name={name.to_owned()} {value} />
             </p>
@@ -42,8 +44,8 @@ fn StepFigure() -> Html {
     }
 }
 
-pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Intent>) -> Html {
-    let now = playback.run().now();
+/// What is happening.
+pub fn line(playback: &Playback, troubles: &Troubles) -> Html {
     let line = StatusLine::from_playback(playback, Side::Left, troubles).unwrap_or_else(|| {
         StatusLine::plain(if playback.is_asking() {
             "What happens next?"
@@ -53,6 +55,11 @@ pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Inten
             "Producers write, consumers read"
         })
     });
+    status_line(&line, true)
+}
+
+pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Intent>) -> Html {
+    let now = playback.run().now();
     let ahead = playback.ahead().map(|ahead| {
         let seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;
         format!("In {seconds} s: {}.", ahead.text)
@@ -68,7 +75,7 @@ pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Inten
     };
     html! {
         <div class="caption">
-            { status_line(&line, true) }
+            { line(playback, troubles) }
             <StepFigure />
             if let Some(ahead) = ahead {
                 <p class="ahead" data-screen-only="" data-testid="ahead">

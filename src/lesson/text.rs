@@ -7,7 +7,7 @@ use crate::components::term::Term;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_lesson::practice::PathPage;
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
-use partitura_run::guess::Given;
+use partitura_run::guess::{Given, Guess};
 use partitura_run::intent::Intent;
 use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::{next_after, place_before_interview};
@@ -48,31 +48,16 @@ fn view(shown: &Shown) -> Html {
     let Some(step) = playback.step() else {
         return Html::default();
     };
-    let place = place_before_interview(&scenario.id).filter(|_| shown.before_interview);
-    let name = scenario.question.as_ref().unwrap_or(&scenario.title);
     let is_summary = playback.is_at_summary();
     let live = live_text(playback, &shown.on_intent);
     let text_class = classes!("step-text", live.is_some().then_some("is-live"));
-    let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
-        std::cmp::Ordering::Less => "done",
-        std::cmp::Ordering::Equal => "on",
-        std::cmp::Ordering::Greater => "",
-    };
     let fold = button("ghost square", "fold-reader")
         .title("Close the text")
         .label("Close the text");
     html! {
         <>
             <div class="lesson-head">
-                <p class="eyebrow" data-testid="step-number">
-                    if let Some((place, of)) = place {
-                        <a href={PathPage::Plan.address()} class="path-place">{ format!("Lesson {place} of {of}") }</a>
-                        { " · " }
-                    }
-                    if is_summary { { "Summary" } } else { { format!("Step {} of {count}", number + 1) } }
-                </p>
-                if number == 0 { <p class="lesson-name" data-testid="lesson-name">{ name }</p> }
-                <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
+                { position(playback, shown.before_interview) }
                 { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
             <div class="lesson-body" key={number} tabindex="0" role="group" aria-label="Text" aria-live="polite">
@@ -84,11 +69,37 @@ fn view(shown: &Shown) -> Html {
                 } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.awaits_verdict()) {
                     { watching(ask, shown) }
                 } else {
-                    <div class={text_class}>{ told(step, playback) }{ live }</div>
+                    <div class={text_class}>{ told(step, scenario, playback.guess()) }{ live }</div>
                     <StepControl />
                 }
             </div>
             { way_on(shown, number + 1 == count && !playback.has_summary_next()) }
+        </>
+    }
+}
+
+/// Where the reader is in the lesson.
+pub fn position(playback: &Playback, before_interview: bool) -> Html {
+    let (scenario, is_summary) = (playback.run().scenario(), playback.is_at_summary());
+    let (count, number) = (scenario.steps.len(), playback.step_number());
+    let place = place_before_interview(&scenario.id).filter(|_| before_interview);
+    let name = scenario.question.as_ref().unwrap_or(&scenario.title);
+    let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
+        std::cmp::Ordering::Less => "done",
+        std::cmp::Ordering::Equal => "on",
+        std::cmp::Ordering::Greater => "",
+    };
+    html! {
+        <>
+            <p class="eyebrow" data-testid="step-number">
+                if let Some((place, of)) = place {
+                    <a href={PathPage::Plan.address()} class="path-place">{ format!("Lesson {place} of {of}") }</a>
+                    { " · " }
+                }
+                if is_summary { { "Summary" } } else { { format!("Step {} of {count}", number + 1) } }
+            </p>
+            if number == 0 { <p class="lesson-name" data-testid="lesson-name">{ name }</p> }
+            <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
         </>
     }
 }
@@ -113,7 +124,7 @@ fn watching(ask: &Ask, shown: &Shown) -> Html {
 }
 
 /// The last screen of a lesson.
-fn summary(scenario: &Scenario) -> Html {
+pub fn summary(scenario: &Scenario) -> Html {
     let sentence = |text: &Text| html! { <li>{ prose(text, &scenario.glossary) }</li> };
     html! {
         <section class="remember" data-testid="remember">
@@ -124,9 +135,8 @@ fn summary(scenario: &Scenario) -> Html {
 }
 
 /// What the step tells. After a guess, the reply takes the place of the paragraphs, which would say it again.
-fn told(step: &Step, playback: &Playback) -> Html {
-    let scenario = playback.run().scenario();
-    let (glossary, guess) = (&scenario.glossary, playback.guess().zip(step.ask.as_ref()));
+pub fn told(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
+    let (glossary, guess) = (&scenario.glossary, guess.zip(step.ask.as_ref()));
     let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
     let has_reply = verdict.as_ref().is_some_and(|verdict| verdict.right.is_some());
     let (open, folded) = step
@@ -231,6 +241,10 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
         Span::Code(code) => html! { <code>{ code.clone() }</code> },
         Span::Emphasis(words) => html! { <strong>{ words.clone() }</strong> },
         Span::Term { term, shown } => match glossary.get(term) {
+            // An article has no script that could open the explanation.
+            Some(meaning) if cfg!(not(target_arch = "wasm32")) => {
+                html! { <abbr class="term" title={meaning.to_string()}>{ shown.clone() }</abbr> }
+            }
             Some(meaning) => {
                 let moment =
                     Glossary::moment_of(term).map(|(lesson, step)| format!("#v1;scenario={lesson};step={step}"));
@@ -241,19 +255,22 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
     }
 }
 
-pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> Html {
-    let Ask {
-        question,
-        hint,
-        answers,
-        ..
-    } = ask;
+/// A question without its answers.
+pub fn asked(ask: &Ask, glossary: &Glossary) -> Html {
     html! {
         <>
             <p class="eyebrow">{ "Your guess" }</p>
-            <h2 data-testid="question">{ prose(question, glossary) }</h2>
-            if let Some(hint) = hint { <p>{ prose(hint, glossary) }</p> }
-            { match answers {
+            <h2 data-testid="question">{ prose(&ask.question, glossary) }</h2>
+            if let Some(hint) = &ask.hint { <p>{ prose(hint, glossary) }</p> }
+        </>
+    }
+}
+
+pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> Html {
+    html! {
+        <>
+            { asked(ask, glossary) }
+            { match &ask.answers {
                 Answers::Choices(choices) => {
                     let choice = |(index, choice): (usize, &partitura_lesson::Choice)| html! {
                         <li>
@@ -264,23 +281,30 @@ pub fn question(ask: &Ask, glossary: &Glossary, on_answer: &Callback<Given>) -> 
                     };
                     html! { <ol class="answers">{ for choices.iter().enumerate().map(choice) }</ol> }
                 }
-                Answers::Number(number) => number_field(&number.unit, on_answer),
+                Answers::Number(number) => number_form(&number.unit, on_answer),
             } }
         </>
     }
 }
 
-fn number_field(unit: &str, on_answer: &Callback<Given>) -> Html {
+fn number_form(unit: &str, on_answer: &Callback<Given>) -> Html {
     let onsubmit = on_answer.filter_reform(|event: SubmitEvent| {
         event.prevent_default();
         let form = event.target_dyn_into::<Element>()?;
         let field = form.query_selector("input").ok()??;
-        let field = field.dyn_into::<HtmlInputElement>().ok()?;
-        let number = Some(field.value_as_number()).filter(|number| number.is_finite() && *number >= 0.0)?;
-        Some(Given::Number(number as u64))
+        typed_number(&field.dyn_into().ok()?)
     });
     html! {
         <form class="number-answer" onsubmit={move |event| { onsubmit.emit(event); }}>
+            { number_field(unit) }
+            <button type="submit" class="quiet" data-testid="answer-check">{ "Check" }</button>
+        </form>
+    }
+}
+
+pub fn number_field(unit: &str) -> Html {
+    html! {
+        <>
             <input
                 class="field"
                 type="number"
@@ -292,7 +316,12 @@ fn number_field(unit: &str, on_answer: &Callback<Given>) -> Html {
                 data-testid="answer-number"
             />
             <span>{ unit.to_owned() }</span>
-            <button type="submit" class="quiet" data-testid="answer-check">{ "Check" }</button>
-        </form>
+        </>
     }
+}
+
+/// The guess in a [`number_field`].
+pub fn typed_number(field: &HtmlInputElement) -> Option<Given> {
+    let number = Some(field.value_as_number()).filter(|number| number.is_finite() && *number >= 0.0)?;
+    Some(Given::Number(number as u64))
 }

@@ -7,7 +7,7 @@ mod groups;
 mod keys;
 mod log;
 mod mark_area;
-mod queue;
+pub mod queue;
 mod retries;
 mod system;
 
