@@ -119,6 +119,12 @@ extern "C" {
     /// Whether [`take_cluster_request`] would return one.
     #[wasm_bindgen(js_namespace = partitura, js_name = hasClusterRequest)]
     pub fn has_cluster_request() -> bool;
+    /// The whole address of the start page, without a query and a fragment.
+    #[wasm_bindgen(js_namespace = partitura)]
+    pub fn home() -> String;
+    /// The single file and a page in development have none.
+    #[wasm_bindgen(js_namespace = partitura, js_name = hasArticles)]
+    pub fn has_articles() -> bool;
     #[wasm_bindgen(js_namespace = partitura)]
     fn start(path: &str) -> Promise;
 }

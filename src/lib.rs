@@ -9,6 +9,8 @@
 #![cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 
 mod app;
+#[cfg(not(target_arch = "wasm32"))]
+mod articles;
 mod board;
 mod browser;
 mod challenge;
@@ -33,5 +35,7 @@ mod timeline;
 mod views;
 mod worker;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use articles::write as write_articles;
 #[cfg(target_arch = "wasm32")]
 pub use {app::mount as start_app, cluster::mount as start_cluster, worker::register as start_worker};

@@ -4,9 +4,15 @@
 "use strict";
 
 const root = document.documentElement;
+/** The lesson or the chapter that this page has as plain HTML (`src/articles`). */
+const article = document.getElementById("article");
+/** The address of the start page. This script lies beside it. */
+const home = document.currentScript.getAttribute("src").startsWith("../")
+  ? new URL(".", document.currentScript.src).href
+  : location.href.split(/[?#]/)[0];
 /** The address of the site's file `./NAME`. The single file has them all in memory (`export/single-file.js`). */
-const inSite = (name) => window.packedFiles?.get(name) ?? new URL(name, location.href).href;
-const address = (id) => inSite(document.getElementById(id).getAttribute("href"));
+const inSite = (name) => window.packedFiles?.get(name) ?? new URL(name, home).href;
+const address = (id) => inSite(`./${document.getElementById(id).getAttribute("href").split("/").pop()}`);
 /** The name of the list of this build's files. A page that `trunk serve` has built has none. */
 const release = document.querySelector("meta[name=release]")?.content;
 
@@ -52,6 +58,8 @@ function askForCluster(files) {
 /** Loads what only some visitors need. Each function returns a promise, whose error has a sentence for the visitor. */
 const partitura = {
   locate,
+  home: () => home,
+  hasArticles: () => Boolean(release) && !window.packedFiles,
   /** The text of `FOLDER/NAME`. */
   file: async (path) => (await arrived([fetch(locate(path))]))[0].text(),
   /** Any file of the site as a Blob, by its name with the hash. */
@@ -78,8 +86,32 @@ window.partitura = partitura;
 
 // The start page can be read before the app is there. From then on the app says what is open (`src/app/mod.rs`).
 function showPlace() {
-  root.dataset.place = location.hash.length > 1 ? "run" : "start";
+  root.dataset.place = location.hash.length > 1 || location.href.split(/[?#]/)[0] !== home ? "run" : "start";
   markProgress();
+  if (article) showArticle();
+}
+
+/** Shows the step that the address names. `src/lesson/takeover.rs` goes on from where the reader then is. */
+function showArticle() {
+  const starts = [";", "#v1z;", `${article.dataset.fragment};`];
+  if (!starts.some((start) => `${location.hash};`.startsWith(start))) return article.remove();
+  const part = (name) => new RegExp(`[;?]${name}=([\\d.]+)`).exec(location.hash + location.search)?.[1];
+  const step = showStep(part("step")) ?? showStep(1);
+  // A link into the clip shows the answer.
+  const pass = step?.querySelector("[value=pass]");
+  if (pass && Number(part("at") ?? step.dataset.at) !== Number(step.dataset.at)) pass.checked = true;
+  article.onclick = ({ target }) => {
+    if (!target.matches(".lesson-nav button")) return;
+    article.dataset.turnedTo = target.value;
+    showStep(target.value).querySelector(".lesson-body").focus({ preventScroll: true });
+  };
+}
+
+function showStep(number) {
+  for (const step of article.querySelectorAll("[data-step]")) {
+    step.toggleAttribute("data-open", step.dataset.step === String(number));
+  }
+  return article.querySelector("[data-open]");
 }
 
 /** What the app has kept in this browser (`src/lesson/progress.rs`). */
@@ -116,7 +148,15 @@ async function start() {
     );
   }
   const [app, wasm] = await arrived([import(address("app-glue")), fetch(address("app-wasm"))]);
+  // The app's own download reports a failure.
+  showProgress(wasm.clone().body.getReader()).catch(() => {});
   await app.default({ module_or_path: wasm });
+}
+
+/** The host says only how large the packed file is, so the build writes the size into the bar. */
+async function showProgress(reader) {
+  const bar = document.querySelector("#loading progress");
+  for (let part = await reader.read(); !part.done; part = await reader.read()) bar.value += part.value.length;
 }
 
 /** All parts of the app, or an error that blames the way and not the app. */
@@ -164,13 +204,13 @@ async function keepOffline() {
 async function keepNewestRelease(workers) {
   let hasNewest = false;
   workers.onmessage = ({ data: kept }) => {
-    if (kept === release) document.getElementById("offline").hidden = false;
+    if (kept === release) document.getElementById("offline")?.removeAttribute("hidden");
     else if (hasNewest) offerReload();
   };
   // What follows needs the network. This does not.
   workers.controller?.postMessage(release);
 
-  const registration = await workers.register("./service-worker.js");
+  const registration = await workers.register(inSite("./service-worker.js"));
   if (!registration.installing) await registration.update();
   const newest = registration.installing ?? registration.waiting ?? registration.active;
   while (newest.state !== "activated") {
@@ -206,6 +246,9 @@ async function reloadOnChange(name) {
 }
 
 showPlace();
+// The app may put another folder into the address bar, and a browser then looks for the icon again.
+const icon = document.querySelector("link[rel=icon]");
+icon.setAttribute("href", icon.href);
 addEventListener("lesson-missing", () =>
   explain(new Error("The lesson did not arrive. Check the connection, then try again.")),
 );

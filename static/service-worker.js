@@ -4,6 +4,8 @@
 const RELEASE = "{{release}}";
 const { scope } = registration;
 const PAGE = "index.html";
+/** The start page, and the articles. */
+const PAGES = /^((lessons|handbook)\/[a-z0-9-]+\/|handbook\/)?(index\.html)?$/;
 // Several copies of the site can share a host, and so its caches.
 const PREFIX = `partitura ${scope} `;
 const CACHE = PREFIX + RELEASE;
@@ -57,9 +59,13 @@ async function tidy() {
   }
 }
 
-async function pageFor(request) {
-  const page = await kept(PAGE, CACHE);
-  if (!page) return fetch(request);
+/** The articles are not stored. With the app at hand, the start page opens what their addresses name. */
+async function pageFor(request, name) {
+  const start = await kept(PAGE, CACHE);
+  if (!start) return fetch(request);
+  const up = "../".repeat(name.split("/").length - 1) || "./";
+  const text = (await start.text()).replace(/(<(?:link|script)\b[^>]* (?:href|src)=")\.\//g, `$1${up}`);
+  const page = new Response(text, { headers: start.headers });
   return IS_LOCAL ? fetch(request).catch(() => page) : page;
 }
 
@@ -78,7 +84,7 @@ addEventListener("fetch", (event) => {
   const { request } = event;
   if (request.method !== "GET" || !request.url.startsWith(scope)) return;
   const [name] = request.url.slice(scope.length).split(/[?#]/);
-  if (name === "" || name === PAGE) event.respondWith(pageFor(request));
+  if (PAGES.test(name)) event.respondWith(pageFor(request, name));
   // From any cache: an open tab may belong to an earlier release. All other names in the list have a hash.
   else event.respondWith(kept(name).then((file) => file ?? fetch(request)));
 });

@@ -24,6 +24,7 @@ jobs:
             echo "::error::Open $GITHUB_SERVER_URL/$GITHUB_REPOSITORY/settings/pages and choose the source 'GitHub Actions'. Then run this again."
             exit 1
           fi
+          echo "PARTITURA_URL=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)" >> "$GITHUB_ENV"
       - uses: actions/checkout@v6
         with:
           persist-credentials: false

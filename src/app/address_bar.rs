@@ -1,6 +1,6 @@
 //! Keeps the address bar and the run in step.
 
-use crate::context::{Pace, use_run};
+use crate::context::{Pace, RunContext, use_run};
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
@@ -14,9 +14,15 @@ const WRITTEN_EVERY_MS: u32 = 1_500;
 pub(super) fn AddressBar() -> Html {
     let context = use_run(Pace::Controls);
     use_effect_with(context.clone(), |context| {
-        let context = context.clone();
-        let listener = EventListener::new(&gloo::utils::window(), "hashchange", move |_| context.open_address());
-        move || drop(listener)
+        let listen = |event, follow: fn(&RunContext)| {
+            let context = context.clone();
+            EventListener::new(&gloo::utils::window(), event, move |_| follow(&context))
+        };
+        let listeners = [
+            listen("hashchange", RunContext::open_address),
+            listen("popstate", RunContext::follow_history),
+        ];
+        move || drop(listeners)
     });
     let timer = use_mut_ref(|| None);
     use_effect(move || {

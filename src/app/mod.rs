@@ -13,7 +13,7 @@ mod paper;
 mod shortcuts;
 mod tryouts;
 
-use crate::browser::announce;
+use crate::browser::{announce, make_room};
 use crate::components::theme::{SystemWatch, Theme};
 use crate::console::Console;
 use crate::context::{Pace, RunProvider, SitePage, address, use_run};
@@ -28,6 +28,7 @@ use crate::handbook::Handbook;
 use crate::interview::{GuessRecorder, InterviewPath};
 use crate::lesson::editor::use_editor;
 use crate::lesson::progress::use_progress;
+use crate::lesson::takeover::Takeover;
 use crate::live::{Connection, RealRecordDialog};
 use crate::practice::Practice;
 use crate::search::SearchDialog;
@@ -44,9 +45,13 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::YewduxRoot;
 
+/// About the memory that a busy lesson needs.
+const LESSON_BYTES: usize = 32_000_000;
+
 /// Replaces the loading page by the app.
 pub fn mount() {
     Theme::stored().apply();
+    make_room(LESSON_BYTES);
     spawn_local(async {
         // The start page works meanwhile, so the address may need another lesson when the first one has arrived.
         while !address::has_lesson(address::scenario()) {
@@ -92,7 +97,7 @@ fn App() -> Html {
         <>
             <Practice />
             if !layout.is_at_start {
-                <Page /><Paper /><Menus />
+                <Page /><Paper /><Menus /><Takeover />
             } else if let Some(SitePage::Handbook(address)) = layout.site_page() {
                 <Handbook address={address.clone()} />
             } else if let Some(SitePage::Path(page)) = layout.site_page() {

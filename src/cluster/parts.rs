@@ -1,6 +1,6 @@
 //! What several sections draw: a heading, partitions, a link to a run, and the steps of a cure.
 
-use crate::browser::save;
+use crate::browser::{home, save};
 use crate::components::button::button;
 use crate::components::code_block::code_block;
 use partitura_advisor::PartitionList;
@@ -82,8 +82,7 @@ pub fn steps(instructions: &Instructions) -> Html {
     let download = {
         let instructions = instructions.clone();
         Callback::from(move |_| {
-            let address = gloo::utils::window().location().href().unwrap_or_default();
-            let markdown = instructions.to_markdown(address.split('#').next().unwrap_or_default());
+            let markdown = instructions.to_markdown(&home());
             save("cure.md", "text/markdown", markdown.as_str());
         })
     };

@@ -2,6 +2,7 @@
 
 use super::ConsoleSwitch;
 use super::field::FieldHandle;
+use crate::browser::home;
 use crate::context::{PageState, RunContext};
 use gloo::utils::{document, window};
 use partitura_console::{AfterLine, DroppedFile, Prompt, whole_lines};
@@ -193,8 +194,7 @@ impl ConsoleState {
 /// The whole address of a link, or a sentence on why it has none.
 fn address_of(link: &Link) -> Result<String, String> {
     let fragment = link.to_fragment().map_err(|why| format!("There is no link: {why}."))?;
-    let here = window().location().href().unwrap_or_default();
-    Ok(format!("{}#{fragment}", here.split('#').next().unwrap_or_default()))
+    Ok(format!("{}#{fragment}", home()))
 }
 
 fn is_text_selected() -> bool {

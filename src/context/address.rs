@@ -1,7 +1,7 @@
 //! The address bar: its fragment holds the run.
 
-use super::{Problems, SitePage};
-use crate::browser::{file_text, prefers_stillness};
+use super::{Problems, SitePage, article};
+use crate::browser::{file_text, home, prefers_stillness};
 use partitura_engine::sim::Selection;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed, ViewId};
@@ -43,7 +43,7 @@ pub fn is_calculator() -> bool {
 /// Takes the calculator out of the address, so that its link can open it again.
 pub fn leave_calculator() {
     if is_calculator() {
-        let _ = gloo::utils::history().replace_state_with_url(&JsValue::NULL, "", Some("#"));
+        replace("#");
     }
 }
 
@@ -199,8 +199,31 @@ pub(super) fn write(link: &Link) {
     if wanted.as_ref().is_ok_and(|wanted| *wanted == fragment()) {
         return;
     }
-    let address = wanted.unwrap_or_else(|_| gloo::utils::window().location().pathname().unwrap_or_default());
-    let _ = gloo::utils::history().replace_state_with_url(&JsValue::NULL, "", Some(&address));
+    replace(&wanted.unwrap_or_else(|_| home()));
+    follow_with_folder();
+}
+
+fn replace(address: &str) {
+    let _ = gloo::utils::history().replace_state_with_url(&JsValue::NULL, "", Some(address));
+}
+
+/// Replaces the folder of an article by the one that fits the fragment now, so that a copied address shows no other
+/// lesson first. The page of an article has no start page, so that one is loaded.
+pub(super) fn follow_with_folder() {
+    let (document, before) = (gloo::utils::document(), article::own_fragment());
+    if before.is_some() && !is_embedded() {
+        replace(&article::address_of(&fragment()));
+    }
+    if document.get_element_by_id("start").is_some() {
+        return;
+    }
+    if before != article::own_fragment() {
+        document.set_title("Partitura");
+    }
+    if is_start() && site_page().is_none() {
+        replace(&(home() + &fragment()));
+        let _ = gloo::utils::window().location().reload();
+    }
 }
 
 /// Whether the address has `?embed`.
@@ -213,18 +236,17 @@ pub(super) fn is_embedded() -> bool {
 
 /// Adds a history entry, so that the browser can go back to the link of this moment.
 pub fn keep() {
-    push(gloo::utils::window().location().href());
+    push(&gloo::utils::window().location().href().unwrap_or_default());
 }
 
 /// Adds a history entry without a link.
 pub(super) fn clear() {
-    push(gloo::utils::window().location().pathname());
+    push(&home());
 }
 
-fn push(address: Result<String, JsValue>) {
-    if let (Ok(history), Ok(address)) = (gloo::utils::window().history(), address) {
-        let _ = history.push_state_with_url(&JsValue::NULL, "", Some(&address));
-    }
+/// Adds a history entry, and loads nothing.
+pub fn push(address: &str) {
+    let _ = gloo::utils::history().push_state_with_url(&JsValue::NULL, "", Some(address));
 }
 
 /// Opens a lesson by its address, so that the browser can go back. Returns `false` if the address has it already.
@@ -238,9 +260,17 @@ pub(super) fn go_to(scenario: &str, before_interview: bool) -> bool {
     !there && gloo::utils::window().location().set_hash(&wanted).is_ok()
 }
 
-/// With its `#`, or empty.
+pub(super) fn path() -> String {
+    gloo::utils::window().location().pathname().unwrap_or_default()
+}
+
+/// With its `#`, or empty. The address of an article needs none.
 pub fn fragment() -> String {
-    gloo::utils::window().location().hash().unwrap_or_default()
+    let location = gloo::utils::window().location();
+    match location.hash().unwrap_or_default() {
+        hash if !hash.is_empty() || location.href().is_ok_and(|address| address.ends_with('#')) => hash,
+        _ => article::own_fragment().unwrap_or_default(),
+    }
 }
 
 /// Whether the lesson with that id can be played without loading a file.

@@ -1,7 +1,6 @@
 //! Fetches what there is to read beside the run: other lessons, the practice questions, and the handbook. Each error
 //! is a sentence for the visitor.
 
-use crate::browser::file_text;
 use futures::future::try_join_all;
 use partitura_lesson::Scenario;
 use partitura_lesson::practice::QuestionBank;
@@ -12,8 +11,16 @@ use yew::prelude::*;
 
 const MISSING: &str = "A part of the page did not arrive. Check the connection, then try again.";
 
+#[cfg(target_arch = "wasm32")]
 async fn fetch(path: String) -> Result<String, String> {
-    file_text(&path).await.ok_or_else(|| MISSING.to_owned())
+    crate::browser::file_text(&path).await.ok_or_else(|| MISSING.to_owned())
+}
+
+/// The build reads the files of the project.
+#[cfg(not(target_arch = "wasm32"))]
+async fn fetch(path: String) -> Result<String, String> {
+    let path = path.replace("handbook/", "docs/handbook/");
+    std::fs::read_to_string(&path).map_err(|error| format!("{path} cannot be read: {error}."))
 }
 
 /// The built-in lessons with those ids, in their order.

@@ -5,6 +5,7 @@
 //! that component's own state.
 
 pub mod address;
+pub mod article;
 pub mod files;
 mod layout;
 pub mod library;
@@ -45,6 +46,8 @@ struct Shared {
     contrast: RefCell<Option<(u64, Contrast)>>,
     /// The fragment that the page has opened or written last.
     fragment: RefCell<String>,
+    /// The path in front of that fragment.
+    path: RefCell<String>,
     revisions: Dispatch<Revisions>,
 }
 
@@ -66,12 +69,14 @@ impl PartialEq for RunContext {
 pub fn RunProvider(props: &ChildrenProps) -> Html {
     let revisions = use_dispatch::<Revisions>();
     let context = use_memo((), |()| {
+        address::follow_with_folder();
         let (page, problems) = PageState::from_address();
         let context = RunContext(Rc::new(Shared {
             page: RefCell::new(page),
             shown: RefCell::default(),
             contrast: RefCell::default(),
             fragment: RefCell::new(address::fragment()),
+            path: RefCell::new(address::path()),
             revisions,
         }));
         context.report(problems);

@@ -1,10 +1,11 @@
 //! Opens links, lessons and files, and writes the link of the run into the address bar.
 
-use super::{PageState, Problems, RunContext, address, files, shelf};
+use super::{PageState, Problems, RunContext, address, article, files, shelf};
 use partitura_lesson::BEFORE_AN_INTERVIEW;
 use partitura_run::link::PagePlace;
 use partitura_run::playback::Playback;
 use partitura_scene::lesson::live;
+use web_sys::Element;
 use yew::platform::spawn_local;
 
 impl RunContext {
@@ -22,6 +23,8 @@ impl RunContext {
                 }
             });
         }
+        article::element().iter().for_each(Element::remove);
+        address::follow_with_folder();
         self.take_address();
         if address::is_start() {
             self.change(PageState::open_start);
@@ -89,7 +92,15 @@ impl RunContext {
         }
     }
 
+    /// Opens the address if Back or Forward has led to another folder. A browser may then report no new fragment.
+    pub fn follow_history(&self) {
+        if *self.0.path.borrow() != address::path() {
+            self.open_address();
+        }
+    }
+
     fn take_address(&self) {
+        self.0.path.replace(address::path());
         self.0.fragment.replace(address::fragment());
     }
 }

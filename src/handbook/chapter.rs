@@ -3,6 +3,7 @@
 use super::files::ChapterFiles;
 use crate::browser::focus;
 use crate::components::icon::{Icon, sign};
+use crate::context::article;
 use gloo::utils::{document, window};
 use partitura_lesson::question_of;
 use partitura_library::handbook::{Chapter, HandbookAddress, Moment, Section};
@@ -12,20 +13,23 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct ArticleProps {
+pub struct ChapterTextProps {
     pub files: Rc<ChapterFiles>,
     pub address: HandbookAddress,
 }
 
 #[component]
-pub(super) fn Article(ArticleProps { files, address }: &ArticleProps) -> Html {
+pub fn ChapterText(ChapterTextProps { files, address }: &ChapterTextProps) -> Html {
     let chapter = &files.chapter;
     let heading = chapter
         .sections
         .iter()
         .find(|section| section.anchor == address.heading);
-    use_effect_with(heading.map(|section| section.anchor.clone()), |anchor| {
-        show_heading(anchor.as_deref().unwrap_or(""));
+    let shown = HandbookAddress::new(&chapter.id, heading.map_or("", |section| &section.anchor));
+    use_effect_with(shown, |shown| match article::element() {
+        // Its reader may have scrolled on.
+        Some(article) => article.remove(),
+        None => show_heading(shown),
     });
     let problem = if chapter.id != address.chapter {
         Some(format!(
@@ -52,26 +56,25 @@ pub(super) fn Article(ArticleProps { files, address }: &ArticleProps) -> Html {
     }
 }
 
-fn element_id(anchor: &str) -> String {
-    format!("heading-{anchor}")
+/// With it, a browser finds the heading in an article by itself.
+fn element_id(address: &HandbookAddress) -> String {
+    address.to_string().split_off(1)
 }
 
-fn show_heading(anchor: &str) {
-    focus(&element_id(anchor));
-    match document().get_element_by_id(&element_id(anchor)) {
-        Some(heading) if !anchor.is_empty() => heading.scroll_into_view(),
+fn show_heading(address: &HandbookAddress) {
+    focus(&element_id(address));
+    match document().get_element_by_id(&element_id(address)) {
+        Some(heading) if !address.heading.is_empty() => heading.scroll_into_view(),
         _ => window().scroll_to_with_x_and_y(0.0, 0.0),
     }
 }
 
 fn headings(chapter: &Chapter) -> Html {
     let link = |section: &Section| {
-        let (address, anchor) = (
-            HandbookAddress::new(&chapter.id, &section.anchor),
-            section.anchor.clone(),
-        );
+        let address = HandbookAddress::new(&chapter.id, &section.anchor);
+        let href = address.to_string();
         // The address may be the same, after the person has scrolled away.
-        html! { <a href={address.to_string()} onclick={move |_| show_heading(&anchor)}>{ &section.title }</a> }
+        html! { <a {href} onclick={move |_| show_heading(&address)}>{ &section.title }</a> }
     };
     html! {
         <nav aria-label="This chapter">
@@ -87,7 +90,7 @@ fn section(section: &Section, files: &ChapterFiles) -> Html {
     let moments: Vec<Html> = moments.filter_map(|one| moment(one, files)).collect();
     html! {
         <section>
-            <@{format!("h{}", section.level)} id={element_id(&section.anchor)} tabindex="-1">
+            <@{format!("h{}", section.level)} id={element_id(&address)} tabindex="-1">
                 <a href={address.to_string()}>{ &section.title }</a>
             </@>
             if !moments.is_empty() { <ul class="handbook-moments" aria-label="See it happen">{ for moments }</ul> }

@@ -7,17 +7,17 @@ use partitura_library::handbook::{Chapter, Moment};
 use std::collections::BTreeSet;
 
 #[derive(PartialEq)]
-pub(super) struct ChapterFiles {
+pub struct ChapterFiles {
     /// The contents, if the chapter that was asked for does not exist.
-    pub(super) chapter: Chapter,
+    pub chapter: Chapter,
     /// The chapter that follows it.
-    pub(super) next: Option<Chapter>,
-    pub(super) moments: Vec<Moment>,
+    pub next: Option<Chapter>,
+    pub moments: Vec<Moment>,
     /// The lessons of the moments.
-    pub(super) lessons: Vec<Scenario>,
+    pub lessons: Vec<Scenario>,
 }
 
-pub(super) async fn load(id: String) -> Result<ChapterFiles, String> {
+pub async fn load(id: String) -> Result<ChapterFiles, String> {
     let (contents, moments) = try_join(library::chapter(""), library::moments()).await?;
     let ids = contents.linked_chapters();
     let wanted = ids.iter().skip_while(|known| **known != id).take(2);

@@ -1,11 +1,11 @@
 //! The handbook in the page. `partitura_library::handbook` turns its Markdown into HTML.
 
-mod article;
-mod files;
+pub mod chapter;
+pub mod files;
 
 use crate::context::library::{Loaded, use_loaded};
 use crate::site::{FilesMissing, SiteFrame, SiteSection, waiting};
-use article::Article;
+use chapter::ChapterText;
 use partitura_library::handbook::HandbookAddress;
 use yew::prelude::*;
 
@@ -30,6 +30,6 @@ fn ChapterPage(HandbookProps { address }: &HandbookProps) -> Html {
     match use_loaded(true, move || files::load(id.clone())) {
         Loaded::Waiting => waiting("Loading the handbook …"),
         Loaded::Failed(problem, retry) => html! { <FilesMissing what="The handbook" {problem} {retry} /> },
-        Loaded::Ready(files) => html! { <Article {files} address={address.clone()} /> },
+        Loaded::Ready(files) => html! { <ChapterText {files} address={address.clone()} /> },
     }
 }

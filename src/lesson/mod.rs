@@ -4,6 +4,7 @@ pub mod caption;
 pub mod control;
 pub mod editor;
 pub mod progress;
+pub mod takeover;
 pub mod text;
 pub mod verdict;
 mod why;

@@ -1,8 +1,8 @@
 //! What is around each page without a run: the header, and the title of the window.
 
 use crate::components::button::button;
-use crate::components::icon::Icon;
-use crate::context::{Pace, use_run};
+use crate::components::icon::{Icon, sign};
+use crate::context::{Pace, article, use_run};
 use crate::search;
 use gloo::utils::document;
 use partitura_lesson::practice::PracticeSection;
@@ -37,31 +37,31 @@ pub struct SiteFrameProps {
 pub fn SiteFrame(props: &SiteFrameProps) -> Html {
     use_effect_with(props.section, |section| {
         let ([.., title], usual) = (section.row(), document().title());
-        document().set_title(&format!("{title} · Partitura"));
+        // An article has a better one.
+        if article::element().is_none() {
+            document().set_title(&format!("{title} · Partitura"));
+        }
         move || document().set_title(&usual)
     });
-    // The logo of the start page, which `index.html` has.
-    let logo = use_memo((), |()| {
-        document()
-            .query_selector("#start .start-brand svg")
-            .ok()??
-            .clone_node_with_deep(true)
-            .ok()
-    });
-    let link = |section: SiteSection| {
-        let ([address, name, _], current) = (section.row(), (section == props.section).then_some("page"));
-        html! { <a href={address} aria-current={current}>{ name }</a> }
-    };
     let search = button("ghost", "open-search").label("Search").title("Search (/)");
     let search = search.on(use_run(Pace::Still).callback(|context, _| search::open(context)));
+    frame(props.section, search.icon(Icon::Search), props.children.clone())
+}
+
+/// The header with that button at its end, and the page below it.
+pub fn frame(open: SiteSection, search: Html, page: Html) -> Html {
+    let link = |section: SiteSection| {
+        let ([address, name, _], current) = (section.row(), (section == open).then_some("page"));
+        html! { <a href={address} aria-current={current}>{ name }</a> }
+    };
     html! {
         <div class="practice">
             <header>
-                <a class="start-brand" href="#">{ (*logo).clone().map(Html::VRef) }{ "Partitura" }</a>
+                <a class="start-brand" href="#">{ sign(Icon::Logo) }{ "Partitura" }</a>
                 <nav aria-label="More ways">{ for SiteSection::ALL.into_iter().map(link) }</nav>
-                { search.icon(Icon::Search) }
+                { search }
             </header>
-            { props.children.clone() }
+            { page }
         </div>
     }
 }

@@ -1,7 +1,7 @@
 //! What the pages without a run have in common: the practice, the cheat sheet, the handbook and the path before an
 //! interview. Their styles are in `static/css/practice.css`.
 
-mod frame;
+pub mod frame;
 
 pub use frame::{SiteFrame, SiteSection};
 

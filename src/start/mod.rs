@@ -2,25 +2,34 @@
 
 mod live;
 
+use crate::browser::home;
 use crate::components::button::button;
 use crate::components::icon::Icon;
-use crate::context::{Pace, address, files, shelf, use_run};
+use crate::context::{Pace, RunContext, address, files, shelf, use_run};
 use crate::dialogs::sizing;
 use crate::lesson::editor;
 use crate::search::StartSearch;
-use gloo::events::EventListener;
+use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::document;
 use live::Live;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Url};
 use yew::prelude::*;
 
 #[component]
 pub fn StartPage() -> Html {
-    use_effect_with((), |()| {
-        let button = document().get_element_by_id("open-file");
-        let listener = button.map(|button| EventListener::new(&button, "click", |_| files::ask()));
-        move || drop(listener)
-    });
     let context = use_run(Pace::Still);
+    use_effect_with(context.clone(), |context| {
+        let (context, options) = (context.clone(), EventListenerOptions::enable_prevent_default());
+        let button = document().get_element_by_id("open-file");
+        let listeners = (
+            button.map(|button| EventListener::new(&button, "click", |_| files::ask())),
+            EventListener::new_with_options(&document(), "click", options, move |event| {
+                _ = open_article(&context, event)
+            }),
+        );
+        move || drop(listeners)
+    });
     let visit = context.read().counts.subjects;
     use_effect_with(visit, move |_| {
         if address::is_calculator() {
@@ -35,6 +44,22 @@ pub fn StartPage() -> Html {
             { inside("own-lessons", html! { <OwnLessons /> }) }
         </>
     }
+}
+
+/// The app is here already, so a click on the link to an article needs no new page.
+fn open_article(context: &RunContext, event: &Event) -> Option<()> {
+    let click = event.dyn_ref::<MouseEvent>()?;
+    let link = event
+        .target_dyn_into::<Element>()?
+        .closest("#start a[href^='./']")
+        .ok()??;
+    if !(click.ctrl_key() || click.meta_key() || click.shift_key() || click.alt_key()) {
+        event.prevent_default();
+        // The address bar may still have the folder of the click before.
+        address::push(&Url::new_with_base(&link.get_attribute("href")?, &home()).ok()?.href());
+        context.open_address();
+    }
+    Some(())
 }
 
 /// The way to the editor, and the files that were opened.

@@ -20,13 +20,13 @@ pub(crate) fn ci() -> Outcome<bool> {
 
 fn clippy_native() -> Outcome<Tally> {
     rust::ensure_components()?;
-    clippy(&[&test::NATIVE[..], &["--all-targets"]].concat())
+    clippy(&["--all-targets"])
 }
 
 fn clippy_wasm() -> Outcome<Tally> {
     rust::ensure_components()?;
     rust::ensure_wasm_target()?;
-    clippy(&["--target", WASM, "--package", "partitura", "--bins", "--examples"])
+    clippy(&["--target", WASM, "--package", "partitura", "--bins"])
 }
 
 fn clippy(targets: &[&str]) -> Outcome<Tally> {

@@ -52,8 +52,9 @@ cargo xtask format   format the Rust code with rustfmt, and the JavaScript with 
 cargo xtask ci       check the format and the lints, then all tests, also those with real clients
 
 Environment:
-  CHROMIUM    a browser to use instead of the one on the PATH
-  UPDATE=1    makes tests with expected output on file rewrite it";
+  CHROMIUM       a browser to use instead of the one on the PATH
+  PARTITURA_URL  where the built site will be, for its sitemap and the previews of its links
+  UPDATE=1       makes tests with expected output on file rewrite it";
 
 /// The result of a step. `Err` has one sentence that tells what to do.
 type Outcome<T = ()> = Result<T, String>;

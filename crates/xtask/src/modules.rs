@@ -347,6 +347,7 @@ mod tests {
         "interview",
         "start",
         "slides",
+        "articles",
         "app",
     ];
 

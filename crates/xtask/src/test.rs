@@ -7,9 +7,6 @@ use crate::{Outcome, browser, build, chromium};
 use std::process::Command;
 use std::thread;
 
-/// All crates but the app, which only the browser tests.
-pub(crate) const NATIVE: [&str; 3] = ["--workspace", "--exclude", "partitura"];
-
 /// Runs all tests. Returns whether all of them passed.
 pub(crate) fn all() -> Outcome<bool> {
     let mut parts = Parts::default();
@@ -63,7 +60,7 @@ pub(crate) fn run_parts(parts: &mut Parts) {
 
 fn native() -> Outcome<Tally> {
     let mut tally = Tally::default();
-    let status = watch(cargo(["test", "--no-fail-fast"]).args(NATIVE), |line| {
+    let status = watch(&mut cargo(["test", "--no-fail-fast"]), |line| {
         tally.add_line(line);
     })?;
     Ok(tally.closed(status.success()))
@@ -103,5 +100,5 @@ fn build_cli() -> Outcome {
         "--bin=partitura",
         "--example=gallery",
     ]);
-    run(cli.args(NATIVE), "The command line cannot be built: see above.")
+    run(&mut cli, "The command line cannot be built: see above.")
 }

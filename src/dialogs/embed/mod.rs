@@ -1,9 +1,10 @@
 //! Copies an iframe for the open run. If the browser refuses, a dialog shows the code.
 
+use crate::browser::home;
 use crate::browser::{copy_text, is_local_file};
 use crate::components::dialog::Dialog;
 use crate::context::{PageState, RunContext};
-use gloo::utils::{document, window};
+use gloo::utils::document;
 use wasm_bindgen::JsValue;
 use web_sys::{HtmlTextAreaElement, Url};
 use yew::platform::spawn_local;
@@ -38,7 +39,7 @@ fn code(page: &PageState) -> Result<String, String> {
 
 /// The browser writes the tag, and so escapes its attributes.
 fn iframe(fragment: &str, title: &str) -> Result<String, JsValue> {
-    let source = Url::new_with_base(&format!("?embed#{fragment}"), &window().location().href()?)?.href();
+    let source = Url::new_with_base(&format!("?embed#{fragment}"), &home())?.href();
     let iframe = document().create_element("iframe")?;
     for (name, value) in [("src", &*source), ("title", title), ("width", "800"), ("height", "450")] {
         iframe.set_attribute(name, value)?;

@@ -7,12 +7,12 @@ use crate::browser::copy_text;
 use crate::components::button::button;
 use crate::components::dialog::Dialog;
 use crate::components::form::{TextField, checkbox, note};
-use crate::context::{Pace, PageState, RunContext, files, use_run};
+use crate::context::{Pace, PageState, RunContext, article, files, use_run};
 use partitura_run::handout::HandoutForm;
 use partitura_run::link::Task;
 use qr::QrOffer;
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement, Url};
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::{Store, use_store};
@@ -75,7 +75,7 @@ fn OpenDialog(props: &OpenDialogProps) -> Html {
     });
     let address = form
         .fragment(context.read().link())
-        .map(|fragment| address_with(&fragment));
+        .map(|fragment| article::address_of(&format!("#{fragment}")));
     let link = AttrValue::from(address.clone().unwrap_or_default());
 
     let on_edit = props.on_edit.reform({
@@ -157,16 +157,6 @@ fn edit<T: 'static>(form: &HandoutForm, on_edit: &Callback<HandoutForm>, set: fn
         set(&mut form, value);
         form
     })
-}
-
-/// The address of this page with another fragment, and without a query.
-fn address_with(fragment: &str) -> String {
-    let Ok(address) = gloo::utils::window().location().href().and_then(|href| Url::new(&href)) else {
-        return format!("#{fragment}");
-    };
-    address.set_search("");
-    address.set_hash(fragment);
-    address.href()
 }
 
 async fn copy_link(link: AttrValue, field: NodeRef, status: UseStateSetter<String>) {

@@ -1,6 +1,7 @@
 //! The cheat sheet: one line for each question of the practice, by subject.
 
 use super::parts::{ChoiceList, prose, subject_options};
+use crate::browser::home;
 use crate::site::use_first_focus;
 use gloo::events::EventListener;
 use gloo::utils::{history, window};
@@ -42,8 +43,7 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
         let sheet = sheet.setter();
         Callback::from(move |subject| sheet.set(CheatSheet { subject }))
     };
-    let here = window().location().href().unwrap_or_default();
-    let page = here.split('#').next().unwrap_or_default();
+    let page = &home();
     let marked = |question: &InterviewQuestion| (line.as_ref() == Some(&question.id)).then_some(&first);
     html! {
         <main class="cheat-sheet">

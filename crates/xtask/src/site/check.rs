@@ -2,7 +2,7 @@
 //! not allow inline scripts.
 
 use super::folder::SiteFolder;
-use super::{PAGE, SERVICE_WORKER, SINGLE_FILE};
+use super::{PAGE, SERVICE_WORKER, SINGLE_FILE, articles};
 use crate::Outcome;
 use crate::tally::Tally;
 use miniz_oxide::deflate::compress_to_vec;
@@ -10,11 +10,17 @@ use miniz_oxide::deflate::compress_to_vec;
 /// Checks all files in the folder `dist`. Prints the problems, and the size of the download, which has no limit.
 pub(crate) fn check(dist: &str) -> Outcome<Tally> {
     let site = SiteFolder::new(dist);
-    let names = site.names()?;
+    let mut names = site.names()?;
     let in_file = |name: &str, problems: Vec<String>| -> Vec<String> {
         problems.iter().map(|problem| format!("{name}: {problem}")).collect()
     };
-    let mut wrong = in_file(PAGE, page_problems(&site.text(PAGE)?));
+    let mut wrong = Vec::new();
+    for page in names.iter().filter(|name| name.ends_with(PAGE)) {
+        // A chapter may link to its sources.
+        let text = site.text(page)?.replace("<a href=\"https://", "");
+        wrong.extend(in_file(page, page_problems(&text)));
+    }
+    names.retain(|name| !articles::has(name));
     for name in &names {
         if ![PAGE, SERVICE_WORKER, SINGLE_FILE].contains(&name.as_str()) && !has_hash(name) {
             wrong.push(format!("{name} has no hash in its name, so it would stay in caches"));
@@ -110,7 +116,9 @@ fn style_problems(style: &str) -> Vec<String> {
 }
 
 fn is_relative(address: &str) -> bool {
-    ["./", "data:", "#"].iter().any(|start| address.starts_with(start))
+    ["./", "../", "data:", "#"]
+        .iter()
+        .any(|start| address.starts_with(start))
 }
 
 /// All values of an attribute in a text.

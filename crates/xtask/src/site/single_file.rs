@@ -2,7 +2,7 @@
 
 use super::folder::SiteFolder;
 use super::policy::hash_source;
-use super::{SERVICE_WORKER, SINGLE_FILE};
+use super::{SERVICE_WORKER, SINGLE_FILE, articles};
 use crate::Outcome;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use miniz_oxide::deflate::compress_to_vec_zlib;
@@ -22,7 +22,7 @@ pub(super) fn fill_shell(site: &SiteFolder) -> Outcome {
 /// Writes the single file of a finished site.
 pub(super) fn write(site: &SiteFolder) -> Outcome {
     let mut names = site.names()?;
-    names.retain(|name| name != SERVICE_WORKER);
+    names.retain(|name| name != SERVICE_WORKER && !articles::has(name));
     let files = names.iter().map(|name| site.bytes(name)).collect::<Outcome<Vec<_>>>()?;
     let sizes: Vec<_> = names.iter().zip(files.iter().map(Vec::len)).collect();
     let mut archive = serde_json::json!(sizes).to_string().into_bytes();

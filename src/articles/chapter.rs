@@ -1,0 +1,45 @@
+//! The article of a chapter of the handbook.
+
+use super::{Article, rendered};
+use crate::handbook::chapter::ChapterText;
+use crate::handbook::files;
+use crate::site::frame::{SiteSection, frame};
+use futures::executor::block_on;
+use partitura_library::handbook::HandbookAddress;
+use partitura_scene::lesson::live;
+use partitura_words::shortened;
+use std::rc::Rc;
+use yew::html;
+
+/// Search engines show about this many letters of a description.
+const DESCRIPTION: usize = 160;
+
+/// An empty id gives the contents.
+pub(super) fn article(id: &str) -> Result<Article, String> {
+    let (files, address) = (
+        Rc::new(block_on(files::load(id.to_owned()))?),
+        HandbookAddress::new(id, ""),
+    );
+    let first_paragraph = files
+        .chapter
+        .sections
+        .iter()
+        .find_map(|section| section.text.lines().next());
+    // The search needs the app. Its place is kept.
+    let search = html! { <span class="ghost"></span> };
+    Ok(Article {
+        fragment: address.to_string(),
+        title: format!("{} · Kafka handbook", files.chapter.title()),
+        description: shortened(first_paragraph.unwrap_or_default(), DESCRIPTION).to_string(),
+        preview: files
+            .moments
+            .first()
+            .map_or(live::LESSON, |moment| &moment.lesson)
+            .to_owned(),
+        html: rendered(frame(
+            SiteSection::Handbook,
+            search,
+            html! { <ChapterText {files} {address} /> },
+        )),
+    })
+}

@@ -1,0 +1,59 @@
+//! The article of a lesson. The lesson is played for it, so its answers and pictures are those of the run.
+
+use super::{Article, preview, rendered, step};
+use crate::components::icon::{Icon, sign};
+use crate::lesson::text::prose;
+use partitura_draw::Still;
+use partitura_lesson::Scenario;
+use partitura_library::lesson_address;
+use partitura_run::intent::Intent;
+use partitura_scene::lesson::still::StepPictures;
+use yew::html;
+
+/// The article of a built-in lesson, and the picture for its preview.
+pub(super) fn article(id: &str) -> Result<(Article, Still), String> {
+    let lesson = Scenario::built_in(id).ok_or("its file has a mistake.")?;
+    let mut pictures = StepPictures::new(lesson.clone())?;
+    let (mut sections, mut previews) = (Vec::new(), Vec::new());
+    for (number, step) in lesson.steps.iter().enumerate() {
+        pictures.execute(Intent::GoToStep(number));
+        sections.push(step::played(step, &mut pictures)?);
+        previews.extend(
+            pictures
+                .picture(preview::ROOM)
+                .ok()
+                .map(|picture| picture.with_caption(&step.title)),
+        );
+    }
+    if pictures.playback().has_summary_next() {
+        pictures.execute(Intent::NextStep);
+        sections.push(step::summary(&pictures)?);
+    }
+    let question = lesson.question.as_ref().unwrap_or(&lesson.title);
+    let page = html! {
+        <>
+            <header class="top lesson-top">
+                <p class="brand"><a href="#" title="All questions">{ sign(Icon::Logo) }<span>{ "Partitura" }</span></a></p>
+                <h1>{ question }</h1>
+                <p class="article-lead">{ &lesson.title }{ ". " }{ prose(&lesson.summary, &lesson.glossary) }</p>
+            </header>
+            <main>{ for sections }</main>
+        </>
+    };
+    let article = Article {
+        fragment: lesson_address(id, None),
+        title: format!("{} · Kafka lesson", lesson.title),
+        description: format!("{question} {}", lesson.summary),
+        preview: id.to_owned(),
+        html: rendered(page),
+    };
+    // The first step often only sets the scene.
+    Ok((
+        article,
+        previews
+            .into_iter()
+            .take(2)
+            .next_back()
+            .ok_or("no step has a picture.")?,
+    ))
+}

@@ -1,0 +1,81 @@
+//! The picture of a step in an article, with the line above it.
+
+use crate::components::svg::px;
+use crate::components::topics;
+use crate::context::PageLayout;
+use crate::lesson::caption;
+use crate::panel;
+use crate::views::queue;
+use partitura_draw::{Still, svg_elements};
+use partitura_lesson::ViewId;
+use partitura_run::Side;
+use partitura_scene::lesson::still::StepPictures;
+use partitura_scene::shown::ShownRun;
+use partitura_scene::views::queue::scene::QueueScene;
+use yew::{Callback, Html, classes, html};
+
+/// The app's room for a picture in windows of 1440 × 900 and 390 × 844, in CSS pixels. Other windows scale it.
+const DESK: (f64, f64) = (1051.0, 755.0);
+const PHONE: (f64, f64) = (390.0, 356.0);
+/// What other parts take of that room. The last two do so only on a phone.
+const PANEL_WIDTH: f64 = 300.0;
+const TOPICS_HEIGHT: f64 = 54.0;
+const ANSWERS_HEIGHT: f64 = 93.0;
+const FIGURE_HEIGHT: f64 = 24.0;
+
+/// The moment at which the lesson stands. `Err` if an article cannot show its view.
+pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
+    let playback = pictures.playback();
+    let (run, view) = (playback.run(), playback.step_view());
+    let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
+    let has_panel = panel::is_needed(&PageLayout::default(), &shown.pointed);
+    let has_topics = run.world().setup().topics.len() > 1 && !matches!(view.main_view(), ViewId::System | ViewId::Flow);
+    let taken = |is_there: bool, length: f64| if is_there { length } else { 0.0 };
+    let desk = (
+        DESK.0 - taken(has_panel, PANEL_WIDTH),
+        DESK.1 - taken(has_topics, TOPICS_HEIGHT),
+    );
+    let beside = taken(has_topics && view != ViewId::Clients, TOPICS_HEIGHT)
+        + taken(playback.is_asking() || playback.is_at_summary(), ANSWERS_HEIGHT)
+        + taken(playback.figure().is_some(), FIGURE_HEIGHT);
+    let phone = (PHONE.0, PHONE.1 - beside);
+    let picture = match (pictures.picture(phone), pictures.picture(desk)) {
+        (Ok(small), Ok(large)) => html! {
+            <div class="article-picture" role="img" tabindex="0" aria-label={large.description.clone()}>
+                { svg("for-phone", &small, phone) }{ svg("for-desk", &large, desk) }
+            </div>
+        },
+        _ if view == ViewId::Queue => {
+            let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette, &shown.marked_troubles());
+            html! { <fieldset disabled=true>{ queue::picture(&scene, false, &Callback::noop()) }</fieldset> }
+        }
+        _ => return Err(format!("an article cannot show the view {}.", view.title())),
+    };
+    let class = classes!(
+        "place-stage",
+        playback.is_asking().then_some("is-asking"),
+        has_panel.then_some("has-panel")
+    );
+    Ok(html! {
+        <figure {class}>
+            if has_topics { <fieldset disabled=true>{ topics::bar(run, &shown, &Callback::noop()) }</fieldset> }
+            <div class="caption">{ caption::line(playback, &shown.troubles) }{ caption::figure(playback) }</div>
+            <div class="stage-frame">{ picture }</div>
+        </figure>
+    })
+}
+
+/// A picture that is larger than its room scrolls, as in the app.
+fn svg(class: &'static str, picture: &Still, room: (f64, f64)) -> Html {
+    let (width, height) = picture.size;
+    let style = format!(
+        "--wide:{:.1}%;--high:{:.1}%",
+        100.0 * width / room.0,
+        100.0 * height / room.1
+    );
+    html! {
+        <svg class={classes!("drawing-picture", class)} viewBox={format!("0 0 {} {}", px(width), px(height))} {style}>
+            { Html::from_html_unchecked(svg_elements(&picture.shapes, None).into()) }
+        </svg>
+    }
+}

@@ -1,0 +1,122 @@
+//! A step of a lesson in its article. A guess is a ticked box, and `static/css/article.css` then shows the reply to it.
+
+use super::stage::stage;
+use crate::lesson::text::{self, asked, number_field, position, prose, told};
+use partitura_lesson::{Answers, Ask, Glossary, Step};
+use partitura_library::lesson_address;
+use partitura_run::guess::Given;
+use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
+use partitura_scene::lesson::order::next_after;
+use partitura_scene::lesson::still::StepPictures;
+use yew::{Html, html};
+
+/// The step that was opened last. Its clip is played if it waits for a guess.
+pub(super) fn played(step: &Step, pictures: &mut StepPictures) -> Result<Html, String> {
+    let lesson = pictures.playback().run().scenario().clone();
+    let Some(ask) = &step.ask else {
+        return Ok(section(
+            pictures.playback(),
+            stage(pictures)?,
+            told(step, &lesson, None),
+        ));
+    };
+    let before = stage(pictures)?;
+    pictures.execute(Intent::Answer(Given::Pass));
+    let playback = pictures.playback();
+    let reply = |given| {
+        let mut guess = playback.guess().cloned();
+        guess.iter_mut().for_each(|guess| guess.given = given);
+        told(step, &lesson, guess.as_ref())
+    };
+    let choices = match &ask.answers {
+        Answers::Choices(choices) => choices.len(),
+        Answers::Number(_) => 0,
+    };
+    let text = html! {
+        <>
+            <div class="article-question">{ asked(ask, &lesson.glossary) }{ answers(ask, &lesson.glossary) }</div>
+            <div data-reply="pass">{ reply(Given::Pass) }</div>
+            for choice in 0..choices { <div data-reply={choice.to_string()}>{ reply(Given::Choice(choice)) }</div> }
+        </>
+    };
+    Ok(section(playback, html! { <>{ before }{ stage(pictures)? }</> }, text))
+}
+
+/// The last screen, which must be open.
+pub(super) fn summary(pictures: &StepPictures) -> Result<Html, String> {
+    let playback = pictures.playback();
+    Ok(section(
+        playback,
+        stage(pictures)?,
+        text::summary(playback.run().scenario()),
+    ))
+}
+
+/// It has the classes of the app's page, so that nothing moves when the app takes its place.
+fn section(playback: &Playback, stages: Html, text: Html) -> Html {
+    let number = playback.step_number() + 1 + usize::from(playback.is_at_summary());
+    html! {
+        <section
+            id={lesson_address(&playback.run().scenario().id, Some(number)).split_off(1)}
+            class="page"
+            data-mode="lesson"
+            data-view={playback.step_view().name()}
+            data-side="none"
+            data-step={number.to_string()}
+            data-at={playback.step().map(|step| (step.at_us as f64 / 1e6).to_string())}
+        >
+            <div class="panel left">
+                <div class="lesson-head">{ position(playback, false) }<span class="ghost square"></span></div>
+                <div class="lesson-body" tabindex="0">{ text }</div>
+                { way_on(playback, number) }
+            </div>
+            { stages }
+        </section>
+    }
+}
+
+/// No radio button, because an arrow key would choose one on the way to the next.
+fn guess(class: &'static str, value: &str, words: Html) -> Html {
+    html! { <label {class}><input type="checkbox" value={value.to_owned()} /><span>{ words }</span></label> }
+}
+
+fn answers(ask: &Ask, glossary: &Glossary) -> Html {
+    match &ask.answers {
+        Answers::Choices(choices) => html! {
+            <ol class="answers">
+                for (index, choice) in choices.iter().enumerate() {
+                    <li>{ guess("answer", &index.to_string(), prose(&choice.answer, glossary)) }</li>
+                }
+            </ol>
+        },
+        Answers::Number(number) => html! {
+            <div class="number-answer">{ number_field(&number.unit) }{ guess("quiet", "number", "Check".into()) }</div>
+        },
+    }
+}
+
+/// `static/boot.js` turns to the step that a button has as its value. `number` counts from 1.
+fn way_on(playback: &Playback, number: usize) -> Html {
+    let lesson = playback.run().scenario();
+    let is_last = number >= lesson.steps.len() && !playback.has_summary_next();
+    let next = next_after(&lesson.id, false).filter(|_| is_last);
+    html! {
+        <div class="lesson-foot">
+            <div class="lesson-nav">
+                <button type="button" class="quiet" value={(number - 1).to_string()} disabled={number == 1}>{ "Back" }</button>
+                if playback.guess().is_some() && !playback.is_at_summary() { { guess("strong", "pass", "Show me".into()) } }
+                if let Some(next) = &next {
+                    <a class="strong" href={lesson_address(next.id, None)}>{ "Next question" }</a>
+                } else if is_last {
+                    <a class="strong" href="#">{ "All questions" }</a>
+                } else {
+                    <button type="button" class="strong" value={(number + 1).to_string()}>
+                        { if playback.has_summary_next() { "Summary" } else { "Next" } }
+                    </button>
+                }
+            </div>
+            if let Some(next) = next { <p class="lesson-next">{ next.question }</p> }
+        </div>
+    }
+}

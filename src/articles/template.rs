@@ -1,0 +1,135 @@
+//! Makes the page of an article from the built start page, which names the styles and the app.
+
+use super::{Article, preview};
+use crate::context::article::folder_of;
+use partitura_draw::escaped;
+use partitura_scene::lesson::live;
+
+/// What stands around the parts of `index.html` that an article replaces.
+const TITLE: [&str; 2] = ["<title>", "</title>"];
+const DESCRIPTION: [&str; 2] = ["<meta name=\"description\" content=\"", "\""];
+const START: [&str; 2] = ["<body>", "<!-- What only the app needs"];
+const ARTICLE: [&str; 2] = ["<!-- An article stands here. -->", "<"];
+
+pub(super) struct Template {
+    start: String,
+    /// The whole address of the site, with a slash at its end.
+    address: Option<String>,
+}
+
+impl Template {
+    pub(super) fn new(start: String, address: Option<&str>) -> Result<Self, String> {
+        let mut marks = [TITLE, DESCRIPTION, START, ARTICLE].into_iter().flatten();
+        if let Some(mark) = marks.find(|mark| !start.contains(mark)) {
+            return Err(format!("index.html lacks `{mark}`."));
+        }
+        if let Some(wrong) =
+            address.filter(|address| !address.starts_with("https://") && !address.starts_with("http://"))
+        {
+            return Err(format!(
+                "PARTITURA_URL is `{wrong}`, but must begin with https:// or http://."
+            ));
+        }
+        let address = address.map(|address| escaped(address.trim_end_matches('/')) + "/");
+        Ok(Self { start, address })
+    }
+
+    /// The folder of an article, and its page.
+    pub(super) fn page(&self, article: &Article) -> Result<(String, String), String> {
+        let Article { fragment, html, .. } = article;
+        let folder = folder_of(fragment).ok_or_else(|| format!("{fragment} has no folder."))?;
+        let up = way_up(&folder);
+        let page = replaced(&self.start, START, |_| String::new());
+        let page = replaced(&page, TITLE, |_| escaped(&article.title) + " · Partitura");
+        let page = replaced(&page, DESCRIPTION, |_| escaped(&article.description));
+        let page = page
+            .replace(" href=\"./", &format!(" href=\"{up}"))
+            .replace(" src=\"./", &format!(" src=\"{up}"));
+        // The app must not take the network from the article. `static/boot.js` loads it afterwards.
+        let page = page
+            .replace(" rel=\"modulepreload\"", "")
+            .replace(" rel=\"preload\"", "");
+        // For a moment the app is on the page, too, and a test's name must mean one element.
+        let html = replaced(html, [" data-testid=\"", "\""], |_| String::new()).replace(" data-testid=\"\"", "");
+        let html = format!(
+            "<div id=\"article\" data-fragment=\"{fragment}\">{}</div>",
+            linked(&html, &folder)
+        );
+        let page = replaced(&self.with_preview(&page, &folder, &article.preview), ARTICLE, |_| {
+            html.clone()
+        });
+        Ok((folder, page))
+    }
+
+    pub(super) fn start_page(&self) -> String {
+        self.with_preview(&linked(&self.start, ""), "", live::LESSON)
+    }
+
+    /// It lists the start page and those folders.
+    pub(super) fn sitemap(&self, folders: &[String]) -> String {
+        let entry = |folder: &str| {
+            format!(
+                "<url><loc>{}{folder}</loc></url>\n",
+                self.address.as_deref().unwrap_or("./")
+            )
+        };
+        let entries: String = [""]
+            .into_iter()
+            .chain(folders.iter().map(String::as_str))
+            .map(entry)
+            .collect();
+        format!(
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
+             <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{entries}</urlset>\n"
+        )
+    }
+
+    /// Adds what a chat reads of a page: the tags of Open Graph.
+    fn with_preview(&self, page: &str, folder: &str, lesson: &str) -> String {
+        let part = |[open, close]: [&str; 2]| page.split(open).nth(1)?.split(close).next();
+        let image = self.address.clone().unwrap_or_else(|| way_up(folder)) + &preview::path(lesson);
+        let url = self.address.clone().map(|address| address + folder);
+        let tags = [
+            ("og:type", Some("website")),
+            ("og:title", part(TITLE)),
+            ("og:description", part(DESCRIPTION)),
+            ("og:image", Some(&*image)),
+            ("og:url", url.as_deref()),
+            ("twitter:card", Some("summary_large_image")),
+        ];
+        let tag =
+            |(name, value): (_, Option<_>)| Some(format!("\n  <meta property=\"{name}\" content=\"{}\">", value?));
+        let tags: String = tags.into_iter().filter_map(tag).collect();
+        page.replacen(TITLE[1], &(TITLE[1].to_owned() + &tags), 1)
+    }
+}
+
+/// From a folder to the start page.
+fn way_up(folder: &str) -> String {
+    match folder.matches('/').count() {
+        0 => "./".to_owned(),
+        depth => "../".repeat(depth),
+    }
+}
+
+/// Lets the links of the page in that folder work without the app: each fragment gets the folder of its article.
+fn linked(html: &str, folder: &str) -> String {
+    replaced(html, [" href=\"", "\""], |target| {
+        match folder_of(target).unwrap_or_default() {
+            other if other != folder && target.starts_with('#') => format!("{}{other}{target}", way_up(folder)),
+            _ => target.to_owned(),
+        }
+    })
+}
+
+/// Replaces each part of a text that stands between the two marks.
+fn replaced(text: &str, [open, close]: [&str; 2], new: impl Fn(&str) -> String) -> String {
+    let parts = text
+        .split(open)
+        .enumerate()
+        .map(|(place, part)| match part.split_once(close) {
+            Some((old, rest)) if place > 0 => format!("{}{close}{rest}", new(old)),
+            _ => part.to_owned(),
+        });
+    parts.collect::<Vec<_>>().join(open)
+}

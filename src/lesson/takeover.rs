@@ -1,0 +1,90 @@
+//! The app takes the place of a lesson's article: at the reader's step, and with the guesses that were made.
+//! `src/articles/step.rs` writes what is read here.
+
+use super::text::typed_number;
+use crate::context::{Pace, PageState, article, use_run};
+use gloo::utils::document;
+use partitura_run::guess::Given;
+use partitura_run::intent::Intent;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlInputElement};
+use yew::prelude::*;
+
+/// Draws nothing. The article's picture stays above the app's until the run has reached its moment.
+#[component]
+pub fn Takeover() -> Html {
+    let (context, is_taken) = (use_run(Pace::Controls), use_state(|| false));
+    let is_seeking = context.read().playback.is_seeking();
+    use_effect_with((*is_taken, is_seeking), move |_| {
+        let Some(article) = article::element() else { return };
+        if !*is_taken {
+            context.change(|page| follow_reader(page, &article));
+            return is_taken.set(true);
+        }
+        if !article.has_attribute("data-taken") {
+            keep_reading_place(&article);
+        }
+        let layout = &context.read().layout;
+        if is_seeking && !layout.is_lab && !layout.is_presenting {
+            let _ = article.set_attribute("data-taken", "");
+        } else {
+            article.remove();
+        }
+    });
+    Html::default()
+}
+
+fn find(inside: &Element, selector: &str) -> Option<Element> {
+    inside.query_selector(selector).ok()?
+}
+
+fn follow_reader(page: &mut PageState, article: &Element) {
+    let count = page.playback.run().scenario().steps.len();
+    let section = |step: usize| find(article, &format!("[data-step='{}']", step + 1));
+    let turned_to = article
+        .get_attribute("data-turned-to")
+        .and_then(|step| step.parse::<usize>().ok());
+    let open = turned_to.map_or(page.playback.step_number(), |step| step.saturating_sub(1));
+    // The open step comes last. The summary follows the last step.
+    let last = open.min(count.saturating_sub(1));
+    for step in (0..count).filter(|step| *step != last).chain([last]) {
+        let guess = section(step).and_then(|section| guess_in(&section));
+        if step != page.playback.step_number() && (guess.is_some() || step == last) {
+            page.execute(Intent::GoToStep(step));
+        }
+        if let Some(guess) = guess.filter(|_| page.playback.is_asking()) {
+            page.execute(Intent::Answer(guess));
+            page.execute(Intent::FinishClip);
+        }
+    }
+    if open == count && page.playback.has_summary_next() {
+        page.execute(Intent::FinishClip);
+        page.execute(Intent::NextStep);
+    }
+}
+
+fn guess_in(section: &Element) -> Option<Given> {
+    let input = |selector| find(section, selector)?.dyn_into::<HtmlInputElement>().ok();
+    match input("input:checked")?.value().as_str() {
+        "number" => typed_number(&input("[type=number]")?).or(Some(Given::Pass)),
+        value => Some(value.parse().map_or(Given::Pass, Given::Choice)),
+    }
+}
+
+/// Gives the app's text the open *Why?*, the half-typed number and the scroll position of the article's.
+fn keep_reading_place(article: &Element) -> Option<()> {
+    let read = find(article, "[data-open] .lesson-body")?;
+    let text = document().query_selector("#app .lesson-body").ok()??;
+    if let Some(why) = find(&read, ".why[open]").and(find(&text, ".why")) {
+        let _ = why.set_attribute("open", "");
+    }
+    let field = |inside| find(inside, "[type=number]")?.dyn_into::<HtmlInputElement>().ok();
+    if let Some((typed, field)) = field(&read).zip(field(&text)) {
+        field.set_value(&typed.value());
+        if typed.matches(":focus") == Ok(true) {
+            let _ = field.focus();
+        }
+    }
+    text.set_scroll_top(read.scroll_top());
+    Some(())
+}
