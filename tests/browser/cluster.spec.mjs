@@ -129,6 +129,20 @@ test("a click before the app has arrived opens the dialog afterwards", async ({ 
   await expect(dialog(page)).toBeVisible();
 });
 
+test("its program is loaded when it is opened, and dropped files wait for another try", async ({
+  page,
+  complaints,
+}) => {
+  complaints.allow(/ERR_FAILED/);
+  await page.route(/partitura-cluster_bg\.wasm$/, (route) => route.abort(), { times: 1 });
+  await visit(page);
+  await dropOn(page.getByRole("heading", { level: 1 }), ["pastes/now-broker-down.txt"]);
+  await expect(dialog(page).getByRole("alert")).toContainText("did not arrive");
+  await press(page, "Try again");
+  await expect(page.getByRole("row", { name: /^Broker 3/ })).toContainText("It is down already.");
+  await expect(dialog(page)).toHaveCount(1);
+});
+
 test("each run is played in the worker, and none without it", async ({ page, complaints }) => {
   complaints.allow(/ERR_FAILED/);
   await start(page);

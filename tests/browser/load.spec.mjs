@@ -3,21 +3,10 @@
 import { readdir } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { dist } from "./server.mjs";
-import { expect, expectAccessible, id, open, playUntil, test } from "./support.mjs";
+import { expect, expectAccessible, holdWasm, id, open, playUntil, test } from "./support.mjs";
 
 const loading = (page) => page.locator("#loading");
 const trouble = (page) => page.getByRole("alert").filter({ visible: true });
-
-/** Delays the wasm until the returned function is called. */
-async function holdWasm(page) {
-  let release;
-  const released = new Promise((resolve) => (release = resolve));
-  await page.route("**/*.wasm", async (route) => {
-    await released;
-    await route.continue();
-  });
-  return release;
-}
 
 test("the app loads from a subfolder of a static host", async ({ page, site }) => {
   const asked = [];
@@ -160,7 +149,8 @@ test("each file of the build has a hash in its name, so that a cache cannot retu
   const files = (await readdir(dist, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
   const addresses = files.map((file) => relative(dist, join(file.parentPath, file.name)));
   const plain = addresses.filter((address) => !/-[0-9a-f]{8,}[._/]/.test(address));
-  expect(plain.filter((address) => address !== "partitura.html").sort()).toEqual(["index.html", "service-worker.js"]);
+  const isLinkedTo = /^(partitura\.html|sitemap\.xml|(lessons|handbook)\/([a-z0-9-]+\/)?(index\.html|preview\.png))$/;
+  expect(plain.filter((address) => !isLinkedTo.test(address)).sort()).toEqual(["index.html", "service-worker.js"]);
 });
 
 test("the server for these tests serves only the build", async ({ request, site }) => {

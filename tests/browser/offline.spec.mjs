@@ -121,6 +121,10 @@ test("after one visit on bad Wi-Fi, everything works with a silent host and with
   await host.stop();
   await visit(tab, host.remote);
   await expectSearchAndHandbook(tab);
+  await visit(tab, `${host.remote}lessons/one-owner/`);
+  await expectLesson(tab);
+  await visit(tab, `${host.remote}handbook/failures/`);
+  await expect(tab.getByRole("heading", { name: "A clean stop" })).toBeVisible();
   await visit(tab, `${host.remote}index.html?from=mail${LESSON}`);
   await expectLesson(tab);
   await expectAllFiles(tab);

@@ -14,6 +14,7 @@ const types = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
   ".json": "application/json",
+  ".png": "image/png",
   ".svg": "image/svg+xml",
   ".toml": "text/plain; charset=utf-8",
   ".wasm": "application/wasm",
@@ -60,7 +61,7 @@ async function fileFor(address, root, base) {
     return undefined;
   }
   if (!path.startsWith(base) || path.includes("\0")) return undefined;
-  const name = path.slice(base.length) || "index.html";
+  const name = path.slice(base.length) + (path.endsWith("/") ? "index.html" : "");
   const file = normalize(join(root, name));
   if (!file.startsWith(root + sep)) return undefined;
   const found = await stat(file).catch(() => undefined);

@@ -115,6 +115,17 @@ export async function visit(page, address = "./") {
   await arrive(page);
 }
 
+/** Delays the wasm until the returned function is called. */
+export async function holdWasm(page) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  await page.route("**/*.wasm", async (route) => {
+    await released;
+    await route.continue();
+  });
+  return release;
+}
+
 /** Opens a run with all its settings. If its step asks a question, the question is skipped. */
 export async function open(page, address = "./#v1;scenario=world-cup") {
   await visit(page, address);

@@ -1,0 +1,221 @@
+// Each lesson and chapter is a page of plain HTML. The app loads behind it, and takes its place.
+
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import sharp from "sharp";
+import { lessonsWith } from "./lessons.mjs";
+import { dist } from "./server.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessible,
+  expectNothingSticksOut,
+  holdWasm,
+  id,
+  phone,
+  playUntil,
+  test,
+  visit,
+} from "./support.mjs";
+
+const HOT_KEY = "./lessons/celebrity-ad/";
+const STEP_3 = `${HOT_KEY}#v1;scenario=celebrity-ad;step=3`;
+const built = (name) => readFileSync(join(dist, name), "utf8");
+const seen = (page, selector) => page.locator(selector).filter({ visible: true });
+const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+const tick = (within, name) => within.getByRole("checkbox", { name }).click();
+
+/** Opens an article. The returned function lets the app arrive, and waits until it has taken over. */
+async function read(page, address) {
+  const release = await holdWasm(page);
+  await page.goto(address, { waitUntil: "domcontentloaded" });
+  return async () => {
+    release();
+    await expect(page.locator("#loading")).toHaveCount(0);
+    await playUntil(page, (expect) => expect(page.locator("#article")).toHaveCount(0));
+    await arrive(page);
+  };
+}
+
+test("the sitemap has each lesson and chapter, and each page has its steps, its preview and links that exist", async () => {
+  const folders = [...built("sitemap.xml").matchAll(/<loc>\.\/(.*?)<\/loc>/g)].map(([, folder]) => folder);
+  const chapters = [...built("handbook/index.html").matchAll(/href="\.\.\/(handbook\/[a-z-]+\/)/g)];
+  expect(chapters.length).toBeGreaterThan(10);
+  for (const [lesson, steps] of lessonsWith(/^text = /m)) {
+    expect(folders).toContain(`lessons/${lesson}/`);
+    expect(built("index.html")).toContain(`href="./lessons/${lesson}/#`);
+    const sections = built(`lessons/${lesson}/index.html`).split(" data-step=");
+    for (const step of steps)
+      expect(/class="told".*(<svg[^>]*for-phone|<table)/s.test(sections[step]), `${lesson} ${step}`).toBe(true);
+  }
+  for (const folder of folders) {
+    const page = built(`${folder}index.html`);
+    const tag = (name) => page.match(`property="og:${name}" content="(.*?)"`)[1];
+    expect(tag("description").length, folder).toBeGreaterThan(20);
+    expect(await sharp(join(dist, folder, tag("image"))).metadata(), folder).toMatchObject({
+      format: "png",
+      width: 1200,
+      height: 630,
+    });
+    const linked = [...page.matchAll(/<a [^>]*?href="(\.[^"#]*)/g)].map(([, path]) => join("/", folder, path).slice(1));
+    expect(
+      linked.filter((other) => !folders.includes(other)),
+      folder,
+    ).toEqual([]);
+  }
+});
+
+for (const size of [phone, { width: 1280, height: 720 }]) {
+  for (const guess of [undefined, "More partitions"]) {
+    test(`nothing moves when the app takes over ${guess ? "a guess" : "a question"} at ${size.width} px`, async ({
+      page,
+    }) => {
+      await page.setViewportSize(size);
+      const takeOver = await read(page, STEP_3);
+      await expect(page.getByRole("progressbar")).toBeVisible();
+      await expect(page.getByRole("heading", { level: 2 })).toHaveText([/Which change helps/]);
+      if (guess) await tick(page, guess);
+      await expect(page.getByRole("img")).toBeInViewport({ ratio: 0.99 });
+      await expectAccessible(page);
+      await expectNothingSticksOut(page);
+      const parts = seen(page, ".lesson-body h2, .answer > span, .verdict, .say, .lesson-nav > *, .drawing-picture");
+      const places = () =>
+        parts.evaluateAll((all) =>
+          all.map((part) => {
+            const { x, y, width, height } = part.getBoundingClientRect();
+            return `${part.matches("svg") ? "picture" : part.textContent}: ${[x, y, width, height].map(Math.round)}`;
+          }),
+        );
+      const before = await places();
+      expect(before.join()).toContain(guess ? "You said “More partitions”" : "Show me");
+      await takeOver();
+      expect(await places()).toEqual(before);
+    });
+  }
+}
+
+test("a reader can go on while the app loads, and finds each guess again", async ({ page }) => {
+  const takeOver = await read(page, HOT_KEY);
+  await press(page, "Next");
+  await tick(page, "No, all consumers fall behind");
+  await press(page, "Next");
+  await tick(page, "Several keys");
+  await press(page, "Next");
+  await seen(page, "summary").click();
+  await takeOver();
+  await expect(id(page, "step-number")).toHaveText("Step 4 of 5");
+  await expect(id(page, "step-why")).toHaveAttribute("open");
+  await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
+  for (const verdict of ["That is right", "You said “No, all consumers fall behind”"]) {
+    await press(page, "Back");
+    await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText(verdict));
+  }
+});
+
+test("a guessed number is kept, and so is the summary", async ({ page }) => {
+  const [[lesson, [step]]] = lessonsWith(/\bunit = /);
+  let takeOver = await read(page, `./lessons/${lesson}/#v1;scenario=${lesson};step=${step}`);
+  await page.getByRole("spinbutton").fill("987");
+  await tick(page, "Check");
+  await expect(seen(page, ".verdict")).toContainText("The answer");
+  await takeOver();
+  await expect(id(page, "verdict")).toContainText("You said “987");
+
+  takeOver = await read(page, `${HOT_KEY}#v1;scenario=celebrity-ad;step=5`);
+  await tick(page, "Show me");
+  await press(page, "Summary");
+  await takeOver();
+  await expect(id(page, "remember")).toBeVisible();
+});
+
+test("Share leads to the article at the same step, unless the run was changed", async ({ page, site }) => {
+  const shared = async (address, task = "") => {
+    await visit(page, address);
+    await id(page, "share").click();
+    await page.getByLabel("Task", { exact: true }).fill(task);
+    return page.getByLabel("Link", { exact: true }).inputValue();
+  };
+  expect(await shared("./#v1;scenario=celebrity-ad;partitions=7")).toContain(`${site.url}#v1;`);
+  for (const [moment, task, title] of [
+    ["", "", /Which change helps/],
+    [";at=22", "", /Eight keys instead of one/],
+    ["", "Find the hot key. ".repeat(9), /Which change helps/],
+  ]) {
+    const link = await shared(`./#v1;scenario=celebrity-ad;step=3${moment}`, task);
+    expect(link).toContain(`${site.url}lessons/celebrity-ad/`);
+    const takeOver = await read(page, link);
+    await expect(seen(page, ".lesson-body h2")).toHaveText(title);
+    await takeOver();
+    await expect(seen(page, ".lesson-body h2")).toHaveText(title);
+    await expect(id(page, "task")).toHaveCount(task ? 1 : 0);
+  }
+});
+
+test("the folder follows the lesson, and Back and the logo lead where they should", async ({ page, site }) => {
+  const title = page.locator("#app .lesson-top");
+  await visit(page, HOT_KEY);
+  await page.evaluate(() => (location.hash = "#v1;scenario=one-owner"));
+  await expect(page).toHaveURL(`${site.url}lessons/one-owner/#v1;scenario=one-owner`);
+  await expect(page).not.toHaveTitle(/A hot key/);
+  await page.goBack();
+  await expect(title).toContainText("One key gets 60 %");
+  await id(page, "home").click();
+  await expect(id(page, "write")).toBeVisible();
+
+  await page.evaluate(() => (globalThis.isSamePage = true));
+  await page.locator("[data-lesson=broker-dies]").click();
+  await expect(title).toContainText("What happens when a leader dies?");
+  await expect(page).toHaveURL(/lessons\/broker-dies\/#/);
+  await page.goBack();
+  await expect(id(page, "write")).toBeVisible();
+  expect(await page.evaluate(() => globalThis.isSamePage)).toBe(true);
+});
+
+test("an article does not stand in for another lesson", async ({ page }) => {
+  const takeOver = await read(page, `${HOT_KEY}#v1;scenario=one-owner`);
+  await expect(page.locator("#article")).toHaveCount(0);
+  await takeOver();
+  await expect(page).toHaveURL(/lessons\/one-owner\//);
+});
+
+test("the bar is full when the app has arrived, and the article stays if it cannot start", async ({
+  page,
+  complaints,
+}) => {
+  complaints.allow(/ERR_FAILED|did not arrive/);
+  await page.route("**/*.toml", (route) => route.abort());
+  await page.goto(STEP_3);
+  await expect(page.getByRole("alert")).toContainText("did not arrive");
+  await expect(page.locator("#loading progress")).toHaveJSProperty("position", 1);
+  expect(Number(await page.locator("#loading progress").getAttribute("max"))).toBeGreaterThan(1e6);
+  await tick(page, "Several keys");
+  await expect(seen(page, ".verdict")).toContainText("That is right");
+});
+
+test("a chapter opens at its heading, and stays where its reader is", async ({ page }) => {
+  const takeOver = await read(page, "./handbook/failures/#handbook;chapter=failures;heading=a-clean-stop");
+  const heading = page.getByRole("heading", { name: "A clean stop" });
+  await expect(heading).toBeInViewport();
+  await page.evaluate(() => scrollBy(0, -150));
+  const place = await heading.boundingBox();
+  await takeOver();
+  expect(await heading.boundingBox()).toEqual(place);
+  await expect(id(page, "open-search")).toBeVisible();
+});
+
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false, viewport: phone });
+  test("a lesson has all its steps, and a guess comes before its answer", async ({ page }) => {
+    await page.goto("./");
+    await page.getByRole("link", { name: /^Salting/ }).click();
+    await expect(page.getByRole("img")).toHaveCount(5);
+    const step = page.locator("[data-step='3']");
+    await expect(step.getByRole("heading")).toHaveText([/Which change helps/]);
+    await expect(step.getByRole("heading")).toBeInViewport();
+    await tick(step, "More consumers");
+    await expect(step.getByRole("heading")).toHaveText([/Which change/, /Eight keys/, /The answer: Several keys/]);
+    await expect(seen(step, ".caption")).toContainText("Clicks that wait in P3");
+    await page.goto("./lessons/queue-or-stream/");
+    await expect(page.getByRole("table").first()).toBeVisible();
+  });
+});
