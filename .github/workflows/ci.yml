@@ -1,8 +1,9 @@
-# Runs all checks on each push and pull request.
+# Runs the checks of `.ci/run` side by side, on each pull request and each push to main.
 name: CI
 
 on:
   push:
+    branches: [main]
   pull_request:
 
 permissions:
@@ -14,6 +15,11 @@ concurrency:
 
 jobs:
   checks:
+    name: ${{ matrix.command }}
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [lint, test native, test page, test clients]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -26,10 +32,14 @@ jobs:
           version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
           rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
           rustup default "$version"
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ matrix.command }}
       - name: Keep Trunk and wasm-bindgen
+        if: matrix.command == 'test page'
         uses: actions/cache@v4
         with:
           path: .tools
           key: tools-${{ runner.os }}-${{ hashFiles('crates/xtask/src/tools.rs') }}
       # The runner has Node.js, Chrome, Java, Maven, Python and Go.
-      - run: bash .ci/run
+      - run: cargo xtask ${{ matrix.command }}

@@ -9,13 +9,24 @@ use crate::{Outcome, format, test};
 /// Runs all checks. Returns whether all of them passed.
 pub(crate) fn ci() -> Outcome<bool> {
     let mut parts = Parts::default();
+    lints(&mut parts);
+    test::run_parts(&mut parts);
+    test::clients(&mut parts, &[]);
+    Ok(parts.close())
+}
+
+/// Checks only the format and the lints.
+pub(crate) fn lint() -> Outcome<bool> {
+    let mut parts = Parts::default();
+    lints(&mut parts);
+    Ok(parts.close())
+}
+
+fn lints(parts: &mut Parts) {
     parts.run("format, Rust", format::check_rust);
     parts.run("format and lints, JavaScript", format::check_scripts);
     parts.run("clippy, native", clippy_native);
     parts.run("clippy, wasm", clippy_wasm);
-    test::run_parts(&mut parts);
-    test::clients(&mut parts, &[]);
-    Ok(parts.close())
 }
 
 fn clippy_native() -> Outcome<Tally> {

@@ -49,7 +49,8 @@ cargo xtask gallery [LESSON…]
                      the pictures of all steps on one page, without a browser
 cargo xtask picture  make the animated picture of the README from the built page
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
-cargo xtask ci       check the format and the lints, then all tests, also those with real clients
+cargo xtask lint     check the format and the lints
+cargo xtask ci       the same, then all tests, also those with real clients
 
 Environment:
   CHROMIUM       a browser to use instead of the one on the PATH
@@ -87,6 +88,7 @@ fn main() -> ExitCode {
         ["gallery", lessons @ ..] => gallery::gallery(lessons).map(|()| true),
         ["picture"] => picture::picture(),
         ["format"] => format::write().map(|()| true),
+        ["lint"] => ci::lint(),
         ["ci"] => ci::ci(),
         ["finish-site"] => site::finish().map(|()| true),
         other => {
