@@ -35,8 +35,6 @@ use keys::KeySpellings;
 use partitura_engine::base::Micros;
 use std::fmt;
 use toml_edit::{DocumentMut, Item};
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::is_combining_mark;
 
 const SECOND_US: Micros = 1_000_000;
 const LONGEST_ID: usize = 40;
@@ -193,13 +191,14 @@ impl fmt::Display for Draft {
 
 /// `Übung 3: acks` gives `ubung-3-acks`.
 fn id_from_title(title: &str) -> String {
-    let letters: String = title.nfd().filter(|letter| !is_combining_mark(*letter)).collect();
+    // An accent may also follow its letter.
+    let letters = secular::lower_lay_string(title).replace(|letter| ('\u{300}'..='\u{36f}').contains(&letter), "");
     let words = letters.split(|letter: char| !letter.is_ascii_alphanumeric());
     let mut id = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-");
     id.truncate(LONGEST_ID);
     match id.is_empty() {
         true => "lesson".to_owned(),
-        false => id.to_ascii_lowercase(),
+        false => id,
     }
 }
 

@@ -1,10 +1,10 @@
 //! Gives each node a place, so that the map fills its room.
 //!
-//! The crate `graphlay` arranges each *band*: the nodes of one region that are connected. The bands are then stacked,
+//! A [`Band`] has the nodes of one region that are connected. The bands are stacked,
 //! and stretched to the room. If they do not fit, the nodes get fewer rows.
 
+use super::band::Band;
 use super::graph::{Graph, Node, Part};
-use graphlay::{CoordOptions, GraphBuilder, LayoutOptions, Size};
 use partitura_draw::Rect;
 use partitura_engine::base::System;
 use partitura_engine::trace::Region;
@@ -68,35 +68,6 @@ struct Request {
     nodes: Vec<Footprint>,
     edges: Vec<(usize, usize)>,
     room: (f64, f64),
-}
-
-/// Connected nodes, before they are stretched.
-#[derive(Default)]
-struct Band {
-    /// Each with its place in the graph, its column, its upper edge and its height.
-    nodes: Vec<(usize, usize, f64, f64)>,
-    /// The edges that pass a column, by their places, each with its height there.
-    passes: Vec<(usize, f64)>,
-    height: f64,
-}
-
-impl Band {
-    /// The crate puts a topic level with one of its readers. Here none of them is the main one.
-    fn centre_columns(&mut self) {
-        sort_by_key(&mut self.nodes, |(_, column, ..)| *column);
-        let mut highest = 0.0;
-        for column in self.nodes.chunk_by_mut(|a, b| a.1 == b.1) {
-            let top = column.iter().map(|(_, _, y, _)| *y).fold(f64::MAX, f64::min);
-            let height = column
-                .iter()
-                .map(|(_, _, y, height)| y + height - top)
-                .fold(0.0, f64::max);
-            column.iter_mut().for_each(|(_, _, y, _)| *y -= top + height / 2.0);
-            highest = height.max(highest);
-        }
-        self.nodes.iter_mut().for_each(|(_, _, y, _)| *y += highest / 2.0);
-        self.height = highest;
-    }
 }
 
 /// The places of the map.
@@ -177,56 +148,8 @@ impl Request {
     }
 
     fn band(&self, members: &[usize], most_rows: usize) -> Band {
-        let (mut builder, mut options) = (GraphBuilder::new(), LayoutOptions::layered_default());
-        (options.spacing.node_gap, options.spacing.dummy_gap) = (if most_rows == 1 { 8.0 } else { 16.0 }, 16.0);
-        // Bands for the branches would leave large gaps.
-        options.coords = CoordOptions {
-            branch_bands: false,
-            ..CoordOptions::default()
-        };
-        let heights: Vec<f64> = members.iter().map(|node| self.nodes[*node].height(most_rows)).collect();
-        let ids: Vec<_> = heights
-            .iter()
-            .map(|height| builder.add_box(Size::new(100.0, *height)))
-            .collect();
-        let own = |node: &usize| members.iter().position(|member| member == node);
-        let edges = self.edges.iter().enumerate();
-        let edges: Vec<_> = edges
-            .filter_map(|(place, (from, to))| Some((place, own(from)?, own(to)?)))
-            .collect();
-        for (_, from, to) in &edges {
-            builder.connect(ids[*from], ids[*to]);
-        }
-        // It refuses only sizes that are not positive, and graphs that are far beyond the limits of a run.
-        let Ok(drawn) = graphlay::layout(&builder.build(), &options) else {
-            return Band::default();
-        };
-        let column = |node: usize| drawn.nodes[node].rank.unwrap_or(0) as usize;
-        let top = drawn.bounds.min.y;
-        let nodes = members.iter().zip(heights).enumerate();
-        let nodes = nodes.map(|(own, (node, height))| {
-            (
-                *node,
-                column(own),
-                drawn.nodes[own].center.y - height / 2.0 - top,
-                height,
-            )
-        });
-        let long = edges
-            .iter()
-            .zip(&drawn.edges)
-            .filter(|((_, from, to), _)| column(*to) > column(*from) + 1);
-        let passes =
-            long.filter_map(|((place, ..), route)| Some((*place, route.points.get(route.points.len() / 2)?.y - top)));
-        let mut band = Band {
-            nodes: nodes.collect(),
-            passes: passes.collect(),
-            height: drawn.bounds.height(),
-        };
-        if band.passes.is_empty() {
-            band.centre_columns();
-        }
-        band
+        let heights: Vec<f64> = self.nodes.iter().map(|node| node.height(most_rows)).collect();
+        Band::new(members, &heights, &self.edges, if most_rows == 1 { 8.0 } else { 16.0 })
     }
 
     fn stacked(&self, most_rows: usize, blocks: usize) -> MapLayout {

@@ -3,6 +3,7 @@
 //! `graph` says which parts there are, and `layout` gives each a place. A part draws itself as a `Card`, and says
 //! where its rows are. `edges` joins the rows, and `trail` moves the named records over them.
 
+mod band;
 mod board;
 mod brokers;
 mod card;

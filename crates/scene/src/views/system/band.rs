@@ -1,0 +1,157 @@
+//! Arranges connected nodes in columns, so that their edges lead to the right.
+//!
+//! A map has a handful of columns and few crossings. A library for layered graphs would be a twentieth of the download.
+
+use tiny_sort::stable::sort_by;
+
+/// The room for an edge that passes below a column, in pixels.
+const PASS: f64 = 16.0;
+
+/// The places of its two nodes.
+type Edge = (usize, usize);
+
+/// Connected nodes, before they are stretched.
+#[derive(Debug, Default)]
+pub(super) struct Band {
+    /// Each with its place in the graph, its column, its upper edge and its height.
+    pub(super) nodes: Vec<(usize, usize, f64, f64)>,
+    /// The edges that pass a column, by their places, each with its height there.
+    pub(super) passes: Vec<(usize, f64)>,
+    pub(super) height: f64,
+}
+
+impl Band {
+    /// `heights` and `edges` are those of the whole graph. `gap` is the room between two nodes of a column.
+    pub(super) fn new(members: &[usize], heights: &[f64], edges: &[Edge], gap: f64) -> Self {
+        let is_own = |(from, to): &Edge| members.contains(from) && members.contains(to);
+        let forward = without_cycles(&Vec::from_iter(edges.iter().copied().filter(is_own)));
+        let column_of = columns(heights.len(), &forward);
+        let mut columns = vec![Vec::new(); column_of.iter().max().map_or(0, |last| last + 1)];
+        members.iter().for_each(|node| columns[column_of[*node]].push(*node));
+        untangle(&mut columns, &forward);
+
+        // All columns have their middle at 0 at first.
+        let (mut band, mut bottoms) = (Self::default(), Vec::new());
+        for (column, nodes) in columns.iter().enumerate() {
+            let mut y = (gap - nodes.iter().map(|node| heights[*node] + gap).sum::<f64>()) / 2.0;
+            bottoms.push(-y);
+            for node in nodes {
+                band.nodes.push((*node, column, y, heights[*node]));
+                y += heights[*node] + gap;
+            }
+        }
+        let lowest = |bottoms: &[f64]| bottoms.iter().copied().fold(0.0, f64::max);
+        let middle = lowest(&bottoms);
+        band.nodes.iter_mut().for_each(|(_, _, y, _)| *y += middle);
+        for (place, (from, to)) in edges.iter().enumerate().filter(|(_, edge)| is_own(edge)) {
+            if let Some(passed @ [_, ..]) = bottoms.get_mut(column_of[*from] + 1..column_of[*to]) {
+                passed.fill(lowest(passed) + PASS);
+                band.passes.push((place, middle + passed[0]));
+            }
+        }
+        band.height = middle + lowest(&bottoms);
+        band
+    }
+}
+
+/// Follows the edges from their sources, and leaves out each that leads back.
+fn without_cycles(edges: &[Edge]) -> Vec<Edge> {
+    fn follow(node: usize, way: &[usize], open: &mut Vec<Edge>, kept: &mut Vec<Edge>) {
+        let way = [way, &[node]].concat();
+        while let Some(place) = open.iter().position(|(from, _)| *from == node) {
+            let (_, to) = open.remove(place);
+            if !way.contains(&to) {
+                kept.push((node, to));
+                follow(to, &way, open, kept);
+            }
+        }
+    }
+    let (mut open, mut kept) = (edges.to_vec(), Vec::new());
+    let sources = edges.iter().filter(|(from, _)| edges.iter().all(|(_, to)| to != from));
+    sources
+        .chain(edges)
+        .for_each(|(from, _)| follow(*from, &[], &mut open, &mut kept));
+    kept
+}
+
+/// The column of each node: behind all that lead to it, and a writer right in front of what it writes.
+fn columns(count: usize, edges: &[Edge]) -> Vec<usize> {
+    let mut columns = vec![0; count];
+    while let Some((from, to)) = edges.iter().find(|(from, to)| columns[*to] <= columns[*from]) {
+        columns[*to] = columns[*from] + 1;
+    }
+    let has_room = |columns: &[usize], node: usize| {
+        let mut leaving = edges.iter().filter(|(from, _)| *from == node);
+        let arriving = edges.iter().filter(|(_, to)| *to == node).count();
+        leaving.clone().count() >= arriving && leaving.all(|(_, to)| columns[*to] > columns[node] + 1)
+    };
+    while let Some((from, _)) = edges.iter().find(|(from, _)| has_room(&columns, *from)) {
+        columns[*from] += 1;
+    }
+    columns
+}
+
+/// Orders each column by the mean row of its neighbours in the one beside it: to the right, back, and to the right.
+fn untangle(columns: &mut [Vec<usize>], edges: &[Edge]) {
+    let right = (1..columns.len()).map(|column| (column, column - 1));
+    let back = right.clone().rev().map(|(beside, column)| (column, beside));
+    for (column, beside) in right.clone().chain(back).chain(right) {
+        let beside = columns[beside].clone();
+        let mean_row = |node: usize| {
+            let is_neighbour =
+                |row: &usize| edges.contains(&(node, beside[*row])) || edges.contains(&(beside[*row], node));
+            let rows: Vec<usize> = (0..beside.len()).filter(is_neighbour).collect();
+            (!rows.is_empty()).then(|| rows.iter().sum::<usize>() as f64 / rows.len() as f64)
+        };
+        // A node without such a neighbour keeps its row.
+        let mut moved: Vec<(f64, usize)> = columns[column]
+            .iter()
+            .filter_map(|node| Some((mean_row(*node)?, *node)))
+            .collect();
+        sort_by(&mut moved, |a, b| a.0.total_cmp(&b.0));
+        let rows = columns[column].iter_mut().filter(|node| mean_row(**node).is_some());
+        rows.zip(moved).for_each(|(row, (_, node))| *row = node);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    fn band(count: usize, edges: &[Edge]) -> Band {
+        let mut band = Band::new(&Vec::from_iter(0..count), &vec![50.0; count], edges, 10.0);
+        band.nodes.sort_by_key(|(node, ..)| *node);
+        band
+    }
+
+    #[test]
+    fn a_late_writer_stands_at_its_topic_and_a_way_back_moves_nothing() {
+        let band = band(5, &[(2, 1), (0, 1), (1, 2), (2, 3), (4, 3)]);
+        assert_eq!(Vec::from_iter(band.nodes.iter().map(|node| node.1)), [0, 1, 2, 3, 2]);
+    }
+
+    #[test]
+    fn two_branches_do_not_cross() {
+        let band = band(5, &[(0, 1), (0, 2), (1, 4), (2, 3)]);
+        assert_eq!(
+            Vec::from_iter(band.nodes.iter().map(|node| node.2)),
+            [30.0, 0.0, 60.0, 60.0, 0.0]
+        );
+    }
+
+    proptest! {
+        #[test]
+        fn no_edge_to_the_right_runs_through_a_node(edges in prop::collection::vec((0..8usize, 0..8usize), 0..16)) {
+            let band = band(8, &edges);
+            for (place, (from, to)) in edges.iter().enumerate() {
+                let (left, right) = (band.nodes[*from].1, band.nodes[*to].1);
+                prop_assert!(from == to || left != right);
+                let pass = band.passes.iter().find(|(edge, _)| *edge == place);
+                for (.., y, height) in band.nodes.iter().filter(|node| left < node.1 && node.1 < right) {
+                    prop_assert!(pass.is_some_and(|(_, at)| y + height < *at && *at <= band.height));
+                }
+            }
+        }
+    }
+}
