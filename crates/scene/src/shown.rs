@@ -6,7 +6,7 @@ use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::trouble_marks::symptom_ink;
 use partitura_draw::Ink;
-use partitura_engine::base::{KeyId, Micros};
+use partitura_engine::base::{KeyId, Micros, ShortMap};
 use partitura_engine::observe::{ClusterView, Drain};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{Symptom, Symptoms};
@@ -15,7 +15,6 @@ use partitura_run::trouble::Troubles;
 use partitura_run::{Run, Side};
 use std::borrow::Cow;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// One run at one moment. A part that has not changed keeps its pointer, so that it is not drawn again.
@@ -38,7 +37,7 @@ pub struct ShownRun {
     /// Whether a question is open.
     is_asking: bool,
     /// The troubles of the other topics and groups that a view has asked for.
-    other_troubles: RefCell<BTreeMap<(usize, usize), OtherTroubles>>,
+    other_troubles: RefCell<ShortMap<(usize, usize), OtherTroubles>>,
     /// What the palette was made for: the run, the number of its texts, and the keys.
     made_for: (u64, usize, Vec<KeyId>),
 }
@@ -126,12 +125,7 @@ impl ShownRun {
         }
         let troubles = || Troubles::from_view(run, other, &other.view()).with_intended(self.intended);
         let compute = || (run.now(), Rc::new(troubles()));
-        self.other_troubles
-            .borrow_mut()
-            .entry(key)
-            .or_insert_with(compute)
-            .1
-            .clone()
+        self.other_troubles.borrow_mut().or_insert_with(key, compute).1.clone()
     }
 
     /// `view` with the group of the run. The picture of the brokers may show the group of a retry topic instead.

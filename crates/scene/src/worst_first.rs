@@ -36,3 +36,10 @@ pub(crate) fn lag_step(records: u64) -> u32 {
 fn step(records: u64) -> u32 {
     records.checked_ilog(4).map_or(0, |power| power + 1)
 }
+
+/// Computes each key once, because a rank is dear. `tiny_sort` has no such function.
+pub(crate) fn sort_by_cached_key<T, K: Ord>(all: &mut Vec<T>, key: impl Fn(&T) -> K) {
+    let mut keyed: Vec<(K, T)> = all.drain(..).map(|one| (key(&one), one)).collect();
+    tiny_sort::stable::sort_by(&mut keyed, |a, b| a.0.cmp(&b.0));
+    all.extend(keyed.into_iter().map(|(_, one)| one));
+}

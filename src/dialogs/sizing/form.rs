@@ -3,7 +3,7 @@
 use crate::browser::{focus, media};
 use crate::components::form::note;
 use partitura_advisor::sizing::{InputSection, SizingInput, SizingInputs, SizingSource};
-use std::collections::BTreeMap;
+use partitura_engine::base::ShortMap;
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
@@ -13,7 +13,7 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq)]
 pub(super) struct TypedInputs {
     /// By the name of the input.
-    texts: BTreeMap<&'static str, AttrValue>,
+    texts: ShortMap<&'static str, AttrValue>,
     /// The last valid value of each field.
     pub(super) last_valid: SizingInputs,
 }

@@ -11,6 +11,7 @@ use crate::components::icon::{Icon, sign};
 use crate::components::topics;
 use crate::context::{Pace, PanelTab, RunContext, use_run};
 use own_keys::OwnKeys;
+use partitura_engine::base::ShortMap;
 use partitura_engine::setup::{Scope, Setting};
 use partitura_engine::sim::Selection;
 use partitura_lesson::ViewId;
@@ -27,7 +28,6 @@ use partitura_scene::panel::settings::Values;
 use partitura_words::{counted, shortened};
 use row::{SettingRow, sides};
 use send::SendForm;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlInputElement};
@@ -113,7 +113,7 @@ struct SettingsListProps {
     /// Plays a variant of the lesson.
     pub on_variant: Callback<Trial>,
     /// The reasons why changes were rejected, by setting name.
-    pub problems: Rc<BTreeMap<&'static str, String>>,
+    pub problems: Rc<ShortMap<&'static str, String>>,
     /// The settings at which the current step points.
     pub pointed: Vec<&'static str>,
     /// The setting to scroll to, and a counter that makes repeated requests different.
@@ -164,7 +164,7 @@ fn SettingsList(props: &SettingsListProps) -> Html {
     let on_set = props.on_intent.reform(|(setting, value)| Intent::Set(setting, value));
     let on_alike = props.on_intent.reform(|(name, side)| Intent::Alike(name, side));
     let row = |setting: &'static Setting| {
-        let value = |values: &BTreeMap<&'static str, String>| values.get(setting.name).cloned().unwrap_or_default();
+        let value = |values: &ShortMap<&'static str, String>| values.get(setting.name).cloned().unwrap_or_default();
         html! {
             <SettingRow
                 key={setting.name}

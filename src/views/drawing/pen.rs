@@ -2,7 +2,7 @@
 
 use crate::browser::{clear, context_of, theme_values};
 use partitura_draw::{Align, Dot, Ink, Outline, Paint, Shape};
-use std::collections::BTreeMap;
+use partitura_engine::base::ShortMap;
 use std::f64::consts::TAU;
 use tiny_sort::stable::sort_by_key;
 use wasm_bindgen::JsValue;
@@ -17,7 +17,7 @@ const FONT_PX: f64 = 12.0;
 pub(super) struct Pen {
     context: CanvasRenderingContext2d,
     /// Each is read from the styles when it is first used.
-    colours: BTreeMap<Ink, String>,
+    colours: ShortMap<Ink, String>,
     family: String,
     /// The text style that the canvas has: whether it is strong, and its alignment.
     style: (Option<bool>, Option<Align>),
@@ -30,7 +30,7 @@ impl Pen {
         let read = theme_values();
         Some(Self {
             context: context_of(canvas)?,
-            colours: BTreeMap::new(),
+            colours: ShortMap::new(),
             family: read("--sans", "sans-serif"),
             style: (None, None),
             zoom: Some(parse_float(&read("--zoom", "1")))
@@ -52,10 +52,7 @@ impl Pen {
     }
 
     fn use_ink(&mut self, ink: Ink, set: fn(&CanvasRenderingContext2d, &str)) {
-        let colour = self
-            .colours
-            .entry(ink)
-            .or_insert_with(|| theme_values()(ink.token(), "#999"));
+        let colour = self.colours.or_insert_with(ink, || theme_values()(ink.token(), "#999"));
         set(&self.context, colour);
     }
 

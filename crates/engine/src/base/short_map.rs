@@ -1,7 +1,7 @@
-//! A map for the few entries that are looked up for each message or batch: connections, links, producers, metadata.
+//! A map for few entries, such as one for each node, partition or setting.
 //!
-//! A sorted list is contiguous in memory, and keeps the order of the keys, which determinism requires. Away from the
-//! hot path, use `BTreeMap`.
+//! A sorted list is contiguous in memory, and keeps the order of the keys, which determinism requires. Its code is small,
+//! while each type of `BTreeMap` adds kilobytes to the page. Use that one for entries without a small bound.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -67,6 +67,11 @@ impl<K, V> ShortMap<K, V> {
     /// The values, mutable.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.entries.iter_mut().map(|(_, value)| value)
+    }
+
+    /// The values, without the map.
+    pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> {
+        self.entries.into_iter().map(|(_, value)| value)
     }
 
     /// Keeps the entries for which `keep` returns true.
@@ -165,12 +170,18 @@ impl<K: Ord, V> ShortMap<K, V> {
     }
 }
 
+impl<K: Ord, V> Extend<(K, V)> for ShortMap<K, V> {
+    fn extend<I: IntoIterator<Item = (K, V)>>(&mut self, entries: I) {
+        for (key, value) in entries {
+            self.insert(key, value);
+        }
+    }
+}
+
 impl<K: Ord, V> FromIterator<(K, V)> for ShortMap<K, V> {
     fn from_iter<I: IntoIterator<Item = (K, V)>>(entries: I) -> Self {
         let mut map = Self::new();
-        for (key, value) in entries {
-            map.insert(key, value);
-        }
+        map.extend(entries);
         map
     }
 }

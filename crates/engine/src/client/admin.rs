@@ -4,7 +4,7 @@
 //! A reset asks the leaders for the offsets of their logs, and commits them for the group. The commit has no
 //! generation, so the coordinator accepts it only for a group without members.
 
-use crate::base::{BrokerId, ErrorCode, EventId, GroupId, Micros, NodeId, Offset, PartitionId};
+use crate::base::{BrokerId, ErrorCode, EventId, GroupId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::client::common::{
     Backoff, ClientConfig, ClientKind, CoordinatorLookup, InFlightRequest, Metadata, NetworkClient,
 };
@@ -14,7 +14,7 @@ use crate::wire::{
     Api, FindCoordinatorResponse, ListOffsetsRequest, Message, OffsetCommitRequest, OffsetSpec, RequestBody, ResetTo,
     Response, ResponseBody,
 };
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// `retry.backoff.ms` of the admin client.
@@ -36,7 +36,7 @@ pub(crate) struct AdminClient {
     /// The coordinator of the first call's group.
     coordinator: CoordinatorLookup,
     /// The offsets that leaders have reported for the first call.
-    offsets: BTreeMap<PartitionId, Offset>,
+    offsets: ShortMap<PartitionId, Offset>,
     /// Failed calls, until the world collects them.
     pub(crate) refused: Vec<(Command, ErrorCode)>,
 }
@@ -82,7 +82,7 @@ impl AdminClient {
             round: 0,
             deadline_us: 0,
             coordinator: CoordinatorLookup::default(),
-            offsets: BTreeMap::new(),
+            offsets: ShortMap::new(),
             refused: Vec::new(),
         }
     }
@@ -239,13 +239,12 @@ impl AdminClient {
             ResetTo::All(spec) => (spec, None),
             ResetTo::Offset { partition, .. } => (OffsetSpec::Latest, Some(partition)),
         };
-        let mut missing: BTreeMap<BrokerId, Vec<PartitionId>> = BTreeMap::new();
+        let mut missing: ShortMap<BrokerId, Vec<PartitionId>> = ShortMap::new();
         for (topic, _) in topics.iter().filter_map(|name| image.topic(name)) {
             for (id, state) in image.partitions_of(topic) {
                 if only.is_none_or(|only| only == id.index) && !self.offsets.contains_key(&id) {
                     missing
-                        .entry(state.leader.ok_or(ErrorCode::LeaderNotAvailable)?)
-                        .or_default()
+                        .or_default(state.leader.ok_or(ErrorCode::LeaderNotAvailable)?)
                         .push(id);
                 }
             }
@@ -253,7 +252,7 @@ impl AdminClient {
         if missing.is_empty() && self.offsets.is_empty() {
             return Err(ErrorCode::UnknownTopicOrPartition);
         }
-        for (leader, partitions) in &missing {
+        for (leader, partitions) in missing.iter() {
             if self.requests.can_ask(*leader, Api::ListOffsets, ctx.now()) {
                 let isolation = crate::wire::IsolationLevel::ReadUncommitted;
                 let body = RequestBody::ListOffsets(ListOffsetsRequest::new(spec, isolation, partitions));
@@ -281,7 +280,7 @@ impl AdminClient {
     fn finish(&mut self, error: ErrorCode, ctx: &mut Ctx) {
         let Some(call) = self.calls.pop_front() else { return };
         let partitions = self.offsets.len() as u32;
-        (self.round, self.coordinator, self.offsets) = (self.round + 1, CoordinatorLookup::default(), BTreeMap::new());
+        (self.round, self.coordinator, self.offsets) = (self.round + 1, CoordinatorLookup::default(), ShortMap::new());
         match (ctx.dictionary().find_key(&call.group), call.work, error) {
             // The coordinator records the deletion of a group.
             (None, ..) | (_, Work::Delete, ErrorCode::None) | (_, Work::Find | Work::DeleteOffsets(_), _) => {}

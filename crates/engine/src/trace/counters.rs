@@ -1,9 +1,8 @@
 //! Sums over a run as a whole, updated with each event.
 
 use super::{Causes, Event, Fact, WorkCounters};
-use crate::base::NodeId;
+use crate::base::{NodeId, ShortMap};
 use crate::log::TransactionState;
-use std::collections::BTreeMap;
 
 /// Sums over all topics and groups.
 #[derive(Debug, Clone, Default)]
@@ -23,7 +22,7 @@ pub struct Counters {
     /// Transactions that are complete with an abort.
     pub transactions_aborted: u64,
     /// How often a call of a producer has thrown, by the names of call and exception.
-    pub thrown: BTreeMap<(&'static str, &'static str), u64>,
+    pub thrown: ShortMap<(&'static str, &'static str), u64>,
     /// Sums for the work queue.
     pub work: WorkCounters,
     /// The events that alerts lead back to.
@@ -48,7 +47,7 @@ impl Counters {
                 self.transactions_committed += u64::from(state == TransactionState::CompleteCommit);
                 self.transactions_aborted += u64::from(state == TransactionState::CompleteAbort);
             }
-            Fact::CallThrew { call, exception } => *self.thrown.entry((call, exception)).or_default() += 1,
+            Fact::CallThrew { call, exception } => *self.thrown.or_default((call, exception)) += 1,
             Fact::Work(work) => self.work.add(&work),
             Fact::Commanded(_)
             | Fact::IsrChanged { .. }

@@ -3,10 +3,10 @@
 //! It is taken from the trace as it grows, and bounded.
 
 use partitura_engine::apps::application::Destination;
-use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, TopicId};
+use partitura_engine::base::{KeyId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::trace::{Event, Fact, PauseWhy};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 /// What has happened to the records of a topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -80,12 +80,12 @@ pub struct FailedRecords {
     /// By the number of the topic.
     ways: Vec<FailureCounts>,
     /// The next record of these partitions is not due before then.
-    pauses: BTreeMap<PartitionId, Micros>,
+    pauses: ShortMap<PartitionId, Micros>,
     stands: Vec<BlockingRecord>,
     /// The last record of each partition that was sent on after a failure. It blocks again if its copy fails.
-    leaving: BTreeMap<PartitionId, BlockingRecord>,
+    leaving: ShortMap<PartitionId, BlockingRecord>,
     /// By consumer, and by partition if only that was blocked.
-    ended: BTreeMap<(NodeId, Option<PartitionId>), Ended>,
+    ended: ShortMap<(NodeId, Option<PartitionId>), Ended>,
     skipped: VecDeque<PassedOver>,
     waited: u64,
     longest_wait_us: Micros,

@@ -1,10 +1,9 @@
 //! The records that a real client has fetched. They stand for those that a simulated consumer has processed.
 
 use super::traffic::RecordId;
-use partitura_engine::base::{GroupId, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::base::{GroupId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use partitura_engine::sim::{RealMember, World};
 use partitura_engine::trace::{Event, Fact};
-use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// What one member of a group has got of one partition at a time.
@@ -23,7 +22,7 @@ pub(super) struct Fetch {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Fetches {
     /// By group and partition that a real member has: the end of the records that are counted.
-    counted_to: BTreeMap<(GroupId, PartitionId), Offset>,
+    counted_to: ShortMap<(GroupId, PartitionId), Offset>,
 }
 
 impl Fetches {

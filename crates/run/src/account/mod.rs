@@ -27,7 +27,7 @@ use fetches::Fetches;
 use lasting::LastingConditions;
 use milestones::{Milestones, mark_of};
 use other_brokers::OtherBrokerHistories;
-use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId};
+use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId, ShortMap};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact, MarkKind, Region};
 use partitura_lesson::Step;
@@ -36,7 +36,6 @@ use reading::ProcessedRecords;
 use reason::Reasons;
 use requests::Requests;
 use round_trips::RoundTrips;
-use std::collections::BTreeMap;
 use streams::StreamActivity;
 use system::SystemTraffic;
 use traffic::Traffic;
@@ -83,8 +82,8 @@ pub struct Account {
     /// What the troubles need to know of the past, for all topics and groups.
     pub watch: TroubleWatch,
     /// The last election of each partition, because the trace forgets old events.
-    elections: BTreeMap<u16, Event>,
-    leader_changes: BTreeMap<u16, LeaderChange>,
+    elections: ShortMap<u16, Event>,
+    leader_changes: ShortMap<u16, LeaderChange>,
     fenced: Vec<BrokerId>,
     /// Records that were acknowledged and then lost.
     lost: u64,

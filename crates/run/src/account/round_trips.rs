@@ -1,10 +1,10 @@
 //! How far apart the brokers are, and how long writes have waited for them, for the picture *Regions*.
 
 use super::traffic::RecordId;
-use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, TopicId};
+use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, ShortMap, TopicId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{CommandFact, Event, Fact};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 /// The first record of an acknowledged batch.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -21,8 +21,8 @@ pub struct RoundTrips {
     /// The two ends of each `impair`, and its delay. The latest is last.
     delays: Vec<([NodeSet; 2], Micros)>,
     /// By partition, the oldest first.
-    writes: BTreeMap<u16, VecDeque<AcknowledgedWrite>>,
-    copied_us: BTreeMap<(u16, BrokerId), Micros>,
+    writes: ShortMap<u16, VecDeque<AcknowledgedWrite>>,
+    copied_us: ShortMap<(u16, BrokerId), Micros>,
 }
 
 impl RoundTrips {
@@ -74,7 +74,7 @@ impl RoundTrips {
                 let Some(record) = world.record_at(partition.index, base_offset) else {
                     return;
                 };
-                let writes = self.writes.entry(partition.index).or_default();
+                let writes = self.writes.or_default(partition.index);
                 if writes.len() == Self::KEPT {
                     writes.pop_front();
                 }

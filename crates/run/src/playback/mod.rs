@@ -24,9 +24,8 @@ use crate::link::{Link, PagePlace};
 use crate::outlook::Outlook;
 use crate::player::Player;
 use crate::{On, Run, RunChange, Sides, pair};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, ShortMap};
 use partitura_lesson::{Speed, Step, ViewId};
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const SKIP_US: Micros = 5_000_000;
@@ -60,7 +59,7 @@ pub struct Playback {
     /// That result.
     ahead: Option<Headline>,
     /// Why settings could not be changed, by name.
-    problems: BTreeMap<&'static str, String>,
+    problems: ShortMap<&'static str, String>,
     /// Counts the runs. Nothing that was drawn of one holds for the next.
     run_number: u64,
     jumps: u64,
@@ -157,7 +156,7 @@ impl Playback {
             later: None,
             outlook: None,
             ahead: None,
-            problems: BTreeMap::new(),
+            problems: ShortMap::new(),
             run_number: 0,
             jumps: 0,
             seen: None,
@@ -223,7 +222,7 @@ impl Playback {
     }
 
     /// Why the last value of a setting was refused, by the setting's name.
-    pub fn problems(&self) -> &BTreeMap<&'static str, String> {
+    pub fn problems(&self) -> &ShortMap<&'static str, String> {
         &self.problems
     }
 

@@ -2,11 +2,11 @@
 
 use super::{Observed, Severity, Trouble, TroubleKind, is_cut_off, partition_names, partitions_with, records_wait};
 use crate::account::watch::{TroubleWatch, Unacknowledged};
-use partitura_engine::base::{BrokerId, Micros, NodeId};
+use partitura_engine::base::{BrokerId, Micros, NodeId, ShortMap};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::wire::Acks;
 use partitura_words::{counted, seconds_down};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// A leader that hands over in order is away for less than this.
 const HANDOVER_US: Micros = 100_000;
@@ -35,7 +35,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) -> Vec<u64> {
     };
     let usual_us = TroubleWatch::usual_ack_us(observed.world);
     let mut waiting = vec![0; view.partitions.len()];
-    let mut stuck: BTreeMap<Awaited, Stuck> = BTreeMap::new();
+    let mut stuck: ShortMap<Awaited, Stuck> = ShortMap::new();
     let (mut unwritable, mut slow, mut slowest_us) = (Vec::new(), Vec::new(), 0);
     for (partition, waiting) in view.partitions.iter().zip(&mut waiting) {
         let is_out = |since_us| view.now_us >= since_us + HANDOVER_US + TroubleWatch::round_trips_us(observed.world);
@@ -46,7 +46,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) -> Vec<u64> {
         if lanes.iter().any(|lane| is_stuck(&lane)) {
             let awaited = awaited(observed, partition);
             is_astray = matches!(awaited, Awaited::Broker(id) if Some(id) != partition.leader && Some(id) != follower_in_the_way(observed, partition));
-            let stuck = stuck.entry(awaited).or_default();
+            let stuck = stuck.or_default(awaited);
             for lane in lanes.iter().filter(is_stuck) {
                 *waiting += lane.records();
                 stuck.producers.insert(lane.producer);

@@ -1,16 +1,16 @@
 //! The settings of a run as text for the panel.
 
+use partitura_engine::base::ShortMap;
 use partitura_engine::setup::{Scope, Setting, notes};
 use partitura_run::Run;
-use std::collections::BTreeMap;
 
 /// The settings of a run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Values {
     /// The current value by setting name.
-    pub now: BTreeMap<&'static str, String>,
+    pub now: ShortMap<&'static str, String>,
     /// The value by setting name without the user's changes.
-    pub original: BTreeMap<&'static str, String>,
+    pub original: ShortMap<&'static str, String>,
     /// The current seed.
     pub seed: u64,
     /// The scenario's seed.

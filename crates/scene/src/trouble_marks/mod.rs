@@ -2,10 +2,10 @@
 
 use partitura_draw::Ink;
 use partitura_draw::signs::Badge;
+use partitura_engine::base::ShortMap;
 use partitura_lesson::{Symptom, Symptoms};
 use partitura_run::trouble::{Severity, Trouble, TroubleKind, Troubles};
 use partitura_words::grouped;
-use std::collections::BTreeMap;
 
 /// Red for a fault, and amber for a warning.
 pub(crate) fn trouble_ink(severity: Severity) -> Ink {
@@ -126,14 +126,14 @@ pub struct TopicMarks {
     /// Beside the title: the worst trouble, unless the rows show all of it.
     pub title: Option<TroubleMark>,
     /// By the index of the partition; only for the rows that are drawn.
-    pub partitions: BTreeMap<u16, TroubleMark>,
+    pub partitions: ShortMap<u16, TroubleMark>,
 }
 
 impl TopicMarks {
     /// The marks for these rows.
     pub fn new(troubles: &Troubles, rows: impl Iterator<Item = u16>) -> Self {
         let marks = rows.filter_map(|index| Some((index, TroubleMark::from_partition(troubles, index)?)));
-        let partitions: BTreeMap<u16, TroubleMark> = marks.collect();
+        let partitions: ShortMap<u16, TroubleMark> = marks.collect();
         let is_in_rows = |worst: &Trouble| {
             !worst.is_of_group
                 && !worst.partitions.is_empty()

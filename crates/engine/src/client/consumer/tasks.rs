@@ -4,9 +4,9 @@
 use super::modern::State;
 use super::{Consumer, RecordRange};
 use crate::assignor::{MemberSubscription, Strategy};
-use crate::base::{EventId, Micros, TopicId};
+use crate::base::{EventId, Micros, ShortMap, TopicId};
 use crate::node::{ClientTimer, Ctx};
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 /// Shares out whole tasks, so that a member has both sides of a join. `topics` has the number of partitions of each.
 pub(super) fn assign(
@@ -80,9 +80,9 @@ impl Consumer {
         into: &mut VecDeque<RecordRange>,
         ctx: &mut Ctx,
     ) -> bool {
-        let mut tasks: BTreeMap<u16, Vec<usize>> = BTreeMap::new();
+        let mut tasks: ShortMap<u16, Vec<usize>> = ShortMap::new();
         for (slot, owned) in self.fetcher.owned.iter().enumerate() {
-            tasks.entry(owned.id.index).or_default().push(slot);
+            tasks.or_default(owned.id.index).push(slot);
         }
         let mut tasks: Vec<Vec<usize>> = tasks.into_values().collect();
         let mut polled: Option<(u32, EventId)> = None;

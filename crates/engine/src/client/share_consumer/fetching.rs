@@ -1,13 +1,12 @@
 //! ShareFetch: sends acknowledgements and fetches records (`ShareConsumeRequestManager`).
 
 use super::{Fetched, ShareConsumer};
-use crate::base::{BrokerId, ErrorCode, PartitionId};
+use crate::base::{BrokerId, ErrorCode, PartitionId, ShortMap};
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{
     Api, RequestBody, ShareFetchRequest, ShareFetchResponse, SharePartitionRequest, SharePartitionResponse,
 };
-use std::collections::BTreeMap;
 
 /// Pause after a broker has responded with an error. Metadata are requested meanwhile.
 const FETCH_RETRY_MS: u64 = 100;
@@ -42,15 +41,15 @@ impl ShareConsumer {
     }
 
     /// The partitions with acknowledgements to send, by leader. With `wants_more`, also all assigned partitions.
-    fn by_leader(&self, wants_more: bool) -> BTreeMap<BrokerId, Vec<PartitionId>> {
-        let mut leaders: BTreeMap<BrokerId, Vec<PartitionId>> = BTreeMap::new();
+    fn by_leader(&self, wants_more: bool) -> ShortMap<BrokerId, Vec<PartitionId>> {
+        let mut leaders: ShortMap<BrokerId, Vec<PartitionId>> = ShortMap::new();
         let Some(image) = self.metadata.image() else {
             return leaders;
         };
         let assigned = self.assignment().iter().filter(|_| wants_more);
         for partition in self.acknowledgements.keys().chain(assigned) {
             if let Some(leader) = image.leader(*partition) {
-                let partitions = leaders.entry(leader).or_default();
+                let partitions = leaders.or_default(leader);
                 if !partitions.contains(partition) {
                     partitions.push(*partition);
                 }

@@ -15,7 +15,7 @@ pub use by_hand::{Acknowledged, Delivered, IllegalCall};
 pub use config::ShareConsumerConfig;
 
 use crate::apps::application::AttemptOutcome;
-use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId};
+use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId, ShortMap};
 use crate::client::common::{InFlightRequest, Metadata, NetworkClient};
 use crate::log::{FailureWhy, Record};
 use crate::node::{AppCtx, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
@@ -23,7 +23,7 @@ use crate::server::share::AcknowledgementMode;
 use crate::trace::{Fact, FatalError};
 use crate::wire::{AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, Response, ResponseBody, ShareMember};
 use membership::Membership;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// A share consumer: a client of the brokers, and a member of its share group.
@@ -44,7 +44,7 @@ pub struct ShareConsumer {
     /// In implicit mode: processed records, which the next `poll()` accepts.
     done: Vec<Fetched>,
     /// Acknowledgements that were not sent yet.
-    acknowledgements: BTreeMap<PartitionId, Vec<AcknowledgementBatch>>,
+    acknowledgements: ShortMap<PartitionId, Vec<AcknowledgementBatch>>,
     /// Number of the current record's timer. Older timers are ignored.
     round: u32,
     /// Set if the application is driven from outside.
@@ -80,7 +80,7 @@ impl ShareConsumer {
             buffer: VecDeque::new(),
             in_hand: VecDeque::new(),
             done: Vec::new(),
-            acknowledgements: BTreeMap::new(),
+            acknowledgements: ShortMap::new(),
             round: 0,
             hand: config.is_led.then(Box::default),
             config,
@@ -310,7 +310,7 @@ impl ShareConsumer {
 
     /// Queues an acknowledgement for the next request.
     fn say(&mut self, record: &Fetched, kind: AcknowledgeType) {
-        let said = self.acknowledgements.entry(record.partition).or_default();
+        let said = self.acknowledgements.or_default(record.partition);
         match said.last_mut() {
             Some(batch) if batch.kind == kind && batch.last + 1 == record.offset => batch.last = record.offset,
             _ => said.push(AcknowledgementBatch {

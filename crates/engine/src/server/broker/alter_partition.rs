@@ -3,11 +3,10 @@
 
 use super::Broker;
 use super::isr::{IsrProposal, ProposalOutcome};
-use crate::base::{BrokerSet, ErrorCode, EventId, Micros, PartitionId};
+use crate::base::{BrokerSet, ErrorCode, EventId, Micros, PartitionId, ShortMap};
 use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{AlterPartitionRequest, AlterPartitionResponse, RequestBody};
-use std::collections::BTreeMap;
 
 /// Pause after a request that failed as a whole.
 const RETRY_AFTER_US: Micros = 50_000;
@@ -15,7 +14,7 @@ const RETRY_AFTER_US: Micros = 50_000;
 /// Unanswered proposals. Bounded by the partitions that this broker leads.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Proposals {
-    waiting: BTreeMap<PartitionId, Proposed>,
+    waiting: ShortMap<PartitionId, Proposed>,
     /// The partitions of the request in flight.
     in_flight: Option<Vec<PartitionId>>,
     alarm: Alarm,

@@ -2,12 +2,11 @@
 
 use super::Broker;
 use super::replica::{Replica, ReplicaChange};
-use crate::base::{BrokerSet, EventId, PartitionId};
+use crate::base::{BrokerSet, EventId, PartitionId, ShortMap};
 use crate::node::Ctx;
 use crate::server::coordinator::CoordinatorEvent;
 use crate::trace::Fact;
 use crate::wire::{MetadataEntry, MetadataRecord, PartitionState};
-use std::collections::BTreeMap;
 
 impl Broker {
     /// Makes replicas leaders and followers according to new records (`ReplicaManager.applyDelta`). Only the last state
@@ -16,7 +15,7 @@ impl Broker {
     /// A restarted process waits until it has applied its own registration, since older records may be out of date
     /// (`BrokerServer.startup`).
     pub(super) fn apply_metadata(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) {
-        let mut changed: BTreeMap<PartitionId, EventId> = BTreeMap::new();
+        let mut changed: ShortMap<PartitionId, EventId> = ShortMap::new();
         let mut has_new_configs = false;
         for entry in entries {
             match &entry.record {
@@ -45,7 +44,7 @@ impl Broker {
             let on_disk = self.replicas.iter().map(|(partition, _)| partition);
             let strays = on_disk.filter(|partition| self.image.is_deleted(partition.topic));
             for partition in self.image.partitions.keys().copied().chain(strays) {
-                changed.entry(partition).or_insert_with(|| ctx.cause());
+                changed.or_insert_with(partition, || ctx.cause());
             }
             self.configure_logs(); // Logs are opened with the current settings.
         }
@@ -79,11 +78,11 @@ impl Broker {
             .is_some_and(|epoch| self.image.offset > epoch)
     }
 
-    fn apply_partitions(&mut self, changed: &BTreeMap<PartitionId, EventId>, ctx: &mut Ctx) {
+    fn apply_partitions(&mut self, changed: &ShortMap<PartitionId, EventId>, ctx: &mut Ctx) {
         let cause = ctx.cause();
         let image = self.image.clone();
         let mut led = Vec::new();
-        for (partition, because) in changed {
+        for (partition, because) in changed.iter() {
             ctx.set_cause(*because);
             match image.partitions.get(partition) {
                 Some(state) if state.replicas.contains(&self.id) => {

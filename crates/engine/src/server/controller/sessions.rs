@@ -2,8 +2,7 @@
 //!
 //! Only the active controller has them, in memory. After a failover every broker gets a new session.
 
-use crate::base::{BrokerEpoch, BrokerId, EventId, Micros, Offset};
-use std::collections::BTreeMap;
+use crate::base::{BrokerEpoch, BrokerId, EventId, Micros, Offset, ShortMap};
 
 /// A broker's session.
 #[derive(Debug, Clone, Copy)]
@@ -21,7 +20,7 @@ pub(super) struct Session {
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sessions {
-    of: BTreeMap<BrokerId, Session>,
+    of: ShortMap<BrokerId, Session>,
 }
 
 impl Sessions {
@@ -34,7 +33,7 @@ impl Sessions {
             metadata_offset: 0,
             shut_down_at: None,
         };
-        let session = self.of.entry(broker).or_insert_with(|| fresh);
+        let session = self.of.or_insert_with(broker, || fresh);
         if session.epoch != epoch {
             *session = fresh;
         }

@@ -6,18 +6,17 @@ use super::pending_offsets::PendingOffset;
 use super::responses::{join_error, sync_error};
 use super::runtime::Turn;
 use super::session::Session;
-use crate::base::{ErrorCode, GroupId, Micros, OffsetAndMetadata, PartitionId, ProducerId, Subscription};
+use crate::base::{ErrorCode, GroupId, Micros, OffsetAndMetadata, PartitionId, ProducerId, ShortMap, Subscription};
 use crate::log::{CoordinatorRecord, GroupMetadata, LogEntry, Marker};
 use crate::trace::GroupStateName;
 use crate::wire::GroupProtocol;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A group as its log describes it. Later records override earlier ones.
 #[derive(Debug, Default)]
 pub(super) struct Found<'a> {
     metadata: Option<&'a GroupMetadata>,
-    offsets: BTreeMap<PartitionId, (OffsetAndMetadata, Micros)>,
+    offsets: ShortMap<PartitionId, (OffsetAndMetadata, Micros)>,
     pending_offsets: Vec<(PendingOffset, Micros)>,
     consumer_protocol: Option<Box<ConsumerGroup>>,
 }
@@ -56,8 +55,8 @@ impl Found<'_> {
 
 /// The groups in a log. A group in the middle of a rebalance returns to its previous generation, and its members get
 /// `ILLEGAL_GENERATION`.
-pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> BTreeMap<&'a GroupId, Found<'a>> {
-    let mut found: BTreeMap<&GroupId, Found> = BTreeMap::new();
+pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> ShortMap<&'a GroupId, Found<'a>> {
+    let mut found: ShortMap<&GroupId, Found> = ShortMap::new();
     for batch in log.iter().map(|entry| &entry.batch) {
         if let Some(marker) = batch.marker() {
             found.values_mut().for_each(|group| group.end_transaction(marker));
@@ -73,12 +72,12 @@ pub(super) fn replay<'a>(log: &[&'a LogEntry]) -> BTreeMap<&'a GroupId, Found<'a
 fn replay_record<'a>(
     record: &'a CoordinatorRecord,
     transaction: Option<ProducerId>,
-    found: &mut BTreeMap<&'a GroupId, Found<'a>>,
+    found: &mut ShortMap<&'a GroupId, Found<'a>>,
 ) {
     match record {
         CoordinatorRecord::Transaction { .. } => {}
         CoordinatorRecord::Metadata(metadata) => {
-            let found = found.entry(&metadata.group).or_default();
+            let found = found.or_default(&metadata.group);
             found.metadata = Some(metadata);
             found.consumer_protocol = None;
         }
@@ -89,10 +88,7 @@ fn replay_record<'a>(
             at_us,
         } => {
             let Some(producer_id) = transaction else {
-                return found
-                    .entry(group)
-                    .or_default()
-                    .commit(*partition, offset.clone(), *at_us);
+                return found.or_default(group).commit(*partition, offset.clone(), *at_us);
             };
             let pending = PendingOffset {
                 producer_id,
@@ -100,10 +96,10 @@ fn replay_record<'a>(
                 offset: Some(offset.clone()),
                 decision: None,
             };
-            found.entry(group).or_default().pending_offsets.push((pending, *at_us));
+            found.or_default(group).pending_offsets.push((pending, *at_us));
         }
         CoordinatorRecord::Consumer { group, record } => {
-            let found = found.entry(group).or_default();
+            let found = found.or_default(group);
             found.metadata = None;
             let consumer_protocol = found
                 .consumer_protocol
@@ -111,10 +107,10 @@ fn replay_record<'a>(
             consumer_protocol.replay(record);
         }
         CoordinatorRecord::OffsetTombstone { group, partition } => {
-            found.entry(group).or_default().offsets.remove(partition);
+            found.or_default(group).offsets.remove(partition);
         }
         CoordinatorRecord::GroupTombstone { group } => {
-            let found = found.entry(group).or_default();
+            let found = found.or_default(group);
             (found.metadata, found.consumer_protocol) = (None, None);
         }
     }

@@ -1,14 +1,13 @@
 //! The persistent state of share partitions.
 
 use super::{DeadLetterTopics, RecordState, SharePartition};
-use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId};
-use std::collections::BTreeMap;
+use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ShortMap};
 
 /// The share coordinator with its topic `__share_group_state` (`ShareCoordinatorService`), reduced to the stored state.
 /// Unlike Kafka's it is always available and answers at once.
 #[derive(Debug, Clone, Default)]
 pub struct ShareStates {
-    all: BTreeMap<(PartitionId, GroupId), ShareState>,
+    all: ShortMap<(PartitionId, GroupId), ShareState>,
     /// Groups that an administrator has created by setting their offsets. They stay when those are deleted.
     pub(crate) created: Vec<GroupId>,
     /// The dead-letter topics of share groups.
@@ -43,7 +42,7 @@ pub struct ShareOffsets {
 impl ShareStates {
     /// InitializeShareGroupState: prepares the group's state of the partition.
     pub(crate) fn initialize(&mut self, partition: PartitionId, group: &GroupId) {
-        self.all.entry((partition, group.clone())).or_default();
+        self.all.or_default((partition, group.clone()));
     }
 
     /// The groups that have a state, or that an administrator has created. A name can repeat.
@@ -59,7 +58,7 @@ impl ShareStates {
     /// WriteShareGroupState. Returns `false` if a newer leader has fenced the writer
     /// (`FENCED_LEADER_EPOCH`, `ShareCoordinatorShard.maybeGetWriteStateError`).
     pub fn write(&mut self, partition: PartitionId, group: &GroupId, shared: &SharePartition) -> bool {
-        let state = self.all.entry((partition, group.clone())).or_default();
+        let state = self.all.or_default((partition, group.clone()));
         if shared.leader_epoch() < state.leader_epoch {
             return false;
         }
@@ -127,7 +126,7 @@ impl ShareStates {
 
     /// AlterShareGroupOffsets: sets the start offset.
     pub fn reset(&mut self, partition: PartitionId, group: &GroupId, start: Offset) {
-        let state = self.all.entry((partition, group.clone())).or_default();
+        let state = self.all.or_default((partition, group.clone()));
         state.began.get_or_insert(start);
         (state.start, state.described_start) = (start, Some(start));
         state.records.clear();

@@ -1,13 +1,12 @@
 //! The verdict on real clients: what the brokers know, and the applications cannot.
 
 use super::RealRecordPlace;
-use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId};
+use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap};
 use crate::log::{Batch, LogEntry};
 use crate::sim::World;
 use crate::sim::ledger::PartitionLedger;
 use crate::trace::FateCounts;
 use serde::{Serialize, Serializer};
-use std::collections::BTreeMap;
 use std::ops::AddAssign;
 
 /// Numbers of records of real clients.
@@ -143,11 +142,11 @@ impl World {
             clients: self.client_reports(),
             ..ExternalReport::default()
         };
-        let mut topics: BTreeMap<&str, ExternalFigures> = BTreeMap::new();
+        let mut topics: ShortMap<&str, ExternalFigures> = ShortMap::new();
         for (partition, ledger) in &self.externals.ledgers {
             let figures = ledger.figures();
             report.figures += figures;
-            *topics.entry(self.names().topic(partition.topic)).or_default() += figures;
+            *topics.or_default(self.names().topic(partition.topic)) += figures;
             if figures.fates.lost > 0 {
                 self.add_lost(*partition, ledger, &mut report);
             }

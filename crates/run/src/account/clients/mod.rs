@@ -8,16 +8,15 @@ mod transfers;
 pub use transactions::{IdTaken, TransactionHistory, TransactionOutcome, TransactionSpan};
 pub use transfers::Transfers;
 
-use partitura_engine::base::{Micros, NodeId, grown};
+use partitura_engine::base::{Micros, NodeId, ShortMap, grown};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
-use std::collections::BTreeMap;
 
 /// The recent past of the clients.
 #[derive(Debug, Clone, Default)]
 pub struct ClientActivity {
     /// By sender and receiver.
-    transfers: BTreeMap<(NodeId, NodeId), Transfers>,
+    transfers: ShortMap<(NodeId, NodeId), Transfers>,
     /// By the number of the producer; `None` for one without transactions.
     transactions: Vec<Option<TransactionHistory>>,
     /// By the number of the consumer: when it processed its last record, and the latency of that.
@@ -50,10 +49,7 @@ impl ClientActivity {
             (from, Fact::Sent(sent))
                 if sent.records > 0 && sent.partition.is_some_and(|partition| world.is_listed(partition.topic)) =>
             {
-                self.transfers
-                    .entry((from, sent.to))
-                    .or_default()
-                    .add(event.at, sent.bytes);
+                self.transfers.or_default((from, sent.to)).add(event.at, sent.bytes);
             }
             (NodeId::Consumer(number), Fact::RecordProcessed { latency_us, .. }) => {
                 *grown(&mut self.latencies_us, number.into()) = Some((event.at, latency_us));

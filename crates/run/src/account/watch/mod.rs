@@ -10,12 +10,12 @@ pub(crate) use backlog::LagTrend;
 pub(crate) use unacknowledged::Unacknowledged;
 
 use backlog::{Backlog, BacklogChange};
-use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, Offset, PartitionId, grown};
+use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, Offset, PartitionId, ShortMap, grown};
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{CommandFact, Event, Fact};
 use partitura_engine::wire::{IsolationLevel, QuorumRole};
 use sends::Sends;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// A client counts as throttled for this time after its last delay, because delays come one after the other.
@@ -33,7 +33,7 @@ pub struct TroubleWatch {
     sample_us: Micros,
     /// By the number of the producer.
     sends: Vec<Sends>,
-    throttled_until_us: BTreeMap<NodeId, Micros>,
+    throttled_until_us: ShortMap<NodeId, Micros>,
     /// The brokers that have been unfenced at least once.
     served: NodeSet,
     /// The brokers that do not run.

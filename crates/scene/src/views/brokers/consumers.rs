@@ -5,7 +5,7 @@ use crate::drains;
 use crate::drawing::{Click, ConsumerLook, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use crate::worst_first::lag_step;
+use crate::worst_first::{lag_step, sort_by_cached_key};
 use partitura_draw::{Ink, Point, Rect, around, words_at};
 use partitura_engine::observe::{ConsumerView, Drain};
 use partitura_lesson::{Detail, ViewId};
@@ -32,7 +32,7 @@ pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
     let has_rest = all.len() > most;
     if has_rest {
         let is_troubled = |consumer: &ConsumerView| cluster.troubles.of_consumer(consumer.node.number()).is_some();
-        all.sort_by_cached_key(|consumer| {
+        sort_by_cached_key(&mut all, |consumer| {
             Reverse((
                 is_troubled(consumer),
                 lag_step(consumer.lag),
@@ -40,7 +40,7 @@ pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
             ))
         });
         all.truncate(most - 1);
-        all.sort_by_cached_key(|consumer| first_row(consumer).unwrap_or(usize::MAX));
+        sort_by_cached_key(&mut all, |consumer| first_row(consumer).unwrap_or(usize::MAX));
     }
     let cards: Vec<_> = all.into_iter().map(Some).chain(has_rest.then_some(None)).collect();
     let pitch = height / cards.len().max(1) as f64;

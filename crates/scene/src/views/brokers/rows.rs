@@ -5,7 +5,7 @@ use crate::drawing::{Click, Sheet};
 use crate::marks::pointed;
 use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
-use crate::worst_first::{PartitionHealth, rank};
+use crate::worst_first::{PartitionHealth, rank, sort_by_cached_key};
 use partitura_draw::signs::{self, Badge};
 use partitura_draw::{Ink, Point, Rect, around, words_at};
 use partitura_engine::base::Offset;
@@ -65,7 +65,9 @@ impl<'v> Rows<'v> {
         let mut first = 0;
         if others.len() > rows {
             let is_pinned = |index| self.pinned.iter().any(|target| target.partition() == Some(index));
-            others.sort_by_cached_key(|partition| (Reverse(is_pinned(partition.index)), rank(partition, &troubles)));
+            sort_by_cached_key(&mut others, |partition| {
+                (Reverse(is_pinned(partition.index)), rank(partition, &troubles))
+            });
             first = (sheet.request.choices.page % others.len().div_ceil(rows) * rows).min(others.len() - rows);
         }
         // The ledger reads the logs, which takes long with many partitions.

@@ -5,7 +5,7 @@ use super::head::{self, GroupFigure, Rival, rivals};
 use crate::process::ProcessStatus;
 use crate::process::history::member_state;
 use crate::trouble_marks::TroubleMark;
-use partitura_engine::base::{Micros, NodeId, PartitionId};
+use partitura_engine::base::{Micros, NodeId, PartitionId, ShortMap};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
 use partitura_run::Run;
@@ -13,7 +13,6 @@ use partitura_run::account::reason::Reasons;
 use partitura_run::chart::ChartWindow;
 use partitura_run::trouble::{TroubleKind, Troubles};
 use partitura_run::why::Words;
-use std::collections::BTreeMap;
 use std::ops::Range;
 use tiny_sort::stable::{sort, sort_by_key};
 
@@ -142,7 +141,7 @@ pub struct Past {
     /// All partitions that have had an owner, ascending, with their names.
     pub places: Vec<(PartitionId, String)>,
     /// What is wrong with them now.
-    pub marks: BTreeMap<PartitionId, TroubleMark>,
+    pub marks: ShortMap<PartitionId, TroubleMark>,
     /// Which member has owned which partition, ascending.
     pub rows: Vec<(u8, PartitionId)>,
     /// In the order of their ends.
@@ -230,7 +229,7 @@ impl Past {
             window,
             is_modern: false,
             places: places.into_iter().map(|place| (place, called(place))).collect(),
-            marks: BTreeMap::new(),
+            marks: ShortMap::new(),
             rows,
             spans,
             spells: spells(history, now_us, from_us),

@@ -2,11 +2,10 @@
 
 use super::topology::{TopicRole, Topology};
 use crate::drawing::Sheet;
-use partitura_engine::base::{Micros, ValueId};
+use partitura_engine::base::{Micros, ShortMap, ValueId};
 use partitura_engine::sim::Focus;
 use partitura_run::account::streams::StreamOutcome;
 use partitura_run::account::traffic::RecordId;
-use std::collections::BTreeMap;
 use tiny_sort::stable::sort_by_key;
 
 /// The wall time from one stop to the next, in microseconds.
@@ -63,7 +62,7 @@ struct Sightings {
 }
 
 /// By whether the record is a row, and its id.
-type Seen = BTreeMap<(bool, RecordId), Sightings>;
+type Seen = ShortMap<(bool, RecordId), Sightings>;
 
 impl Journeys {
     pub(super) fn new(sheet: &Sheet, topology: &Topology) -> Self {
@@ -72,7 +71,7 @@ impl Journeys {
             read_logs(&mut seen, role, topic);
             let processed = sheet.run.account().streams.processed(topic.group);
             for record in processed.filter(|record| Some(record.partition.topic) == topic.topic_id()) {
-                let own = seen.entry((role == TopicRole::Table, record.id)).or_default();
+                let own = seen.or_default((role == TopicRole::Table, record.id));
                 let index = record.partition.index;
                 own.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
                 if role == TopicRole::Origin {
@@ -135,12 +134,12 @@ impl Journeys {
     }
 
     /// How many records are between two stops, or have just been there.
-    pub(super) fn traffic(&self) -> BTreeMap<(Stop, Stop), u32> {
-        let mut traffic = BTreeMap::new();
+    pub(super) fn traffic(&self) -> ShortMap<(Stop, Stop), u32> {
+        let mut traffic = ShortMap::new();
         let recent = self.now.saturating_sub(self.afterglow_us)..=self.now + self.leg_us;
         let legs = self.all.iter().flat_map(|journey| journey.stops.windows(2));
         for ends in legs.filter(|ends| recent.contains(&ends[1].1)) {
-            *traffic.entry((ends[0].0, ends[1].0)).or_default() += 1;
+            *traffic.or_default((ends[0].0, ends[1].0)) += 1;
         }
         traffic
     }
@@ -185,7 +184,7 @@ fn read_logs(seen: &mut Seen, role: TopicRole, topic: Focus) {
         let end = leader.log().end();
         for record in (end.saturating_sub(TAIL)..end).filter_map(|offset| topic.record_at(index, offset)) {
             let id = (record.subject, record.sequence);
-            let own = seen.entry((role == TopicRole::Table, id)).or_default();
+            let own = seen.or_default((role == TopicRole::Table, id));
             own.stages[stage(role)] = Some((Stop::Lane(role, index), record.sent_us));
             own.value = own.value.or(record.value.filter(|value| *value != ValueId::NULL));
         }

@@ -2,9 +2,8 @@
 
 use super::journey::Journey;
 use partitura_engine::apps::consumer_app::Store;
-use partitura_engine::base::KeyId;
+use partitura_engine::base::{KeyId, ShortMap};
 use partitura_run::account::streams::StreamOutcome;
-use std::collections::BTreeMap;
 
 /// What a line is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,7 +30,7 @@ pub(super) struct Line<'j> {
 }
 
 /// The lines of a task, in their order.
-pub(super) type Lines<'j> = BTreeMap<(LineKind, KeyId), Line<'j>>;
+pub(super) type Lines<'j> = ShortMap<(LineKind, KeyId), Line<'j>>;
 
 /// The line that a processed record goes to.
 pub(super) fn kind_of(journey: &Journey) -> Option<LineKind> {
@@ -48,7 +47,7 @@ pub(super) fn kind_of(journey: &Journey) -> Option<LineKind> {
 pub(super) fn lines<'j>(store: Option<&Store>, state: LineKind, processed: &[(&'j Journey, bool)]) -> Lines<'j> {
     let mut lines = Lines::new();
     for ((_, key), count) in store.into_iter().flat_map(|store| &store.counts) {
-        lines.entry((state, *key)).or_default().count += u64::from(*count);
+        lines.or_default((state, *key)).count += u64::from(*count);
     }
     for (journey, has_arrived) in processed.iter().copied() {
         let Some(kind) = kind_of(journey) else { continue };
@@ -62,7 +61,7 @@ pub(super) fn lines<'j>(store: Option<&Store>, state: LineKind, processed: &[(&'
             continue;
         }
         // A join by hand also finds the rows of the other tasks of its consumer.
-        let line = lines.entry((kind, key)).or_default();
+        let line = lines.or_default((kind, key));
         if has_arrived {
             line.record = Some(journey);
         }

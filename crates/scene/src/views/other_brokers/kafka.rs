@@ -8,7 +8,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
-use crate::worst_first::rank;
+use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, signs, words_at};
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::log::Log;
@@ -87,7 +87,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
 fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v PartitionView> {
     let troubles = sheet.shown.marked_troubles();
     let mut partitions: Vec<&PartitionView> = view.partitions.iter().collect();
-    partitions.sort_by_cached_key(|partition| rank(partition, &troubles));
+    sort_by_cached_key(&mut partitions, |partition| rank(partition, &troubles));
     partitions.truncate(MOST_LANES);
     sort_by_key(&mut partitions, |partition| partition.index);
     partitions

@@ -6,7 +6,7 @@
 use super::row::{Job, Row, TileRole, Way, is_named};
 use crate::drawing::Sheet;
 use partitura_draw::{Ink, PathData, Point, READ_OPACITY, RecordLook, Rect, Shape};
-use std::collections::BTreeMap;
+use partitura_engine::base::ShortMap;
 use std::ops::Range;
 
 /// The thin records get at most this share of the line.
@@ -113,7 +113,7 @@ impl LogStrip {
         entry: &[Point],
         record_at: impl Fn(u64) -> Option<(Job, StoredState)>,
     ) -> Vec<Shape> {
-        let mut paths: BTreeMap<(Ink, bool), PathData> = BTreeMap::new();
+        let mut paths: ShortMap<(Ink, bool), PathData> = ShortMap::new();
         for run in self.runs() {
             let Some((job, state)) = record_at(run.start) else {
                 continue;
@@ -122,7 +122,7 @@ impl LogStrip {
             let stands_out = is_named(sheet, job.id) || matches!(state, StoredState::Failed(_));
             if !stands_out && (is_done || rect.w < LEAST_TILE) {
                 let ink = Ink::without_letters(sheet.shown.palette.colour(job.id.0));
-                paths.entry((ink, is_done)).or_default().add_record(rect);
+                paths.or_default((ink, is_done)).add_record(rect);
                 continue;
             }
             let rect = if stands_out {

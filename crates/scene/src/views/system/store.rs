@@ -3,23 +3,22 @@
 use super::card::Card;
 use partitura_draw::{Ink, PathData, Point, Rect, signs};
 use partitura_engine::apps::application::Operation;
-use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::base::{KeyId, NodeId, ShortMap};
 use partitura_words::grouped;
-use std::collections::BTreeMap;
 
 /// The most keys that have a column.
 const COLUMNS: usize = 6;
 
 /// The right count of each subject. That of a merge is the sum over the counts that it reads.
-fn right_counts(card: &Card) -> BTreeMap<KeyId, u32> {
+fn right_counts(card: &Card) -> ShortMap<KeyId, u32> {
     let (group, setup) = (card.focus, card.focus.setup());
     let counters = match group.group().application.stream.operation {
         Operation::Merge => setup.writers_of(group.topic).collect(),
         _ => vec![group.group],
     };
-    let mut right = BTreeMap::new();
+    let mut right = ShortMap::new();
     for (subject, count) in counters.into_iter().flat_map(|of| card.traffic.right_counts(of)) {
-        *right.entry(subject).or_default() += count;
+        *right.or_default(subject) += count;
     }
     right
 }

@@ -2,17 +2,16 @@
 
 mod fetch;
 
-use crate::base::{ErrorCode, EventId, GroupId, Micros, PartitionId};
+use crate::base::{ErrorCode, EventId, GroupId, Micros, PartitionId, ShortMap};
 use crate::node::{Alarm, ReplyTo};
 use crate::server::share::SharePartition;
 use crate::wire::{ShareConfig, ShareFetchRequest};
-use std::collections::BTreeMap;
 
 /// The broker's share-group state. The persistent part is in `ShareStates`.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Sharing {
     /// The state of led partitions, by group (`SharePartitionManager.partitionCache`).
-    partitions: BTreeMap<(PartitionId, GroupId), SharePartition>,
+    partitions: ShortMap<(PartitionId, GroupId), SharePartition>,
     /// Fetches that wait for records to acquire (`DelayedShareFetch`). At most one per connection.
     parked: Vec<ParkedShareFetch>,
     parked_alarm: Alarm,
@@ -45,7 +44,7 @@ impl super::Broker {
 
     /// Applies changed settings of a share group to its next locks.
     pub(super) fn configure_share_group(&mut self, group: &GroupId, config: &ShareConfig) {
-        for ((_, known), shared) in &mut self.sharing.partitions {
+        for ((_, known), shared) in self.sharing.partitions.iter_mut() {
             if known == group {
                 shared.configure(config.clone());
             }

@@ -1,11 +1,10 @@
 //! The state of a consumer group (`ConsumerGroup`).
 
 use super::member::ConsumerGroupMember;
-use crate::base::{ErrorCode, GroupId, MemberId, Micros, PartitionId, TopicId};
+use crate::base::{ErrorCode, GroupId, MemberId, Micros, PartitionId, ShortMap, TopicId};
 use crate::server::coordinator::runtime::Turn;
 use crate::trace::{EpochWhy, Fact, GroupStateName};
 use crate::wire::OffsetCommitRequest;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// Number of partitions of each topic, ascending by topic.
@@ -22,7 +21,7 @@ pub(in crate::server::coordinator) struct ConsumerGroup {
     /// Time of the last target assignment.
     pub(super) assigned_at_us: Option<Micros>,
     /// By member id, which is the order that assignors see.
-    pub(super) members: BTreeMap<MemberId, ConsumerGroupMember>,
+    pub(super) members: ShortMap<MemberId, ConsumerGroupMember>,
     pub(super) last_member: u32,
     /// The subscribed topics and their partition counts at the last epoch change. Replaces Kafka's metadata hash
     /// (KIP-1101).
@@ -42,7 +41,7 @@ impl ConsumerGroup {
             epoch: 0,
             assignment_epoch: 0,
             assigned_at_us: None,
-            members: BTreeMap::new(),
+            members: ShortMap::new(),
             last_member: 0,
             known: Vec::new(),
             topics: [].into(),

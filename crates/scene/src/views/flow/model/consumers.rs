@@ -6,6 +6,7 @@ use crate::real_clients::consumer_name;
 use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, Station};
+use crate::worst_first::sort_by_cached_key;
 use partitura_draw::RecordLook;
 use partitura_draw::signs::{Mood, Pile};
 use partitura_engine::apps::consumer_app::ConsumerApp;
@@ -74,7 +75,7 @@ pub(super) fn consumers(
     let has_all_lanes = lanes.iter().all(|lane| lane.partition.is_some());
     if all.len() > columns.most_lanes || !has_all_lanes {
         let targets = &moment.request.shown.pointed.targets;
-        all.sort_by_cached_key(|(consumer, links)| {
+        sort_by_cached_key(&mut all, |(consumer, links)| {
             let is_pointed = consumer
                 .node
                 .is_some_and(|node| targets.contains(&Target::Consumer(node.number())));

@@ -4,7 +4,7 @@ use super::{FlowConsumer, Moment, Story, sources};
 use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
-use crate::worst_first::rank;
+use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_draw::signs::Pile;
 use partitura_draw::{Colour, KeyMark, RecordLook};
 use partitura_engine::base::{Micros, NodeId, Offset};
@@ -75,7 +75,7 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
                 .map(|count| sources::partition_of(moment, story.palette.text(*key), count))
         });
         let wanted: Vec<u16> = named.chain(typed).chain(homes.flatten()).collect();
-        partitions.sort_by_cached_key(|partition| {
+        sort_by_cached_key(&mut partitions, |partition| {
             let index = partition.index;
             let is_pointed = moment.request.shown.pointed.targets.contains(&Target::Partition(index));
             (

@@ -5,13 +5,14 @@ use crate::real_clients::producer_names;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::hash::partitioners;
 use crate::views::flow::record::{BandId, FlowRecord, FlowRecordId, Station};
+use crate::worst_first::sort_by_cached_key;
 use partitura_draw::{Colour, KeyMark, RecordLook};
-use partitura_engine::base::KeyId;
 use partitura_engine::base::murmur2::murmur2;
+use partitura_engine::base::{KeyId, ShortMap};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_run::account::traffic::{Route, RouteKey};
 use partitura_words::{counted, shortened};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;
 
 /// A key, or several together.
@@ -116,7 +117,7 @@ pub(super) fn sources(
         let own = lanes.iter().position(|lane| lane.partition == Some(partition));
         own.or_else(|| lanes.iter().position(|lane| lane.partition.is_none()))
     };
-    let mut rates: BTreeMap<(Option<KeyId>, usize, RouteKey), f64> = BTreeMap::new();
+    let mut rates: ShortMap<(Option<KeyId>, usize, RouteKey), f64> = ShortMap::new();
     for route in &routes {
         let Some(lane) = lane_of(route.partition) else { continue };
         let subject = route.subject.filter(|subject| subjects.contains(subject));
@@ -125,7 +126,7 @@ pub(super) fn sources(
             _ if subject.is_none() => RouteKey::Many,
             key => key,
         };
-        *rates.entry((subject, lane, key)).or_default() += route.per_s;
+        *rates.or_default((subject, lane, key)) += route.per_s;
     }
     let last = moment.view.producers.iter().filter_map(|producer| producer.last);
     let current: Vec<Option<usize>> = last.map(|last| lane_of(last.partition)).collect();
@@ -209,7 +210,9 @@ fn subjects(moment: &Moment, story: &Story, routes: &[Route], most: usize) -> (V
     }
     // Few bands cross at first, so a key that moves later is seen to do so.
     let first = first_partitions(moment);
-    subjects.sort_by_cached_key(|subject| (partition_of(moment, story.palette.text(*subject), first), *subject));
+    sort_by_cached_key(&mut subjects, |subject| {
+        (partition_of(moment, story.palette.text(*subject), first), *subject)
+    });
     let left_out = all - subjects.len();
     (subjects, left_out)
 }

@@ -11,7 +11,7 @@ use crate::palette::Palette;
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use crate::trouble_marks::TopicMarks;
-use crate::worst_first::rank;
+use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::log::{Codec, Log, LogConfig};
@@ -252,7 +252,7 @@ impl TopicFacts<'_> {
     fn topic(&self, is_shown: bool, troubles: &Troubles) -> Topic {
         let mut partitions: Vec<&PartitionView> = self.view.partitions.iter().collect();
         if partitions.len() > PARTITIONS {
-            partitions.sort_by_cached_key(|partition| rank(partition, troubles));
+            sort_by_cached_key(&mut partitions, |partition| rank(partition, troubles));
         }
         let (mut copies, mut hidden) = (Vec::new(), 0);
         for (place, (partition, topic)) in partitions
