@@ -116,6 +116,7 @@ impl AdminClient {
     }
 
     /// Handles one input.
+    #[inline(never)]
     pub(crate) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Message { from, message } => match (from, message) {

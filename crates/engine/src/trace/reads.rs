@@ -166,6 +166,7 @@ impl Reads {
     }
 
     /// Counts an event of one of the group's consumers.
+    #[inline(never)]
     pub(super) fn add(&mut self, event: &Event) {
         match event.fact {
             Fact::RecordProcessed {

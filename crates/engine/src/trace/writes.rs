@@ -154,6 +154,7 @@ impl Writes {
     }
 
     /// Counts an event of the topic or of one of its producers.
+    #[inline(never)]
     pub(super) fn add(&mut self, event: &Event) {
         self.ledger.add(event);
         match event.fact {

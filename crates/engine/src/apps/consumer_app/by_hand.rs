@@ -80,6 +80,7 @@ impl ConsumerApp {
         }
     }
 
+    #[inline(never)]
     pub(super) fn on_call(&mut self, call: ConsumerCall, ctx: &mut AppCtx) {
         let Some(hand) = &mut self.by_hand else { return };
         hand.takes_records = matches!(call, ConsumerCall::Poll);

@@ -106,6 +106,7 @@ impl ConsumerApp {
     }
 
     /// Handles one input.
+    #[inline(never)]
     pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         if self.consumer.is_closed() {
             return;
@@ -182,6 +183,7 @@ impl ConsumerApp {
     }
 
     /// Continues the application's thread as far as the last input allows.
+    #[inline(never)]
     fn run_thread(&mut self, ctx: &mut AppCtx) {
         loop {
             let was_committing = self.phase() == Phase::Committing;

@@ -107,6 +107,7 @@ impl ConsumerApp {
     }
 
     /// Applies the records of a response. The application is busy with them for a while.
+    #[inline(never)]
     pub(super) fn on_restored(&mut self, from: BrokerId, message: Message, ctx: &AppCtx) {
         let Some(restoring) = &mut self.state.restoring else {
             return;

@@ -119,6 +119,7 @@ impl ConsumerApp {
     }
 
     /// Continues after a call of the producer.
+    #[inline(never)]
     pub(super) fn on_returned(&mut self, call: ProducerCall, result: Result<(), Thrown>, ctx: &mut AppCtx) {
         match (call, result) {
             (call, Err(thrown)) => match thrown.remedy(call) {

@@ -75,6 +75,7 @@ impl ProducerApp {
     }
 
     /// Handles one input of the process. `subjects` numbers the records.
+    #[inline(never)]
     pub(crate) fn on(&mut self, input: Input, producer: &mut Producer, subjects: &mut Subjects, ctx: &mut Ctx) {
         match &input {
             Input::Timer(Timer::App(AppTimer::Arrival(schedule))) => {

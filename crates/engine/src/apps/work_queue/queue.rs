@@ -66,6 +66,7 @@ impl WorkQueue {
 
     /// Handles one input.
     #[allow(clippy::needless_pass_by_value)] // All nodes have the same signature.
+    #[inline(never)]
     pub(crate) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Message {

@@ -71,6 +71,7 @@ impl Worker {
 
     /// Handles one input.
     #[allow(clippy::needless_pass_by_value)] // All nodes have the same signature.
+    #[inline(never)]
     pub(crate) fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         match input {
             Input::Start if !self.is_up => self.start(ctx),

@@ -111,6 +111,7 @@ impl Fetcher {
         self.alarm.arm(retry_at, ClientTimer::FetchRetry, ctx);
     }
 
+    #[inline(never)]
     pub(super) fn on_timer(&mut self, ctx: &mut Ctx) {
         let now = ctx.now();
         if self.alarm.rang(now)
@@ -271,6 +272,7 @@ impl Consumer {
         }
     }
 
+    #[inline(never)]
     pub(super) fn on_fetched(&mut self, asked: InFlightRequest, response: FetchResponse, ctx: &mut Ctx) {
         if response.throttle_ms > 0 {
             self.requests.throttle(asked.to, response.throttle_ms, ctx);

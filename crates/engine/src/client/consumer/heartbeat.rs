@@ -60,6 +60,7 @@ impl Consumer {
     }
 
     /// Sends a due heartbeat as soon as the coordinator can be reached.
+    #[inline(never)]
     pub(super) fn send_heartbeat(&mut self, ctx: &mut Ctx) {
         if self.modern.is_some() {
             return self.send_group_heartbeat(ctx);

@@ -169,6 +169,7 @@ impl Consumer {
     }
 
     /// Handles a response of a broker.
+    #[inline(never)]
     pub(crate) fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
         // A response to a request that was given up is ignored.
         let Some(asked) = self.requests.take(response.correlation) else {
@@ -220,6 +221,7 @@ impl Consumer {
     }
 
     /// Handles a timer of the consumer.
+    #[inline(never)]
     pub(crate) fn on_timer(&mut self, timer: ClientTimer, ctx: &mut Ctx) {
         match timer {
             ClientTimer::RequestTimeout => self.on_request_timeout(ctx),

@@ -100,6 +100,7 @@ impl ShareConsumer {
     }
 
     /// Handles one input.
+    #[inline(never)]
     pub fn on(&mut self, input: Input, ctx: &mut AppCtx) {
         if self.is_closed {
             return;

@@ -105,6 +105,7 @@ impl Broker {
         }
     }
 
+    #[inline(never)]
     pub(super) fn on_alter_partition(&mut self, response: &AlterPartitionResponse, ctx: &mut Ctx) {
         let Some(sent) = self.proposals.in_flight.take() else {
             return;

@@ -18,6 +18,7 @@ struct Read {
 impl Broker {
     /// Reads, records the follower's progress, and parks the request if fewer than `min_bytes` are available
     /// (`ReplicaManager.fetchMessages`).
+    #[inline(never)]
     pub(super) fn fetch(&mut self, to: ReplyTo, mut request: FetchRequest, ctx: &mut Ctx) {
         request.max_bytes = self.fetch_max_bytes(to, &request);
         request.min_bytes = request.min_bytes.min(request.max_bytes);

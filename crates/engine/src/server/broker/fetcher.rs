@@ -223,6 +223,7 @@ impl Broker {
     }
 
     /// Passes a leader's response to the disk.
+    #[inline(never)]
     pub(super) fn on_fetched(&mut self, from: NodeId, correlation: u32, response: FetchResponse, ctx: &mut Ctx) {
         let NodeId::Broker(leader) = from else { return };
         let leader = BrokerId(leader);

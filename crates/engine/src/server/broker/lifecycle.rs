@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 impl Broker {
     /// Loads all logs from the disk: removes deleted files, and rebuilds the producer state.
+    #[inline(never)]
     pub(super) fn load_logs(&mut self, ctx: &Ctx) {
         let expiration_us = self.config.producer_id_expiration_us;
         for replica in self.replicas.values_mut() {

@@ -105,6 +105,7 @@ impl Broker {
     }
 
     /// Appends markers like a write with acks=all. So a partition below its minimum refuses its marker.
+    #[inline(never)]
     pub(super) fn write_markers(&mut self, to: ReplyTo, request: &WriteMarkersRequest, ctx: &mut Ctx) {
         let (mut results, mut waits) = (Vec::new(), Vec::new());
         for &partition in &request.partitions {

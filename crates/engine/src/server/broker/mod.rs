@@ -168,6 +168,7 @@ impl Broker {
     }
 
     /// Handles one input.
+    #[inline(never)]
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Start if self.disk.is_full() => self.fail_log_dir(ctx),
@@ -330,6 +331,7 @@ impl Broker {
 
     /// Handles a closed connection: a client's or follower's requests are dropped, and requests of this broker to a
     /// leader or controller are sent again.
+    #[inline(never)]
     fn on_disconnect(&mut self, from: NodeId, channel: Channel, ctx: &mut Ctx) {
         self.connections.close(from, channel);
         self.controller.forget_client(from, channel);

@@ -20,6 +20,7 @@ impl Broker {
         }
     }
 
+    #[inline(never)]
     fn on_own_timer(&mut self, timer: BrokerTimer, ctx: &mut Ctx) {
         match timer {
             BrokerTimer::ParkedProduce => self.on_produce_timeout(ctx),

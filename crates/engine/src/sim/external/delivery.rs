@@ -50,6 +50,7 @@ impl World {
     }
 
     /// Handles a message that has reached a real client.
+    #[inline(never)]
     pub(in crate::sim) fn deliver_to_external(&mut self, message: Message, cause: EventId) {
         let Some((id, socket)) = message
             .socket()

@@ -35,6 +35,7 @@ impl Producer {
     }
 
     /// Sends the next request that the transaction needs.
+    #[inline(never)]
     pub(in crate::client::producer) fn run_transaction(&mut self, ctx: &mut Ctx) {
         self.reopen();
         self.drop_doomed_batches(ctx);
@@ -159,6 +160,7 @@ impl Producer {
     }
 
     /// Handles the end of a request; without a body, the request was lost. Ignores other requests.
+    #[inline(never)]
     pub(in crate::client::producer) fn on_transaction_response(
         &mut self,
         correlation: u32,

@@ -212,6 +212,7 @@ impl Broker {
         self.communicate_now(ctx);
     }
 
+    #[inline(never)]
     pub(in crate::server::broker) fn on_heartbeat(&mut self, response: BrokerHeartbeatResponse, ctx: &mut Ctx) {
         let interval = self.config.heartbeat_interval_us;
         let lifecycle = &mut self.controller.lifecycle;

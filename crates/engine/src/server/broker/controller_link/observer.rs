@@ -124,6 +124,7 @@ impl Broker {
         self.controller.arm(retry_us, ctx);
     }
 
+    #[inline(never)]
     pub(in crate::server::broker) fn on_metadata_log(
         &mut self,
         from: NodeId,

@@ -15,6 +15,7 @@ use crate::wire::{
 impl Broker {
     /// Applies the request's acknowledgements, then acquires records for the member, or parks the fetch until there are
     /// some.
+    #[inline(never)]
     pub(in crate::server::broker) fn share_fetch(
         &mut self,
         to: ReplyTo,
