@@ -58,6 +58,7 @@ const LONGEST: usize = 64;
 
 impl Headline {
     /// The line of an event, if it is worth one. `shown` is what the open step is about.
+    #[inline(never)]
     pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>, shown: &[ShownEvent]) -> Option<Self> {
         let words = Words {
             names: world.names(),

@@ -126,6 +126,7 @@ impl FailedRecords {
     }
 
     /// `topic` is the main one.
+    #[inline(never)]
     pub fn absorb(&mut self, event: &Event, topic: Option<TopicId>) {
         match event.fact {
             Fact::RecordProcessed {

@@ -68,6 +68,7 @@ pub fn mark_of(event: &Event, words: &Words, yours: bool) -> Option<Mark> {
     })
 }
 
+#[inline(never)]
 fn of_command(command: CommandFact, yours: bool, words: &Words) -> (MarkKind, String) {
     let label = command_words_of(command, words);
     match (command.is_fault(), yours) {

@@ -27,8 +27,8 @@ use fetches::Fetches;
 use lasting::LastingConditions;
 use milestones::{Milestones, mark_of};
 use other_brokers::OtherBrokerHistories;
-use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, Micros, NodeId, ShortMap};
-use partitura_engine::sim::Focus;
+use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, KeyId, Micros, NodeId, ShortMap};
+use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{Event, Fact, MarkKind, Region};
 use partitura_lesson::Step;
 use partitura_words::counted;
@@ -150,29 +150,18 @@ impl Account {
             }
             self.watch.absorb(event, world.world());
             self.clients.absorb(event, world.world());
-            self.requests.absorb(event, world.world());
-            self.other_brokers.absorb(event);
-            self.streams.absorb(event, world.world());
-            self.system.absorb(event, Region::East, world.world());
-            if !world.concerns(event) {
-                continue;
-            }
-            // Other groups process the same records for themselves.
-            if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
-                let is_late = self.reading.absorb(event);
-                self.traffic.absorb(event, world, topic, is_late);
-                self.retries.absorb(event, topic);
-            }
-            self.milestones.absorb(event, topic);
-            self.round_trips.absorb(event, world, topic);
-            self.reasons.absorb(event, world.trace());
-            if let Some(landmark) = Landmark::from_fact(&event.fact, topic, group) {
-                self.landmarks.note(landmark, event.at);
-            }
+            // Nearly half of all events are messages, which no other book counts.
+            let is_message = matches!(event.fact, Fact::Sent(_));
             // The captions of a step are not for what has happened before it.
             let shown = step
                 .filter(|step| step.at_us <= event.at)
                 .map_or(&[][..], |step| &step.shows);
+            if !is_message {
+                self.absorb_of_all(event, world.world());
+            }
+            if is_message && shown.is_empty() || !world.concerns(event) {
+                continue;
+            }
             let headline = Headline::from_event(event, world, topic, shown);
             if headline
                 .as_ref()
@@ -180,18 +169,8 @@ impl Account {
             {
                 self.headline = headline;
             }
-            if let Fact::BatchAcknowledged { records, .. } = event.fact {
-                self.history.acknowledged(event.at, records);
-            }
-            if topic.is_some_and(|topic| self.lag.absorb(event, topic, group)) {
-                self.history.lag(event.at, self.lag.total());
-            }
-            if let Some(mark) = mark_of(event, &words, yours) {
-                self.history.mark(mark);
-            }
-            if let Some((kind, label)) = self.lasting.begins(event) {
-                self.mark(event, kind, label);
-            }
+            self.absorb_of_shown(event, world, group);
+            self.note_marks(event, &words, yours);
             match event.fact {
                 Fact::LeaderElected { partition, .. } | Fact::LeaderLost { partition, .. }
                     if Some(partition.topic) == topic =>
@@ -212,6 +191,49 @@ impl Account {
             self.count_lost(world, &event);
         }
         self.absorbed = world.trace().count();
+    }
+
+    /// Feeds the books that are about all topics.
+    #[inline(never)]
+    fn absorb_of_all(&mut self, event: &Event, world: &World) {
+        self.requests.absorb(event, world);
+        self.other_brokers.absorb(event);
+        self.streams.absorb(event, world);
+        self.system.absorb(event, Region::East, world);
+    }
+
+    /// Feeds the books of the shown topic and group.
+    #[inline(never)]
+    fn absorb_of_shown(&mut self, event: &Event, world: Focus, group: Option<KeyId>) {
+        let topic = self.topic;
+        // Other groups process the same records for themselves.
+        if !matches!(event.node, NodeId::Consumer(_)) || world.is_of_group(event) {
+            let is_late = self.reading.absorb(event);
+            self.traffic.absorb(event, world, topic, is_late);
+            self.retries.absorb(event, topic);
+        }
+        self.milestones.absorb(event, topic);
+        self.round_trips.absorb(event, world, topic);
+        self.reasons.absorb(event, world.trace());
+        if let Some(landmark) = Landmark::from_fact(&event.fact, topic, group) {
+            self.landmarks.note(landmark, event.at);
+        }
+        if let Fact::BatchAcknowledged { records, .. } = event.fact {
+            self.history.acknowledged(event.at, records);
+        }
+        if topic.is_some_and(|topic| self.lag.absorb(event, topic, group)) {
+            self.history.lag(event.at, self.lag.total());
+        }
+    }
+
+    #[inline(never)]
+    fn note_marks(&mut self, event: &Event, words: &Words, yours: bool) {
+        if let Some(mark) = mark_of(event, words, yours) {
+            self.history.mark(mark);
+        }
+        if let Some((kind, label)) = self.lasting.begins(event) {
+            self.mark(event, kind, label);
+        }
     }
 
     /// Counts what a real client has fetched. Returns `false` if it names a partition that does not exist.

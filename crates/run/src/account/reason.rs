@@ -49,6 +49,7 @@ impl Reasons {
 }
 
 impl Reason {
+    #[inline(never)]
     fn from_trace(trace: &Trace, id: EventId) -> Self {
         let mut why = None;
         let mut next = trace.get(id);

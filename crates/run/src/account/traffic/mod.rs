@@ -67,6 +67,7 @@ impl Traffic {
     }
 
     /// `is_late` says of a processed record that a later one about its subject came first.
+    #[inline(never)]
     pub(super) fn absorb(&mut self, event: &Event, world: Focus, topic: Option<TopicId>, is_late: bool) {
         let is_shown = |partition: PartitionId| Some(partition.topic) == topic;
         match event.fact {

@@ -58,6 +58,7 @@ struct PartitionWatch {
 
 impl TroubleWatch {
     /// Takes the next event of the run.
+    #[inline(never)]
     pub(crate) fn absorb(&mut self, event: &Event, world: &World) {
         if event.at >= self.sample_us {
             self.sample(event.at);
