@@ -1,9 +1,10 @@
 //! The allocator of the page, and the weight of what is made on it.
 
-/// The standard allocator, with a count of its bytes.
+/// An allocator with a count of its bytes. The standard one took a tenth of the time of a run.
 #[cfg(target_arch = "wasm32")]
 #[global_allocator]
-static HEAP: cap::Cap<std::alloc::System> = cap::Cap::new(std::alloc::System, usize::MAX);
+static HEAP: cap::Cap<talc::wasm::WasmDynamicTalc> =
+    cap::Cap::new(talc::wasm::new_wasm_dynamic_allocator(), usize::MAX);
 
 /// Makes something, and returns it with the bytes that it has allocated.
 #[cfg(target_arch = "wasm32")]
