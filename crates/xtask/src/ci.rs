@@ -31,18 +31,21 @@ fn lints(parts: &mut Parts) {
 
 fn clippy_native() -> Outcome<Tally> {
     rust::ensure_components()?;
-    clippy(&["--all-targets"])
+    clippy(&["--all-targets"], &[])
 }
 
 fn clippy_wasm() -> Outcome<Tally> {
     rust::ensure_components()?;
     rust::ensure_wasm_target()?;
-    clippy(&["--target", WASM, "--package", "partitura", "--bins"])
+    clippy(
+        &["--target", WASM, "--package", "partitura", "--bins"],
+        &["-D", "clippy::disallowed_methods"],
+    )
 }
 
-fn clippy(targets: &[&str]) -> Outcome<Tally> {
+fn clippy(targets: &[&str], lints: &[&str]) -> Outcome<Tally> {
     let mut command = cargo(["clippy"]);
-    command.args(targets).args(["--", "-D", "warnings"]);
+    command.args(targets).args(["--", "-D", "warnings"]).args(lints);
     run(
         &mut command,
         "Clippy has found something: its messages above say where.",
