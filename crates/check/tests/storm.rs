@@ -327,17 +327,18 @@ fn a_failing_storm_can_be_shrunk_and_written_as_a_scenario() {
 }
 
 /// Plays storms with a deliberate bug until an invariant is violated, and checks that it is one
-/// of the expected invariants.
-fn notices(bug: Bug, by: &[&str]) {
-    let noticed = (0..PATIENCE).find_map(|seed| Storm::run(seed, Some(bug)).violation);
+/// of the expected invariants. The search begins at the seed that found the bug last time, and then goes round.
+fn notices(bug: Bug, first_seed: u64, by: &[&str]) {
+    let mut seeds = (first_seed..PATIENCE).chain(0..first_seed);
+    let noticed = seeds.find_map(|seed| Storm::run(seed, Some(bug)).violation);
     let violation = noticed.unwrap_or_else(|| panic!("{bug:?} is not noticed in {PATIENCE} storms"));
     assert!(by.contains(&violation.invariant), "{bug:?}: {violation}");
 }
 
 /// One test per bug, so that they run in parallel. Each line has the bug and the invariants that may detect it first.
 macro_rules! noticed {
-    ($($test:ident: $bug:ident by $($invariant:literal),+;)*) => {
-        $(#[test] fn $test() { notices(Bug::$bug, &[$($invariant),+]); })*
+    ($($test:ident: $bug:ident $(from $seed:literal)? by $($invariant:literal),+;)*) => {
+        $(#[test] fn $test() { notices(Bug::$bug, 0 $(+ $seed)?, &[$($invariant),+]); })*
 
         #[test]
         fn every_bug_has_a_test() {
@@ -349,8 +350,8 @@ macro_rules! noticed {
 noticed! {
     no_truncation: NoTruncation by "log-matching", "leader-completeness", "all-is-well-again";
     truncation_to_the_high_watermark: TruncateToHighWatermark by "leader-completeness", "log-matching";
-    a_single_lookup_of_the_epoch: SingleEpochLookup by "log-matching", "leader-completeness";
-    no_fencing_of_fetches: NoFetchFencing by "consumers-notice-truncation", "all-is-well-again";
+    a_single_lookup_of_the_epoch: SingleEpochLookup from 95 by "log-matching", "leader-completeness";
+    no_fencing_of_fetches: NoFetchFencing from 25 by "consumers-notice-truncation", "all-is-well-again";
     elections_outside_the_isr: ElectOutsideIsr by "leader-completeness", "acknowledged-survive";
     an_isr_that_never_shrinks: IsrNeverShrinks by "lagging-leaves-isr";
     an_isr_that_expands_early: IsrExpandsEarly by "leader-completeness";
@@ -363,14 +364,14 @@ noticed! {
     an_epoch_that_is_not_bumped: EpochNotBumped by "one-leader-per-epoch", "log-matching";
     reads_beyond_the_high_watermark: ReadsBeyondHighWatermark by "committed-reads-only";
     a_fenced_broker_in_the_isr: FencedStaysInIsr by "fenced-in-no-isr";
-    no_look_at_the_partition_epoch: NoPartitionEpochCheck by "isr-within-maximal", "leader-completeness";
-    votes_for_stale_logs: VoteForStaleLog by "metadata-logs-match";
+    no_look_at_the_partition_epoch: NoPartitionEpochCheck from 121 by "isr-within-maximal", "leader-completeness";
+    votes_for_stale_logs: VoteForStaleLog from 30 by "metadata-logs-match";
     an_unclean_shutdown_that_keeps_the_isr: UncleanShutdownKeepsIsr
         by "acknowledged-survive", "leader-completeness", "fenced-in-no-isr";
     a_generation_that_is_not_bumped: GenerationNotBumped by "one-owner-per-generation", "commits-go-forward";
     commits_of_former_members: StaleCommitAccepted by "commits-go-forward";
     partitions_handed_out_early: HandedOutBeforeRevoked by "one-owner-per-generation", "commits-go-forward";
-    commits_before_the_record_is_stored: CommittedBeforeStored by "nothing-passed-over";
+    commits_before_the_record_is_stored: CommittedBeforeStored from 27 by "nothing-passed-over";
     a_sink_that_forgets: DedupForgets by "effects-once";
     locks_that_nobody_minds: LockIgnored by "shared-with-one-at-a-time";
     reads_of_open_transactions: ReadsOpenTransactions by "stable-before-open", "aborted-stays-unread";
@@ -378,12 +379,13 @@ noticed! {
     a_marker_that_is_given_up: MarkerNotRetried by "transactions-are-atomic";
     no_fencing_of_producers: ProducerNotFenced by "fenced-writes-abort", "transactions-are-atomic", "no-duplicates";
     unclean_elections_without_permission: UncleanWithoutPermission by "unclean-only-if-allowed";
-    a_roll_that_forgets_batches: RollForgetsBatches by "no-duplicates";
+    a_roll_that_forgets_batches: RollForgetsBatches from 38 by "no-duplicates";
     retention_that_comes_early: RetentionTooEarly by "retention-keeps-records";
     a_cleaner_that_passes_open_transactions: CleanerPassesOpenTransactions by "compaction-keeps-latest";
     tombstones_and_markers_that_go_early: DeleteRetentionIgnored by "compaction-keeps-latest";
     offsets_of_aborted_transactions: AbortedOffsetsApplied by "result-for-each-input", "nothing-passed-over";
-    transactional_commits_of_former_members: TransactionalCommitNotFenced by "results-once", "commits-go-forward";
+    transactional_commits_of_former_members: TransactionalCommitNotFenced from 420
+        by "results-once", "commits-go-forward";
     a_coordinator_that_loads_too_little: LastBatchNotLoaded by "coordinator-loads-commits";
     a_revocation_that_is_not_awaited: RevocationNotAwaited by "assignment-is-legal";
 }
