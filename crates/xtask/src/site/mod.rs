@@ -23,8 +23,10 @@ const SINGLE_FILE: &str = "partitura.html";
 pub(crate) fn finish() -> Outcome {
     let staging = env::var_os("TRUNK_STAGING_DIR").ok_or("Only Trunk calls this: use `cargo xtask build`.")?;
     let site = SiteFolder::new(staging);
+    drop_indents(&site)?;
     policy::allow_inline_styles(&site)?;
     add_app_size(&site)?;
+    preload_styles(&site)?;
     if development::is_served(&site.text(PAGE)?) {
         return development::prepare(&site);
     }
@@ -43,4 +45,29 @@ fn add_app_size(site: &SiteFolder) -> Outcome {
         .find(|name| name.ends_with(".wasm") && !name.contains('/'));
     let bytes = site.bytes(&app.ok_or("The site lacks the app.")?)?.len();
     site.fill(PAGE, "<progress ", &format!("<progress max=\"{bytes}\" "))
+}
+
+/// Chromium fetches the style sheets in the page's body one after the other, unless they are announced.
+fn preload_styles(site: &SiteFolder) -> Outcome {
+    const FIRST: &str = "<link rel=\"stylesheet\"";
+    let styles = site.names()?.into_iter().filter(|name| name.ends_with(".css"));
+    let links: String = styles
+        .map(|name| format!("<link rel=preload as=style href=\"./{name}\">"))
+        .collect();
+    site.fill(PAGE, FIRST, &(links + FIRST))
+}
+
+/// The start page is the first thing to arrive, and needs neither indents nor comments.
+fn drop_indents(site: &SiteFolder) -> Outcome {
+    let page = site.text(PAGE)?;
+    let is_comment = |line: &str| {
+        [["<!--", "-->"], ["/*", "*/"]]
+            .iter()
+            .any(|[open, close]| line.starts_with(open) && line.ends_with(close))
+    };
+    let lines = page
+        .lines()
+        .map(str::trim_start)
+        .filter(|line| !line.is_empty() && !is_comment(line));
+    site.write(PAGE, lines.collect::<Vec<_>>().join("\n"))
 }
