@@ -252,7 +252,7 @@ icon.setAttribute("href", icon.href);
 addEventListener("lesson-missing", () =>
   explain(new Error("The lesson did not arrive. Check the connection, then try again.")),
 );
-addEventListener("hashchange", () => (document.getElementById("loading") ? showPlace() : markProgress()));
+addEventListener("popstate", () => (document.getElementById("loading") ? showPlace() : markProgress()));
 document.getElementById("your-cluster")?.addEventListener("click", () => askForCluster([]));
 // A file that is no scenario is about a person's cluster. Other dialogs, the console and the view Keys take their own.
 const isForCluster = (target, files) =>

@@ -30,7 +30,7 @@ pub(super) fn article(id: &str) -> Result<Article, String> {
     Ok(Article {
         fragment: address.to_string(),
         title: format!("{} · Kafka handbook", files.chapter.title()),
-        description: shortened(first_paragraph.unwrap_or_default(), DESCRIPTION).to_string(),
+        description: shortened(first_paragraph.unwrap_or_default(), DESCRIPTION),
         preview: files
             .moments
             .first()

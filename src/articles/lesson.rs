@@ -18,12 +18,7 @@ pub(super) fn article(id: &str) -> Result<(Article, Still), String> {
     for (number, step) in lesson.steps.iter().enumerate() {
         pictures.execute(Intent::GoToStep(number));
         sections.push(step::played(step, &mut pictures)?);
-        previews.extend(
-            pictures
-                .picture(preview::ROOM)
-                .ok()
-                .map(|picture| picture.with_caption(&step.title)),
-        );
+        previews.extend(pictures.picture(preview::ROOM));
     }
     if pictures.playback().has_summary_next() {
         pictures.execute(Intent::NextStep);
@@ -48,12 +43,10 @@ pub(super) fn article(id: &str) -> Result<(Article, Still), String> {
         html: rendered(page),
     };
     // The first step often only sets the scene.
-    Ok((
-        article,
-        previews
-            .into_iter()
-            .take(2)
-            .next_back()
-            .ok_or("no step has a picture.")?,
-    ))
+    let preview = previews
+        .into_iter()
+        .take(2)
+        .next_back()
+        .ok_or("no step has a picture.")?;
+    Ok((article, preview.with_caption(question)))
 }

@@ -21,7 +21,7 @@ const PHONE: (f64, f64) = (390.0, 356.0);
 const PANEL_WIDTH: f64 = 300.0;
 const TOPICS_HEIGHT: f64 = 54.0;
 const ANSWERS_HEIGHT: f64 = 93.0;
-const FIGURE_HEIGHT: f64 = 24.0;
+const FIGURE_HEIGHT: f64 = 23.0;
 
 /// The moment at which the lesson stands. `Err` if an article cannot show its view.
 pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
@@ -68,13 +68,14 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
 /// A picture that is larger than its room scrolls, as in the app.
 fn svg(class: &'static str, picture: &Still, room: (f64, f64)) -> Html {
     let (width, height) = picture.size;
+    let view_box = format!("0 0 {} {}", px(width), px(height));
     let style = format!(
         "--wide:{:.1}%;--high:{:.1}%",
         100.0 * width / room.0,
         100.0 * height / room.1
     );
     html! {
-        <svg class={classes!("drawing-picture", class)} viewBox={format!("0 0 {} {}", px(width), px(height))} {style}>
+        <svg class={classes!("drawing-picture", class)} viewBox={view_box} {style} aria-hidden="true">
             { Html::from_html_unchecked(svg_elements(&picture.shapes, None).into()) }
         </svg>
     }

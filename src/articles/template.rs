@@ -3,13 +3,15 @@
 use super::{Article, preview};
 use crate::context::article::folder_of;
 use partitura_draw::escaped;
+use partitura_library::lesson_address;
 use partitura_scene::lesson::live;
 
 /// What stands around the parts of `index.html` that an article replaces.
 const TITLE: [&str; 2] = ["<title>", "</title>"];
 const DESCRIPTION: [&str; 2] = ["<meta name=\"description\" content=\"", "\""];
-const START: [&str; 2] = ["<body>", "<!-- What only the app needs"];
-const ARTICLE: [&str; 2] = ["<!-- An article stands here. -->", "<"];
+const START: [&str; 2] = ["</head>", "<link rel=\"stylesheet\""];
+const APP: &str = "<div id=\"app\">";
+const BEHIND_APP: &str = "<div id=\"card\">";
 
 pub(super) struct Template {
     start: String,
@@ -19,7 +21,10 @@ pub(super) struct Template {
 
 impl Template {
     pub(super) fn new(start: String, address: Option<&str>) -> Result<Self, String> {
-        let mut marks = [TITLE, DESCRIPTION, START, ARTICLE].into_iter().flatten();
+        let mut marks = [TITLE, DESCRIPTION, START]
+            .into_iter()
+            .flatten()
+            .chain([APP, BEHIND_APP]);
         if let Some(mark) = marks.find(|mark| !start.contains(mark)) {
             return Err(format!("index.html lacks `{mark}`."));
         }
@@ -39,7 +44,9 @@ impl Template {
         let Article { fragment, html, .. } = article;
         let folder = folder_of(fragment).ok_or_else(|| format!("{fragment} has no folder."))?;
         let up = way_up(&folder);
-        let page = replaced(&self.start, START, |_| String::new());
+        // The styles move into the head. In the body, Chromium would fetch them one after the other.
+        let page = replaced(&self.start, START, |_| String::new()).replace(START[0], "");
+        let page = page.replace(APP, &format!("</head>\n<body>\n{APP}"));
         let page = replaced(&page, TITLE, |_| escaped(&article.title) + " · Partitura");
         let page = replaced(&page, DESCRIPTION, |_| escaped(&article.description));
         let page = page
@@ -55,9 +62,9 @@ impl Template {
             "<div id=\"article\" data-fragment=\"{fragment}\">{}</div>",
             linked(&html, &folder)
         );
-        let page = replaced(&self.with_preview(&page, &folder, &article.preview), ARTICLE, |_| {
-            html.clone()
-        });
+        let page = self
+            .with_preview(&page, &folder, &article.preview)
+            .replace(BEHIND_APP, &(html + BEHIND_APP));
         Ok((folder, page))
     }
 
@@ -115,9 +122,12 @@ fn way_up(folder: &str) -> String {
 /// Lets the links of the page in that folder work without the app: each fragment gets the folder of its article.
 fn linked(html: &str, folder: &str) -> String {
     replaced(html, [" href=\"", "\""], |target| {
-        match folder_of(target).unwrap_or_default() {
-            other if other != folder && target.starts_with('#') => format!("{}{other}{target}", way_up(folder)),
-            _ => target.to_owned(),
+        let other = folder_of(target).unwrap_or_default();
+        match other.split('/').nth(1) {
+            _ if other == folder || !target.starts_with('#') => target.to_owned(),
+            // The folder alone opens the first step.
+            Some(id) if target == lesson_address(id, None) => way_up(folder) + &other,
+            _ => way_up(folder) + &other + target,
         }
     })
 }

@@ -3,6 +3,7 @@
 //!
 //! **Invariant:** the fragment alone says what is open. A folder in front of it only makes the first visit fast.
 
+use super::address::has_lesson;
 use crate::browser::{has_articles, home};
 use gloo::utils::{document, window};
 use partitura_library::handbook::{Chapter, HandbookAddress};
@@ -15,15 +16,16 @@ pub fn element() -> Option<Element> {
     document().get_element_by_id("article")
 }
 
-/// The folder of the article that shows what a fragment opens, such as `lessons/world-cup/`. The fragment has its `#`,
-/// and the file of its lesson must be loaded.
+/// The folder of the article that shows what a fragment opens, such as `lessons/world-cup/`. The fragment has its `#`.
 pub fn folder_of(fragment: &str) -> Option<String> {
     match HandbookAddress::parse(fragment) {
         Some(HandbookAddress { chapter, .. }) if chapter.is_empty() => Some("handbook/".to_owned()),
         Some(HandbookAddress { chapter, .. }) => Chapter::path(&chapter).map(|_| format!("handbook/{chapter}/")),
-        None if fragment.starts_with("#v1") => {
+        // A link with a file of its own names a lesson that may not be loaded.
+        None if fragment.starts_with("#v1") && has_lesson(Link::scenario_of(fragment)) => {
             let link = Link::parse(fragment).0;
-            link.is_plain_lesson().then(|| format!("lessons/{}/", link.scenario))
+            // Only the app keeps the order and the guesses of the path before an interview.
+            (link.is_plain_lesson() && !link.before_interview).then(|| format!("lessons/{}/", link.scenario))
         }
         None => None,
     }
@@ -41,7 +43,7 @@ pub(super) fn own_fragment() -> Option<String> {
     }
 }
 
-/// The whole address that opens a fragment the fastest. It is as for [`folder_of`].
+/// The whole address that opens a fragment the fastest.
 pub fn address_of(fragment: &str) -> String {
     let Some(folder) = folder_of(fragment).filter(|_| has_articles()) else {
         return home() + fragment;

@@ -28,7 +28,12 @@ pub fn ChapterText(ChapterTextProps { files, address }: &ChapterTextProps) -> Ht
     let shown = HandbookAddress::new(&chapter.id, heading.map_or("", |section| &section.anchor));
     use_effect_with(shown, |shown| match article::element() {
         // Its reader may have scrolled on.
-        Some(article) => article.remove(),
+        Some(article) => {
+            let top = window().scroll_y().unwrap_or(0.0);
+            article.remove();
+            focus(&element_id(shown));
+            window().scroll_to_with_x_and_y(0.0, top);
+        }
         None => show_heading(shown),
     });
     let problem = if chapter.id != address.chapter {

@@ -1,6 +1,7 @@
 //! One slide: the picture, one caption and one number.
 
 use super::{Msg, SlidesState, parts, update};
+use crate::browser::home;
 use crate::compare::SideStatus;
 use crate::components::button::button;
 use crate::components::topics;
@@ -76,6 +77,6 @@ fn way_out(page: &PageState, on: &Callback<Msg>) -> Html {
     // The same moment, without `?embed`.
     let moved = page.is_touched.then(|| page.link().to_fragment().ok()).flatten();
     let fragment = moved.map_or_else(address::fragment, |fragment| format!("#{fragment}"));
-    let href = gloo::utils::window().location().pathname().unwrap_or_default() + &fragment;
+    let href = home() + &fragment;
     html! { <a class="ghost whole-run" {href} target="_blank" rel="noopener">{ "Open the whole run" }</a> }
 }

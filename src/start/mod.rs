@@ -25,7 +25,7 @@ pub fn StartPage() -> Html {
         let listeners = (
             button.map(|button| EventListener::new(&button, "click", |_| files::ask())),
             EventListener::new_with_options(&document(), "click", options, move |event| {
-                _ = open_article(&context, event)
+                open_article(&context, event);
             }),
         );
         move || drop(listeners)

@@ -52,8 +52,10 @@ async function show(files) {
   page.querySelector("meta[http-equiv]").remove();
   for (const link of page.querySelectorAll("link[rel$=preload]")) link.removeAttribute("rel");
   for (const link of page.querySelectorAll("link[rel]")) link.href = addresses.get(link.getAttribute("href"));
-  // This file has no articles, so a link to one keeps only its fragment.
-  for (const link of page.querySelectorAll("a[href^='./']")) link.href = link.hash;
+  // This file has no articles, so a link to one becomes a fragment again.
+  for (const link of page.querySelectorAll("a[href^='./']")) {
+    link.href = link.hash || `#v1;scenario=${link.getAttribute("href").split("/")[2]}`;
+  }
   const styles = [...page.querySelectorAll("link[rel=stylesheet]")];
   const styled = styles.map((link) => new Promise((onload, onerror) => Object.assign(link, { onload, onerror })));
   const src = addresses.get(page.querySelector("script").getAttribute("src"));

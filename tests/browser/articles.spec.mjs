@@ -43,7 +43,7 @@ test("the sitemap has each lesson and chapter, and each page has its steps, its 
   expect(chapters.length).toBeGreaterThan(10);
   for (const [lesson, steps] of lessonsWith(/^text = /m)) {
     expect(folders).toContain(`lessons/${lesson}/`);
-    expect(built("index.html")).toContain(`href="./lessons/${lesson}/#`);
+    expect(built("index.html")).toContain(`href="./lessons/${lesson}/"`);
     const sections = built(`lessons/${lesson}/index.html`).split(" data-step=");
     for (const step of steps)
       expect(/class="told".*(<svg[^>]*for-phone|<table)/s.test(sections[step]), `${lesson} ${step}`).toBe(true);

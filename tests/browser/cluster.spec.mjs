@@ -18,6 +18,7 @@ const dialog = (page) => page.getByRole("dialog", { name: "Your cluster" });
 async function start(page) {
   await visit(page);
   await page.getByRole("button", { name: "Your cluster" }).click();
+  await expect(page.getByLabel("Paste here")).toBeFocused();
 }
 
 const paste = (page, text) =>
@@ -44,7 +45,6 @@ const warning = (page, title) =>
 
 test("one paste says what is broken now, and what stops with each broker and zone", async ({ page }) => {
   await start(page);
-  await expect(page.getByLabel("Paste here")).toBeFocused();
   await paste(page, file("harbour/topics-describe-all.txt"));
   await expect(id(page, "cluster-read")).toContainText("40 topics with 370 partitions");
   await expect(page.getByLabel("Paste here")).toHaveValue("");
@@ -92,6 +92,7 @@ test("the group and the profile can be chosen", async ({ page }) => {
   await open(page);
   await id(page, "more").click();
   await page.getByRole("menuitem", { name: /^Your cluster/ }).click();
+  await expect(page.getByLabel("Paste here")).toBeFocused();
   await dropOn(dialog(page), ["pastes/healthy.txt", "pastes/two-groups.txt", "pastes/spring-nonprod.yml"]);
   await expect(id(page, "cluster-load")).toContainText("the group packers");
   await dialog(page).getByLabel("Group", { exact: true }).selectOption("old-test");

@@ -86,7 +86,7 @@ test("a question can be chosen before the first lesson has arrived", async ({ pa
   await page.getByRole("link", { name: /Do more consumers make a group faster/ }).click();
   release();
   await expect(id(page, "step-title").or(id(page, "question"))).toBeVisible();
-  await expect(page.locator(".lesson-top")).toContainText("Do more consumers make a group faster?");
+  await expect(page.locator("#app .lesson-top")).toContainText("Do more consumers make a group faster?");
 });
 
 test("a wasm that is missing on the host is explained", async ({ page, complaints }) => {

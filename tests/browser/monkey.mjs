@@ -191,7 +191,7 @@ function choose([selector, chance]) {
       element.checkVisibility({ visibilityProperty: true }) &&
       !element.disabled &&
       element.getBoundingClientRect().width > 2 &&
-      !element.matches("a:not([href^='#']), [data-testid=home], [type=file]") &&
+      !element.matches("a:not([href^='#'], [href^='./']), [data-testid=home], [type=file]") &&
       !leaves.test(element.textContent.slice(0, 60)),
   );
   const element = all[Math.floor(chance * all.length)];
