@@ -150,7 +150,7 @@ impl Account {
             }
             self.watch.absorb(event, world.world());
             self.clients.absorb(event, world.world());
-            // Nearly half of all events are messages, which no other book counts.
+            // About three in ten events are messages, which no other book counts.
             let is_message = matches!(event.fact, Fact::Sent(_));
             // The captions of a step are not for what has happened before it.
             let shown = step
