@@ -78,7 +78,8 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
 
 /// No radio button, because an arrow key would choose one on the way to the next.
 fn guess(class: &'static str, value: &str, words: Html) -> Html {
-    html! { <label {class}><input type="checkbox" value={value.to_owned()} /><span>{ words }</span></label> }
+    let field = html! { <input type="checkbox" class={format!("guess-{value}")} value={value.to_owned()} /> };
+    html! { <label {class}>{ field }<span>{ words }</span></label> }
 }
 
 fn answers(ask: &Ask, glossary: &Glossary) -> Html {

@@ -142,7 +142,7 @@ test("a paused flow draws nothing after a key is typed, while a retry waits and 
   await expectRest(page);
 });
 
-test("no style has an endless animation", async ({ page }) => {
+test("no style has an endless animation, or an attribute inside :has()", async ({ page }) => {
   // The tests end all animations at once, so this one reads the rules.
   await visit(page, "./#v1;scenario=broker-dies");
   const rules = await page.evaluate(() =>
@@ -150,6 +150,7 @@ test("no style has an endless animation", async ({ page }) => {
   );
   expect(rules.filter((rule) => rule.includes("animation")).length).toBeGreaterThan(0);
   expect(rules.filter((rule) => rule.includes("infinite"))).toEqual([]);
+  expect(rules.filter((rule) => /:has\([^)]*\[/.test(rule) && !rule.startsWith("@media print"))).toEqual([]);
 });
 
 test("a frame ends at its time limit, even if there is more to simulate", async ({ page }) => {
