@@ -126,6 +126,8 @@ test("a guessed number is kept, and so is the summary", async ({ page }) => {
   await press(page, "Summary");
   await takeOver();
   await expect(id(page, "remember")).toBeVisible();
+  await page.goto("./");
+  await expect(page.locator("[data-lesson=celebrity-ad]").first()).toHaveAttribute("data-done");
 });
 
 test("Share leads to the article at the same step, unless the run was changed", async ({ page, site }) => {

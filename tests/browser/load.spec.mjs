@@ -1,6 +1,6 @@
 // The loading of the app: its requests, the loading screen, errors, and the page's Content Security Policy.
 
-import { readdir } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { dist } from "./server.mjs";
 import { expect, expectAccessible, holdWasm, id, open, playUntil, test } from "./support.mjs";
@@ -16,6 +16,15 @@ test("the app loads from a subfolder of a static host", async ({ page, site }) =
   await expect(page.locator("body")).toContainText("Partitura");
   expect(asked.filter((url) => !url.startsWith(site.url) && !/^(data|blob):/.test(url))).toEqual([]);
   expect(asked.filter((url) => url.endsWith(".wasm"))).toHaveLength(1);
+});
+
+test("no program has the names of its functions, which would be a large part of the download", async () => {
+  const programs = (await readdir(dist, { recursive: true })).filter((name) => name.endsWith(".wasm"));
+  expect(programs).toHaveLength(3);
+  for (const name of programs) {
+    const program = await WebAssembly.compile(await readFile(join(dist, name)));
+    expect(WebAssembly.Module.customSections(program, "name").length, name).toBe(0);
+  }
 });
 
 for (const colorScheme of ["dark", "light"]) {

@@ -145,7 +145,7 @@ test("the free mode opens on the map with traffic, and all its settings can be c
   await expect(id(page, "part-producers of events")).toBeVisible();
 });
 
-test("a file can be opened from the start page, and an invalid one is explained", async ({ page }) => {
+test("a file can be opened from the start page and shared, and an invalid one is explained", async ({ page }) => {
   const file = (text) => ({ name: "mine.toml", mimeType: "text/plain", buffer: Buffer.from(text) });
   const text = await readFile(fileURLToPath(new URL("../../scenarios/said-twice.toml", import.meta.url)), "utf8");
   await visit(page);
@@ -159,6 +159,8 @@ test("a file can be opened from the start page, and an invalid one is explained"
   await frames(page);
   await expect(page.locator("#start")).toBeHidden();
   await expect(id(page, "step-number")).toContainText(/step 1/i);
+  await id(page, "share").click();
+  await expect(page.getByLabel("Link", { exact: true })).toHaveValue(/where\/#v1z;/);
 });
 
 test("no dialog blocks the start page unseen", async ({ page }) => {
