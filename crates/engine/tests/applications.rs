@@ -219,6 +219,28 @@ fn retry_topics_break_the_order_of_a_key_unless_the_application_keeps_it() {
 }
 
 #[test]
+fn without_retry_poison_a_broken_record_gets_one_attempt_and_an_outage_is_waited_out() {
+    use FailurePolicy::{InPlace, RetryTopics, SeekBack, Stop};
+    for policy in [Stop, InPlace, SeekBack, RetryTopics] {
+        let mut setup = setup(|app| (app.policy, app.retries_poison, app.keep_order) = (policy, false, true));
+        setup.groups[0].application.delays = RetryDelays::Listed(vec![3 * SECOND]);
+        setup.groups[0].downstream.poison = poison("bad", false);
+        let calm = run(&setup, 30);
+        let broken = calm.first().retries().dead;
+        assert!(broken > 0, "{policy:?}");
+        assert_eq!(calm.first().reads().retries.failed_attempts, broken, "{policy:?}");
+
+        setup.commands.push((SECOND, Command::Downstream { down: true }));
+        setup.commands.push((3 * SECOND, Command::Downstream { down: false }));
+        let world = run(&setup, 30);
+        let (reads, sent) = (world.first().reads(), world.first().writes().sent);
+        assert!(reads.retries.failed_attempts > broken, "{policy:?}");
+        let fates = (world.first().retries().dead, reads.processed, reads.out_of_order);
+        assert_eq!(fates, (broken, sent - broken, 0), "{policy:?}");
+    }
+}
+
+#[test]
 fn records_wait_in_retry_topics_until_an_outage_is_over() {
     let mut setup = setup(|app| app.policy = FailurePolicy::RetryTopics);
     setup.commands.push((SECOND, Command::Downstream { down: true }));

@@ -125,6 +125,8 @@ fn failures(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
             own.name_for(role),
         ));
     }
+    let once = "Give a broken record only one attempt. With Spring, name its exception in addNotRetryableExceptions().";
+    duties.extend(values.changed(Setting::RETRY_POISON).map(|_| once.to_owned()));
     if application.has_dead_letters() {
         duties.push(format!(
             "After the last attempt, send the record to {}.",

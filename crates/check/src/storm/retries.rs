@@ -3,7 +3,7 @@
 
 use super::draw::Draw;
 use super::topics::set;
-use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::apps::application::{FailurePolicy, Operation};
 use partitura_engine::setup::Setup;
 
 /// A limit in bytes that no copy keeps, because its headers are larger.
@@ -39,5 +39,12 @@ pub(super) fn add(setup: &mut Setup) {
         if application.sends_on() && !application.has_output() && draw.percent(6) {
             set(setup, &name, "retry.producer", &format!("max.request.size:{TOO_SMALL}"));
         }
+    }
+    for group in setup.groups.iter_mut() {
+        let application = &mut group.application;
+        let is_plain = !application.has_output() && application.stream.operation == Operation::None;
+        let may_get_letters = application.policy == FailurePolicy::Stop && is_plain && group.consumer.topics.len() < 2;
+        let has_poison = !group.downstream.poison.is_empty();
+        application.retries_poison = !((application.sends_on() || may_get_letters && has_poison) && draw.percent(25));
     }
 }

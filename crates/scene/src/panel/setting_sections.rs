@@ -245,6 +245,7 @@ const RETRIES: [Section; 2] = [
         &[
             Setting::FAILURE_POLICY,
             Setting::RETRY_DELAYS_MS,
+            Setting::RETRY_POISON,
             Setting::RETRY_JITTER_PERCENT,
             Setting::RETRY_KEEP_ORDER,
             Setting::RETRY_CONSUMERS,

@@ -1,6 +1,7 @@
 //! Settings of an application: when it commits, and how it handles records that it cannot process.
 
 use crate::base::{Micros, Offset, config, named};
+use crate::log::FailureWhy;
 
 /// When the application calls `commitSync`, if `enable.auto.commit` is off.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
@@ -138,6 +139,11 @@ config! {
         /// More waits survive a longer outage, but keep a hopeless record longer.
         #[setting(950, retry.delays.ms, Consumers, form::<RetryDelays>())]
         pub delays: RetryDelays = RetryDelays::default(),
+        /// Whether a poison record is tried again like any other. off: the application tells it from an outage by its
+        /// exception, and gives it up at once, as with Spring's addNotRetryableExceptions. With stop it then becomes a
+        /// dead letter, and only an outage is waited out.
+        #[setting(955, retry.poison, Consumers, Choice(&["off", "on"]), inherited(false))]
+        pub retries_poison: bool = true,
         /// How much longer or shorter each wait is, at random. So records that failed together do not come back
         /// together.
         #[setting(960, retry.jitter.percent, Consumers, number(0, 100))]
@@ -173,6 +179,15 @@ impl ApplicationConfig {
         }
     }
 
+    /// Whether a record that fails for this reason gets no further attempt (Spring's `ExceptionClassifier`).
+    pub(crate) fn is_fatal(&self, why: FailureWhy) -> bool {
+        match why {
+            FailureWhy::Poison => !self.retries_poison,
+            FailureWhy::Unreadable => !self.retries_poison || self.policy.seeks_back(),
+            FailureWhy::Transient | FailureWhy::Outage | FailureWhy::Follows => false,
+        }
+    }
+
     /// Number of retry topics.
     pub fn tiers(&self) -> u8 {
         match self.policy {
@@ -183,8 +198,11 @@ impl ApplicationConfig {
 
     /// Whether the application uses a dead-letter topic.
     pub fn has_dead_letters(&self) -> bool {
-        use FailurePolicy::{InPlace, RetryTopics, SeekBack};
-        self.dead_letters && matches!(self.policy, InPlace | SeekBack | RetryTopics)
+        match self.policy {
+            FailurePolicy::Stop => !self.retries_poison,
+            FailurePolicy::InPlace | FailurePolicy::SeekBack | FailurePolicy::RetryTopics => self.dead_letters,
+            FailurePolicy::Skip | FailurePolicy::SpringDefault => false,
+        }
     }
 
     /// Whether the application sends records on, which needs a producer in each consumer's process.

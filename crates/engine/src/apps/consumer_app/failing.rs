@@ -32,11 +32,16 @@ impl ConsumerApp {
         match self.config.application.policy {
             FailurePolicy::Skip => self.skip(&hand, ctx),
             FailurePolicy::Stop if self.is_kafka_streams() => self.shut_down_at(&hand, ctx),
-            FailurePolicy::Stop => self.stop(&hand, attempt, why, ctx),
             // Without an `ErrorHandlingDeserializer`, `poll()` throws. Spring's handler gets no record that it could
             // skip (`SeekUtils.seekOrRecover`).
             FailurePolicy::SpringDefault if why == FailureWhy::Unreadable => self.stop(&hand, attempt, why, ctx),
             FailurePolicy::SeekBack | FailurePolicy::SpringDefault => self.back_off(&hand, attempt, why, ctx),
+            _ if self.config.application.is_fatal(why) => {
+                self.state.stopped.passed(hand.partition);
+                self.give_up_on(&hand, attempt, why, ctx);
+                self.state.failed = None;
+            }
+            FailurePolicy::Stop => self.stop(&hand, attempt, why, ctx),
             FailurePolicy::InPlace => return self.try_again_in_place(&hand, attempt, why, ctx),
             FailurePolicy::RetryTopics => {
                 let tier = self.tier() + 1;

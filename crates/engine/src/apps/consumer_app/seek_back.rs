@@ -24,9 +24,8 @@ pub(super) enum BackOff {
 impl ConsumerApp {
     /// Handles a failed attempt.
     pub(super) fn back_off(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
-        // A record that cannot be deserialized gets no second attempt (`ExceptionClassifier`).
         let delay_us = self.config.application.delay_after(attempt);
-        let Some(delay_us) = delay_us.filter(|_| why != FailureWhy::Unreadable) else {
+        let Some(delay_us) = delay_us.filter(|_| !self.config.application.is_fatal(why)) else {
             // If the dead letter cannot be written, the attempts start again (`resetStateOnRecoveryFailure`).
             self.state.stopped.passed(hand.partition);
             self.give_up_on(hand, attempt, why, ctx);

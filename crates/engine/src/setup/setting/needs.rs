@@ -26,7 +26,11 @@ const NEEDS: &[Need] = &[
         "transactional.id",
         &[""],
     ),
-    need(&["retry.delays.ms"], "failure.policy", &["skip", "spring-default"]),
+    need(
+        &["retry.delays.ms", "retry.poison"],
+        "failure.policy",
+        &["skip", "spring-default"],
+    ),
     need(&["retry.jitter.percent"], "failure.policy", &["skip"]),
     need(&["dead.letters"], "failure.policy", &["stop", "skip", "spring-default"]),
     need(
