@@ -5,7 +5,8 @@
 //! and each [`risk`] with its [`cure`]. Its [`instructions`] are the commands of a cure. A [`proof`] of a risk and a [`question`] hand out trials. The caller plays them where it
 //! likes, and gives their outcomes back for a verdict or an answer.
 //!
-//! [`real_kafka`] goes the other way: it writes a design as files for a real cluster.
+//! [`real_kafka`] goes the other way: it writes a design as files for a real cluster. An [`Objection`] is a risk of
+//! a design.
 //!
 //! **Invariant:** it has no rule of Kafka of its own. Values, refusals, placements and elections are the engine's.
 
@@ -18,6 +19,7 @@ pub mod instructions;
 mod json;
 pub mod load;
 pub mod now;
+mod objection;
 mod partition_list;
 pub mod proof;
 pub mod question;
@@ -32,6 +34,7 @@ pub mod state;
 mod words;
 
 pub use compose::compose_file;
+pub use objection::Objection;
 pub use partition_list::PartitionList;
 pub use report::{Choices, KnownSetting, Receipt, Report, SettingList};
 pub use session::{COMMANDS, Session};

@@ -136,6 +136,18 @@ impl Proof {
             .unwrap_or_else(|reason| Verdict::not_played(&reason))
     }
 
+    /// Plays pairs on this thread, until one shows the harm. Returns its link, without `#`; `None` if no run is harmed.
+    pub(crate) fn first_harm(&self) -> Result<Option<String>, String> {
+        for pair in &self.pairs {
+            let outcome = pair.trials[0].play();
+            let [_, start, end] = readings(Some(&outcome))?;
+            if self.rule.harm.is_done(start, end) {
+                return pair.link(self.rule).map(Some);
+            }
+        }
+        Ok(None)
+    }
+
     fn judge(&self, outcomes: &[TrialOutcome]) -> Result<Verdict, String> {
         let (mut harmed, mut harmed_with_cure, mut shown) = (0, 0, None);
         for (turn, pair) in self.pairs.iter().enumerate() {

@@ -256,6 +256,7 @@ mod tests {
         "session",
         "compose",
         "real_kafka",
+        "objection",
         "sizing",
     ];
 

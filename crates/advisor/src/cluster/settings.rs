@@ -19,7 +19,10 @@ pub enum Role {
 
 /// Each value of these is a number or one of a few words, so none can be a host or a password.
 const OF_TOPICS: &[&str] = &[
+    Setting::CLEANUP_POLICY.name,
     Setting::MIN_INSYNC_REPLICAS.name,
+    Setting::RETENTION_BYTES.name,
+    Setting::RETENTION_MS.name,
     Setting::UNCLEAN_LEADER_ELECTION_ENABLE.name,
 ];
 const OF_BROKERS: &[&str] = &[
@@ -171,6 +174,22 @@ impl Settings {
             Some(value) => self.values.insert(name, value),
             None => self.values.remove(name),
         };
+    }
+
+    /// Takes a value of the simulator's own, also of a setting that is read from no text.
+    pub(crate) fn choose(&mut self, name: &'static str, value: String) {
+        let value = SettingValue {
+            value,
+            key: name.to_owned(),
+            notation: self.notation.clone(),
+            origin: ValueOrigin::Written,
+        };
+        self.values.insert(name, value);
+    }
+
+    /// Whether both settings are there that decide what a failure does to a topic.
+    pub(crate) fn knows_replication(&self) -> bool {
+        self.get(Setting::MIN_INSYNC_REPLICAS).is_some() && self.get(Setting::UNCLEAN_LEADER_ELECTION_ENABLE).is_some()
     }
 
     /// The value of a setting with its origin.

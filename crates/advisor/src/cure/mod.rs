@@ -6,7 +6,7 @@ mod play;
 
 pub(crate) use planner::Planner;
 
-use crate::cluster::{Cluster, KafkaVersion, NodeNumber, Settings, ValueOrigin};
+use crate::cluster::{Cluster, KafkaVersion, NodeNumber, Settings};
 use crate::partition_list::PartitionList;
 use crate::state::{ClusterState, TopicState};
 use crate::words::{self, count};
@@ -136,8 +136,7 @@ impl Change {
     pub(crate) fn applied_to(&self, settings: &Settings) -> Settings {
         let mut changed = settings.clone();
         for (name, value) in &self.settings {
-            let kept = changed.set(name, name, value, ValueOrigin::Written);
-            debug_assert_eq!(kept, Ok(()), "a rule cures only what it has read");
+            changed.choose(name, value.clone());
         }
         changed
     }

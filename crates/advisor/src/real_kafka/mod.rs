@@ -11,6 +11,8 @@ mod producer;
 mod topics;
 mod values;
 
+pub(crate) use producer::has_producers;
+
 use partitura_engine::setup::Setup;
 use partitura_words::joined;
 
@@ -35,7 +37,7 @@ pub struct DesignFile {
 /// The setup's script is left out. [`Run::design`](partitura_run::Run::design) gives the setup of a later moment.
 pub fn design_files(setup: &Setup) -> Vec<DesignFile> {
     let mut files = vec![topics::script(setup), compose::file(setup)];
-    let written = (0..setup.topics.len()).filter(|topic| producer::has_producers(setup, *topic));
+    let written = (0..setup.topics.len()).filter(|topic| has_producers(setup, *topic));
     let of_producers = written.map(|topic| producer::of_topic(setup, topic));
     let of_groups = (0..setup.groups.len()).flat_map(|group| consumer::of_group(setup, group));
     for mut file in of_producers.chain(of_groups).chain(consumer::of_share_groups(setup)) {

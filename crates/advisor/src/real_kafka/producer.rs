@@ -42,7 +42,7 @@ const OF_OTHER_FILES: &[&Setting] = &[
 ];
 
 /// Whether producers of its own write the topic. Those of a topic that an application writes count only if they send.
-pub(super) fn has_producers(setup: &Setup, topic: usize) -> bool {
+pub(crate) fn has_producers(setup: &Setup, topic: usize) -> bool {
     let own = &setup.topics[topic];
     let mut written = setup.groups.iter().flat_map(|group| group.application.written_topics());
     let is_silent = Values::of_topic(setup, topic).get(Setting::RATE) == "0"

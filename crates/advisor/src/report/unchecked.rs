@@ -91,7 +91,10 @@ impl Report {
                 !self.choices.has_two_hashes,
                 "Whether clients with different hashes write one topic. No tool prints that.",
             ),
-            say(true, "Disk space, retention, transactions and security."),
+            say(
+                true,
+                "Disk space, the brokers' default retention, transactions and security.",
+            ),
         ];
         sentences.into_iter().flatten().collect()
     }

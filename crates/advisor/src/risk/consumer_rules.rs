@@ -11,11 +11,11 @@ use partitura_engine::setup::Setting;
 /// The time that a slow database needs for one record.
 pub(crate) const SLOW_MS: u64 = 50;
 
-pub(super) static RULES: [Rule; 3] = [
+pub(super) static RULES: [Rule; 4] = [
     Rule {
         title: "max.poll.records does not fit into max.poll.interval.ms",
-        story: "The consumer has a backlog, and its database needs 50 ms for each record. The runs are shorter than \
-                yours would be: a poll takes the same share of the interval.",
+        story: "The consumer has a backlog, and its database needs at least 50 ms for each record. The runs are \
+                shorter than yours would be: a poll takes the same share of the interval.",
         harm: Harm::new("processed records again", Sign::Grows(Measure::REDELIVERED)),
         check: Check::Client(Role::Consumer, |client, _| {
             let (records, fitting) = poll_and_limit(&client.settings);
@@ -99,13 +99,53 @@ pub(super) static RULES: [Rule; 3] = [
         },
         remark: None,
     },
+    Rule {
+        title: "Rare commits",
+        story: "A consumer crashes, and starts again at its last commit.",
+        harm: Harm::new(
+            "repeated more than 10 s of work",
+            Sign::Above(Measure::REDELIVERED, 300),
+        ),
+        check: Check::Client(Role::Consumer, |client, _| {
+            let (setting, interval_ms) = commit_interval(&client.settings)?;
+            (interval_ms > 30_000).then(|| Change::default().with(setting, 5_000))
+        }),
+        trouble: |moment| {
+            let interval_ms = commit_interval(moment.client).map_or(0, |(_, ms)| ms.min(3_600_000));
+            let script = &mut *moment.script;
+            script.set(Setting::ENABLE_AUTO_COMMIT, true);
+            script.set(Setting::AUTO_COMMIT_INTERVAL_MS, interval_ms);
+            script.set(Setting::CONSUMERS, 1);
+            script.set(Setting::RATE, 30);
+            // A static member is back at once.
+            script.set(Setting::GROUP_INSTANCE_ID, "worker");
+            script.act(moment.at_ms + 8_000, "crash:c1");
+            script.act(moment.at_ms + 9_000, "start:c1");
+            12
+        },
+        remark: None,
+    },
 ];
+
+/// The setting with the milliseconds between two commits, if a timer makes them.
+fn commit_interval(settings: &Settings) -> Option<(&'static Setting, u64)> {
+    if let Some(interval_ms) = settings.number(Setting::COMMIT_INTERVAL_MS) {
+        return Some((Setting::COMMIT_INTERVAL_MS, interval_ms));
+    }
+    let setting = Setting::AUTO_COMMIT_INTERVAL_MS;
+    // The client's own default is true. A framework, whose keys have a prefix, may have another one.
+    let is_plain = settings.get(setting)?.key == setting.name;
+    let is_on = settings
+        .value(Setting::ENABLE_AUTO_COMMIT)
+        .map_or(is_plain, |value| value == "true");
+    Some((setting, settings.number(setting).filter(|_| is_on)?))
+}
 
 /// The records of one poll, and how many of them a slow database gets through between two polls.
 fn poll_and_limit(settings: &Settings) -> (u64, u64) {
     let interval_ms = number_or_default(settings, Setting::MAX_POLL_INTERVAL_MS);
     (
         number_or_default(settings, Setting::MAX_POLL_RECORDS),
-        interval_ms / SLOW_MS,
+        interval_ms / number_or_default(settings, Setting::PROCESSING_MS).max(SLOW_MS),
     )
 }

@@ -10,7 +10,7 @@ pub(crate) use consumer_rules::SLOW_MS;
 pub(crate) use rule::{Check, Moment};
 pub use rule::{Harm, Rule};
 
-use crate::cluster::{Cluster, Settings, ValueOrigin};
+use crate::cluster::{Cluster, Settings};
 use crate::cure::{Change, Cure, Planner, Subject};
 use crate::state::{ClusterState, OFFSETS_TOPIC, TopicOrigin, TopicState};
 use crate::words::{self, and_list};
@@ -143,8 +143,7 @@ pub(crate) fn broker_settings(cluster: &Cluster, state: &ClusterState) -> Settin
             (OFFSETS_COPIES, topic.fewest_copies()),
             (Setting::MIN_INSYNC_REPLICAS, topic.minimum()),
         ] {
-            // A number is always kept.
-            let _ = settings.set(setting.name, setting.name, &value.to_string(), ValueOrigin::Printed);
+            settings.choose(setting.name, value.to_string());
         }
     }
     settings

@@ -1,11 +1,18 @@
 //! The rules about the copies and the settings of a topic. Their runs have producers with `acks=all`.
 
-use super::rule::{Check, Harm, Rule};
+use super::rule::{Check, Harm, Moment, Rule};
 use crate::cure::Change;
 use crate::state::TopicState;
+use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 
-pub(super) static RULES: [Rule; 4] = [
+/// A fault in the night is seldom mended sooner.
+const SHORT_RETENTION_MS: u64 = 6 * 3_600_000;
+/// A partition that gets 5 KB a second has this much in that time.
+const SMALL_RETENTION_BYTES: u64 = 100_000_000;
+const DELETED: Harm = Harm::loss("deleted records before the group read them", Measure::DELETED_UNREAD);
+
+pub(super) static RULES: [Rule; 6] = [
     Rule {
         title: "Only one copy",
         story: "A broker loses its disk.",
@@ -75,7 +82,45 @@ pub(super) static RULES: [Rule; 4] = [
         },
         remark: None,
     },
+    Rule {
+        title: "A short retention",
+        story: "The consumers are down for longer than the topic keeps its records. Here both take only seconds.",
+        harm: DELETED,
+        check: Check::Topic {
+            concerns: |topic, _| topic.retention_ms.is_some_and(|ms| ms < SHORT_RETENTION_MS),
+            cure: |_| Change::default().with(Setting::RETENTION_MS, Setting::RETENTION_MS.default()),
+        },
+        trouble: |moment| stay_away(moment, Setting::RETENTION_MS),
+        remark: Some("The disks need room for seven days then."),
+    },
+    Rule {
+        title: "A small retention.bytes",
+        story: "The consumers are down until more has come than a partition keeps. Here that takes only seconds.",
+        harm: DELETED,
+        check: Check::Topic {
+            concerns: |topic, _| topic.retention_bytes.is_some_and(|bytes| bytes < SMALL_RETENTION_BYTES),
+            cure: |_| Change::default().with(Setting::RETENTION_BYTES, -1),
+        },
+        trouble: |moment| stay_away(moment, Setting::RETENTION_BYTES),
+        remark: Some("Only retention.ms limits the size of the topic then."),
+    },
 ];
+
+/// The consumers are away for eight seconds. Without the cure, `limit` keeps the records of about three.
+fn stay_away(moment: &mut Moment, limit: &'static Setting) -> u64 {
+    let script = &mut *moment.script;
+    for often in [
+        Setting::SEGMENT_MS,
+        Setting::LOG_RETENTION_CHECK_INTERVAL_MS,
+        Setting::LOG_INITIAL_TASK_DELAY_MS,
+    ] {
+        script.set(often, 1_000);
+    }
+    script.set(limit, if limit == Setting::RETENTION_MS { 3_000 } else { 8_000 });
+    script.act(moment.at_ms, "consumers:0");
+    script.act(moment.at_ms + 8_000, "consumers:1");
+    13
+}
 
 /// The smallest change after which one broker can be missing, and two copies have each acknowledged record.
 pub(crate) fn sound(topic: &TopicState) -> Change {

@@ -51,6 +51,8 @@ impl ClusterState {
             replication_factor: Some(3),
             min_isr: Some(2),
             is_unclean: false,
+            retention_ms: None,
+            retention_bytes: None,
             knows_isr: false,
         };
         Self {

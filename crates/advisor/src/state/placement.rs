@@ -84,6 +84,7 @@ impl<'c> Placer<'c> {
         let lacks_minimum = topic.has_all_settings
             && topic.settings.get(MINIMUM).is_none()
             && brokers.version != Some(KafkaVersion::Before37);
+        let deletes = topic.settings.value(Setting::CLEANUP_POLICY) != Some("compact");
         let mut state = TopicState {
             name: topic.name.clone(),
             origin: TopicOrigin::Described,
@@ -96,6 +97,8 @@ impl<'c> Placer<'c> {
                 or_default(MINIMUM, has_defaults || topic.has_all_settings)
             },
             is_unclean: value(Setting::UNCLEAN_LEADER_ELECTION_ENABLE).is_some_and(|kept| kept.value == "true"),
+            retention_ms: topic.settings.number(Setting::RETENTION_MS).filter(|_| deletes),
+            retention_bytes: topic.settings.number(Setting::RETENTION_BYTES).filter(|_| deletes),
             knows_isr: is_described && topic.partitions.iter().all(|partition| partition.isr.is_some()),
         };
         if is_described {

@@ -20,6 +20,10 @@ pub struct TopicState {
     pub min_isr: Option<u32>,
     /// Whether it has `unclean.leader.election.enable=true`.
     pub is_unclean: bool,
+    /// Its `retention.ms`, if that is known and deletes records.
+    pub retention_ms: Option<u64>,
+    /// The same for `retention.bytes`.
+    pub retention_bytes: Option<u64>,
     /// Whether a text says which copies are in sync. Otherwise all are taken to be.
     pub knows_isr: bool,
 }

@@ -25,6 +25,14 @@ rules! {
     unclean: "Unclean leader election",
         describe("t", "min.insync.replicas=2,unclean.leader.election.enable=true", &["1,2,3"]),
         describe("t", "min.insync.replicas=2,unclean.leader.election.enable=false", &["1,2,3"]);
+    retention: "A short retention",
+        describe("t", "retention.ms=3600000", &["1,2,3"]),
+        describe("t", "cleanup.policy=compact,retention.ms=3600000", &["1,2,3"]);
+    retention_bytes: "A small retention.bytes",
+        describe("t", "cleanup.policy=compact,delete,retention.bytes=1000000", &["1,2,3"]),
+        describe("t", "retention.bytes=-1", &["1,2,3"]);
+    commits: "Rare commits",
+        "auto.commit.interval.ms=3600000", "auto.commit.interval.ms=3600000\nenable.auto.commit=false";
     acks: "acks is not all", "acks=1", "acks=-1";
     idempotence: "The producer is not idempotent", "enable.idempotence=false", "acks=all\nretries=3";
     retries: "Few retries", "retries=3", "retries=1000";
@@ -114,7 +122,7 @@ fn each_rule_has_its_tests() {
     );
     rules.sort_unstable();
     tested.sort_unstable();
-    assert_eq!((rules.len(), rules), (15, tested));
+    assert_eq!((rules.len(), rules), (18, tested));
 }
 
 #[test]

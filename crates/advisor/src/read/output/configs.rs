@@ -78,8 +78,7 @@ impl ConfigList {
         match self.owner {
             Owner::Topic(mut topic) => {
                 // A person often pastes only some lines of the long list.
-                topic.has_all_settings =
-                    self.has_defaults && topic.settings.iter().count() == Role::Topic.settings().len();
+                topic.has_all_settings = self.has_defaults && topic.settings.knows_replication();
                 found.topics.add_topic(topic);
             }
             Owner::Brokers(_, settings) => found.cluster.brokers.settings.merge(settings),

@@ -143,8 +143,7 @@ impl TopicTable {
             Rows::Settings(mut topic, true) => {
                 // kafkactl prints each value that is not the default. rpk prints only those that the broker has, and
                 // Redpanda has no min.insync.replicas.
-                topic.has_all_settings =
-                    self.tool == KAFKACTL || topic.settings.iter().count() == Role::Topic.settings().len();
+                topic.has_all_settings = self.tool == KAFKACTL || topic.settings.knows_replication();
                 found.remark_if_nameless(&topic.name);
                 found.topics.add_topic(topic);
                 found.read_from(self.tool);

@@ -1,0 +1,97 @@
+//! *An interviewer would object*: the rules of *Your cluster*, held against a design.
+
+use crate::cluster::{Client, Cluster, Notation, Role, Settings, Topic};
+use crate::proof::Proof;
+use crate::real_kafka::has_producers;
+use crate::report::{Choices, Report};
+use crate::risk::Risk;
+use crate::words::and_list;
+use partitura_engine::setup::{Setting, Setup};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// A risk of a design that a run has confirmed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Objection {
+    /// The title of its rule.
+    pub title: String,
+    /// What happens, and what to change where, in sentences.
+    pub text: String,
+    /// The link to a run with the harm, beside one with the cure. It has no `#`.
+    pub link: String,
+}
+
+impl Objection {
+    /// The objections to a design. Those that lose records come first. It plays a short run for each.
+    ///
+    /// # Errors
+    /// A message if the simulator refuses such a run.
+    pub fn all(design: &Setup) -> Result<Vec<Self>, String> {
+        let report = Report::new(Arc::new(cluster_of(design)), Choices::default(), Vec::new());
+        let objection = |risk: &Risk| {
+            let (story, harm, cure) = (risk.rule.story, risk.rule.harm.words, risk.cure_in_words());
+            let whom = and_list(
+                risk.cases
+                    .iter()
+                    .map(|case| case.subject.label(&report.cluster, &report.state)),
+            );
+            Ok(Proof::new(&report, risk)?.first_harm()?.map(|link| Self {
+                title: risk.rule.title.to_owned(),
+                text: format!("{story} Such a run {harm}. Give {whom} {cure}."),
+                link,
+            }))
+        };
+        report
+            .risks
+            .iter()
+            .map(objection)
+            .filter_map(Result::transpose)
+            .collect()
+    }
+}
+
+/// The design as files would declare it. It has no settings of the brokers, because a challenge gives them.
+fn cluster_of(design: &Setup) -> Cluster {
+    let mut cluster = Cluster::default();
+    (cluster.brokers.count, cluster.brokers.is_declared) = (Some(design.brokers.into()), true);
+    let chosen = |role: Role, index: usize, more: &[&'static Setting]| {
+        let mut settings = Settings::new(role, Notation::default());
+        let usual = role.settings().iter().filter_map(|name| Setting::find(name));
+        for setting in usual.chain(more.iter().copied()) {
+            let value = setting.read_of(Some(index), design);
+            if value != setting.default() {
+                settings.choose(setting.name, value);
+            }
+        }
+        settings
+    };
+    let client = |name: &str, settings: Settings| Client {
+        settings,
+        ..Client::new(name, Role::Consumer, Notation::default())
+    };
+    for (index, own) in design.topics.iter().enumerate() {
+        let topic = Topic {
+            partition_count: Some(own.partitions.into()),
+            replication_factor: Some(own.replication_factor.into()),
+            settings: chosen(Role::Topic, index, &[]),
+            ..Topic::new(&own.name, Notation::default())
+        };
+        cluster.topics.insert(own.name.clone(), topic);
+        if has_producers(design, index) {
+            cluster.clients.push(client("", chosen(Role::Producer, index, &[])));
+        }
+    }
+    for (index, group) in design
+        .groups
+        .iter()
+        .enumerate()
+        .filter(|(_, group)| group.consumers > 0)
+    {
+        let more = [Setting::PROCESSING_MS, Setting::COMMIT_INTERVAL_MS];
+        let is_streams = group.application.stream.is_kafka_streams();
+        let mut settings = chosen(Role::Consumer, index, if is_streams { &more } else { &more[..1] });
+        settings.choose(Setting::ENABLE_AUTO_COMMIT.name, group.consumer.auto_commit.to_string());
+        cluster.clients.push(client(group.name(), settings));
+    }
+    cluster
+}
