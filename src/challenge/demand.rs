@@ -48,7 +48,7 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
         .and_then(|verdict| verdict.replay.as_ref())
         .filter(|_| !props.is_stale);
     let watch = replay.map(|replay| watch_button(&context, replay));
-    let lesson = format!("#v1;scenario={}", demand.lesson);
+    let hint = verdict.and_then(|verdict| verdict.hint_text(demand, &scenario.glossary));
     let is_failed = state == "failed";
     html! {
         <li class={classes!("demand", (props.is_stale && verdict.is_some()).then_some("is-stale"))} data-state={state}
@@ -66,13 +66,16 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
             </details>
             if is_failed {
                 <p class="demand-terms">{ demand_terms(challenge, demand) }</p>
-                <p class="demand-ways">{ watch }{ toggle.text("Hint") }</p>
+                <p class="demand-ways">{ watch }{ hint.is_some().then(|| toggle.text("Hint")) }</p>
             }
-            if is_failed && *has_hint {
+            if let Some(hint) = hint.filter(|_| *has_hint) {
                 <p class="demand-hint" data-testid="hint-text">
-                    { prose(&demand.hint, &scenario.glossary) }{ " Lesson: " }
-                    // In another tab, so that the design stays open.
-                    <a href={lesson} target="_blank">{ question_of(demand.lesson) }</a>
+                    { prose(&hint, &scenario.glossary) }
+                    if let Some(id) = verdict.and_then(|verdict| verdict.lesson(demand)) {
+                        { " Lesson: " }
+                        // In another tab, so that the design stays open.
+                        <a href={format!("#v1;scenario={id}")} target="_blank">{ question_of(id) }</a>
+                    }
                 </p>
             }
         </li>

@@ -1,6 +1,7 @@
 //! A challenge on the page: its task and its demands beside the board, and the test of the design.
 
 mod demand;
+mod objections;
 mod result;
 mod test;
 mod watched;
@@ -107,6 +108,9 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 }
                 <h3 class="eyebrow" aria-live="polite" data-testid="verdict">{ heading }</h3>
                 <ol class="demands">{ for demands }</ol>
+                if let Some(test) = examination.filter(|_| is_judged && !has_passed) {
+                    { test.objections.as_deref().map(objections::view) }
+                }
                 <details class="challenge-given">
                     <summary>{ "What is given" }</summary>
                     <ul>{ for given_terms(challenge).into_iter().map(|line| html! { <li>{ line }</li> }) }</ul>

@@ -22,9 +22,10 @@ pub(super) fn view(
     let (design, follow_ups) = (&examination.design, examination.follow_ups());
     let (cost, best) = (design.cost(), design.challenge.best_cost);
     let beside = match cost.total.cmp(&best) {
-        Ordering::Less => format!("{} less than the best known design", dollars(best - cost.total)),
-        Ordering::Equal => "the same as the best known design".to_owned(),
-        Ordering::Greater => format!("{} more than the best known design", dollars(cost.total - best)),
+        _ if !examination.is_good() => String::new(),
+        Ordering::Less => format!(", {} less than the best known design", dollars(best - cost.total)),
+        Ordering::Equal => ", the same as the best known design".to_owned(),
+        Ordering::Greater => format!(", {} more than the best known design", dollars(cost.total - best)),
     };
     let is_failed = |(_, verdict): &&(&str, DemandVerdict)| verdict.state == DemandState::Failed;
     let limit = |(title, verdict): &(&str, DemandVerdict)| {
@@ -40,11 +41,14 @@ pub(super) fn view(
     html! {
         <section class="challenge-result" aria-label="Result" data-testid="challenge-result">
             <p class="challenge-passed">
-                <b>{ "Your design passes. " }</b>
-                { format!("It costs {} for {}, {beside}.", dollars(cost.total), cost.parts()) }
+                <b>{ if examination.is_good() { "Your design passes. " } else { "Your design meets the demands. " } }</b>
+                { format!("It costs {} for {}{beside}.", dollars(cost.total), cost.parts()) }
             </p>
-            <h3>{ "Five sentences to say" }</h3>
-            <ol data-testid="sentences">{ for examination.sentences().map(|one| html! { <li>{ one }</li> }) }</ol>
+            { examination.objections.as_deref().map(super::objections::view) }
+            if let Some(sentences) = examination.sentences() {
+                <h3>{ "Five sentences to say" }</h3>
+                <ol data-testid="sentences">{ for sentences.map(|one| html! { <li>{ one }</li> }) }</ol>
+            }
             <h3>{ "What it still cannot survive" }</h3>
             <ul data-testid="limits">
                 { for follow_ups.iter().filter(is_failed).map(limit) }

@@ -1,7 +1,7 @@
 //! *Test my design*: the runs go to a worker on each core, and each outcome shows at once.
 
 use crate::context::RunContext;
-use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped};
+use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped, worker_count};
 use futures::future::try_join_all;
 use partitura_design::judge::{Design, Examination, Replay, TestOutcome};
 use partitura_jobs::SentDesign;
@@ -9,9 +9,6 @@ use partitura_run::Plan;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::{Dispatch, Store};
-
-/// More workers would only load more copies of the engine.
-const MOST_WORKERS: usize = 8;
 
 /// The last test. It outlives a change of the design, because its sentences say what to change.
 #[derive(Default, Clone, PartialEq, Store)]
@@ -53,8 +50,7 @@ pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
         testing.set(true);
         let testing = testing.clone();
         task.replace(Some(spawn_until_dropped(async move {
-            let cores = gloo::utils::window().navigator().hardware_concurrency() as usize;
-            let workers = (0..cores.clamp(1, MOST_WORKERS)).map(|_| work(&store, &sent));
+            let workers = (1..=worker_count()).map(|number| work(&store, &sent, number == worker_count()));
             let problem = try_join_all(workers).await.err();
             store.reduce_mut(|state| state.problem = problem);
             testing.set(false);
@@ -63,9 +59,18 @@ pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
     (start, *is_testing)
 }
 
-/// Plays runs until none is left.
-async fn work(store: &Dispatch<TestState>, design: &SentDesign) -> Result<(), String> {
+/// Plays runs until none is left. One worker finds the objections first.
+async fn work(store: &Dispatch<TestState>, design: &SentDesign, objects: bool) -> Result<(), String> {
     let mut worker = JobWorker::start().await?;
+    if objects {
+        let objections = Some(worker.object(design).await?);
+        store.reduce_mut(|state| {
+            state
+                .test
+                .iter_mut()
+                .for_each(|test| test.examination.objections.clone_from(&objections))
+        });
+    }
     let mut outcome: Option<TestOutcome> = None;
     loop {
         let mut next = None;

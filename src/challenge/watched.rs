@@ -42,7 +42,7 @@ pub fn WatchedFigure() -> Html {
         return Html::default();
     };
     let amount = replay.amount_at(run.now());
-    let (label, value) = flaw_figure(replay.report.flaw, amount);
+    let (label, value) = flaw_figure(&replay.report, amount);
     let calm = context.callback(|context, _| {
         let plan = context.read().playback.run().plan().only_settings();
         let from_us = plan

@@ -13,7 +13,7 @@ use futures::future::{AbortHandle, Either, abortable, join, select};
 use gloo::file::{Blob, ObjectUrl};
 use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Registrable, Spawnable, WorkerBridge};
-use partitura_design::judge::{TestOutcome, TestRun};
+use partitura_design::judge::{Objection, TestOutcome, TestRun};
 use partitura_jobs::{Job, JobReply, SentDesign};
 use partitura_run::measure_change::MeasureChange;
 use partitura_run::trial::{Trial, TrialOutcome};
@@ -31,6 +31,11 @@ const START_LIMIT_MS: u32 = 30_000;
 /// Makes this program the worker.
 pub fn register() {
     JobActor::registrar().register();
+}
+
+/// How many workers a task with many runs should start. More would only load more copies of the engine.
+pub fn worker_count() -> usize {
+    (gloo::utils::window().navigator().hardware_concurrency() as usize).clamp(1, 8)
 }
 
 /// A running worker. When this is dropped, it ends its job and closes.
@@ -80,6 +85,14 @@ impl JobWorker {
     pub async fn play(&mut self, trial: &Trial) -> TrialOutcome {
         match self.run(Job::Trial(trial.clone())).await? {
             JobReply::Readings(readings) => Ok(readings),
+            _ => Err(STOPPED.to_owned()),
+        }
+    }
+
+    /// Finds the objections to a design. `Err` has a sentence for the visitor.
+    pub async fn object(&mut self, design: &SentDesign) -> Result<Vec<Objection>, String> {
+        match self.run(Job::Object(design.clone())).await? {
+            JobReply::Objections(objections) => Ok(objections),
             _ => Err(STOPPED.to_owned()),
         }
     }

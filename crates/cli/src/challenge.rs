@@ -3,7 +3,7 @@
 use crate::end::Failure;
 use crate::input::{fragment_of, mistakes, read_link, read_scenario, read_text};
 use partitura_design::board::plan_with_design;
-use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, dollars};
+use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, Objection, dollars};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::did_you_mean;
 use partitura_lesson::Scenario;
@@ -105,7 +105,8 @@ fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> 
 }
 
 /// Plays the runs on all cores.
-fn play(examination: Examination) -> Result<Examination, Failure> {
+fn play(mut examination: Examination) -> Result<Examination, Failure> {
+    examination.objections = Some(Objection::all(&examination.design.setup).map_err(Failure::BadInput)?);
     let (design, shared) = (examination.design.clone(), Mutex::new(examination));
     let lock = || shared.lock().unwrap_or_else(PoisonError::into_inner);
     let results = rayon::broadcast(|_| {
@@ -143,16 +144,27 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
         let is_met = verdict.state == DemandState::Met;
         let mark = if is_met { "pass" } else { "FAIL" };
         let _ = writeln!(text, "{mark}  {}\n      {}", demand.title, verdict.sentence());
-        if !is_met {
-            let _ = writeln!(text, "      Hint: {}\n      Lesson: {}", demand.hint, demand.lesson);
+        if let Some(hint) = verdict.hint_text(demand, &plan.scenario.glossary) {
+            let _ = writeln!(text, "      Hint: {hint}");
         }
+        if let Some(lesson) = verdict.lesson(demand).filter(|_| !is_met) {
+            let _ = writeln!(text, "      Lesson: {lesson}");
+        }
+    }
+    if let Some(objections) = examination.objections.as_ref().filter(|all| !all.is_empty()) {
+        text += "\nAn interviewer would object:\n";
+        objections
+            .iter()
+            .for_each(|one| _ = writeln!(text, "- {}. {}", one.title, one.text));
     }
     let cost = examination.design.cost();
     let (total, best) = (dollars(cost.total), dollars(challenge.best_cost));
     let _ = writeln!(text, "\nIt costs {total} a month. The best known design costs {best}.");
-    if examination.has_passed() {
+    if let Some(sentences) = examination.sentences() {
         text += "\nWhat to say:\n";
-        (examination.sentences().iter()).for_each(|sentence| _ = writeln!(text, "- {sentence}"));
+        sentences.iter().for_each(|sentence| _ = writeln!(text, "- {sentence}"));
+    }
+    if examination.has_passed() {
         text += "\nFollow-up questions:\n";
         for (title, verdict) in examination.follow_ups() {
             let answer = if verdict.state == DemandState::Met {
@@ -192,14 +204,20 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
         .zip(examination.verdicts())
         .map(|(demand, verdict)| {
             let mut result = result(&demand.title, &verdict);
-            (result["hint"], result["lesson"]) = (json!(demand.hint.to_string()), json!(demand.lesson));
+            let hint = verdict
+                .hint_text(demand, &plan.scenario.glossary)
+                .map(|hint| hint.to_string());
+            (result["hint"], result["lesson"]) = (json!(hint), json!(verdict.lesson(demand)));
             result
         });
+    let objection =
+        |one: &Objection| json!({ "title": one.title, "text": one.text, "watch": format!("#{}", one.link) });
     let follow_ups = examination.follow_ups();
     json!({
         "challenge": plan.scenario.id,
         "passed": examination.has_passed(),
         "demands": demands.collect::<Vec<_>>(),
+        "objections": examination.objections.iter().flatten().map(objection).collect::<Vec<_>>(),
         "cost": {
             "total": cost.total,
             "best_known": challenge.best_cost,
@@ -207,7 +225,7 @@ fn as_json(examination: &Examination, plan: &Plan) -> Value {
             "consumers": cost.consumers,
             "replicas": cost.replicas,
         },
-        "sentences": examination.has_passed().then(|| examination.sentences()),
+        "sentences": examination.sentences(),
         "follow_ups": follow_ups.iter().map(|(title, verdict)| result(title, verdict)).collect::<Vec<_>>(),
     })
 }

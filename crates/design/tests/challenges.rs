@@ -1,10 +1,14 @@
 //! Each challenge has designs that pass, and for each demand a plausible one that fails on it. They are in `designs/`.
 
 use partitura_design::board::plan_with_design;
-use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, TestRun};
-use partitura_lesson::Scenario;
-use partitura_lesson::challenge::CHALLENGES;
+use partitura_design::judge::{
+    DemandState, DemandVerdict, Design, Examination, Examiner, HINTS, Hint, Objection, TestRun,
+};
+use partitura_engine::setup::{ScopedSetting, Setting};
+use partitura_lesson::challenge::{CHALLENGES, Challenge};
+use partitura_lesson::{BUILT_IN, Glossary, Scenario};
 use partitura_run::Plan;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::rc::Rc;
@@ -56,8 +60,9 @@ fn passing_designs_pass(id: &str) {
         let examination = Examination::new(Design::new(&plan).unwrap()).play().unwrap();
         let sentences: Vec<String> = examination.verdicts().iter().map(DemandVerdict::sentence).collect();
         assert!(
-            examination.has_passed() && examination.is_over(),
-            "{name}: {sentences:#?}"
+            examination.is_good() && examination.is_over(),
+            "{name}: {sentences:#?} {:?}",
+            examination.objections
         );
         costs.push(examination.design.cost().total);
     }
@@ -70,22 +75,108 @@ fn passing_designs_pass(id: &str) {
     );
 }
 
-/// A line `# Verdict: …` of the file is a part of the sentence.
-fn each_demand_fails_for_its_reason(id: &str) {
-    let demands = Scenario::built_in(id).unwrap().challenge.unwrap().demands.len();
-    for demand in 0..demands {
-        let designs = designs(id, &format!("fail-{}-", demand + 1));
-        assert!(!designs.is_empty(), "no design fails on demand {}", demand + 1);
-        for (name, text, plan) in designs {
-            let reason = text
-                .lines()
-                .find_map(|line| line.strip_prefix("# Verdict: "))
-                .expect(&name);
-            let verdict = verdict_on(demand, &plan);
-            let sentence = verdict.sentence();
-            assert!(
-                verdict.state == DemandState::Failed && sentence.contains(reason),
-                "{name}: {sentence}"
+/// The rest of the line `# TAG: …` of a file.
+fn line<'t>(text: &'t str, tag: &str) -> Option<&'t str> {
+    text.lines().find_map(|line| line.strip_prefix(&format!("# {tag}: ")))
+}
+
+fn named_settings(hint: &str) -> impl Iterator<Item = &str> {
+    hint.split('`').skip(1).step_by(2)
+}
+
+/// Sets values such as `a=1; b=2`. Each is of a setting that the hint names, or adds or connects a part.
+fn apply(hint: Hint, values: &str, mut plan: Plan) -> Result<Plan, String> {
+    let of_parts = [
+        "more.topics",
+        "more.groups",
+        "group.topics",
+        "output.topic",
+        "sink.name",
+    ];
+    for (name, value) in values.split("; ").map(|one| one.split_once('=').unwrap()) {
+        let scoped = ScopedSetting::named(name)?;
+        if !named_settings(hint.text())
+            .chain(of_parts)
+            .any(|named| named == scoped.setting.name)
+        {
+            return Err(format!("the hint {hint:?} does not name {name}"));
+        }
+        plan.set(scoped, value)?;
+    }
+    plan.setup().map(|_| plan)
+}
+
+/// The line `# Verdict: …` is a part of the sentence. The values of `# Hint: …` follow its hint, which is returned.
+fn check_failure(demand: usize, text: &str, plan: Plan) -> Result<Option<Hint>, String> {
+    let verdict = verdict_on(demand, &plan);
+    if verdict.state != DemandState::Failed || !verdict.sentence().contains(line(text, "Verdict").unwrap()) {
+        return Err(verdict.sentence());
+    }
+    let hint = verdict.hint.ok_or("it has no hint")?;
+    let Some(values) = line(text, "Hint") else {
+        return Ok(None);
+    };
+    match verdict_on(demand, &apply(hint, values, plan)?) {
+        mended if mended.state == DemandState::Met => Ok(Some(hint)),
+        mended => Err(format!("after the hint {hint:?}: {}", mended.sentence())),
+    }
+}
+
+#[test]
+fn each_demand_fails_for_its_reason_and_each_hint_makes_one_pass() {
+    let (mut untried, mut problems): (BTreeSet<Hint>, _) = (HINTS.iter().map(|row| row.0).collect(), Vec::new());
+    for (id, _) in CHALLENGES {
+        for demand in 0..Scenario::built_in(id).unwrap().challenge.unwrap().demands.len() {
+            let designs = designs(id, &format!("fail-{}-", demand + 1));
+            problems.extend(
+                designs
+                    .is_empty()
+                    .then(|| format!("{id}: no design fails on demand {}", demand + 1)),
+            );
+            for (name, text, plan) in designs {
+                match check_failure(demand, &text, plan) {
+                    Ok(tried) => untried.retain(|hint| Some(*hint) != tried),
+                    Err(problem) => problems.push(format!("{id}/{name}: {problem}")),
+                }
+            }
+        }
+    }
+    assert!(
+        problems.is_empty() && untried.is_empty(),
+        "{problems:#?}, not tried: {untried:?}"
+    );
+}
+
+#[test]
+fn each_hint_has_a_lesson_and_names_only_what_a_design_can_change() {
+    for (hint, lesson, text) in HINTS {
+        assert!(BUILT_IN.iter().any(|(id, _)| id == lesson), "{hint:?}");
+        assert!(Glossary::built_in().text(text).0.len() > 1, "the marks of {hint:?}");
+        for name in named_settings(text) {
+            assert_eq!(Challenge::check_choice(Setting::named(name).unwrap()), Ok(()));
+        }
+    }
+}
+
+/// The line `# Objections: …` has their titles. A file `objected-…` meets all demands, and still has nothing to say.
+fn an_interviewer_objects(id: &str) {
+    for (name, text, plan) in designs(id, "") {
+        let Some(wanted) = line(&text, "Objections") else {
+            continue;
+        };
+        let design = Design::new(&plan).unwrap();
+        let titles: Vec<String> = Objection::all(&design.setup)
+            .unwrap()
+            .into_iter()
+            .map(|one| one.title)
+            .collect();
+        assert_eq!(titles.join("; "), wanted, "{name}");
+        if name.starts_with("objected-") {
+            let examination = Examination::new(design).play().unwrap();
+            assert_eq!(
+                (examination.has_passed(), examination.sentences()),
+                (true, None),
+                "{name}"
             );
         }
     }
@@ -104,8 +195,8 @@ macro_rules! challenges {
             }
 
             #[test]
-            fn each_demand_fails_for_its_reason() {
-                super::each_demand_fails_for_its_reason(&id());
+            fn an_interviewer_objects() {
+                super::an_interviewer_objects(&id());
             }
         }
     )*

@@ -1,6 +1,6 @@
 //! Runs without a picture. The page sends these jobs to its Web Worker, which has no lesson files of its own.
 
-use partitura_design::judge::{Design, Examiner, TestOutcome, TestRun};
+use partitura_design::judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 use partitura_lesson::challenge::CHALLENGES;
@@ -35,6 +35,8 @@ pub enum Job {
     Trial(Trial),
     /// Plays a design in one trouble of its challenge. The reply is [`JobReply::Outcome`].
     Examine(SentDesign, TestRun),
+    /// Holds the rules of the advisor against a design. The reply is [`JobReply::Objections`].
+    Object(SentDesign),
 }
 
 /// The result of a [`Job`].
@@ -59,6 +61,8 @@ pub enum JobReply {
     Readings(Vec<Reading>),
     /// What came of a trouble.
     Outcome(TestOutcome),
+    /// What an interviewer would object to.
+    Objections(Vec<Objection>),
 }
 
 /// A design with its challenge, in a form that can be sent.
@@ -75,9 +79,9 @@ impl SentDesign {
         Self(link_with_file(&plan.only_settings(), origin, file).to_unpacked())
     }
 
-    fn examiner(&self) -> Result<Examiner, String> {
+    fn read(&self) -> Result<Design, String> {
         let link = Link::from_unpacked(&self.0).map_err(|problem| problem.to_string())?;
-        Ok(Examiner::new(Design::new(&link.plan(link.lesson()))?))
+        Design::new(&link.plan(link.lesson()))
     }
 }
 
@@ -151,10 +155,11 @@ impl JobRunner {
             }
             Job::ContinueExport => self.continue_export(),
             Job::Trial(trial) => trial.play().map(JobReply::Readings),
+            Job::Object(design) => Objection::all(&design.read()?.setup).map(JobReply::Objections),
             Job::Examine(design, run) => {
                 let examiner = match self.examiner.take().filter(|(known, _)| known == design) {
                     Some((_, examiner)) => examiner,
-                    None => design.examiner()?,
+                    None => Examiner::new(design.read()?),
                 };
                 let (_, examiner) = self.examiner.insert((design.clone(), examiner));
                 examiner.play(*run).map(JobReply::Outcome)

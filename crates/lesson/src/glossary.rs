@@ -97,6 +97,13 @@ impl Glossary {
         self
     }
 
+    /// Reads one paragraph that the code has. With a mistake in its marks, it is plain text.
+    #[must_use]
+    pub fn text(&self, source: &str) -> Text {
+        Text::parse(source, &|term| self.check(term))
+            .unwrap_or_else(|_| Text(vec![crate::Span::Text(source.to_owned())]))
+    }
+
     /// Reads a value that is one paragraph.
     pub(crate) fn paragraph(&self, value: &Value, faults: &mut Faults) -> Result<Text, Told> {
         let source = faults.take(value.text())?.trim();

@@ -152,10 +152,10 @@ impl Chooser<'_> {
         };
         let policies = vec![
             policy("try again for ever", "stop"),
-            policy("skip it", "skip"),
             policy("try again in place, then a dead letter", "in-place"),
             retry_topics("retry topics, then a dead letter", "off"),
             retry_topics("retry topics, in the order of its key", "on"),
+            policy("skip it", "skip"),
         ];
         let waits = [
             ("0.1 s, once", "100"),
@@ -169,17 +169,23 @@ impl Chooser<'_> {
             self.one_of("If a record fails", policies),
         ];
         let waits = self.list("Wait between attempts", Setting::RETRY_DELAYS_MS, &waits);
-        choices.extend(application.sends_on().then(|| waits.clone()));
+        let broken = [("is tried like any other", "on"), ("is a dead letter at once", "off")];
+        let is_endless = application.policy == FailurePolicy::Stop;
+        choices.extend(
+            (is_endless || application.sends_on())
+                .then(|| self.list("A broken record", Setting::RETRY_POISON, &broken)),
+        );
+        choices.extend((!is_endless && application.sends_on()).then(|| waits.clone()));
         choices.extend(self.isolation());
         let (is_slow, poll) = (
             application.processing_us >= 100_000,
             self.list("Records in one poll", Setting::MAX_POLL_RECORDS, &polls),
         );
         choices.extend(is_slow.then(|| poll.clone()));
-        choices.extend(self.session());
+        choices.push(self.session());
         choices.push(self.guarantee().unwrap_or_else(|| self.commit()));
         choices.extend((!is_slow).then_some(poll));
-        choices.extend((application.policy == FailurePolicy::Stop).then_some(waits));
+        choices.extend(is_endless.then_some(waits));
         choices.extend(
             (application.tiers() > 0)
                 .then(|| self.number("Consumers of each retry topic", Setting::RETRY_CONSUMERS, 3)),
@@ -220,15 +226,30 @@ impl Chooser<'_> {
             };
             choices.push(self.times(label, Setting::COMMIT_INTERVAL_MS, &[30_000, 5_000, 1_000, 200]));
         }
-        let policies = [("end the step", "stop"), ("skip it", "skip")];
-        choices.push(self.list("If a record fails", Setting::FAILURE_POLICY, &policies));
-        choices.extend(self.guarantee().into_iter().chain(self.session()));
+        choices.push(self.failure_of_step());
+        choices.extend(self.guarantee());
+        choices.push(self.session());
         choices.extend(
             self.isolation()
                 .filter(|_| self.value(Setting::PROCESSING_GUARANTEE) != "exactly_once_v2"),
         );
         choices.extend(is_count.then(|| self.times("Windows of", Setting::WINDOW_SIZE_MS, &[0, 5_000, 60_000])));
         choices
+    }
+
+    fn failure_of_step(&self) -> Choice {
+        let (group, letters) = (
+            &self.setup.groups[self.home],
+            Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME,
+        );
+        let topic = Some(self.value(letters)).filter(|topic| !topic.is_empty());
+        let topic = topic.unwrap_or_else(|| format!("{}-dlq", group.name()));
+        let policy = |label, policy, topic| option(label, &[(Setting::FAILURE_POLICY, policy), (letters, topic)]);
+        let mut policies = vec![policy("end the step", "stop", ""), policy("skip it", "skip", "")];
+        if group.application.has_output() && group.application.stream.is_kafka_streams() {
+            policies.insert(1, policy("a dead letter", "skip", &topic));
+        }
+        self.one_of("If a record fails", policies)
     }
 
     fn of_database(&self) -> Vec<Choice> {
@@ -281,8 +302,15 @@ impl Chooser<'_> {
             .then(|| self.list("Aborted records", Setting::ISOLATION_LEVEL, &levels))
     }
 
-    /// The other protocols leave it to the broker.
-    fn session(&self) -> Option<Choice> {
+    fn session(&self) -> Choice {
+        let label = "A crash is noticed after";
+        if self.value(Setting::GROUP_PROTOCOL) != "classic" {
+            return self.times(
+                label,
+                Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS,
+                &[45_000, 10_000, 6_000],
+            );
+        }
         let timeout = |session: u64, heartbeat: u64| {
             let values = [session, heartbeat].map(|ms| ms.to_string());
             let settings = [Setting::SESSION_TIMEOUT_MS, Setting::HEARTBEAT_INTERVAL_MS];
@@ -292,6 +320,6 @@ impl Chooser<'_> {
             }
         };
         let options = vec![timeout(45_000, 3_000), timeout(10_000, 3_000), timeout(6_000, 2_000)];
-        (self.value(Setting::GROUP_PROTOCOL) == "classic").then(|| self.one_of("A crash is noticed after", options))
+        self.one_of(label, options)
     }
 }

@@ -148,6 +148,10 @@ impl Board {
                 }
                 for (setting, value) in values {
                     changes.chosen.push((setting, setting.canonical(value)?));
+                    let names_topic = *setting == Setting::ERRORS_DEAD_LETTER_QUEUE_TOPIC_NAME && !value.is_empty();
+                    if names_topic && setup.find_topic(value).is_none() {
+                        self.apply(&Edit::Add(PartId::new(PartKind::Topic, value)), setup)?;
+                    }
                 }
                 changes.chosen_for.clone_from(id);
             }

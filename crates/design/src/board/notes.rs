@@ -1,6 +1,7 @@
 //! What follows from a choice, so that a designer need not test to find it out.
 
 use super::choice::Chooser;
+use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setting;
 use partitura_words::{counted, grouped, time_exact};
@@ -64,8 +65,7 @@ impl Chooser<'_> {
         } else {
             ""
         };
-        application
-            .sends_on()
+        (application.sends_on() && application.policy != FailurePolicy::Stop)
             .then(|| format!("A record is given up after {all}.{others}"))
     }
 }

@@ -48,11 +48,10 @@ impl Arrivals {
                 arrivals.follow_counts(deliveries, writes, (size_us, until_us), dedup);
             }
         }
-        (deliveries.discarded.iter()).for_each(|(at_us, _)| arrivals.note(Flaw::Discarded, *at_us, 1));
         arrivals
     }
 
-    fn note(&mut self, flaw: Flaw, at_us: Micros, times: usize) {
+    pub(super) fn note(&mut self, flaw: Flaw, at_us: Micros, times: usize) {
         self.cases
             .entry(flaw)
             .or_default()

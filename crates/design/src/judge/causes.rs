@@ -1,6 +1,7 @@
 //! Why a run has a flaw. Lost records are explained in [`losses`], and late ones in [`waits`](super::waits).
 
 use super::arrivals::Arrivals;
+use super::hint::{Cause, Hint};
 use super::losses;
 use super::playing::Playing;
 use super::way::{Way, read, the_group, the_topic};
@@ -12,46 +13,63 @@ use partitura_engine::sim::Focus;
 use partitura_engine::wire::IsolationLevel;
 use partitura_lesson::challenge::{DatabaseNeed, Flaw};
 
-/// The cause, without a capital or a full stop, from the end of the run. `None` if records only wait.
-pub(super) fn of(flaw: Flaw, way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<String> {
+/// The cause, from the end of the run. `None` if records only wait.
+pub(super) fn of(flaw: Flaw, way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cause> {
     let setup = &way.design.setup;
     match flaw {
         Flaw::Lost => losses::cause(way, end, arrivals),
         Flaw::Invented => Some(match setup.systems.service_writes {
-            ServiceWrites::KafkaOnly => "the service writes only events, and stores nothing".to_owned(),
-            _ => "the service has written the event, and has died before it wrote the row".to_owned(),
+            ServiceWrites::KafkaOnly => Hint::Outbox.because("the service writes only events, and stores nothing"),
+            _ => Hint::Outbox.because("the service has written the event, and has died before it wrote the row"),
         }),
         Flaw::Twice => Some(of_updates(way).unwrap_or_else(|| of_repeats(way))),
         Flaw::OutOfOrder => Some(of_disorder(way)),
         Flaw::Discarded => {
-            let group = setup.groups[end.deliveries.discarded.first()?.1].name();
-            Some(format!(
+            let has_discarded =
+                |focus: &&Focus| end.deliveries.discarded.iter().any(|(_, group)| *group == focus.group);
+            let own = way.groups.iter().find(has_discarded)?.group();
+            let (group, is_step) = (own.name(), own.application.stream.is_kafka_streams());
+            let hint = if is_step {
+                Hint::StepDeadLetters
+            } else {
+                Hint::DeadLetters
+            };
+            Some(hint.because(format!(
                 "the group {group} skips a record that fails, and keeps no dead letter"
-            ))
+            )))
         }
         Flaw::Late => None,
     }
 }
 
 /// Counts are written before they are final.
-fn of_updates(way: &Way) -> Option<String> {
+fn of_updates(way: &Way) -> Option<Cause> {
     let is_final = matches!(way.database.needs, DatabaseNeed::FinalCounts(_));
     let mut steps = way.groups.iter();
     let step = steps.rfind(|step| is_final && step.group().application.stream.has_counts())?;
     let stream = way.design.setup.stream_of(step.group);
-    (stream.emit == Emit::Updates || !stream.is_kafka_streams())
-        .then(|| format!("{} writes the count of a window whenever it changes", the_group(*step)))
+    (stream.emit == Emit::Updates || !stream.is_kafka_streams()).then(|| {
+        Hint::FinalCounts.because(format!(
+            "{} writes the count of a window whenever it changes",
+            the_group(*step)
+        ))
+    })
 }
 
-fn of_repeats(way: &Way) -> String {
+fn of_repeats(way: &Way) -> Cause {
     let setup = &way.design.setup;
     let is_count = |step: &Focus| step.group().application.stream.operation == Operation::Count;
     // A total that comes again only replaces its row. So it is too high because of a repeat before the count.
     let count = way.groups.iter().position(is_count);
-    let (groups, harm) = match count.filter(|_| way.database.needs == DatabaseNeed::Counts) {
-        Some(count) => (&way.groups[..count], "the count cannot tell".to_owned()),
+    let (groups, mut hint, harm) = match count.filter(|_| way.database.needs == DatabaseNeed::Counts) {
+        Some(count) => (
+            &way.groups[..count],
+            Hint::Transactions,
+            "the count cannot tell".to_owned(),
+        ),
         None => (
             &way.groups[..],
+            Hint::Dedup,
             format!("{} does not recognise a repeat", way.database.name),
         ),
     };
@@ -65,18 +83,20 @@ fn of_repeats(way: &Way) -> String {
     let repeat = if setup.systems.service_writes == ServiceWrites::Outbox && at_source(Measure::EVENTS_REPEATED) > 0 {
         "Connect copies events again after a crash".to_owned()
     } else if at_source(Measure::DUPLICATED) > 0 {
+        hint = Hint::Idempotence;
         "producers without idempotence have sent them again".to_owned()
     } else if let Some(group) = groups.iter().rfind(|group| read(**group, Measure::REDELIVERED) > 0) {
         format!("{} reads again what it had not committed", the_group(*group))
     } else if let Some(group) = way.groups.iter().rfind(reads_aborted) {
         format!("{} reads the records of an aborted transaction", the_group(*group))
     } else {
+        hint = Hint::OneWay;
         "they come on several ways".to_owned()
     };
-    format!("{repeat}, and {harm}")
+    hint.because(format!("{repeat}, and {harm}"))
 }
 
-fn of_disorder(way: &Way) -> String {
+fn of_disorder(way: &Way) -> Cause {
     let (subject, records) = (&way.design.challenge.subject, way.records());
     let overtakes = |group: &&Focus| {
         let application = &group.group().application;
@@ -92,13 +112,17 @@ fn of_disorder(way: &Way) -> String {
             KeyRule::Subject => "with this partitioner".to_owned(),
         };
         let topic = the_topic(*topic);
-        format!("{why}, the {records} of one {subject} are in several partitions of {topic}")
+        Hint::OneKey.because(format!(
+            "{why}, the {records} of one {subject} are in several partitions of {topic}"
+        ))
     } else if let Some(group) = way.groups.iter().find(overtakes) {
         let group = the_group(*group);
-        format!("later {records} overtake one that waits in a retry topic of {group}")
+        Hint::KeepOrder.because(format!(
+            "later {records} overtake one that waits in a retry topic of {group}"
+        ))
     } else if way.topics.first().is_some_and(resends) {
-        "without idempotence, a batch that is sent again comes after the next one".to_owned()
+        Hint::Idempotence.because("without idempotence, a batch that is sent again comes after the next one")
     } else {
-        format!("the {records} of one {subject} take different ways")
+        Hint::OneWay.because(format!("the {records} of one {subject} take different ways"))
     }
 }

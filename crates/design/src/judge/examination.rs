@@ -1,6 +1,6 @@
 //! The runs of one verdict: which are still to be played, and what has come of the others.
 
-use super::{Design, Examiner, TestOutcome, TestRun};
+use super::{Design, Examiner, Objection, TestOutcome, TestRun};
 use tiny_sort::stable::sort_by_key;
 
 /// The test of one design.
@@ -8,6 +8,8 @@ use tiny_sort::stable::sort_by_key;
 pub struct Examination {
     /// What is tested.
     pub design: Design,
+    /// What an interviewer would object to; `None` until [`Objection::all`] has said it.
+    pub objections: Option<Vec<Objection>>,
     /// In the order of their seeds and troubles, whatever the order was in which they came.
     pub(super) outcomes: Vec<TestOutcome>,
     pub(super) seeds: Vec<u64>,
@@ -36,6 +38,7 @@ impl Examination {
         Self {
             waiting: seeds.iter().flat_map(runs).collect(),
             design,
+            objections: None,
             outcomes: Vec::new(),
             seeds,
             has_asked_more: false,
@@ -84,6 +87,7 @@ impl Examination {
             seed = Some(run.seed);
             self.add(examiner.play(run)?);
         }
+        self.objections = Some(Objection::all(&self.design.setup)?);
         Ok(self)
     }
 
@@ -98,6 +102,12 @@ impl Examination {
     pub fn played(&self) -> usize {
         let is_for_demands = |outcome: &&TestOutcome| outcome.findings.iter().any(|one| one.demand.is_some());
         self.outcomes.iter().filter(is_for_demands).count()
+    }
+
+    /// Whether the design has passed without an objection.
+    #[must_use]
+    pub fn is_good(&self) -> bool {
+        self.has_passed() && self.objections.as_ref().is_some_and(Vec::is_empty)
     }
 
     /// Whether nothing more will come, also no answer to a follow-up question.

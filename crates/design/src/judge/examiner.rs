@@ -3,8 +3,8 @@
 use super::arrivals::Arrivals;
 use super::overload::Overload;
 use super::playing::{PATIENCE_US, Playing, TICK_US};
-use super::way::Way;
-use super::{Design, causes, waits};
+use super::way::{Way, has_broken_record};
+use super::{Cause, Design, causes, waits};
 use partitura_engine::base::Micros;
 use partitura_engine::trace::FateCounts;
 use partitura_lesson::challenge::{Flaw, FlawLimits};
@@ -60,8 +60,8 @@ pub struct FlawReport {
     pub fates: FateCounts,
     /// Whether the lost records are still on their way when the run ends.
     pub still_waits: bool,
-    /// Its cause, without a capital or a full stop.
-    pub cause: String,
+    /// Why it is there.
+    pub cause: Cause,
     /// Its amount at the start of the run, and after each quarter of a second.
     pub course: Vec<u64>,
 }
@@ -106,7 +106,7 @@ impl Examiner {
             demands.map(|(place, demand)| played.finding(Some(place), |one| demand.limits_for(one).cloned()));
         let mut findings: Vec<Finding> = findings.collect();
         if findings.is_empty() {
-            findings.push(played.finding(None, |one| Some(challenge.laxest_limits(one))));
+            findings.push(played.finding(None, |one| Some(challenge.laxest_limits(one, trouble.takes_down(one)))));
         }
         let written = |action: &Action| (action.at_us, write_action(&action.command, &design.setup.broker_ids));
         Ok(TestOutcome {
@@ -132,8 +132,9 @@ impl FinishedRun<'_> {
     /// `limits_for` gives the limits for the database at a place, if it has any.
     fn finding(&self, demand: Option<usize>, limits_for: impl Fn(usize) -> Option<FlawLimits>) -> Finding {
         let (mut amounts, mut excesses) = (FlawLimits::new(), Vec::new());
+        let can_be = |(flaw, _): &(Flaw, u64)| *flaw != Flaw::Discarded || has_broken_record(&self.end.world);
         for (database, arrivals) in self.arrivals.iter().enumerate() {
-            for (flaw, limit) in limits_for(database).into_iter().flatten() {
+            for (flaw, limit) in limits_for(database).into_iter().flatten().filter(can_be) {
                 let (amount, most) = (arrivals.amount(flaw), amounts.entry(flaw).or_default());
                 *most = amount.max(*most);
                 excesses.extend((amount > limit).then_some((flaw, Reverse(amount), database, limit)));
@@ -155,7 +156,7 @@ impl FinishedRun<'_> {
             Flaw::Late => self.cause_of_wait(&way, arrivals.longest_wait()?, limit),
             _ => self.cause_of_wait(&way, (arrivals.first(flaw)?, now), PATIENCE_US),
         };
-        let unknown = || format!("they are held up on the way to {}", way.database.name);
+        let unknown = || Cause::without_hint(format!("they are held up on the way to {}", way.database.name));
         FlawReport {
             flaw,
             amount: arrivals.amount(flaw),
@@ -168,7 +169,7 @@ impl FinishedRun<'_> {
     }
 
     /// Why a record has waited between these moments.
-    fn cause_of_wait(&self, way: &Way, (sent_us, at_us): (Micros, Micros), allowed_us: Micros) -> Option<String> {
+    fn cause_of_wait(&self, way: &Way, (sent_us, at_us): (Micros, Micros), allowed_us: Micros) -> Option<Cause> {
         let (design, start_us) = (self.design, self.healthy.world.now());
         let step_us = (self.until_us - start_us).div_ceil(LOOKS).next_multiple_of(2 * TICK_US);
         let moments = (0..=LOOKS).map(|look| start_us + look * step_us);

@@ -2,10 +2,11 @@
 //! that place give the words.
 
 use super::arrivals::Arrivals;
+use super::hint::{Cause, Hint};
 use super::playing::Playing;
 use super::way::{Way, has_broken_record, read, the_group, the_topic};
 use super::words::retry_waits;
-use partitura_engine::apps::application::{CommitStrategy, Operation};
+use partitura_engine::apps::application::{CommitStrategy, Operation, Restore};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
@@ -13,19 +14,19 @@ use partitura_engine::wire::Acks;
 use partitura_lesson::challenge::DatabaseNeed;
 use partitura_words::{counted, time_exact};
 
-/// The cause, without a capital or a full stop. `None` if the records only wait.
-pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<String> {
+/// `None` if the records only wait.
+pub(super) fn cause(way: &Way, end: &Playing, arrivals: &Arrivals) -> Option<Cause> {
     (of_shape(way, arrivals))
         .or_else(|| of_service(*way.topics.first()?))
         .or_else(|| way.topics.iter().find_map(|topic| of_copies(way, *topic)))
         .or_else(|| way.topics.iter().find_map(|topic| of_refusals(*topic)))
-        .or_else(|| way.groups.iter().find_map(|group| of_failures(*group)))
+        .or_else(|| way.groups.iter().find_map(|group| of_failures(*group, end)))
         .or_else(|| way.groups.iter().find_map(|group| of_reading(way, *group, end)))
         .or_else(|| way.groups.iter().find_map(|group| of_counts(way, *group)))
 }
 
 /// The parts cannot give the database what it needs.
-fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<String> {
+fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<Cause> {
     let (design, database) = (way.design, way.database);
     let (name, needs) = (&database.name, database.needs.words(&design.challenge));
     let (record, subject) = (&design.challenge.record, &design.challenge.subject);
@@ -37,109 +38,132 @@ fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<String> {
     let is_merged = way.groups.iter().any(merges);
     let is_salted = design.setup.topics[design.source()].workload.key.spreads();
     if design.writer_of(database).is_none() {
-        return Some(format!("no consumers write {name}"));
+        return Some(Hint::Connect.because(format!("no consumers write {name}")));
     }
     if way.groups.is_empty() {
-        return Some(format!("no {record} reaches the topic that {name} is written from"));
+        return Some(Hint::Connect.because(format!("no {record} reaches the topic that {name} is written from")));
     }
     if let Some(group) = way.groups.iter().find(|group| group.group().consumers == 0) {
-        return Some(format!("{} has no consumers", the_group(*group)));
+        return Some(Hint::Connect.because(format!("{} has no consumers", the_group(*group))));
     }
     match (database.needs, design.gets_counts(database)) {
-        (DatabaseNeed::Records, true) => return Some(format!("{name} gets counts, and it needs {needs}")),
-        (DatabaseNeed::FinalCounts(_), false) => return Some(format!("{name} gets {record}s, and it needs {needs}")),
+        (DatabaseNeed::Records, true) => {
+            return Some(Hint::ReadRecords.because(format!("{name} gets counts, and it needs {needs}")));
+        }
+        (DatabaseNeed::FinalCounts(_), false) => {
+            return Some(Hint::AddCount.because(format!("{name} gets {record}s, and it needs {needs}")));
+        }
         _ => {}
     }
     if let Some(step) = way.groups.iter().find(|group| group.stream().incomplete > 0) {
         let step = the_group(*step);
-        Some(format!(
+        Some(Hint::CountByKey.because(format!(
             "they have no key, and Kafka Streams drops such records in {step}"
-        ))
+        )))
     } else if let Some(step) = counts().find(|step| design.has_counts(step.topic)) {
-        Some(format!("{} counts counts, and no {record}s", the_group(*step)))
+        Some(Hint::Merge.because(format!("{} counts counts, and no {record}s", the_group(*step))))
     } else if is_merged {
         None
     } else if arrivals.has_other_rows && is_salted {
-        Some(format!(
+        Some(Hint::Merge.because(format!(
             "each {subject} has several keys, and no step merges their counts"
-        ))
+        )))
     } else {
         let step = the_group(*counts().find(|step| read(**step, Measure::KEYS_SPREAD) > 0)?);
-        Some(format!(
+        Some(Hint::Merge.because(format!(
             "{step} counts one {subject} in several partitions, and no step merges these counts"
-        ))
+        )))
     }
 }
 
-fn of_service(source: Focus) -> Option<String> {
+fn of_service(source: Focus) -> Option<Cause> {
     let is_direct = source.service().is_some() && source.connect().is_none();
     let is_available = read(source, Measure::OFFLINE) + read(source, Measure::UNDER_MIN_ISR) == 0;
     (is_direct && is_available && read(source, Measure::ONLY_IN_DATABASE) > read(source, Measure::LOST))
-        .then(|| "the service has written the row, and the event has never followed".to_owned())
+        .then(|| Hint::Outbox.because("the service has written the row, and the event has never followed"))
 }
 
 /// A topic has lost records with a broker, or takes none since then.
-fn of_copies(way: &Way, focus: Focus) -> Option<String> {
+fn of_copies(way: &Way, focus: Focus) -> Option<Cause> {
     let (topic, setup, view) = (the_topic(focus), focus.topic(), focus.view());
     let offline = view.partitions.iter().find(|row| row.offline);
     let (least, acks) = (way.design.least_copies(focus.topic), way.design.acks(focus.topic));
     let has_lost = read(focus, Measure::LOST) > 0;
     if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
-        Some(format!("{topic} has one copy, and its broker is gone"))
+        Some(Hint::MoreCopies.because(format!("{topic} has one copy, and its broker is gone")))
     } else if let Some(row) = offline.filter(|row| !row.replicas.iter().any(|id| focus.is_running((*id).into()))) {
-        Some(format!("each broker with a copy of P{} of {topic} is gone", row.index))
+        Some(Hint::MoreCopies.because(format!("each broker with a copy of P{} of {topic} is gone", row.index)))
     } else if offline.is_some() || has_lost && acks == Acks::All {
-        Some(format!(
+        Some(Hint::HigherMinimum.because(format!(
             "with min.insync.replicas={least}, {topic} took writes that are on none of the brokers that are left"
-        ))
+        )))
     } else if has_lost && acks == Acks::Leader {
-        Some("with acks=1, the leader had acknowledged what its followers did not have".to_owned())
+        Some(Hint::AcksAll.because("with acks=1, the leader had acknowledged what its followers did not have"))
     } else if has_lost {
-        Some("with acks=0, the producers do not learn that a write has failed".to_owned())
+        Some(Hint::AcksAll.because("with acks=0, the producers do not learn that a write has failed"))
     } else {
         let left = view.partitions.iter().find(|row| row.under_min_isr)?.isr.len();
-        Some(format!(
+        Some(Hint::SpareCopy.because(format!(
             "{topic} takes no writes, because they need {least} copies (min.insync.replicas), and it has {left} left"
-        ))
+        )))
     }
 }
 
-fn of_refusals(focus: Focus) -> Option<String> {
+fn of_refusals(focus: Focus) -> Option<Cause> {
     let (refused, setup) = (read(focus, Measure::REFUSED), focus.topic());
     let is_keyless = setup.log.cleanup.compact && setup.workload.key == KeyRule::None;
     (refused > 0).then(|| match is_keyless {
-        true => format!("{} is compacted, and refuses records without a key", the_topic(focus)),
-        false => format!("the producers have given up on {}", counted(refused, "write")),
+        true => Hint::NoCompaction.because(format!(
+            "{} is compacted, and refuses records without a key",
+            the_topic(focus)
+        )),
+        false => {
+            Hint::PatientProducers.because(format!("the producers have given up on {}", counted(refused, "write")))
+        }
     })
 }
 
 /// A group has given up on records that have failed.
-fn of_failures(focus: Focus) -> Option<String> {
+fn of_failures(focus: Focus, end: &Playing) -> Option<Cause> {
     let (group, broken) = (the_group(focus), u64::from(has_broken_record(focus.world())));
-    let waits_us: u64 = retry_waits(&focus.group().application).iter().sum();
-    let gives_up = format!("{group} gives up after {} of retries", time_exact(waits_us));
+    let application = &focus.group().application;
+    let waits_us: u64 = retry_waits(application).iter().sum();
+    let (mut hint, mut gives_up) = (
+        Hint::WaitOut,
+        format!("{group} gives up after {} of retries", time_exact(waits_us)),
+    );
+    if application.stream.is_kafka_streams() {
+        hint = Hint::PlainWriter;
+    } else if application.keep_order && application.tiers() > 1 && end.has_random_failures() {
+        hint = Hint::OwnAttempts;
+        gives_up = format!(
+            "in {group}, they follow their key to a later retry topic (retry.keep.order), so they get fewer attempts"
+        );
+    }
     let mut ended = focus.fatal_errors().iter().map(|errors| errors.node);
     if ended.any(|node| focus.application_of(node) == Some(focus.group)) {
         Some(
             match read(focus, Measure::PROCESSED) + read(focus, Measure::FAILED_ATTEMPTS) {
-                0 => format!("{group} ends with an error before it has read anything"),
-                _ if broken > 0 => format!("{group} ends at a record that it cannot process"),
-                _ => format!("{group} ends with an error"),
+                0 => Hint::FromEarliest.because(format!("{group} ends with an error before it has read anything")),
+                _ if broken > 0 => {
+                    Hint::StepDeadLetters.because(format!("{group} ends at a record that it cannot process"))
+                }
+                _ => Hint::PlainWriter.because(format!("{group} ends with an error")),
             },
         )
     } else if read(focus, Measure::DEAD_LETTERS) > broken {
-        Some(format!("{gives_up}, and they end as dead letters"))
+        Some(hint.because(format!("{gives_up}, and they end as dead letters")))
     } else if read(focus, Measure::SKIPPED) <= broken {
         None
     } else if waits_us > 0 {
-        Some(format!("{gives_up}, and skips them"))
+        Some(hint.because(format!("{gives_up}, and skips them")))
     } else {
-        Some(format!("{group} skips each record that fails"))
+        Some(hint.because(format!("{group} skips each record that fails")))
     }
 }
 
 /// A group has never got the records, or has never finished them.
-fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<String> {
+fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<Cause> {
     let (group, topic, setup) = (the_group(focus), the_topic(focus), focus.group());
     let is_compacted = focus.topic().log.cleanup.compact && !way.design.has_counts(focus.topic);
     if read(focus, Measure::DELETED_UNREAD) + read(focus, Measure::SKIPPED_BY_RESET) > 0 {
@@ -148,41 +172,50 @@ fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<String> {
             leader.is_some_and(|leader| leader.log().start() > 0)
         });
         Some(match has_deleted {
-            true => format!("the retention of {topic} has deleted them before {group} read them"),
-            false => format!("{group} had no committed offset, and has started behind them (auto.offset.reset)"),
+            true => Hint::LongerRetention.because(format!(
+                "the retention of {topic} has deleted them before {group} read them"
+            )),
+            false => Hint::FromEarliest.because(format!(
+                "{group} had no committed offset, and has started behind them (auto.offset.reset)"
+            )),
         })
     } else if is_compacted
         && read(focus, Measure::STORED) < read(focus, Measure::SENT) + read(focus, Measure::WRITTEN_BY_APPLICATIONS)
     {
         let challenge = &way.design.challenge;
         let (record, subject) = (&challenge.record, &challenge.subject);
-        Some(format!(
+        Some(Hint::NoCompaction.because(format!(
             "{topic} is compacted, and keeps only the last {record} of each {subject}"
-        ))
+        )))
     } else if setup.application.commit == CommitStrategy::BeforeProcessing && end.has_restarted(focus.group) {
-        Some(format!("{group} commits before the work, and has crashed in it"))
+        Some(Hint::CommitAfter.because(format!("{group} commits before the work, and has crashed in it")))
     } else {
         (read(focus, Measure::LOST_BY_GROUP) > 0)
-            .then(|| format!("{group} has committed past records that it had not processed"))
+            .then(|| Hint::CommitAfter.because(format!("{group} has committed past records that it had not processed")))
     }
 }
 
 /// A step has got the records, and they are not in its counts.
-fn of_counts(way: &Way, focus: Focus) -> Option<String> {
+fn of_counts(way: &Way, focus: Focus) -> Option<Cause> {
     let (group, stream) = (the_group(focus), &focus.group().application.stream);
     let workload = &way.design.setup.topics[way.design.source()].workload;
     let (late, grace) = (time_exact(workload.late_us), time_exact(stream.grace_us));
     if read(focus, Measure::LATE_RECORDS) == 0 {
-        let is_wrong = stream.has_counts() && read(focus, Measure::MISCOUNTED) > 0;
-        is_wrong.then(|| format!("{group} has not got its counts back after a rebalance (state.restore)"))
+        // The counts of a step that restores them are only late.
+        let is_wrong = stream.has_counts() && stream.restore == Restore::None && read(focus, Measure::MISCOUNTED) > 0;
+        is_wrong.then(|| {
+            Hint::Restore.because(format!(
+                "{group} has not got its counts back after a rebalance (state.restore)"
+            ))
+        })
     } else if workload.late_percent > 0 && workload.late_us > stream.grace_us {
-        Some(format!(
+        Some(Hint::LongerGrace.because(format!(
             "some come {late} late, and the windows of {group} wait only {grace}"
-        ))
+        )))
     } else {
-        Some(format!(
+        Some(Hint::LongerGrace.because(format!(
             "newer {} have overtaken them on the way, and the windows of {group} wait only {grace}",
             way.records()
-        ))
+        )))
     }
 }

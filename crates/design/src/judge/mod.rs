@@ -13,6 +13,7 @@ mod cost;
 mod deliveries;
 mod examination;
 mod examiner;
+mod hint;
 mod losses;
 mod overload;
 mod playing;
@@ -28,6 +29,8 @@ mod words;
 pub use cost::{Cost, dollars};
 pub use examination::Examination;
 pub use examiner::{Examiner, Finding, FlawReport, TestOutcome, TestRun};
+pub use hint::{Cause, HINTS, Hint};
+pub use partitura_advisor::Objection;
 pub use terms::{demand_terms, given_terms};
 pub use verdict::{DemandState, DemandVerdict, Replay, flaw_figure};
 

@@ -1,6 +1,7 @@
 //! What has been too slow for the traffic of a trouble: a group, or a broker.
 
 use super::Design;
+use super::hint::{Cause, Hint};
 use super::way::{Way, the_group};
 use partitura_engine::apps::application::{CommitStrategy, Operation};
 use partitura_engine::apps::workload::KeyRule;
@@ -15,15 +16,15 @@ use std::collections::BTreeMap;
 /// What the load of a broker calls the records of Kafka's own topics.
 const COMMITS: &str = "commits";
 
-/// Looks at the moments of a run, and keeps the worst. Each cause is without a capital or a full stop.
+/// Looks at the moments of a run, and keeps the worst.
 #[derive(Default)]
 pub(super) struct Overload {
     /// The largest backlog of a group that gets more than it can handle, as microseconds of work, and its cause.
-    of_group: Option<(Micros, String)>,
+    of_group: Option<(Micros, Cause)>,
     /// The same for a backlog with any other cause.
-    of_backlog: Option<(Micros, String)>,
+    of_backlog: Option<(Micros, Cause)>,
     /// The most records of the design that a broker at its limit has stored in a second, and that cause.
-    of_broker: Option<(u64, String)>,
+    of_broker: Option<(u64, Cause)>,
     /// By the index of a topic: the first moment, and the records of each partition until then.
     first_ends: BTreeMap<usize, (Micros, Vec<u64>)>,
     /// The last moment, and the records of each broker until then.
@@ -51,9 +52,9 @@ impl Overload {
     }
 
     /// The cause, if a part has got more than it can handle. A record may wait for `allowed_us`.
-    pub(super) fn cause(&self, design: &Design, allowed_us: Micros) -> Option<String> {
+    pub(super) fn cause(&self, design: &Design, allowed_us: Micros) -> Option<Cause> {
         // Consumers commit less often when commits are slow. So a broker that is full of them holds up little.
-        let is_full = |(records, _): &&(u64, String)| 5 * records >= 4 * design.challenge.broker_records_per_s;
+        let is_full = |(records, _): &&(u64, Cause)| 5 * records >= 4 * design.challenge.broker_records_per_s;
         let (group, broker) = (self.of_group.as_ref(), self.of_broker.as_ref());
         let worst = group.filter(|(work_us, _)| *work_us >= 2 * allowed_us);
         let worst = worst.or(broker.filter(is_full)).or(group).or(broker);
@@ -72,7 +73,7 @@ impl Overload {
     }
 
     /// The largest backlog of a group that could handle its traffic.
-    pub(super) fn backlog(self) -> Option<String> {
+    pub(super) fn backlog(self) -> Option<Cause> {
         self.of_backlog.map(|(_, cause)| cause)
     }
 
@@ -101,13 +102,15 @@ impl Overload {
                 _ => String::new(),
             };
             let (id, limit) = (design.setup.broker_ids.of(broker), grouped(limit));
-            let cause = format!("broker {id} is at its limit of {limit} records a second{parts}");
+            let cause = Hint::MoreBrokers.because(format!(
+                "broker {id} is at its limit of {limit} records a second{parts}"
+            ));
             keep_worst(&mut self.of_broker, own.map(|(per_s, _)| per_s).sum(), cause);
         }
     }
 }
 
-fn keep_worst(worst: &mut Option<(u64, String)>, amount: u64, cause: String) {
+fn keep_worst(worst: &mut Option<(u64, Cause)>, amount: u64, cause: Cause) {
     if worst.as_ref().is_none_or(|(most, _)| amount > *most) {
         *worst = Some((amount, cause));
     }
@@ -127,7 +130,7 @@ fn stored_records(world: &World) -> StoredRecords {
 }
 
 /// Whether a group gets more than it can handle, and why records pile up in front of it.
-fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, String)> {
+fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     let (setup, rows) = (focus.group(), focus.view().partitions);
     let each_us = setup.application.processing_us.max(1);
     let row = rows.iter().max_by_key(|row| row.unprocessed)?;
@@ -136,23 +139,29 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, String)> {
     if bottleneck.is_none() && row.unprocessed * each_us < 500_000 {
         return None;
     }
-    let excess = excess(focus, row.index, rates);
+    let excess = excess(way, focus, row.index, rates);
     let is_overloaded = excess.is_some();
-    let cause = excess.unwrap_or_else(|| {
+    let (hint, cause) = excess.unwrap_or_else(|| {
         let (records, each) = (
             counted(row.unprocessed, &way.design.challenge.record),
             time_exact(each_us),
         );
-        format!("P{} has {records} for one consumer, and each takes {each}", row.index)
+        (
+            Hint::MorePartitions,
+            format!("P{} has {records} for one consumer, and each takes {each}", row.index),
+        )
     });
     let is_uneven = rates.iter().sum::<f64>() * each_us as f64 <= 1e6 * f64::from(setup.consumers);
-    let remark = remark(way.design, focus, is_uneven).unwrap_or_default();
-    Some((is_overloaded, format!("in {}, {cause}{remark}", the_group(focus))))
+    let (hint, remark) = remark(way.design, focus, is_uneven).unwrap_or((hint, String::new()));
+    Some((
+        is_overloaded,
+        hint.because(format!("in {}, {cause}{remark}", the_group(focus))),
+    ))
 }
 
 /// Why the consumer of a partition gets more than it can handle, if it does. The rates are those of each partition
 /// since the trouble began, because chance can double those of the last seconds, which a [`Bottleneck`] has.
-fn excess(focus: Focus, partition: u16, rates: &[f64]) -> Option<String> {
+fn excess(way: &Way, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hint, String)> {
     let (view, setup) = (focus.view(), focus.group());
     let mut members = view.consumers.iter().filter(|one| *one.group == *view.group.id);
     let consumer = members.find(|one| one.owned.iter().any(|own| own.partition == partition))?;
@@ -167,23 +176,40 @@ fn excess(focus: Focus, partition: u16, rates: &[f64]) -> Option<String> {
         of_consumer: consumer.owned.iter().map(|own| rate_of(own.partition)).sum(),
         of_group: rates.iter().sum(),
     };
-    let (_, narrowest) = load.overload()?;
-    Some(load.shortage().unwrap_or(narrowest))
+    let (narrowest, words) = load.overload()?;
+    let has_free_partitions = u16::from(setup.consumers) < focus.topic().partitions;
+    Some(match (load.shortage(), narrowest) {
+        (Some(words), _) if has_free_partitions => (Hint::MoreConsumers, words),
+        (Some(words), _) => (Hint::MorePartitions, words),
+        (None, BottleneckCause::HotKey) if way.needs_order() => (Hint::LessWork, words),
+        (None, BottleneckCause::HotKey) => (Hint::SplitKey, words),
+        (None, BottleneckCause::TooFewConsumers) => (Hint::MoreConsumers, words),
+        (None, _) => (Hint::MorePartitions, words),
+    })
 }
 
 /// What in the design makes a backlog worse. `is_uneven`: all consumers together would be fast enough.
-fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<String> {
+fn remark(design: &Design, focus: Focus, is_uneven: bool) -> Option<(Hint, String)> {
     let (application, topic) = (&focus.group().application, focus.topic());
     let is_keyless = focus.topic == design.source() && topic.workload.key == KeyRule::None && topic.partitions > 1;
     if let Some(writer) = narrow_writer(design, focus.topic).filter(|_| is_uneven) {
-        Some(format!(
-            "; the group {writer} writes only as many partitions as it reads"
+        Some((
+            Hint::WiderInput,
+            format!("; the group {writer} writes only as many partitions as it reads"),
         ))
     } else if is_keyless && is_uneven && focus.group().consumers > 1 {
-        Some("; without a key, a producer stays with one partition until it has sent a full batch".to_owned())
+        Some((
+            Hint::Unstick,
+            "; without a key, a producer stays with one partition until it has sent a full batch".to_owned(),
+        ))
     } else {
         let waits = application.commit == CommitStrategy::EachRecord && !application.stream.is_kafka_streams();
-        waits.then(|| "; it also waits for a commit after each record".to_owned())
+        waits.then(|| {
+            (
+                Hint::CommitPerPoll,
+                "; it also waits for a commit after each record".to_owned(),
+            )
+        })
     }
 }
 

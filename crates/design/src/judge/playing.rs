@@ -7,10 +7,10 @@ use super::deliveries::Deliveries;
 use super::way::{members_and_consumers, read};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::Measure;
-use partitura_engine::setup::check_nodes;
+use partitura_engine::setup::{Scope, check_nodes};
 use partitura_engine::sim::{Command, ProcessState, World};
 use partitura_engine::trace::ProcessFault;
-use partitura_lesson::challenge::{ChallengeTrouble, Flaw};
+use partitura_lesson::challenge::{ChallengeTrouble, Flaw, TroubleAction, TroubleStep};
 use partitura_run::{Action, Plan};
 
 /// How often the run looks for consumers that have crashed, and the time between two points of a course.
@@ -79,6 +79,11 @@ impl Playing {
         })
     }
 
+    /// Whether attempts have failed at random.
+    pub(super) fn has_random_failures(&self) -> bool {
+        (self.actions.iter()).any(|action| matches!(action.command.split().1, Command::FailurePercent(1..)))
+    }
+
     /// Plays the trouble, and then waits for its records. Returns what has reached each database.
     pub(super) fn play_trouble(
         &mut self,
@@ -87,7 +92,7 @@ impl Playing {
     ) -> Result<Vec<Arrivals>, String> {
         let start_us = self.world.now();
         let cast = Cast::new(design, &self.world, &self.deliveries);
-        for step in &trouble.steps {
+        for step in trouble.steps.iter().chain(&ending(design, trouble)) {
             self.advance(start_us + step.at_us);
             for command in cast.commands_of(step, design)? {
                 match (check_nodes(&command, &design.setup), &command) {
@@ -148,7 +153,15 @@ impl Playing {
         let databases = design.challenge.databases.iter().enumerate();
         let arrivals = databases.map(|(place, database)| {
             let dedup = (design.writer_of(database)).is_some_and(|group| design.setup.groups[group].downstream.dedup);
-            Arrivals::new(&self.deliveries, place, database.needs, dedup, end_us)
+            let mut arrivals = Arrivals::new(&self.deliveries, place, database.needs, dedup, end_us);
+            for (at_us, group) in &self.deliveries.discarded {
+                arrivals.note(
+                    Flaw::Discarded,
+                    *at_us,
+                    design.groups_to(database).contains(group).into(),
+                );
+            }
+            arrivals
         });
         arrivals.collect()
     }
@@ -193,4 +206,29 @@ impl Playing {
             }
         }
     }
+}
+
+/// The steps that set back what a trouble has changed, so that it lasts no longer than it says.
+fn ending(design: &Design, trouble: &ChallengeTrouble) -> Vec<TroubleStep> {
+    let mut ending: Vec<TroubleStep> = Vec::new();
+    for step in &trouble.steps {
+        let TroubleAction::Set(setting, value) = &step.action else {
+            continue;
+        };
+        let usual = match setting.scope() {
+            // Without windows, the workload stops anyway.
+            Scope::Topic | Scope::Run if design.challenge.window_us() == 0 => continue,
+            Scope::Topic => setting.read_of(Some(design.source()), &design.setup),
+            Scope::Group | Scope::Run => setting.read(&design.setup),
+        };
+        let is_changed = *value != usual;
+        let back = TroubleStep {
+            at_us: trouble.lasts_us,
+            database: step.database,
+            action: TroubleAction::Set(setting, usual),
+        };
+        ending.retain(|other| *other != back);
+        ending.extend(is_changed.then_some(back));
+    }
+    ending
 }

@@ -11,22 +11,19 @@ use partitura_lesson::challenge::{ChallengeDatabase, DatabaseNeed};
 use partitura_words::{capitalised, counted, listed, time_exact};
 
 impl Examination {
-    /// The key, the copies, the way of a record, what a crash repeats, and what a failing record does.
+    /// The key, the copies, the way of a record, what a crash repeats, and what a failing record does. Only a design
+    /// that has passed without an objection has them.
     #[must_use]
-    pub fn sentences(&self) -> [String; 5] {
-        let design = &self.design;
-        [
-            Design::key,
-            Design::copies,
-            Design::work,
-            Design::repeats,
-            Design::failures,
-        ]
-        .map(|say| say(design) + ".")
+    pub fn sentences(&self) -> Option<[String; 5]> {
+        self.is_good().then(|| self.design.sentences())
     }
 }
 
 impl Design {
+    pub(super) fn sentences(&self) -> [String; 5] {
+        [Self::key, Self::copies, Self::work, Self::repeats, Self::failures].map(|say| say(self) + ".")
+    }
+
     fn key(&self) -> String {
         let (topic, record, subject) = (
             &self.setup.topics[self.source()],
@@ -180,9 +177,9 @@ fn on_failure(application: &ApplicationConfig) -> String {
         true => "becomes a dead letter",
         false => "is skipped",
     };
-    match application.policy {
+    let usual = match application.policy {
         FailurePolicy::Stop if stream.is_kafka_streams() => "ends that step".to_owned(),
-        FailurePolicy::Stop => "is tried again for ever, while its partition waits".to_owned(),
+        FailurePolicy::Stop => "is tried again until it succeeds, while its partition waits".to_owned(),
         FailurePolicy::Skip => end.to_owned(),
         FailurePolicy::SpringDefault => "is tried ten times, and is then skipped".to_owned(),
         FailurePolicy::InPlace | FailurePolicy::SeekBack => {
@@ -196,5 +193,9 @@ fn on_failure(application: &ApplicationConfig) -> String {
             let topics = counted(application.tiers().into(), "retry topic");
             format!("is tried again after {waits} from {topics} while {others}, and then {end}")
         }
+    };
+    match application.retries_poison {
+        true => usual,
+        false => format!("{usual}, but a broken one {end} at once"),
     }
 }

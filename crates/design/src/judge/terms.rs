@@ -12,10 +12,14 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
         let [broker, consumer, replica] = [prices.broker, prices.consumer, prices.replica].map(dollars);
         return format!("A broker costs {broker}, a consumer {consumer}, and a copy of a partition {replica}.");
     };
+    let has_broken = troubles
+        .iter()
+        .any(|place| challenge.troubles[*place].has_broken_record());
     let limit = |(flaw, limit): (&Flaw, &u64)| {
         let word = match flaw {
             Flaw::Late => return Some(format!("at most {} late", time_exact(*limit))),
             Flaw::Invented => return None,
+            Flaw::Discarded if !has_broken => return None,
             Flaw::Lost => "missing",
             Flaw::Twice => "twice",
             Flaw::OutOfOrder => "out of order",

@@ -107,7 +107,7 @@ fn retry_topics_and_their_consumers_have_a_price() {
 fn failure_in(plan: &Plan, run: TestRun) -> Option<(Flaw, String)> {
     let outcome = Examiner::new(Design::new(plan).unwrap()).play(run).unwrap();
     let mut failures = outcome.findings.into_iter().filter_map(|finding| finding.failure);
-    failures.next().map(|report| (report.flaw, report.cause))
+    failures.next().map(|report| (report.flaw, report.cause.words))
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn a_follow_up_question_has_the_limits_of_each_database() {
 
 #[test]
 fn the_sentences_follow_the_design() {
-    let say = |link: &str| Examination::new(Design::new(&plan(link)).unwrap()).sentences();
+    let say = |link: &str| Design::new(&plan(link)).unwrap().sentences();
     assert_eq!(
         say(&format!(
             "{PLAIN};replication.factor=3;min.insync.replicas=2;sink.dedup=on;failure.policy=retry-topics"
@@ -188,4 +188,19 @@ fn a_real_kafka_does_not_get_the_short_times_of_a_challenge() {
     for real in [design.for_real_kafka(), Run::open(plan).unwrap().design()] {
         assert_eq!(values(&real), ["604800000", "604800000", "30000"]);
     }
+}
+
+#[test]
+fn failures_end_with_their_trouble() {
+    let plan = plan(PLAIN);
+    let outcome = Examiner::new(Design::new(&plan).unwrap()).play(run_of(&plan, "flaky"));
+    let actions = outcome.unwrap().actions;
+    let actions: Vec<_> = actions
+        .iter()
+        .map(|(at_us, action)| (at_us / 1_000_000, &**action))
+        .collect();
+    assert_eq!(
+        actions,
+        [(7, "failure.percent:10"), (22, "failure.percent:0"), (22, "rate:0")]
+    );
 }

@@ -1,10 +1,11 @@
 //! The verdict on each demand, in words and figures.
 
 use super::playing::{PATIENCE_US, TICK_US};
-use super::{Examination, Finding, FlawReport, TestOutcome, dollars};
+use super::{Examination, Finding, FlawReport, Hint, TestOutcome, dollars};
 use partitura_engine::base::Micros;
 use partitura_engine::trace::{FateCounts, RecordFate};
-use partitura_lesson::challenge::{Challenge, DemandTest, Flaw, FlawLimits};
+use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw, FlawLimits};
+use partitura_lesson::{Glossary, Span, Text};
 use partitura_run::link::read_action;
 use partitura_run::{Action, Plan};
 use partitura_words::{counted, grouped, listed, time_down, time_exact};
@@ -39,6 +40,8 @@ pub struct DemandVerdict {
     pub failed_runs: usize,
     /// The largest amount of each flaw that it limits.
     pub amounts: FlawLimits,
+    /// What helps against the cause that the sentence names.
+    pub hint: Option<Hint>,
     /// The worst run, if it fails in one.
     pub replay: Option<Replay>,
 }
@@ -48,6 +51,20 @@ impl DemandVerdict {
     #[must_use]
     pub fn sentence(&self) -> String {
         format!("{}{}", self.figure, self.rest)
+    }
+
+    /// The hint for its cause, followed by that of the demand's author. `None` if it has not failed, or has neither.
+    #[must_use]
+    pub fn hint_text(&self, demand: &Demand, glossary: &Glossary) -> Option<Text> {
+        let own = self.hint.map(|hint| glossary.text(hint.text()));
+        let parts: Vec<_> = own.into_iter().chain(demand.hint.clone()).map(|text| text.0).collect();
+        (self.state == DemandState::Failed && !parts.is_empty()).then(|| Text(parts.join(&Span::Text(" ".to_owned()))))
+    }
+
+    /// The id of the lesson that helps.
+    #[must_use]
+    pub fn lesson(&self, demand: &Demand) -> Option<&'static str> {
+        demand.lesson.or(self.hint.map(Hint::lesson))
     }
 }
 
@@ -93,9 +110,10 @@ impl Replay {
 
 /// The name of a flaw as a label, and an amount of it: `Late by` and `14 s`.
 #[must_use]
-pub fn flaw_figure(flaw: Flaw, amount: u64) -> (&'static str, String) {
-    let label = match flaw {
+pub fn flaw_figure(report: &FlawReport, amount: u64) -> (&'static str, String) {
+    let label = match report.flaw {
         Flaw::Late => return ("Late by", time_down(amount)),
+        Flaw::Lost if report.still_waits => "Stuck on the way",
         Flaw::Lost => "Will never arrive",
         Flaw::Invented => "Without a row",
         Flaw::Twice => "Written twice",
@@ -163,6 +181,7 @@ impl Examination {
             runs: 0,
             failed_runs: 0,
             amounts: FlawLimits::new(),
+            hint: (state == DemandState::Failed).then_some(Hint::Cheaper),
             replay: None,
         }
     }
@@ -185,7 +204,7 @@ fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted:
                 (_, 1) => String::new(),
                 (failed, _) => format!(" (in {failed} of {})", counted(runs as u64, "run")),
             };
-            let rest = format!("{}{share}: {}.", allowed(report), report.cause);
+            let rest = format!("{}{share}: {}.", allowed(report), report.cause.words);
             (DemandState::Failed, figure(challenge, report), rest)
         }
         None if runs < wanted => (
@@ -209,6 +228,7 @@ fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted:
         runs,
         failed_runs,
         amounts,
+        hint: worst.and_then(|(_, report)| report.cause.hint),
         replay,
     }
 }

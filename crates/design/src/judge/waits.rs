@@ -1,5 +1,6 @@
 //! Why records wait. The end of a run no longer shows that, so the run is played again up to the wait.
 
+use super::hint::{Cause, Hint};
 use super::overload::Overload;
 use super::way::{Way, has_broken_record, members_and_consumers, read, the_group, the_topic};
 use super::words::{retry_waits, retry_waits_in_words};
@@ -7,16 +8,17 @@ use partitura_engine::apps::application::{Emit, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::observe::Measure;
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;
 use partitura_words::{counted, time_exact};
 
 /// A wait that the design has chosen: about how long it is, and it in words.
-type Hold = (Micros, String);
+type Hold = (Micros, Cause);
 
-/// The main reason, without a capital or a full stop. `way` is in the middle of the wait.
+/// The main reason. `way` is in the middle of the wait.
 ///
 /// A part that stands still comes first, and then a chosen wait that alone is longer than `allowed_us`.
-pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crashed: bool) -> Option<String> {
+pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crashed: bool) -> Option<Cause> {
     let holds = way.groups.iter().flat_map(|group| {
         let holds = [of_retries(way, *group), of_counts(*group), of_fetches(*group)];
         holds.into_iter().flatten()
@@ -38,39 +40,47 @@ pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crash
 }
 
 /// A topic does not get its records.
-fn of_writes(focus: Focus) -> Option<String> {
+fn of_writes(focus: Focus) -> Option<Cause> {
     let (topic, view) = (the_topic(focus), focus.view());
     let is_gone = |id| !focus.is_running(NodeId::from(id));
     if let Some(row) = view.partitions.iter().find(|row| row.leader.is_none_or(is_gone)) {
-        let reason = match row.isr.len() + row.elr.len() {
-            0 | 1 => "has no other copy in sync, and waits for its broker",
-            _ => "waits until the controller notices that its leader is gone",
-        };
-        return Some(format!("P{} of {topic} {reason}", row.index));
+        let partition = format!("P{} of {topic}", row.index);
+        return Some(match row.isr.len() + row.elr.len() {
+            0 | 1 => Hint::MoreCopies.because(format!(
+                "{partition} has no other copy in sync, and waits for its broker"
+            )),
+            _ => Cause::without_hint(format!(
+                "{partition} waits until the controller notices that its leader is gone"
+            )),
+        });
     }
     if view.partitions.iter().any(|row| row.under_min_isr) {
-        return Some(format!(
+        return Some(Hint::SpareCopy.because(format!(
             "{topic} takes no writes while it has fewer copies than min.insync.replicas"
-        ));
+        )));
     }
     if view.partitions.iter().any(|row| row.isr.iter().copied().any(is_gone)) {
-        return Some(format!(
+        return Some(Cause::without_hint(format!(
             "{topic} waits until the controller notices that a follower is gone"
-        ));
+        )));
     }
     if focus.connect().is_some() && !focus.is_running(NodeId::System(System::Connect)) {
-        return Some("the events wait in the outbox while Connect is down".to_owned());
+        return Some(Cause::without_hint(
+            "the events wait in the outbox while Connect is down".to_owned(),
+        ));
     }
     let has_dead_broker = view.brokers.iter().any(|broker| is_gone(broker.id));
     let is_lingering = of_linger(focus).is_some();
     (has_dead_broker && !is_lingering && read(focus, Measure::WAITING) > u64::from(focus.rate()) / 2 + 1).then(|| {
         let timeout = time_exact(focus.topic().producer.request_timeout_us);
-        format!("the producers wait {timeout} for a broker that is silent (request.timeout.ms)")
+        Hint::SilentBroker.because(format!(
+            "the producers wait {timeout} for a broker that is silent (request.timeout.ms)"
+        ))
     })
 }
 
 /// Kafka's own topics take no writes, because too few brokers are left.
-fn of_commits(focus: Focus) -> Option<String> {
+fn of_commits(focus: Focus) -> Option<Cause> {
     let (group, broker, left) = (
         the_group(focus),
         &focus.setup().broker,
@@ -83,12 +93,15 @@ fn of_commits(focus: Focus) -> Option<String> {
         false => ("offsets", offsets),
     };
     let brokers = counted(left, "broker");
-    (left < u64::from(least))
-        .then(|| format!("{group} cannot commit its {what} with {brokers}: their log needs {least}"))
+    (left < u64::from(least)).then(|| {
+        Hint::SpareCopy.because(format!(
+            "{group} cannot commit its {what} with {brokers}: their log needs {least}"
+        ))
+    })
 }
 
 /// A group lacks a consumer.
-fn of_members(focus: Focus, has_crashed: bool) -> Option<String> {
+fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
     let (group, consumer) = (the_group(focus), &focus.group().consumer);
     let (members, consumers) = members_and_consumers(focus);
     let poll_us = focus.group().application.processing_us * u64::from(consumer.max_poll_records);
@@ -99,19 +112,28 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<String> {
         && (members < consumers || !has_crashed && read(focus, Measure::REDELIVERED) > 0)
     {
         let interval = time_exact(consumer.max_poll_interval_us);
-        Some(format!(
+        Some(Hint::SmallerPolls.because(format!(
             "one poll takes longer than {interval} (max.poll.interval.ms), so {group} throws its consumers out"
-        ))
+        )))
     } else if has_crashed && (members > consumers || members > 0 && !is_stable) {
-        let timeout = time_exact(match consumer.protocol {
-            Protocol::Classic => consumer.session_timeout_us,
-            _ => focus.setup().broker.groups.consumer_session_timeout_us,
-        });
-        Some(format!(
-            "{group} waits {timeout} for a consumer that has crashed (session.timeout.ms)"
-        ))
+        let (hint, setting, timeout_us) = match consumer.protocol {
+            Protocol::Classic => (
+                Hint::ShorterSession,
+                Setting::SESSION_TIMEOUT_MS,
+                consumer.session_timeout_us,
+            ),
+            _ => (
+                Hint::ShorterNewSession,
+                Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS,
+                focus.setup().broker.groups.consumer_session_timeout_us,
+            ),
+        };
+        let (timeout, name) = (time_exact(timeout_us), setting.name);
+        Some(hint.because(format!(
+            "{group} waits {timeout} for a consumer that has crashed ({name})"
+        )))
     } else {
-        (members == 0).then(|| format!("no consumer has joined {group}"))
+        (members == 0).then(|| Cause::without_hint(format!("no consumer has joined {group}")))
     }
 }
 
@@ -120,19 +142,34 @@ fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
     let (waits, words) = (retry_waits(application), retry_waits_in_words(application));
     let (failures, all_us) = (read(focus, Measure::FAILED_ATTEMPTS), waits.iter().sum::<Micros>());
     let behind = format!("the {} behind it wait", way.records());
+    let (database, is_broken) = (&focus.group().downstream.name, has_broken_record(focus.world()));
+    let hint = match is_broken {
+        true => Hint::TellPoison,
+        false if !database.is_empty() && *database != way.database.name => Hint::OwnGroup,
+        false => Hint::ShorterWaits,
+    };
     match application.policy {
-        FailurePolicy::RetryTopics => (read(focus, Measure::IN_RETRY) > 0 && !has_broken_record(focus.world()))
-            .then(|| (all_us, format!("they wait in the retry topics of {group}, for {words}"))),
+        _ if is_broken && !application.retries_poison => None,
+        FailurePolicy::RetryTopics => (read(focus, Measure::IN_RETRY) > 0 && !is_broken).then(|| {
+            (
+                all_us,
+                hint.because(format!("they wait in the retry topics of {group}, for {words}")),
+            )
+        }),
         _ if failures == 0 || waits.is_empty() => None,
-        FailurePolicy::Stop if has_broken_record(focus.world()) => {
+        FailurePolicy::Stop if is_broken => {
             let record = &way.design.challenge.record;
             Some((
                 Micros::MAX,
-                format!("{group} tries the broken {record} again for ever, and {behind}"),
+                hint.because(format!(
+                    "{group} tries the broken {record} again for ever, and {behind}"
+                )),
             ))
         }
         _ => {
-            let cause = format!("{group} tries a record that fails again in place, after {words}, and {behind}");
+            let cause = hint.because(format!(
+                "{group} tries a record that fails again in place, after {words}, and {behind}"
+            ));
             Some((all_us.max(failures * waits[0]), cause))
         }
     }
@@ -151,9 +188,15 @@ fn of_counts(focus: Focus) -> Option<Hold> {
     };
     let (interval, grace) = (time_exact(interval_us), time_exact(grace_us));
     let cause = match (window_us, interval_us) {
-        (0, _) => format!("{group} writes its counts only every {interval} (commit.interval.ms)"),
-        (_, 0..=1_000_000) => format!("{group} holds each count until {grace} after the end of its window"),
-        _ => format!("{group} holds each count until {grace} after its window, and commits only every {interval}"),
+        (0, _) => Hint::CommitOften.because(format!(
+            "{group} writes its counts only every {interval} (commit.interval.ms)"
+        )),
+        (_, 0..=1_000_000) => Hint::ShorterGrace.because(format!(
+            "{group} holds each count until {grace} after the end of its window"
+        )),
+        _ => Hint::ShorterGrace.because(format!(
+            "{group} holds each count until {grace} after its window, and commits only every {interval}"
+        )),
     };
     Some((window_us + grace_us + interval_us, cause))
 }
@@ -161,23 +204,27 @@ fn of_counts(focus: Focus) -> Option<Hold> {
 fn of_fetches(focus: Focus) -> Option<Hold> {
     let consumer = &focus.group().consumer;
     let (group, wait_us) = (the_group(focus), consumer.fetch_max_wait_us);
-    let cause = format!(
+    let cause = Hint::FetchAtOnce.because(format!(
         "{group} waits up to {} for more records (fetch.min.bytes)",
         time_exact(wait_us)
-    );
+    ));
     (consumer.fetch_min_bytes > 1).then_some((wait_us, cause))
 }
 
 fn of_linger(source: Focus) -> Option<Hold> {
     let linger_us = source.topic().producer.linger_us;
-    let cause = format!(
+    let cause = Hint::SendAtOnce.because(format!(
         "the producers wait {} for a batch to fill (linger.ms)",
         time_exact(linger_us)
-    );
+    ));
     (linger_us >= 500_000).then_some((linger_us, cause))
 }
 
-fn of_transactions(focus: Focus) -> Option<String> {
-    (read(focus, Measure::UNSTABLE) > 0)
-        .then(|| format!("{} waits for a transaction that is still open", the_group(focus)))
+fn of_transactions(focus: Focus) -> Option<Cause> {
+    (read(focus, Measure::UNSTABLE) > 0).then(|| {
+        Hint::CommitOften.because(format!(
+            "{} waits for a transaction that is still open",
+            the_group(focus)
+        ))
+    })
 }

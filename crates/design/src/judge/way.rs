@@ -4,7 +4,7 @@ use super::Design;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::FateCounts;
-use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase};
+use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase, Flaw};
 
 /// The way to one database. Its topics and groups are in the order in which a record passes them.
 pub(super) struct Way<'a> {
@@ -52,6 +52,13 @@ impl<'a> Way<'a> {
         });
         let of_topics = self.topics.iter().map(|topic| topic.ledger().fates);
         of_topics.chain(of_groups).sum()
+    }
+
+    /// Whether a demand wants the records of this database in order.
+    pub(super) fn needs_order(&self) -> bool {
+        let challenge = &self.design.challenge;
+        let place = challenge.databases.iter().position(|one| one == self.database);
+        place.is_some_and(|place| challenge.laxest_limits(place, false).contains_key(&Flaw::OutOfOrder))
     }
 
     /// What the challenge calls its records: `clicks`.

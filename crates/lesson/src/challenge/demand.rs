@@ -61,10 +61,10 @@ pub struct Demand {
     pub title: String,
     /// How it is tested.
     pub test: DemandTest,
-    /// What helps, without the whole answer.
-    pub hint: Text,
-    /// The id of the built-in lesson that helps.
-    pub lesson: &'static str,
+    /// What its author adds to the hint of a verdict.
+    pub hint: Option<Text>,
+    /// The id of a built-in lesson, in place of the one that a verdict would name.
+    pub lesson: Option<&'static str>,
 }
 
 /// How a demand is tested.
@@ -78,7 +78,8 @@ pub enum DemandTest {
         troubles: Vec<usize>,
         /// The place of the database that it is about; `None` for all.
         database: Option<usize>,
-        /// They always limit [`Flaw::Lost`] and [`Flaw::Invented`]. So a design that does nothing meets no demand.
+        /// They always limit [`Flaw::Lost`], [`Flaw::Invented`] and [`Flaw::Discarded`]. So a design that does nothing
+        /// meets no demand.
         limits: FlawLimits,
     },
 }
@@ -112,16 +113,18 @@ pub(super) struct Names<'n> {
 pub(super) fn read(mut table: Table, names: &Names, glossary: &Glossary, faults: &mut Faults) -> Result<Demand, Told> {
     table.only(&["title", "troubles", "database", "at_most", "hint", "lesson"], faults);
     let title = table.read("title", faults, |title| title.line().map(str::to_owned));
-    let hint = table.need("hint", faults);
-    let hint = hint.and_then(|hint| glossary.paragraph(&hint, faults));
+    let hint = table
+        .get("hint")
+        .map(|hint| glossary.paragraph(&hint, faults))
+        .transpose();
     let lessons = BUILT_IN.map(|(id, _)| id);
-    let lesson = table.read("lesson", faults, |lesson| place_of(lesson, "lesson", &lessons));
+    let lesson = table.read_if_there("lesson", faults, |lesson| place_of(lesson, "lesson", &lessons));
     let test = read_test(&table, names, faults);
     Ok(Demand {
         title: title?,
         test: test?,
         hint: hint?,
-        lesson: lessons[lesson?],
+        lesson: lesson?.map(|place| lessons[place]),
     })
 }
 
@@ -144,7 +147,7 @@ fn read_test(table: &Table, names: &Names, faults: &mut Faults) -> Result<Demand
             .collect(),
     });
     let database = table.read_if_there("database", faults, |name| place_of(name, "database", names.databases));
-    let mut limits = FlawLimits::from([(Flaw::Lost, 0), (Flaw::Invented, 0)]);
+    let mut limits = FlawLimits::from([(Flaw::Lost, 0), (Flaw::Invented, 0), (Flaw::Discarded, 0)]);
     for flaw in Flaw::ALL {
         let limit = at_most.read_if_there(flaw.name(), faults, |limit| match flaw {
             Flaw::Late => limit.seconds(),

@@ -39,7 +39,7 @@ pub struct Challenge {
     pub broker_records_per_s: u64,
     /// What the parts cost.
     pub prices: Prices,
-    /// The cost of the cheapest design that is known to pass.
+    /// The cost of the cheapest design that is known to pass without an objection.
     pub best_cost: u64,
     /// Each trouble is played on each of these. There are at least five.
     pub seeds: Vec<u64>,
@@ -49,7 +49,7 @@ pub struct Challenge {
     pub databases: Vec<ChallengeDatabase>,
     /// A trouble that no demand names is a follow-up question for a design that passes.
     pub troubles: Vec<ChallengeTrouble>,
-    /// Four to six.
+    /// Four to eight.
     pub demands: Vec<Demand>,
     /// The first topic of the file. Its producers and their workload stay as they are.
     source: TopicSetup,
@@ -114,14 +114,22 @@ impl Challenge {
     }
 
     /// For each flaw that a demand limits in the database at that place, the highest such limit. A follow-up question
-    /// is judged by these.
+    /// is judged by these. What a demand allows for an outage counts only with `in_outage`, and then a wait is no flaw.
     #[must_use]
-    pub fn laxest_limits(&self, database: usize) -> FlawLimits {
+    pub fn laxest_limits(&self, database: usize, in_outage: bool) -> FlawLimits {
         let mut laxest = FlawLimits::new();
-        let limits = self.demands.iter().filter_map(|demand| demand.limits_for(database));
-        for (flaw, limit) in limits.flatten() {
-            let known = laxest.entry(*flaw).or_default();
-            *known = (*known).max(*limit);
+        for demand in &self.demands {
+            let is_for_outage = demand
+                .troubles()
+                .iter()
+                .all(|place| self.troubles[*place].takes_down(database));
+            for (flaw, limit) in demand.limits_for(database).into_iter().flatten() {
+                let is_meant = in_outage || !is_for_outage;
+                if *flaw != Flaw::Late || is_meant && !in_outage {
+                    let known = laxest.entry(*flaw).or_default();
+                    *known = (*known).max(if is_meant { *limit } else { 0 });
+                }
+            }
         }
         laxest
     }

@@ -53,7 +53,7 @@ pub(crate) fn read(
     let [databases, troubles, demands] = [
         ("database", "a database", 1..=4),
         ("trouble", "a trouble", 1..=12),
-        ("demand", "a demand", 4..=6),
+        ("demand", "a demand", 4..=8),
     ]
     .map(|(name, what, count)| table.read(name, faults, |value| tables(value, what, count)));
     let (databases, troubles, demands) = (databases?, troubles?, demands?);

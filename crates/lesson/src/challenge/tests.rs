@@ -32,6 +32,24 @@ fn each_file_of_the_folder_is_built_in_under_an_id_of_its_own() {
 }
 
 #[test]
+fn each_database_has_an_outage_among_the_demands() {
+    for (id, _) in CHALLENGES {
+        let challenge = Scenario::built_in(id).unwrap().challenge.unwrap();
+        for place in 0..challenge.databases.len() {
+            let demands = challenge
+                .demands
+                .iter()
+                .filter(|demand| demand.limits_for(place).is_some());
+            let mut troubles = demands.flat_map(Demand::troubles);
+            assert!(
+                troubles.any(|one| challenge.troubles[*one].takes_down(place)),
+                "{id}, database {place}"
+            );
+        }
+    }
+}
+
+#[test]
 fn the_example_of_the_readme_is_a_challenge() {
     let readme = fs::read_to_string(format!("{}/README.md", folder())).unwrap();
     let mut examples = readme
@@ -54,7 +72,11 @@ fn a_mistake_is_reported_at_its_place() {
             "troubles = [\"virl\"]",
             "there is no trouble virl",
         ),
-        ("\"celebrity-ad\"", "\"celebrity\"", "there is no lesson celebrity"),
+        (
+            "{ twice = 0 }",
+            "{ twice = 0 }\nlesson = 'celebrity'",
+            "there is no lesson celebrity",
+        ),
         ("{ twice = 0 }", "{ twise = 0 }", "at_most has no field \"twise\""),
         (
             "{ twice = 0 }",

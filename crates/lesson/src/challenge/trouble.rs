@@ -37,6 +37,21 @@ pub struct ChallengeTrouble {
     pub steps: Vec<TroubleStep>,
 }
 
+impl ChallengeTrouble {
+    /// Whether it has an outage of the database at that place.
+    #[must_use]
+    pub fn takes_down(&self, database: usize) -> bool {
+        let down = TroubleAction::Set(Setting::DOWNSTREAM, "down".to_owned());
+        (self.steps.iter()).any(|step| step.action == down && step.database.is_none_or(|own| own == database))
+    }
+
+    /// Whether it sends a broken record.
+    #[must_use]
+    pub fn has_broken_record(&self) -> bool {
+        self.steps.iter().any(|step| step.action == TroubleAction::BrokenRecord)
+    }
+}
+
 /// Something that happens in a trouble.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct TroubleStep {

@@ -1,0 +1,24 @@
+//! *An interviewer would object*.
+
+use partitura_design::judge::Objection;
+use yew::prelude::*;
+
+/// Nothing, if there are none.
+pub(super) fn view(objections: &[Objection]) -> Html {
+    html! {
+        if !objections.is_empty() {
+            <h3 class="eyebrow">{ "An interviewer would object" }</h3>
+            <ul data-testid="objections">
+                for Objection { title, text, link } in objections {
+                    <li class="demand" data-state="objected">
+                        <i aria-hidden="true">{ "!" }</i>
+                        <h4>{ title }</h4>
+                        <p>{ text }</p>
+                        // In another tab, so that the design stays open.
+                        <p class="demand-ways"><a class="link" href={format!("#{link}")} target="_blank">{ "See the harm" }</a></p>
+                    </li>
+                }
+            </ul>
+        }
+    }
+}
