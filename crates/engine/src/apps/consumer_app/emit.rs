@@ -62,12 +62,13 @@ impl Unwritten {
         sort_by_key(&mut cached, |(change, _)| *change);
         self.cache_bytes = 0;
         let updates = cached.into_iter().map(|(_, update)| update);
-        if config.emit == Emit::Suppress {
-            updates
+        match (config.emit, self.held_time) {
+            (Emit::Suppress, _) => updates
                 .flat_map(|update| self.suppress(update, Windows::new(config)))
-                .collect()
-        } else {
-            updates.collect()
+                .collect(),
+            // The next owner takes all that was closed at the commit for written.
+            (Emit::OnWindowClose, Some(time)) => self.search(time, config),
+            _ => updates.collect(),
         }
     }
 
@@ -98,17 +99,23 @@ impl Unwritten {
     }
 
     /// With `onWindowClose`: holds a count back, and returns those of closed windows that were not written before.
-    /// They are read from the store. So a window is lost if a gap in time has let it expire there.
-    pub(super) fn on_window_close(&mut self, update: Update, windows: Windows, now: Micros) -> Vec<Update> {
+    /// They are read from the store. So without a cache, a window is lost if it has expired there before the search.
+    pub(super) fn on_window_close(&mut self, update: Update, config: &StreamConfig, now: Micros) -> Vec<Update> {
         let time = self.hold(update);
         if now < self.next_search_us {
             return Vec::new();
         }
         self.next_search_us = now + EMIT_INTERVAL_US;
+        self.search(time, config)
+    }
+
+    fn search(&mut self, time: Timestamp, config: &StreamConfig) -> Vec<Update> {
+        let windows = Windows::new(config);
         let (mut closed, before) = (self.take_closed(time, windows), self.emitted_to);
         closed.retain(|closed| {
             let is_written = before.is_some_and(|before| windows.is_closed(closed.window, before));
-            !is_written && !windows.is_expired(closed.window, windows.start_of(time))
+            // This store still has a window that is exactly as old as its retention.
+            !is_written && (config.cache_bytes > 0 || !windows.is_expired(closed.window + 1, windows.start_of(time)))
         });
         self.emitted_to = before.max(Some(time));
         closed
@@ -119,5 +126,36 @@ impl Unwritten {
         let time = self.hold(update);
         self.take_closed(time, windows);
         (self.held_time, self.emitted_to) = (None, self.emitted_to.max(Some(time)));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The counts are those of `TopologyTestDriver` in Kafka 4.4.0, with a record every 300 ms for a minute.
+    #[test]
+    fn on_window_close_loses_steady_traffic_only_without_a_cache_and_with_an_odd_grace() {
+        for (cache_bytes, grace_ms, written) in [(0, 0, 11), (0, 9_900, 3), (0, 10_000, 9), (10 << 20, 9_900, 9)] {
+            let config = StreamConfig {
+                window_us: 5_000_000,
+                grace_us: grace_ms * 1_000,
+                cache_bytes,
+                ..StreamConfig::default()
+            };
+            let windows = Windows::new(&config);
+            let mut unwritten = Unwritten::default();
+            let closed = (0..60_000_000).step_by(300_000).flat_map(|timestamp: Timestamp| {
+                let update = Update {
+                    window: windows.start_of(timestamp),
+                    key: KeyId::from_index(0).unwrap(),
+                    count: 1,
+                    timestamp,
+                };
+                // The driver has found windows that only one record could close in time. So each one gets a search.
+                unwritten.on_window_close(update, &config, 4 * timestamp.cast_unsigned())
+            });
+            assert_eq!(closed.count(), written, "{grace_ms} ms of grace");
+        }
     }
 }

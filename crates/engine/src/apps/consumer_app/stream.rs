@@ -88,7 +88,7 @@ impl ConsumerApp {
         if !stream.is_kafka_streams() {
             self.write_counts(from, &[update], ctx);
         } else if stream.emit == Emit::OnWindowClose {
-            let closed = store.unwritten.on_window_close(update, windows, ctx.now());
+            let closed = store.unwritten.on_window_close(update, stream, ctx.now());
             self.write_counts(from, &closed, ctx);
         } else {
             store.unwritten.put(update, ctx.dictionary().key_bytes(update.key));

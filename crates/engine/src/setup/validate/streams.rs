@@ -84,7 +84,9 @@ pub(super) fn dead_letters(setup: &Setup, group: usize) -> Result<(), SetupProbl
         None => "there is no such topic: add it to more.topics",
         Some(_) if !application.has_output() => "the application has no output.topic, and so no producer",
         // A record is known by its key and its number, so only one source may count them.
-        Some(topic) if has_other_writer || setup.has_own_records(topic) => "other records are written there, too",
+        Some(topic) if has_other_writer || setup.has_own_records(topic) => {
+            "other records are written there, too: it needs a topic of its own"
+        }
         Some(topic) if feeds(setup, topic, group) => "its records come back to this group",
         Some(_) => return Ok(()),
     };
