@@ -6,7 +6,7 @@ use crate::real_kafka::has_producers;
 use crate::report::{Choices, Report};
 use crate::risk::Risk;
 use crate::words::and_list;
-use partitura_engine::setup::{Setting, Setup};
+use partitura_engine::setup::{Scope, Setting, Setup};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -27,7 +27,7 @@ impl Objection {
     /// # Errors
     /// A message if the simulator refuses such a run.
     pub fn all(design: &Setup) -> Result<Vec<Self>, String> {
-        let report = Report::new(Arc::new(cluster_of(design)), Choices::default(), Vec::new());
+        let report = Report::from_design(design);
         let objection = |risk: &Risk| {
             let (story, harm, cure) = (risk.rule.story, risk.rule.harm.words, risk.cure_in_words());
             let whom = and_list(
@@ -50,6 +50,26 @@ impl Objection {
     }
 }
 
+impl Report {
+    /// The answers for a design.
+    pub fn from_design(design: &Setup) -> Self {
+        let has_two_hashes = design.topics.iter().any(|topic| {
+            let hashes: Vec<_> = topic
+                .producer
+                .partitioners
+                .iter()
+                .filter_map(|class| class.by_key().hash())
+                .collect();
+            hashes.iter().any(|hash| *hash != hashes[0])
+        });
+        let choices = Choices {
+            has_two_hashes,
+            ..Choices::default()
+        };
+        Self::new(Arc::new(cluster_of(design)), choices, Vec::new())
+    }
+}
+
 /// The design as files would declare it. It has no settings of the brokers, because a challenge gives them.
 fn cluster_of(design: &Setup) -> Cluster {
     let mut cluster = Cluster::default();
@@ -58,7 +78,7 @@ fn cluster_of(design: &Setup) -> Cluster {
         let mut settings = Settings::new(role, Notation::default());
         let usual = role.settings().iter().filter_map(|name| Setting::find(name));
         for setting in usual.chain(more.iter().copied()) {
-            let value = setting.read_of(Some(index), design);
+            let value = setting.read_of((setting.scope() != Scope::Run).then_some(index), design);
             if value != setting.default() {
                 settings.choose(setting.name, value);
             }
@@ -87,10 +107,26 @@ fn cluster_of(design: &Setup) -> Cluster {
         .enumerate()
         .filter(|(_, group)| group.consumers > 0)
     {
-        let more = [Setting::PROCESSING_MS, Setting::COMMIT_INTERVAL_MS];
+        let mut more = vec![
+            Setting::PROCESSING_MS,
+            Setting::FAILURE_POLICY,
+            Setting::RETRY_DELAYS_MS,
+            Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS,
+        ];
         let is_streams = group.application.stream.is_kafka_streams();
-        let mut settings = chosen(Role::Consumer, index, if is_streams { &more } else { &more[..1] });
+        more.extend(is_streams.then_some(Setting::COMMIT_INTERVAL_MS));
+        let mut settings = chosen(Role::Consumer, index, &more);
         settings.choose(Setting::ENABLE_AUTO_COMMIT.name, group.consumer.auto_commit.to_string());
+        // Kafka Streams with transactions always leaves aborted records out.
+        let mut writers = design
+            .topics_of(index)
+            .into_iter()
+            .flat_map(|topic| design.writers_of(topic));
+        if !(is_streams && group.application.has_transactions())
+            && writers.any(|writer| design.groups[writer].application.has_transactions())
+        {
+            settings.choose(Setting::TRANSACTIONAL_ID.name, "writer".to_owned());
+        }
         cluster.clients.push(client(group.name(), settings));
     }
     cluster

@@ -11,23 +11,29 @@ use partitura_engine::setup::Setting;
 /// The time that a slow database needs for one record.
 pub(crate) const SLOW_MS: u64 = 50;
 
-pub(super) static RULES: [Rule; 4] = [
+pub(super) static RULES: [Rule; 6] = [
     Rule {
         title: "max.poll.records does not fit into max.poll.interval.ms",
-        story: "The consumer has a backlog, and its database needs at least 50 ms for each record. The runs are \
-                shorter than yours would be: a poll takes the same share of the interval.",
+        story: "The consumer has a backlog, and a slow database. It does not finish the records of one poll in time. \
+                Both times are shortened here.",
         harm: Harm::new("processed records again", Sign::Grows(Measure::REDELIVERED)),
         check: Check::Client(Role::Consumer, |client, _| {
             let (records, fitting) = poll_and_limit(&client.settings);
             // librdkafka hands out one record at a time.
             let is_too_many = records > fitting && client.library == ClientLibrary::Java;
+            // The board of a design offers 10.
+            let most = if client.settings.get(Setting::PROCESSING_MS).is_some() {
+                10
+            } else {
+                500
+            };
             let change = match fitting / 2 {
                 0 => Change::default().with(Setting::MAX_POLL_INTERVAL_MS, 300_000).with_if(
                     records > 500,
                     Setting::MAX_POLL_RECORDS,
                     500,
                 ),
-                half => Change::default().with(Setting::MAX_POLL_RECORDS, half.min(500)),
+                half => Change::default().with(Setting::MAX_POLL_RECORDS, half.min(most)),
             };
             is_too_many.then_some(change)
         }),
@@ -48,7 +54,7 @@ pub(super) static RULES: [Rule; 4] = [
             script.act(moment.at_ms, "rate:0");
             14
         },
-        remark: None,
+        remark: Some("This takes a slow database to need 50 ms for each record."),
     },
     Rule {
         title: "auto.offset.reset=latest",
@@ -125,7 +131,71 @@ pub(super) static RULES: [Rule; 4] = [
         },
         remark: None,
     },
+    Rule {
+        title: "A long session timeout",
+        story: "A consumer crashes, and does not come back.",
+        harm: Harm::new(
+            "left its partitions unread for a minute",
+            Sign::Above(Measure::LAG_MS, 50_000),
+        ),
+        check: Check::Client(Role::Consumer, |client, _| {
+            let (setting, session_ms) = session(&client.settings);
+            let is_rare = client.settings.number(Setting::HEARTBEAT_INTERVAL_MS) > Some(15_000);
+            let change =
+                Change::default()
+                    .with(setting, 45_000)
+                    .with_if(is_rare, Setting::HEARTBEAT_INTERVAL_MS, 3_000);
+            (session_ms > 60_000).then_some(change)
+        }),
+        trouble: |moment| {
+            moment
+                .script
+                .set(Setting::SESSION_TIMEOUT_MS, session(moment.client).1.min(1_800_000));
+            moment.script.set(Setting::RATE, 5);
+            moment.script.act(moment.at_ms, "crash:c1");
+            57
+        },
+        remark: None,
+    },
+    Rule {
+        title: "Rare heartbeats",
+        story: "A consumer has nothing to read, and stands still for 60 % of its session timeout, which is 6 s here.",
+        harm: Harm::EXPELLED,
+        check: Check::Client(Role::Consumer, |client, _| {
+            let (heartbeat_ms, session_ms) = (
+                client.settings.number(Setting::HEARTBEAT_INTERVAL_MS)?,
+                session(&client.settings).1,
+            );
+            // With a longer one, the consumer does not start.
+            (session_ms / 2 < heartbeat_ms && heartbeat_ms < session_ms)
+                .then(|| Change::default().with(Setting::HEARTBEAT_INTERVAL_MS, session_ms / 3))
+        }),
+        trouble: |moment| {
+            let share = number_or_default(moment.client, Setting::HEARTBEAT_INTERVAL_MS) as f64
+                / session(moment.client).1 as f64;
+            let pause_ms = moment.at_ms + moment.turn * 163;
+            moment.script.set(Setting::SESSION_TIMEOUT_MS, 6_000);
+            moment
+                .script
+                .set(Setting::HEARTBEAT_INTERVAL_MS, (6_000.0 * share).floor());
+            // A commit would count as a heartbeat.
+            moment.script.set(Setting::RATE, 0);
+            moment.script.act(pause_ms, "pause:c1");
+            moment.script.act(pause_ms + 3_600, "resume:c1");
+            14
+        },
+        remark: None,
+    },
 ];
+
+/// The setting with the session timeout of a consumer's protocol, and its milliseconds.
+fn session(settings: &Settings) -> (&'static Setting, u64) {
+    let setting = match settings.value(Setting::GROUP_PROTOCOL) {
+        Some("consumer") => Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS,
+        _ => Setting::SESSION_TIMEOUT_MS,
+    };
+    (setting, number_or_default(settings, setting))
+}
 
 /// The setting with the milliseconds between two commits, if a timer makes them.
 fn commit_interval(settings: &Settings) -> Option<(&'static Setting, u64)> {
@@ -143,9 +213,11 @@ fn commit_interval(settings: &Settings) -> Option<(&'static Setting, u64)> {
 
 /// The records of one poll, and how many of them a slow database gets through between two polls.
 fn poll_and_limit(settings: &Settings) -> (u64, u64) {
+    // Only a design says how long its work takes on a good day.
+    let slow_ms = (number_or_default(settings, Setting::PROCESSING_MS) * 3 / 2).max(SLOW_MS);
     let interval_ms = number_or_default(settings, Setting::MAX_POLL_INTERVAL_MS);
     (
         number_or_default(settings, Setting::MAX_POLL_RECORDS),
-        interval_ms / number_or_default(settings, Setting::PROCESSING_MS).max(SLOW_MS),
+        interval_ms / slow_ms,
     )
 }

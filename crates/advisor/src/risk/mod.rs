@@ -1,5 +1,6 @@
 //! *Settings that do harm*: the rules, what they suspect, and the runs that confirm it.
 
+mod application_rules;
 mod broker_rules;
 mod consumer_rules;
 mod producer_rules;
@@ -22,11 +23,12 @@ use tiny_sort::stable::sort_by_key;
 impl Rule {
     /// All rules. Those that lose records come first.
     pub fn all() -> Vec<&'static Rule> {
-        let lists: [&[Rule]; 4] = [
+        let lists: [&[Rule]; 5] = [
             &topic_rules::RULES,
             &producer_rules::RULES,
             &broker_rules::RULES,
             &consumer_rules::RULES,
+            &application_rules::RULES,
         ];
         let mut all: Vec<&Rule> = lists.into_iter().flatten().collect();
         sort_by_key(&mut all, |rule| !rule.harm.loses_records);

@@ -94,6 +94,7 @@ pub(crate) enum Sign {
 impl Harm {
     pub(crate) const LOST: Self = Self::loss("lost acknowledged records", Measure::LOST);
     pub(crate) const FAILED: Self = Self::new("failed to send records", Sign::Grows(Measure::FAILED));
+    pub(crate) const EXPELLED: Self = Self::new("threw it out of its group", Sign::Grows(Measure::REBALANCES));
     pub(crate) const STOPPED: Self = Self::new("stopped writes for more than 3 s", Sign::Stops(3));
 
     pub(crate) const fn new(words: &'static str, sign: Sign) -> Self {

@@ -10,7 +10,7 @@ use partitura_engine::setup::Setting;
 const SHORT_RETENTION_MS: u64 = 6 * 3_600_000;
 /// A partition that gets 5 KB a second has this much in that time.
 const SMALL_RETENTION_BYTES: u64 = 100_000_000;
-const DELETED: Harm = Harm::loss("deleted records before the group read them", Measure::DELETED_UNREAD);
+const DELETED: Harm = Harm::loss("deleted records before the group read them", Measure::LOST_BY_GROUP);
 
 pub(super) static RULES: [Rule; 6] = [
     Rule {

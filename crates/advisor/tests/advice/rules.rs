@@ -33,6 +33,16 @@ rules! {
         describe("t", "retention.bytes=-1", &["1,2,3"]);
     commits: "Rare commits",
         "auto.commit.interval.ms=3600000", "auto.commit.interval.ms=3600000\nenable.auto.commit=false";
+    long_session: "A long session timeout", "session.timeout.ms=600000", "session.timeout.ms=60000";
+    heartbeats: "Rare heartbeats",
+        "session.timeout.ms=10000\nheartbeat.interval.ms=9000", "session.timeout.ms=6000\nheartbeat.interval.ms=3000";
+    aborted: "Aborted records are read",
+        format!("{PIPELINE};step/processing.guarantee=exactly_once_v2"), PIPELINE;
+    pause: "Retries without a pause",
+        format!("{PIPELINE};retry.delays.ms=1,1,21000"), format!("{PIPELINE};retry.delays.ms=1,100");
+    long_waits: "Retries outlast max.poll.interval.ms",
+        format!("{PIPELINE};failure.policy=in-place;max.poll.interval.ms=33000"),
+        format!("{PIPELINE};failure.policy=seek-back;max.poll.interval.ms=33000");
     acks: "acks is not all", "acks=1", "acks=-1";
     idempotence: "The producer is not idempotent", "enable.idempotence=false", "acks=all\nretries=3";
     retries: "Few retries", "retries=3", "retries=1000";
@@ -50,7 +60,11 @@ rules! {
     fetch: "A large fetch.min.bytes", "fetch.min.bytes=65536", "fetch.min.bytes=1";
 }
 
+const PIPELINE: &str = "v1;scenario=empty-cluster;group.id=step;more.topics=out;more.groups=last:1;\
+                        step/output.topic=out;last/group.topics=out";
+
 struct Input {
+    /// A paste, or the link of a design.
     text: String,
     has_two_hashes: bool,
 }
@@ -78,6 +92,11 @@ impl<T: AsRef<str>> From<T> for Input {
 
 impl Input {
     fn report(&self) -> partitura_advisor::Report {
+        if self.text.starts_with("v1;") {
+            let (link, problems) = Link::parse(&self.text);
+            assert_eq!(problems, []);
+            return partitura_advisor::Report::from_design(&link.plan(link.lesson()).setup().unwrap());
+        }
         let mut session = session(&[&self.text]);
         session.choices.has_two_hashes = self.has_two_hashes;
         assert_eq!(session.receipts[0].refusal, None);
@@ -122,7 +141,7 @@ fn each_rule_has_its_tests() {
     );
     rules.sort_unstable();
     tested.sort_unstable();
-    assert_eq!((rules.len(), rules), (18, tested));
+    assert_eq!((rules.len(), rules), (23, tested));
 }
 
 #[test]

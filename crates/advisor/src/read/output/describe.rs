@@ -7,6 +7,7 @@ use super::found::Found;
 use super::lines::{Line, Prefix};
 use super::{Reader, Section, values};
 use crate::cluster::{KafkaVersion, NodeNumber, Notation, Partition, Topic, ValueOrigin};
+use partitura_engine::setup::Setting;
 
 const TOOL: &str = "kafka-topics";
 /// A terminal breaks a line into no more pieces than this.
@@ -357,6 +358,10 @@ fn read_settings(list: &str, origin: ValueOrigin, topic: &mut Topic, found: &mut
     let mut is_whole = !list.ends_with([',', '.', '…', '>', '$']);
     for piece in list.split([',', ' ', '\t']) {
         if let Some((name, value)) = piece.split_once('=') {
+            let mut both = ["compact,delete", "delete,compact"].into_iter();
+            let value = both
+                .find(|both| name == Setting::CLEANUP_POLICY.name && list.contains(both))
+                .unwrap_or(value);
             is_whole &= found.set(&mut topic.settings, name, value, origin);
         }
     }
