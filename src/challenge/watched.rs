@@ -41,8 +41,11 @@ pub fn WatchedFigure() -> Html {
     let Some((_, replay)) = state.watched.as_deref().filter(is_shown) else {
         return Html::default();
     };
+    let Some(report) = &replay.report else {
+        return Html::default();
+    };
     let amount = replay.amount_at(run.now());
-    let (label, value) = flaw_figure(&replay.report, amount);
+    let (label, value) = flaw_figure(report, amount);
     let calm = context.callback(|context, _| {
         let plan = context.read().playback.run().plan().only_settings();
         let from_us = plan
@@ -53,7 +56,7 @@ pub fn WatchedFigure() -> Html {
         context.execute(Intent::Watch(Box::new(plan), from_us, "A calm day".to_owned()));
     });
     let end = button("link", "end-watching").screen_only().on(calm);
-    let class = classes!((amount > replay.report.limit).then_some("is-over"));
+    let class = classes!((amount > report.limit).then_some("is-over"));
     html! {
         <div class="watched" data-testid="watched">
             <p><b>{ &replay.title }</b>{ end.text("End the trouble") }</p>

@@ -34,6 +34,7 @@ test("a click counter goes from failing to passing without All settings", async 
   await testDesign(page);
 
   await expect(page.locator(".demand").first()).toHaveAttribute("data-state", "failed");
+  await expect(id(page, "objections").getByRole("heading")).toHaveText(["min.insync.replicas=1"]);
   const viral = id(page, "demand-2");
   await expect(viral).toHaveAttribute("data-state", "failed");
   await expect(viral).toContainText(/late, 3 s allowed.*ad-1 sends/);
@@ -51,9 +52,11 @@ test("a click counter goes from failing to passing without All settings", async 
   await openCard(page, "sink of writers");
   await choose(page, "sink.dedup", "is recognised and ignored");
   await openCard(page, "writers");
-  await choose(page, "failure.policy", "skip it");
+  await choose(page, "retry.poison", "is a dead letter at once");
+  await openCard(page, "clicks");
+  await choose(page, "min.insync.replicas", 2);
   await testDesign(page);
-  await expect(id(page, "verdict")).toHaveText("Your design passes 6 of 6");
+  await expect(id(page, "verdict")).toHaveText("Your design passes 7 of 7");
   await expect(id(page, "sentences").getByRole("listitem")).toHaveCount(5);
   await expect(id(page, "sentences")).toContainText("8 partitions and no key");
   await expect(id(page, "limits").getByTestId("watch").first()).toBeVisible({ timeout: 120_000 });

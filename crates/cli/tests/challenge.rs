@@ -14,7 +14,7 @@ const PASSES: &str = concat!(
 /// The settings of that design, as in a link.
 const DESIGN: &str = "service.writes=outbox;partitions=2;replication.factor=3;orders/min.insync.replicas=2;\
                       group.id=shippers;consumers=2;sink.name=shipping;sink.dedup=on;\
-                      more.groups=mailers:1;mailers/sink.name=mail";
+                      more.groups=mailers:1;mailers/sink.name=mail;retry.poison=off;mailers/retry.poison=off";
 
 /// Plays one seed, which is enough for the command line.
 fn challenge(arguments: &[&str]) -> Output {
@@ -55,8 +55,8 @@ fn a_design_that_passes_gets_its_cost_its_sentences_and_the_follow_up_questions(
     let text = String::from_utf8(output.stdout).unwrap();
     assert_eq!(output.status.code(), Some(0), "{text}");
     for part in [
-        "meets 6 of 6 demands",
-        "It costs $386 a month",
+        "meets 8 of 8 demands",
+        "It costs $398 a month",
         "- The key is the customer",
         "- Two brokers die at once: it fails.",
     ] {
@@ -68,7 +68,7 @@ fn a_design_that_passes_gets_its_cost_its_sentences_and_the_follow_up_questions(
 fn a_link_that_fails_gets_the_cause_a_hint_and_a_link_to_the_run() {
     let (status, verdict) = verdict("orders", &link(&format!("{DESIGN};mailers/sink.dedup=off")));
     assert_eq!(status, Some(1));
-    assert_eq!(passed(&verdict), [true, false, true, true, true, true]);
+    assert_eq!(passed(&verdict), [true, false, true, true, true, true, true, true]);
     assert_eq!(
         [&verdict["passed"], &verdict["sentences"]],
         [&json!(false), &Value::Null]
@@ -115,7 +115,7 @@ fn a_link_with_an_easier_copy_of_the_challenge_gains_nothing() {
     let (status, verdict) = verdict("orders", &carried);
     assert_eq!(
         (status, passed(&verdict)),
-        (Some(1), vec![true, true, true, false, true, true])
+        (Some(1), vec![true, true, true, false, true, true, true, true])
     );
 }
 

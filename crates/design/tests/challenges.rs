@@ -13,15 +13,22 @@ use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
-/// The name, the text and the plan of each file whose name begins so.
+/// The name, the text and the plan of each file whose name begins so. A line `# Challenge: OLD => NEW` changes the
+/// challenge, for a cause that no built-in demand meets.
 fn designs(id: &str, prefix: &str) -> Vec<(String, String, Plan)> {
-    let challenge = Rc::new(Scenario::built_in(id).unwrap());
+    let (_, file) = CHALLENGES.iter().find(|(known, _)| *known == id).unwrap();
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/designs").join(id);
     let names = fs::read_dir(&folder)
         .unwrap()
         .map(|entry| entry.unwrap().file_name().into_string().unwrap());
     let read = |name: String| {
         let text = fs::read_to_string(folder.join(&name)).unwrap();
+        let changes = line(&text, "Challenge")
+            .unwrap_or_default()
+            .split("; ")
+            .filter_map(|one| one.split_once(" => "));
+        let file = changes.fold((*file).to_owned(), |file, (old, new)| file.replace(old, new));
+        let challenge = Rc::new(Scenario::parse(&file).unwrap());
         let setup = challenge
             .read_design(&text)
             .unwrap_or_else(|errors| panic!("{id}/{name}:{errors}"));

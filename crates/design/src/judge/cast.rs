@@ -31,7 +31,12 @@ impl Cast {
     }
 
     /// The commands of a step for this design.
-    pub(super) fn commands_of(&self, step: &TroubleStep, design: &Design) -> Result<Vec<Command>, String> {
+    pub(super) fn commands_of(
+        &self,
+        step: &TroubleStep,
+        design: &Design,
+        world: &World,
+    ) -> Result<Vec<Command>, String> {
         let (setup, databases, brokers) = (&design.setup, &design.challenge.databases, &self.brokers);
         let chosen = step.database.map_or(&databases[..], |place| &databases[place..=place]);
         let writers = chosen.iter().filter_map(|database| design.writer_of(database));
@@ -47,6 +52,17 @@ impl Cast {
                     Scope::Topic => vec![setup.addressed(command, design.source())],
                     Scope::Run => vec![command],
                 })
+            }
+            TroubleAction::BrokenRecord if !setup.systems.service_topic.is_empty() => {
+                let (source, partition) = (design.source(), self.partition.unwrap_or(0));
+                let next = world
+                    .on_topic(source)
+                    .leader_of(partition)
+                    .map_or(0, |leader| leader.log().end());
+                // The key matches no record. It tells the judge that this run has a broken one.
+                let poison = Setting::POISON.command(&format!("key:{BROKEN_KEY},offset:{partition}:{next}"))?;
+                let readers = (0..setup.groups.len()).filter(|group| setup.topics_of(*group).contains(&source));
+                Ok(readers.map(|group| setup.addressed(poison.clone(), group)).collect())
             }
             TroubleAction::BrokenRecord => {
                 let poison = Setting::POISON.command(&format!("key:{BROKEN_KEY}"))?;

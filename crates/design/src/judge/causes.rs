@@ -80,7 +80,11 @@ fn of_repeats(way: &Way) -> Cause {
         is_blind && has_transactions && read(**group, Measure::TRANSACTIONS_ABORTED) > 0
     };
     let at_source = |measure| way.topics.first().map_or(0, |source| read(*source, measure));
-    let repeat = if setup.systems.service_writes == ServiceWrites::Outbox && at_source(Measure::EVENTS_REPEATED) > 0 {
+    let has_two_ways = way.groups.windows(2).any(|pair| pair[0].group == pair[1].group);
+    let repeat = if has_two_ways {
+        hint = Hint::OneWay;
+        "they come on several ways".to_owned()
+    } else if setup.systems.service_writes == ServiceWrites::Outbox && at_source(Measure::EVENTS_REPEATED) > 0 {
         "Connect copies events again after a crash".to_owned()
     } else if at_source(Measure::DUPLICATED) > 0 {
         hint = Hint::Idempotence;
@@ -90,8 +94,7 @@ fn of_repeats(way: &Way) -> Cause {
     } else if let Some(group) = way.groups.iter().rfind(reads_aborted) {
         format!("{} reads the records of an aborted transaction", the_group(*group))
     } else {
-        hint = Hint::OneWay;
-        "they come on several ways".to_owned()
+        "they come again".to_owned()
     };
     hint.because(format!("{repeat}, and {harm}"))
 }

@@ -2,7 +2,7 @@
 
 use super::Design;
 use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, PartitionId, grown};
-use partitura_engine::log::{LogEntry, Timestamp};
+use partitura_engine::log::{FailureWhy, LogEntry, Timestamp};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
 use partitura_lesson::challenge::BROKEN_KEY;
@@ -42,6 +42,8 @@ pub(super) struct Deliveries {
     databases: Vec<Option<usize>>,
     /// The topics with counts, by name.
     count_topics: Vec<String>,
+    /// The subject and the number of the last record that has failed because it is broken.
+    broken: Option<(KeyId, u32)>,
     has_windows: bool,
     absorbed: EventId,
 }
@@ -99,7 +101,20 @@ impl Deliveries {
                     *grown(&mut self.processed, number.into()) += 1;
                     self.note_write(event, world);
                 }
-                (Fact::RecordSkipped { subject, .. }, node) if Some(world.dictionary().original(subject)) == broken => {
+                (
+                    Fact::AttemptFailed {
+                        subject,
+                        sequence,
+                        why: FailureWhy::Poison,
+                        ..
+                    },
+                    _,
+                ) => {
+                    // No database has to get it.
+                    *self.place(world.dictionary().original(subject), sequence) = None;
+                    self.broken = Some((subject, sequence));
+                }
+                (Fact::RecordSkipped { subject, sequence, .. }, node) if Some((subject, sequence)) == self.broken => {
                     let has_no_copy = |group: &usize| {
                         let stream = &world.setup().groups[*group].application.stream;
                         !stream.is_kafka_streams() || stream.dead_letter_topic.is_empty()

@@ -1,6 +1,6 @@
 //! The runs of one verdict: which are still to be played, and what has come of the others.
 
-use super::{Design, Examiner, Objection, TestOutcome, TestRun};
+use super::{DemandState, Design, Examiner, Objection, TestOutcome, TestRun};
 use tiny_sort::stable::sort_by_key;
 
 /// The test of one design.
@@ -91,6 +91,23 @@ impl Examination {
         Ok(self)
     }
 
+    /// Plays only what decides the demands: the first run in which one fails is its last.
+    ///
+    /// # Errors
+    /// Those of [`Examiner::play`].
+    pub fn decide(mut self) -> Result<Self, String> {
+        let mut examiner = Examiner::new(self.design.clone());
+        for run in std::mem::take(&mut self.waiting) {
+            let verdicts = self.verdicts();
+            let is_open = |(place, _): (usize, _)| verdicts[place].state == DemandState::Open;
+            if self.design.challenge.demands_on(run.trouble).any(is_open) {
+                self.add(examiner.play(run)?);
+            }
+        }
+        self.objections = Some(Objection::all(&self.design.setup)?);
+        Ok(self)
+    }
+
     /// Number of runs that the demands need.
     #[must_use]
     pub fn runs(&self) -> usize {
@@ -123,7 +140,7 @@ impl Examination {
 }
 
 /// The places of the troubles that a demand names, or of the others.
-fn troubles(design: &Design, are_demanded: bool) -> Vec<usize> {
+pub(super) fn troubles(design: &Design, are_demanded: bool) -> Vec<usize> {
     let places = 0..design.challenge.troubles.len();
     let is_wanted = |place: &usize| design.challenge.demands_on(*place).next().is_some() == are_demanded;
     places.filter(is_wanted).collect()

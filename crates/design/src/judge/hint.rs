@@ -55,7 +55,7 @@ impl Hint {
 
 hints! {
     Connect, "world-cup",
-        "Add `consumers`. Let them read the topic, and write the database (`sink.name`).";
+        "Some `consumers` must read the topic (`group.topics`), and write the database (`sink.name`).";
     ReadRecords, "fan-out",
         "A count cannot give the records back. Let these consumers read the first topic (`group.topics`).";
     AddCount, "clicks-per-minute",
@@ -102,8 +102,8 @@ hints! {
         "A record sits out its whole wait, also if the database is back. Take shorter waits, and more of them \
          (`retry.delays.ms`).";
     TellPoison, "poison-record",
-        "No wait mends a broken record. Make it a [dead letter](dead-letter queue) at once, and wait only for an \
-         outage (`retry.poison`).";
+        "A broken record fails again after each wait. Make it a [dead letter](dead-letter queue) at once, and wait \
+         only for an outage (`retry.poison`).";
     DeadLetters, "poison-record",
         "Do not skip (`failure.policy`, `dead.letters`). Make a broken record a [dead letter](dead-letter queue) at \
          once (`retry.poison`).";
@@ -116,7 +116,8 @@ hints! {
     OwnGroup, "fan-out",
         "One database must not wait for another. Let its [consumer group] read the first topic (`group.topics`).";
     OneWay, "fan-out",
-        "Leave only one way from the first topic to the database (`group.topics`).";
+        "Leave only one way from the first topic to the database (`group.topics`). A crash still repeats some \
+         records (`sink.dedup`).";
     Restore, "rebuild-state",
         "A step must rebuild its counts when it takes over a partition (`state.restore`).";
     LongerGrace, "clicks-per-minute",
@@ -126,6 +127,8 @@ hints! {
          (`commit.interval.ms`).";
     FinalCounts, "clicks-per-minute",
         "Write a count only when its [window] closes (`window.emit`). That needs Kafka Streams (`kafka.streams`).";
+    Suppress, "clicks-per-minute",
+        "Hold the counts back with suppress (`window.emit`), or keep the cache (`statestore.cache.max.bytes`).";
     CommitOften, "clicks-per-minute",
         "The results of a step show with its next [commit]. Let each step commit more often (`commit.interval.ms`).";
     Dedup, "effectively-once",
@@ -152,14 +155,13 @@ hints! {
     SendAtOnce, "compression",
         "Let a [batch] wait for only a few milliseconds (`linger.ms`).";
     SplitKey, "celebrity-ad",
-        "One [key] has one consumer, however many there are. Split it, with a [salt] or with more shards of it \
-         (`key`).";
+        "One [key] has one consumer, however many there are. Give it a [salt], or a larger one (`key`).";
     LessWork, "celebrity-ad",
         "This [key] needs its order, so it has one consumer. Only less work helps: must the database look for \
          repeats (`sink.dedup`)?";
     MorePartitions, "one-owner",
-        "Each [partition] has one consumer, and keys do not spread evenly. Try more `partitions`, with more \
-         `consumers`.";
+        "Each [partition] has one consumer. Try more `partitions`, with more `consumers`. Look at which keys share \
+         one.";
     MoreConsumers, "one-owner",
         "Add `consumers`. Each needs a [partition] of its own (`partitions`).";
     WiderInput, "order-pipeline",

@@ -6,7 +6,8 @@ use super::hint::{Cause, Hint};
 use super::playing::Playing;
 use super::way::{Way, has_broken_record, read, the_group, the_topic};
 use super::words::retry_waits;
-use partitura_engine::apps::application::{CommitStrategy, Operation, Restore};
+use crate::board::{PartId, PartKind};
+use partitura_engine::apps::application::{CommitStrategy, Emit, FailurePolicy, Operation, Restore};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::Focus;
@@ -38,7 +39,11 @@ fn of_shape(way: &Way, arrivals: &Arrivals) -> Option<Cause> {
     let is_merged = way.groups.iter().any(merges);
     let is_salted = design.setup.topics[design.source()].workload.key.spreads();
     if design.writer_of(database).is_none() {
-        return Some(Hint::Connect.because(format!("no consumers write {name}")));
+        let id = PartId::new(PartKind::Database, name);
+        return Some(Hint::Connect.because(match design.board.inputs(&id).next() {
+            Some(group) => format!("the group {} writes {name}, but reads no topic", group.name),
+            None => format!("no consumers write {name}"),
+        }));
     }
     if way.groups.is_empty() {
         return Some(Hint::Connect.because(format!("no {record} reaches the topic that {name} is written from")));
@@ -171,7 +176,12 @@ fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<Cause> {
             let leader = focus.leader_of(index);
             leader.is_some_and(|leader| leader.log().start() > 0)
         });
+        let never_gives_up = setup.application.policy == FailurePolicy::Stop && setup.application.retries_poison;
         Some(match has_deleted {
+            true if never_gives_up && has_broken_record(focus.world()) => Hint::TellPoison.because(format!(
+                "{group} tries the broken {} again until the retention of {topic} deletes it, and them",
+                way.design.challenge.record
+            )),
             true => Hint::LongerRetention.because(format!(
                 "the retention of {topic} has deleted them before {group} read them"
             )),
@@ -200,7 +210,12 @@ fn of_counts(way: &Way, focus: Focus) -> Option<Cause> {
     let (group, stream) = (the_group(focus), &focus.group().application.stream);
     let workload = &way.design.setup.topics[way.design.source()].workload;
     let (late, grace) = (time_exact(workload.late_us), time_exact(stream.grace_us));
-    if read(focus, Measure::LATE_RECORDS) == 0 {
+    let has_no_late = read(focus, Measure::LATE_RECORDS) == 0;
+    if has_no_late && stream.emit == Emit::OnWindowClose && stream.cache_bytes == 0 {
+        Some(Hint::Suppress.because(format!(
+            "without a cache, {group} forgets some windows before it sees them closed"
+        )))
+    } else if has_no_late {
         // The counts of a step that restores them are only late.
         let is_wrong = stream.has_counts() && stream.restore == Restore::None && read(focus, Measure::MISCOUNTED) > 0;
         is_wrong.then(|| {

@@ -153,6 +153,7 @@ fn of_group(way: &Way, focus: Focus, rates: &[f64]) -> Option<(bool, Cause)> {
     });
     let is_uneven = rates.iter().sum::<f64>() * each_us as f64 <= 1e6 * f64::from(setup.consumers);
     let (hint, remark) = remark(way.design, focus, is_uneven).unwrap_or((hint, String::new()));
+    let hint = if way.is_detour(focus) { Hint::OwnGroup } else { hint };
     Some((
         is_overloaded,
         hint.because(format!("in {}, {cause}{remark}", the_group(focus))),

@@ -94,7 +94,7 @@ impl Playing {
         let cast = Cast::new(design, &self.world, &self.deliveries);
         for step in trouble.steps.iter().chain(&ending(design, trouble)) {
             self.advance(start_us + step.at_us);
-            for command in cast.commands_of(step, design)? {
+            for command in cast.commands_of(step, design, &self.world)? {
                 match (check_nodes(&command, &design.setup), &command) {
                     (Ok(()), _) => self.act(command),
                     // A design without Connect is spared its crash.

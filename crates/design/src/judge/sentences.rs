@@ -20,7 +20,9 @@ impl Examination {
 }
 
 impl Design {
-    pub(super) fn sentences(&self) -> [String; 5] {
+    /// Those of [`Examination::sentences`], for a design that is known to be good.
+    #[must_use]
+    pub fn sentences(&self) -> [String; 5] {
         [Self::key, Self::copies, Self::work, Self::repeats, Self::failures].map(|say| say(self) + ".")
     }
 
@@ -71,7 +73,7 @@ impl Design {
     }
 
     /// A design is as safe as its weakest topic.
-    fn copies(&self) -> String {
+    pub(super) fn copies(&self) -> String {
         let index = self.weakest_topic();
         let topic = &self.setup.topics[index];
         let (name, brokers) = (&topic.name, counted(self.setup.brokers.into(), "broker"));
@@ -89,7 +91,7 @@ impl Design {
     }
 
     /// What the service and each group on the way to a database do.
-    fn work(&self) -> String {
+    pub(super) fn work(&self) -> String {
         let groups = self.on_all_ways(Self::groups_to).into_iter();
         let groups = listed(groups.map(|group| work_of(&self.setup.groups[group])));
         let service = match self.setup.systems.service_writes {
@@ -124,7 +126,7 @@ impl Design {
         format!("When a consumer crashes, {}", effects.join("; "))
     }
 
-    fn failures(&self) -> String {
+    pub(super) fn failures(&self) -> String {
         let groups = self.on_all_ways(Self::groups_to).into_iter();
         let groups = groups.map(|group| &self.setup.groups[group]);
         let ways = together(groups.map(|group| (on_failure(&group.application), group.name().to_owned())));

@@ -36,11 +36,12 @@ fn the_run_that_is_watched_has_the_flaw_of_the_verdict() {
         .into_iter()
         .find_map(|verdict| verdict.replay)
         .unwrap();
-    assert_eq!((replay.report.flaw, replay.amount_at(replay.from_us)), (Flaw::Twice, 0));
+    let report = replay.report.as_ref().unwrap();
+    assert_eq!((report.flaw, replay.amount_at(replay.from_us)), (Flaw::Twice, 0));
     let mut run = Run::open(replay.plan(&plan).unwrap()).unwrap();
     run.advance_to(90_000_000, || true);
-    assert_eq!(run.focus().sink().repeated, replay.report.amount);
-    assert_eq!(replay.amount_at(run.now()), replay.report.amount);
+    assert_eq!(run.focus().sink().repeated, report.amount);
+    assert_eq!(replay.amount_at(run.now()), report.amount);
 }
 
 #[test]

@@ -9,13 +9,14 @@ use partitura_lesson::{Glossary, Span, Text};
 use partitura_run::link::read_action;
 use partitura_run::{Action, Plan};
 use partitura_words::{counted, grouped, listed, time_down, time_exact};
+use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
 /// A replay begins this long before its trouble.
 const LEAD_US: Micros = 1_000_000;
 
 /// Whether a demand is met.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum DemandState {
     /// Runs are still to come, and none has failed.
     Open,
@@ -26,7 +27,7 @@ pub enum DemandState {
 }
 
 /// What the runs say about one demand, or about a follow-up question.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DemandVerdict {
     /// Whether it is met.
     pub state: DemandState,
@@ -38,7 +39,8 @@ pub struct DemandVerdict {
     pub runs: usize,
     /// Those in which it fails.
     pub failed_runs: usize,
-    /// The largest amount of each flaw that it limits.
+    /// The largest amount of each flaw that it limits. A worker does not send them.
+    #[serde(skip)]
     pub amounts: FlawLimits,
     /// What helps against the cause that the sentence names.
     pub hint: Option<Hint>,
@@ -68,20 +70,30 @@ impl DemandVerdict {
     }
 }
 
-/// A run that shows a flaw.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// A run of a trouble, to watch.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replay {
     /// What happens in it.
     pub title: String,
     /// Where to begin to watch.
     pub from_us: Micros,
-    /// What goes wrong.
-    pub report: FlawReport,
+    /// What goes wrong, if anything does.
+    pub report: Option<FlawReport>,
     seed: u64,
     actions: Vec<(Micros, String)>,
 }
 
 impl Replay {
+    pub(super) fn new(challenge: &Challenge, outcome: &TestOutcome, report: Option<&FlawReport>) -> Self {
+        Self {
+            title: challenge.troubles[outcome.run.trouble].title.clone(),
+            from_us: challenge.healthy_until_us - LEAD_US,
+            report: report.cloned(),
+            seed: outcome.run.seed,
+            actions: outcome.actions.clone(),
+        }
+    }
+
     /// The plan that plays it. `design` is the plan that was tested.
     ///
     /// # Errors
@@ -99,7 +111,7 @@ impl Replay {
     /// The amount of the flaw at a moment of the run.
     #[must_use]
     pub fn amount_at(&self, now: Micros) -> u64 {
-        let course = &self.report.course;
+        let course = self.report.as_ref().map_or(&[][..], |report| &report.course);
         course
             .get((now / TICK_US) as usize)
             .or(course.last())
@@ -187,7 +199,7 @@ impl Examination {
     }
 }
 
-fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted: usize) -> DemandVerdict {
+pub(super) fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted: usize) -> DemandVerdict {
     let mut amounts = FlawLimits::new();
     for (flaw, amount) in findings.iter().flat_map(|(_, finding)| &finding.amounts) {
         let most = amounts.entry(*flaw).or_default();
@@ -200,9 +212,9 @@ fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted:
     let (runs, failed_runs) = (findings.len(), failures.count());
     let (state, figure, rest) = match worst {
         Some((_, report)) => {
-            let share = match (failed_runs, wanted) {
-                (_, 1) => String::new(),
-                (failed, _) => format!(" (in {failed} of {})", counted(runs as u64, "run")),
+            let share = match runs {
+                1 => String::new(),
+                _ => format!(" (in {failed_runs} of {})", counted(runs as u64, "run")),
             };
             let rest = format!("{}{share}: {}.", allowed(report), report.cause.words);
             (DemandState::Failed, figure(challenge, report), rest)
@@ -214,13 +226,7 @@ fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding)], wanted:
         ),
         None => (DemandState::Met, String::new(), met(challenge, &amounts, runs)),
     };
-    let replay = worst.map(|(outcome, report)| Replay {
-        title: challenge.troubles[outcome.run.trouble].title.clone(),
-        from_us: challenge.healthy_until_us - LEAD_US,
-        report: report.clone(),
-        seed: outcome.run.seed,
-        actions: outcome.actions.clone(),
-    });
+    let replay = worst.map(|(outcome, report)| Replay::new(challenge, outcome, Some(report)));
     DemandVerdict {
         state,
         figure,

@@ -29,11 +29,14 @@ pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crash
         Some((hold_us, cause)) if hold_us >= allowed_us / 4 => (None, Some(cause)),
         _ => (None, None),
     };
+    // A broker is at its limit for a moment when batches come that have lingered.
+    let is_lingering = short.as_ref().is_some_and(|cause| cause.hint == Some(Hint::SendAtOnce));
+    let is_burst = |cause: &Cause| is_lingering && cause.hint == Some(Hint::MoreBrokers);
     (way.topics.iter().copied().chain(way.outputs()).find_map(of_writes))
         .or_else(|| way.groups.iter().find_map(|group| of_commits(*group)))
         .or_else(|| way.groups.iter().find_map(|group| of_members(*group, has_crashed)))
         .or(long)
-        .or_else(|| overload.cause(way.design, allowed_us))
+        .or_else(|| overload.cause(way.design, allowed_us).filter(|cause| !is_burst(cause)))
         .or(short)
         .or_else(|| overload.backlog())
         .or_else(|| way.groups.iter().find_map(|group| of_transactions(*group)))
@@ -129,8 +132,12 @@ fn of_members(focus: Focus, has_crashed: bool) -> Option<Cause> {
             ),
         };
         let (timeout, name) = (time_exact(timeout_us), setting.name);
+        let hold = of_counts(focus).filter(|(hold_us, _)| 2 * hold_us > timeout_us);
+        let more = hold
+            .map(|(_, cause)| cause.words.replacen(&group, ", and", 1))
+            .unwrap_or_default();
         Some(hint.because(format!(
-            "{group} waits {timeout} for a consumer that has crashed ({name})"
+            "{group} waits {timeout} for a consumer that has crashed ({name}){more}"
         )))
     } else {
         (members == 0).then(|| Cause::without_hint(format!("no consumer has joined {group}")))
@@ -142,10 +149,10 @@ fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
     let (waits, words) = (retry_waits(application), retry_waits_in_words(application));
     let (failures, all_us) = (read(focus, Measure::FAILED_ATTEMPTS), waits.iter().sum::<Micros>());
     let behind = format!("the {} behind it wait", way.records());
-    let (database, is_broken) = (&focus.group().downstream.name, has_broken_record(focus.world()));
+    let is_broken = has_broken_record(focus.world());
     let hint = match is_broken {
         true => Hint::TellPoison,
-        false if !database.is_empty() && *database != way.database.name => Hint::OwnGroup,
+        false if way.is_detour(focus) => Hint::OwnGroup,
         false => Hint::ShorterWaits,
     };
     match application.policy {

@@ -61,6 +61,11 @@ impl<'a> Way<'a> {
         place.is_some_and(|place| challenge.laxest_limits(place, false).contains_key(&Flaw::OutOfOrder))
     }
 
+    /// Whether a group on this way has another database to write.
+    pub(super) fn is_detour(&self, group: Focus) -> bool {
+        !["", &self.database.name].contains(&group.group().downstream.name.as_str())
+    }
+
     /// What the challenge calls its records: `clicks`.
     pub(super) fn records(&self) -> String {
         format!("{}s", self.design.challenge.record)

@@ -70,7 +70,8 @@ pub enum TroubleAction {
     Do(String),
     /// A live setting of the workload, or of the groups that write a database.
     Set(&'static Setting, String),
-    /// The producers send one record with [`BROKEN_KEY`], which no application can process.
+    /// The producers send one record with [`BROKEN_KEY`], which no application can process. With a service, one of its
+    /// next records is such a one.
     BrokenRecord,
 }
 
@@ -162,7 +163,7 @@ fn read_steps(
         at_us => Ok(at_us),
     });
     let database = table.read_if_there("database", faults, |name| place_of(name, "database", databases));
-    let action = table.read_if_there("do", faults, |action| read_action(action, setup));
+    let action = table.read_if_there("do", faults, read_action);
     let set = table.read_if_there("set", faults, |set| set.table("a set of settings"));
     let set = set?.map(|set| set.dotted_fields()).unwrap_or_default();
     let mut actions = faults.each(&set, |value, faults| faults.take(read_setting(value, setup)))?;
@@ -179,13 +180,10 @@ fn read_steps(
     Ok(actions.into_iter().map(step).collect())
 }
 
-fn read_action(value: &Value, setup: &Setup) -> FieldResult<TroubleAction> {
+fn read_action(value: &Value) -> FieldResult<TroubleAction> {
     let text = value.line()?;
     if text == "broken-record" {
-        return match setup.systems.service_topic.as_str() {
-            "" => Ok(TroubleAction::BrokenRecord),
-            _ => Err(value.error("broken-record needs producers, and a service sends none".to_owned())),
-        };
+        return Ok(TroubleAction::BrokenRecord);
     }
     let examples = |role| match role {
         TroubleRole::Leader => vec![NodeId::Broker(1)],
