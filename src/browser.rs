@@ -40,6 +40,12 @@ pub fn set_frame_waker(on_wake: Callback<()>) {
     ON_WAKE.set(on_wake);
 }
 
+/// The days since 1970, in local time.
+pub fn today() -> u32 {
+    let now = web_sys::js_sys::Date::new_0();
+    ((now.get_time() / 60_000.0 - now.get_timezone_offset()) / (24.0 * 60.0)) as u32
+}
+
 /// Storage of this browser. Without it, nothing is remembered.
 pub fn storage() -> Option<Storage> {
     window().local_storage().ok().flatten()

@@ -25,8 +25,9 @@ use crate::dialogs::share::ShareDialog;
 use crate::dialogs::sizing::SizingDialog;
 use crate::dialogs::your_cluster::ClusterDialog;
 use crate::handbook::Handbook;
-use crate::interview::{GuessRecorder, InterviewPath};
+use crate::interview::InterviewPath;
 use crate::lesson::editor::use_editor;
+use crate::lesson::guesses::GuessRecorder;
 use crate::lesson::progress::use_progress;
 use crate::lesson::takeover::Takeover;
 use crate::live::{Connection, RealRecordDialog};
@@ -120,7 +121,7 @@ fn App() -> Html {
             <Connection />
             <RealRecordDialog />
             <AddressBar />
-            if layout.before_interview { <GuessRecorder /> }
+            if !layout.is_at_start && !layout.is_embedded { <GuessRecorder /> }
             if layout.is_presenting { <SlideWindow /> }
         </>
     }

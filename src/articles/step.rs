@@ -67,7 +67,7 @@ fn section(playback: &Playback, stages: Html, text: Html) -> Html {
             data-at={playback.step().map(|step| (step.at_us as f64 / 1e6).to_string())}
         >
             <div class="panel left">
-                <div class="lesson-head">{ position(playback, false) }<span class="ghost square"></span></div>
+                <div class="lesson-head">{ position(playback, None) }<span class="ghost square"></span></div>
                 <div class="lesson-body" tabindex="0">{ text }</div>
                 { way_on(playback, number) }
             </div>
@@ -101,7 +101,7 @@ fn answers(ask: &Ask, glossary: &Glossary) -> Html {
 fn way_on(playback: &Playback, number: usize) -> Html {
     let lesson = playback.run().scenario();
     let is_last = number >= lesson.steps.len() && !playback.has_summary_next();
-    let next = next_after(&lesson.id, false).filter(|_| is_last);
+    let next = next_after(&lesson.id, None).filter(|_| is_last);
     html! {
         <div class="lesson-foot">
             <div class="lesson-nav">

@@ -32,7 +32,9 @@ pub(super) fn site_page() -> Option<SitePage> {
     let fragment = fragment();
     let practice = PracticeAddress::parse(&fragment).map(SitePage::Practice);
     let handbook = HandbookAddress::parse(&fragment).map(SitePage::Handbook);
-    practice.or(handbook).or(PathPage::parse(&fragment).map(SitePage::Path))
+    practice
+        .or(handbook)
+        .or(PathPage::parse(&fragment).map(SitePage::Path))
 }
 
 /// Whether the address asks for the calculator in front of the start page.
@@ -52,6 +54,11 @@ pub fn redirect(fragment: &str) {
     let location = gloo::utils::window().location();
     let here = location.href().unwrap_or_default();
     let _ = location.replace(&format!("{}{fragment}", here.split('#').next().unwrap_or_default()));
+}
+
+/// Opens the page with that fragment, so that the browser can go back.
+pub fn open_fragment(fragment: &str) {
+    let _ = gloo::utils::window().location().set_hash(fragment);
 }
 
 /// Whether the address is that of the console, which the start page links to.
@@ -143,7 +150,7 @@ pub(super) fn open(is_first: bool) -> Opened {
                     .or((link.is_free_mode() && link.at_us.is_none()).then_some(ViewId::System)),
                 key: link.view_key,
                 encoding: link.view_as,
-                before_interview: link.before_interview,
+                path: link.path,
                 is_moment: link.at_us.is_some() && link.step.is_none(),
                 origin: link.origin,
             },

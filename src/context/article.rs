@@ -24,8 +24,8 @@ pub fn folder_of(fragment: &str) -> Option<String> {
         // A link with a file of its own names a lesson that may not be loaded.
         None if fragment.starts_with("#v1") && has_lesson(Link::scenario_of(fragment)) => {
             let link = Link::parse(fragment).0;
-            // Only the app keeps the order and the guesses of the path before an interview.
-            (link.is_plain_lesson() && !link.before_interview).then(|| format!("lessons/{}/", link.scenario))
+            // Only the app keeps the order and the guesses of a path.
+            (link.is_plain_lesson() && link.path.is_none()).then(|| format!("lessons/{}/", link.scenario))
         }
         None => None,
     }

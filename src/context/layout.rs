@@ -4,7 +4,7 @@ use partitura_engine::base::KeyId;
 use partitura_engine::sim::RealRecordPlace;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
-use partitura_lesson::practice::{PathPage, PracticeAddress};
+use partitura_lesson::practice::{PathId, PathPage, PracticeAddress};
 use partitura_library::handbook::HandbookAddress;
 use partitura_run::{RecordName, Side};
 use partitura_scene::menu::Submenu;
@@ -27,8 +27,8 @@ pub struct PageLayout {
     pub is_embedded: bool,
     /// Whether the editor is beside the run.
     pub is_editing: bool,
-    /// Whether the lesson is one of those before an interview.
-    pub before_interview: bool,
+    /// The page that has led to the run, and that it leads back to.
+    pub path: Option<PathId>,
 
     pub view: ViewId,
     /// Whether a step of the lesson has opened the view.

@@ -7,6 +7,7 @@
 pub mod address;
 pub mod article;
 pub mod files;
+mod kept;
 mod layout;
 pub mod library;
 mod navigation;
@@ -16,6 +17,7 @@ mod proof;
 pub mod shelf;
 mod state;
 
+pub use kept::{Keep, Kept};
 pub use layout::{MenuOf, PageLayout, Pane, PanelTab, SitePage};
 pub use notices::{Notices, Problems};
 pub use pace::Pace;

@@ -2,6 +2,7 @@
 
 use super::{PageState, Problems, RunContext, address, article, files, shelf};
 use partitura_lesson::BEFORE_AN_INTERVIEW;
+use partitura_lesson::practice::PathId;
 use partitura_run::link::PagePlace;
 use partitura_run::playback::Playback;
 use partitura_scene::lesson::live;
@@ -54,7 +55,7 @@ impl RunContext {
 
     /// Opens a built-in lesson, so that the browser can go back.
     pub fn open_lesson(&self, id: &str) {
-        let before_interview = self.read().layout.before_interview && BEFORE_AN_INTERVIEW.contains(&id);
+        let before_interview = self.read().layout.path == Some(PathId::Interview) && BEFORE_AN_INTERVIEW.contains(&id);
         if !address::go_to(id, before_interview) {
             self.open_address();
         }

@@ -1,10 +1,9 @@
 //! The lessons of the path, each with its minutes.
 
-use super::on_the_path;
 use crate::context::library::{self, Loaded, use_loaded};
 use crate::lesson::progress::is_done;
 use crate::site::{FilesMissing, use_first_focus, waiting};
-use partitura_lesson::practice::PathPage;
+use partitura_lesson::practice::{PathId, PathPage};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, Scenario};
 use yew::prelude::*;
 
@@ -29,7 +28,10 @@ pub(super) fn PathPlan() -> Html {
                 <b data-testid="path-length">{ format!("{} lessons, {minutes} minutes", lessons.len()) }</b>
                 { ". The basics come first. At the end you see your wrong guesses, and can practise." }
             </p>
-            <a class="strong" href={on_the_path(id, None)}>{ start }</a>
+            <p class="practice-buttons">
+                <a class="strong" href={PathId::Interview.address_of(id, None)}>{ start }</a>
+                <a class="quiet" href={PathId::Mock.row()[1]}>{ "Mock interview" }</a>
+            </p>
             <ol class="path-lessons">{ for lessons.iter().filter_map(row) }</ol>
             <a class="quiet" href={PathPage::Result.address()}>{ "Your guesses, and a round of practice" }</a>
         </main>
@@ -40,7 +42,7 @@ fn row(lesson: &Scenario) -> Option<Html> {
     let ListedLesson { id, question, term, .. } = *ListedLesson::find(&lesson.id)?;
     Some(html! {
         <li>
-            <a href={on_the_path(id, None)} data-done={is_done(id).then_some("")}>
+            <a href={PathId::Interview.address_of(id, None)} data-done={is_done(id).then_some("")}>
                 <b>{ question }</b>{ " " }<span>{ term }</span>{ " " }
                 <small>{ is_done(id).then_some("✓ done · ") }{ format!("{} min", lesson.minutes()) }</small>
             </a>

@@ -1,17 +1,18 @@
 //! The end of the path: the wrong guesses, and the way to a round of practice.
 
-use super::guesses::KeptGuesses;
-use super::on_the_path;
+use crate::context::Kept;
 use crate::site::use_first_focus;
-use partitura_lesson::practice::{PathGuess, PathPage, PracticePage};
-use partitura_lesson::question_of;
+use partitura_lesson::practice::{JudgedGuess, JudgedGuesses, PathId, PathPage, PracticePage};
+use partitura_lesson::{BEFORE_AN_INTERVIEW, question_of};
 use yew::prelude::*;
 use yewdux::use_store_value;
 
 #[component]
 pub(super) fn PathResult() -> Html {
-    let (heading, kept) = (use_first_focus(()), use_store_value::<KeptGuesses>());
-    let (count, wrong) = (kept.0.count(), kept.0.wrong().count());
+    let (heading, kept) = (use_first_focus(()), use_store_value::<Kept<JudgedGuesses>>());
+    let guesses = || BEFORE_AN_INTERVIEW.iter().flat_map(|lesson| kept.0.of(lesson));
+    let missed = || guesses().filter(|guess| !guess.is_right);
+    let (count, wrong) = (guesses().count(), missed().count());
     let title = match count {
         0 => "You have made no guess yet".to_owned(),
         _ => format!("You guessed {} of {count} right", count - wrong),
@@ -25,7 +26,7 @@ pub(super) fn PathResult() -> Html {
         <main class="path">
             <h1 ref={heading} tabindex="-1">{ title }</h1>
             <p class="practice-lead">{ lead }</p>
-            if wrong > 0 { <ol class="path-guesses" aria-label="Wrong guesses">{ for kept.0.wrong().map(card) }</ol> }
+            if wrong > 0 { <ol class="path-guesses" aria-label="Wrong guesses">{ for missed().map(card) }</ol> }
             <div class="practice-buttons practice-grade">
                 <a class="strong" href={PracticePage::PathRound.to_string()}>{ "Start a round of practice" }</a>
                 <a class="quiet" href={PathPage::Plan.address()}>{ "The lessons of the path" }</a>
@@ -34,7 +35,7 @@ pub(super) fn PathResult() -> Html {
     }
 }
 
-fn card(guess: &PathGuess) -> Html {
+fn card(guess: &JudgedGuess) -> Html {
     let way_back = format!(
         "See it again: step {} of “{}”",
         guess.step,
@@ -47,7 +48,7 @@ fn card(guess: &PathGuess) -> Html {
                 <dt>{ "You said" }</dt><dd>{ &guess.given }</dd>
                 <dt>{ "The answer" }</dt><dd><b>{ &guess.answer }{ ". " }</b>{ &guess.why }</dd>
             </dl>
-            <a href={on_the_path(&guess.lesson, Some(guess.step))}>{ way_back }</a>
+            <a href={PathId::Interview.address_of(&guess.lesson, Some(guess.step))}>{ way_back }</a>
         </li>
     }
 }

@@ -3,6 +3,7 @@
 pub mod caption;
 pub mod control;
 pub mod editor;
+pub mod guesses;
 pub mod progress;
 pub mod takeover;
 pub mod text;

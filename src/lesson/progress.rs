@@ -6,7 +6,7 @@ use crate::context::{Pace, use_run};
 use yew::prelude::*;
 
 /// The ids of the lessons that are done, separated by spaces.
-const DONE: &str = "partitura.done";
+pub const DONE: &str = "partitura.done";
 /// Link and question of the open lesson, separated by a space.
 const OPEN: &str = "partitura.open";
 

@@ -5,7 +5,7 @@ use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
 use crate::context::{Pace, RunContext, use_run};
-use partitura_lesson::practice::PathPage;
+use partitura_lesson::practice::{PathId, PathPage};
 use partitura_lesson::{Answers, Ask, Glossary, Scenario, Span, Step, Text};
 use partitura_run::guess::{Given, Guess};
 use partitura_run::intent::Intent;
@@ -20,7 +20,7 @@ struct Shown<'a> {
     playback: &'a Playback,
     /// Whether the lesson is from a file, so that no other one follows.
     is_file: bool,
-    before_interview: bool,
+    path: Option<PathId>,
     on_intent: Callback<Intent>,
     /// Folds the text away.
     on_fold: Callback<MouseEvent>,
@@ -35,7 +35,7 @@ pub fn LessonText() -> Html {
     view(&Shown {
         playback: &page.playback,
         is_file: page.origin.is_some(),
-        before_interview: page.layout.before_interview,
+        path: page.layout.path,
         on_intent: context.on_intent(),
         on_fold: context.on_change(|page, _| page.layout.is_text_folded = true),
         on_open: context.callback(RunContext::open_lesson),
@@ -57,12 +57,13 @@ fn view(shown: &Shown) -> Html {
     html! {
         <>
             <div class="lesson-head">
-                { position(playback, shown.before_interview) }
+                { position(playback, shown.path) }
                 { fold.on(shown.on_fold.clone()).icon(Icon::FoldLeft) }
             </div>
             <div class="lesson-body" key={number} tabindex="0" role="group" aria-label="Text" aria-live="polite">
                 if playback.is_off_the_story() { { changed(shown) } }
                 if is_summary {
+                    { score(shown) }
                     { summary(scenario) }
                 } else if let Some(ask) = step.ask.as_ref().filter(|_| playback.is_asking()) {
                     { question(ask, &scenario.glossary, &shown.on_intent.reform(Intent::Answer)) }
@@ -79,10 +80,10 @@ fn view(shown: &Shown) -> Html {
 }
 
 /// Where the reader is in the lesson.
-pub fn position(playback: &Playback, before_interview: bool) -> Html {
+pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
     let (scenario, is_summary) = (playback.run().scenario(), playback.is_at_summary());
     let (count, number) = (scenario.steps.len(), playback.step_number());
-    let place = place_before_interview(&scenario.id).filter(|_| before_interview);
+    let place = place_before_interview(&scenario.id).filter(|_| path == Some(PathId::Interview));
     let name = scenario.question.as_ref().unwrap_or(&scenario.title);
     let beat = |beat: usize| match beat.cmp(&(number + usize::from(is_summary))) {
         std::cmp::Ordering::Less => "done",
@@ -94,6 +95,9 @@ pub fn position(playback: &Playback, before_interview: bool) -> Html {
             <p class="eyebrow" data-testid="step-number">
                 if let Some((place, of)) = place {
                     <a href={PathPage::Plan.address()} class="path-place">{ format!("Lesson {place} of {of}") }</a>
+                    { " · " }
+                } else if let Some([_, href, words]) = path.map(PathId::row) {
+                    <a {href} class="path-place">{ words }</a>
                     { " · " }
                 }
                 if is_summary { { "Summary" } } else { { format!("Step {} of {count}", number + 1) } }
@@ -120,6 +124,28 @@ fn watching(ask: &Ask, shown: &Shown) -> Html {
                 <progress max="1000" value={playback.clip_permille().to_string()} aria-label="The clip"></progress>
             </div>
         </>
+    }
+}
+
+/// Nothing, without a guess.
+fn score(shown: &Shown) -> Html {
+    let judged: Vec<bool> = shown
+        .playback
+        .guesses()
+        .filter_map(|(guess, ask)| guess.verdict(ask)?.right)
+        .collect();
+    let right = judged.iter().filter(|is_right| **is_right).count();
+    html! {
+        if !judged.is_empty() {
+            <section class={classes!("verdict", (right == judged.len()).then_some("right"))} data-testid="score">
+                <h3>{ format!("You guessed {right} of {} right.", judged.len()) }</h3>
+                if right < judged.len() && !shown.is_file {
+                    <p>
+                        { "Tomorrow " }<a class="path-place" href="#practice">{ "Practice" }</a>{ " asks what you missed." }
+                    </p>
+                }
+            </section>
+        }
     }
 }
 
@@ -174,8 +200,7 @@ fn changed(shown: &Shown) -> Html {
 }
 
 fn way_on(shown: &Shown, is_last: bool) -> Html {
-    let next =
-        next_after(&shown.playback.run().scenario().id, shown.before_interview).filter(|_| is_last && !shown.is_file);
+    let next = next_after(&shown.playback.run().scenario().id, shown.path).filter(|_| is_last && !shown.is_file);
     let back = button("quiet", "back")
         .disabled(shown.playback.step_number() == 0 && !shown.playback.is_at_summary())
         .on(shown.on_intent.reform(|_| Intent::PreviousStep));
@@ -190,8 +215,12 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
         button("strong", "next-lesson")
             .on(shown.on_open.reform(move |_| id))
             .text("Next question")
-    } else if is_last && shown.before_interview {
-        html! { <a class="strong" href={PathPage::Result.address()} data-testid="path-result">{ "Your guesses" }</a> }
+    } else if let Some([_, href, words]) = shown
+        .path
+        .filter(|path| is_last || *path == PathId::Practice)
+        .map(PathId::row)
+    {
+        html! { <a class="strong" {href} data-testid="path-result">{ words }</a> }
     } else if is_last {
         html! { <a class="strong" href="#" data-testid="all-questions">{ "All questions" }</a> }
     } else {

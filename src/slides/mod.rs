@@ -7,7 +7,7 @@ mod window;
 pub use slide::Slide;
 pub use window::SlideWindow;
 
-use crate::context::{Notices, PageState, RunContext};
+use crate::context::{Notices, PageState, RunContext, address};
 use partitura_run::intent::Intent;
 use partitura_scene::lesson::order::next_after;
 use partitura_scene::slides::beat::{Beat, Move};
@@ -85,15 +85,19 @@ pub fn turn(context: &RunContext, is_forward: bool) {
         }
         Move::NextLesson => {
             let next = next_lesson(&context.read());
+            let path = context.read().layout.path;
             match next {
                 Some(id) => context.open_lesson(id),
-                None => context.say("This is the end of the lesson."),
+                None => match path {
+                    Some(path) => address::open_fragment(path.row()[1]),
+                    None => context.say("This is the end of the lesson."),
+                },
             }
         }
     }
 }
 
 fn next_lesson(page: &PageState) -> Option<&'static str> {
-    let next = next_after(&page.playback.run().scenario().id, page.layout.before_interview)?;
+    let next = next_after(&page.playback.run().scenario().id, page.layout.path)?;
     (!page.layout.is_embedded && page.origin.is_none()).then_some(next.id)
 }

@@ -56,8 +56,25 @@ pub struct Number {
     pub why: Text,
 }
 
+impl crate::Scenario {
+    /// Plays the lesson, and returns the right answer for each step. A step without a question has none.
+    #[must_use]
+    pub fn solutions(&self) -> Vec<Solution> {
+        let mut world = World::new(&self.setup);
+        let solution = |step: &crate::Step| {
+            let Some(ask) = &step.ask else { return Solution::Nothing };
+            world.run_until(step.at_us);
+            // A clip may last beyond the start of the next step.
+            let mut end = world.clone();
+            end.run_until(step.until_us());
+            ask.solution(&ask.counts(&world), &end)
+        };
+        self.steps.iter().map(solution).collect()
+    }
+}
+
 /// The right answer according to the run.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Solution {
     /// Index of the right choice, from 0.
     Choice(usize),

@@ -4,7 +4,7 @@ use partitura_engine::sim::World;
 use partitura_lesson::{Answers, Ask, Solution, Text};
 
 /// What the user has answered.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub enum Given {
     /// By its number, from 0.
     Choice(usize),
@@ -51,6 +51,14 @@ impl Guess {
             is_watched: true,
             before: None,
             solution: None,
+        }
+    }
+
+    /// An answer whose solution is known without its clip.
+    pub fn solved(step: usize, given: Given, solution: Solution) -> Self {
+        Self {
+            solution: Some(solution),
+            ..Self::new(step, given)
         }
     }
 

@@ -215,7 +215,7 @@ impl PageState {
                 _ => String::new(),
             },
             encoding,
-            before_interview: layout.before_interview,
+            path: layout.path,
             ..PagePlace::default()
         }
     }

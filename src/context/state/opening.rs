@@ -62,9 +62,17 @@ impl PageState {
 
     /// Shows the run of a file or of a draft. This closes the editor.
     pub fn open_own(&mut self, playback: Playback, origin: Rc<Origin>) {
+        // The file of a design for the open challenge stays on its path.
+        let path = self
+            .layout
+            .path
+            .filter(|_| self.is_challenge() && origin.scenario == *self.playback.run().scenario());
         self.replace(playback, Some(origin));
         (self.layout.is_at_start, self.is_touched) = (false, true);
-        self.go_to(PagePlace::default());
+        self.go_to(PagePlace {
+            path,
+            ..PagePlace::default()
+        });
     }
 
     /// Shows the run of a server, in the view that is open.
@@ -80,7 +88,7 @@ impl PageState {
     /// Closes the run, and shows the start page.
     pub(in crate::context) fn open_start(&mut self) {
         self.replace(address::live(), None);
-        (self.layout.is_at_start, self.layout.before_interview) = (true, false);
+        (self.layout.is_at_start, self.layout.path) = (true, None);
         self.layout.site_page = address::site_page();
         self.is_touched = false;
     }
@@ -146,7 +154,7 @@ impl PageState {
         let view = (place.view_id).unwrap_or(if self.is_challenge() { ViewId::System } else { led_view });
         let layout = &mut self.layout;
         (layout.view, layout.is_view_led) = (view, view == led_view);
-        (layout.record, layout.before_interview) = (None, place.before_interview);
+        (layout.record, layout.path) = (None, place.path);
         match view {
             ViewId::Retries => layout.record = RecordName::parse(&place.key).ok(),
             ViewId::Keys | ViewId::Flow if !place.key.is_empty() => layout.key = Some((place.key, place.encoding)),

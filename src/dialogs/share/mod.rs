@@ -1,13 +1,14 @@
 //! The dialog *Share*: the link to the open run, a title and a task for it, its QR code, and the same as a file.
 //! Its rules are in `partitura_run::handout`.
 
-mod qr;
+pub mod qr;
 
 use crate::browser::copy_text;
 use crate::components::button::button;
 use crate::components::dialog::Dialog;
 use crate::components::form::{TextField, checkbox, note};
 use crate::context::{Pace, PageState, RunContext, article, files, use_run};
+use partitura_lesson::practice::PathId;
 use partitura_run::handout::HandoutForm;
 use partitura_run::link::Task;
 use qr::QrOffer;
@@ -73,8 +74,11 @@ fn OpenDialog(props: &OpenDialogProps) -> Html {
         let copy = actions.cast::<HtmlElement>().and_then(|row| row.first_element_child());
         let _ = copy.map(|copy| copy.unchecked_into::<HtmlElement>().focus());
     });
+    let mut link = context.read().link();
+    // The other paths lead to what only this browser has.
+    link.path.take_if(|path| *path != PathId::Interview);
     let address = form
-        .fragment(context.read().link())
+        .fragment(link)
         .map(|fragment| article::address_of(&format!("#{fragment}")));
     let link = AttrValue::from(address.clone().unwrap_or_default());
 

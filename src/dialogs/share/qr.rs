@@ -9,7 +9,7 @@ use partitura_run::link::Task;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct QrOfferProps {
+pub struct QrOfferProps {
     pub link: AttrValue,
     /// It is projected beside the code.
     pub task: Task,
@@ -17,7 +17,7 @@ pub(super) struct QrOfferProps {
 
 /// The code, or why there is none.
 #[component]
-pub(super) fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
+pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     let is_projected = use_state(|| false);
     let picture = use_memo(link.clone(), |link| QrPicture::new(link));
     if is_local_file() {

@@ -23,6 +23,8 @@ pub enum PracticePage {
     Round,
     /// Starts a round on the lessons of the path before an interview, and leads to [`PracticePage::Round`].
     PathRound,
+    /// The mock interview of this browser, or the report in this packed text.
+    Mock(Option<String>),
     /// The question with that id.
     Question(String),
     /// The cheat sheet, at the line of the question with that id.
@@ -34,7 +36,7 @@ impl PracticePage {
     #[must_use]
     pub fn section(&self) -> PracticeSection {
         match self {
-            Self::Home | Self::Round | Self::PathRound | Self::Question(_) => PracticeSection::Practice,
+            Self::Home | Self::Round | Self::PathRound | Self::Mock(_) | Self::Question(_) => PracticeSection::Practice,
             Self::CheatSheet(_) => PracticeSection::CheatSheet,
         }
     }
@@ -46,6 +48,8 @@ impl fmt::Display for PracticePage {
             Self::Home => write!(f, "#practice"),
             Self::Round => write!(f, "#practice;round"),
             Self::PathRound => write!(f, "#practice;path=interview"),
+            Self::Mock(None) => write!(f, "#practice;mock"),
+            Self::Mock(Some(report)) => write!(f, "#practice;mock={report}"),
             Self::Question(id) => write!(f, "#practice;question={id}"),
             Self::CheatSheet(None) => write!(f, "#cheat-sheet"),
             Self::CheatSheet(Some(id)) => write!(f, "#cheat-sheet;line={id}"),
@@ -85,6 +89,9 @@ impl PracticeAddress {
         Some(Self::Page(match (section, part("question")) {
             (PracticeSection::CheatSheet, _) => PracticePage::CheatSheet(part("line")),
             (PracticeSection::Practice, Some(id)) => PracticePage::Question(id),
+            (PracticeSection::Practice, None) if part("mock").is_some() => {
+                PracticePage::Mock(part("mock").filter(|report| !report.is_empty()))
+            }
             (PracticeSection::Practice, None) if in_round => PracticePage::Round,
             (PracticeSection::Practice, None) if part("path").is_some() => PracticePage::PathRound,
             (PracticeSection::Practice, None) => PracticePage::Home,
@@ -140,6 +147,8 @@ mod tests {
             ("#practice;question=acks", "#practice;question=acks", Some("acks")),
             ("#practice;show=acks", "#practice;question=acks", Some("acks")),
             ("#practice;round;show=acks", "#practice;round", Some("acks")),
+            ("#practice;mock", "#practice;mock", None),
+            ("#practice;mock=eJ-_", "#practice;mock=eJ-_", None),
             ("#cheat-sheet", "#cheat-sheet", None),
             ("#cheat-sheet;line=acks", "#cheat-sheet;line=acks", Some("acks")),
             ("#cheat-sheet;show=acks", "#cheat-sheet;line=acks", Some("acks")),

@@ -29,7 +29,41 @@ pub struct InterviewQuestion {
     pub expect: Vec<ProofCheckpoint>,
 }
 
+/// Which [points](InterviewQuestion::points) of a model answer a person has made.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MadePoints(pub [bool; 3]);
+
+impl MadePoints {
+    /// How many they are.
+    #[must_use]
+    pub fn count(self) -> usize {
+        self.0.into_iter().filter(|is_made| *is_made).count()
+    }
+
+    /// Two of the three are enough.
+    #[must_use]
+    pub fn is_known(self) -> bool {
+        self.count() >= 2
+    }
+}
+
 impl InterviewQuestion {
+    /// The two paragraphs of the model answer as three points. One is cut between two sentences, so that the shorter
+    /// part is as long as can be.
+    #[must_use]
+    pub fn points(&self) -> Vec<&str> {
+        let mut points: Vec<&str> = self.answer.iter().map(String::as_str).collect();
+        let cuts = points.iter().enumerate().flat_map(|(place, text)| {
+            text.match_indices(". ")
+                .map(move |(end, _)| (end.min(text.len() - end), place, end))
+        });
+        if let Some((_, place, end)) = cuts.max() {
+            points.insert(place + 1, &points[place][end + 2..]);
+            points[place] = &points[place][..=end];
+        }
+        points
+    }
+
     /// The measures that show the answer, if two runs are compared. Their table shows only these at first.
     #[must_use]
     pub fn compared_measures(&self) -> Option<Vec<String>> {

@@ -28,6 +28,7 @@ use partitura_engine::base::{BrokerIds, Micros};
 use partitura_engine::setup::{ScopedSetting, Setting, Setup};
 use partitura_engine::sim::Selection;
 use partitura_keys::KeyEncoding;
+use partitura_lesson::practice::PathId;
 use partitura_lesson::{Scenario, ViewId};
 use std::rc::Rc;
 
@@ -61,8 +62,8 @@ pub struct Link {
     pub view_key: String,
     /// How the key in the view of the keys is written.
     pub view_as: KeyEncoding,
-    /// Whether the lesson is one of those before an interview, which lead to each other.
-    pub before_interview: bool,
+    /// The page that has led to the run, and that it leads back to.
+    pub path: Option<PathId>,
 }
 
 impl Link {
@@ -88,7 +89,7 @@ impl Link {
             view_id: None,
             view_key: String::new(),
             view_as: KeyEncoding::Text,
-            before_interview: false,
+            path: None,
         }
     }
 
@@ -109,7 +110,7 @@ impl Link {
             view_id: None,
             view_key: String::new(),
             view_as: KeyEncoding::Text,
-            before_interview: false,
+            path: None,
         }
     }
 

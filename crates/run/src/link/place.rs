@@ -4,6 +4,7 @@ use super::Origin;
 use partitura_engine::base::Micros;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
+use partitura_lesson::practice::PathId;
 use std::rc::Rc;
 
 /// What a link says about the page.
@@ -15,8 +16,8 @@ pub struct PagePlace {
     pub key: String,
     /// The encoding of the key in the view of the keys.
     pub encoding: KeyEncoding,
-    /// Whether the lesson is one of those before an interview.
-    pub before_interview: bool,
+    /// The page that has led to the run, and that it leads back to.
+    pub path: Option<PathId>,
     /// Whether the link names a moment of a run, and no step of a lesson.
     pub is_moment: bool,
     /// The file or the task that the run starts from.

@@ -40,8 +40,8 @@ pub(super) fn parts(link: &Link) -> String {
         link,
         link.origin.as_ref().map(|origin| origin.scenario.setup.seed),
     );
-    if link.before_interview {
-        text.push_str(";path=interview");
+    if let Some(path) = link.path {
+        let _ = write!(text, ";path={}", path.row()[0]);
     }
     if let Some(step) = link.step {
         let _ = write!(text, ";step={}", step + 1);

@@ -8,7 +8,7 @@ use crate::units::in_words;
 use crate::{On, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::Command;
-use partitura_lesson::{Details, Pointer, Speed, Step, Symptoms, ViewId};
+use partitura_lesson::{Ask, Details, Pointer, Speed, Step, Symptoms, ViewId};
 use partitura_words::counted;
 use std::ops::Range;
 
@@ -135,6 +135,29 @@ impl Playback {
     /// The answer to the question of the open step.
     pub fn guess(&self) -> Option<&Guess> {
         self.guesses.iter().find(|guess| guess.step == self.step)
+    }
+
+    /// The answers to the questions of all steps, each with its question.
+    pub fn guesses(&self) -> impl Iterator<Item = (&Guess, &Ask)> {
+        let steps = &self.run().scenario().steps;
+        self.guesses
+            .iter()
+            .filter_map(|guess| Some((guess, steps.get(guess.step)?.ask.as_ref()?)))
+    }
+
+    /// The score needs the solutions of clips that were left before their end, too.
+    pub(super) fn open_summary(&mut self) {
+        self.is_at_summary = true;
+        if self
+            .guesses
+            .iter()
+            .any(|guess| guess.given != Given::Pass && guess.solution.is_none())
+        {
+            let solutions = self.run().scenario().solutions();
+            for guess in &mut self.guesses {
+                guess.solution = guess.solution.or(solutions.get(guess.step).copied());
+            }
+        }
     }
 
     /// Whether the open step waits for an answer.

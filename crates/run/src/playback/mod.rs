@@ -113,7 +113,7 @@ impl PagePlace {
             view_id: self.view_id.filter(needs_name),
             view_key: self.key.clone(),
             view_as: self.encoding,
-            before_interview: self.before_interview,
+            path: self.path,
             ..playback.link()
         }
     }
@@ -324,7 +324,7 @@ impl Playback {
                 return self.change(On::Both, Run::release_script, "with all events of the lesson");
             }
             Intent::GoToOutlook => self.go_to_outlook(),
-            Intent::NextStep if self.has_summary_next() => self.is_at_summary = true,
+            Intent::NextStep if self.has_summary_next() => self.open_summary(),
             Intent::PreviousStep if self.is_at_summary => self.is_at_summary = false,
             Intent::NextStep => self.turn_to(self.step + 1),
             Intent::PreviousStep => self.turn_to(self.step.saturating_sub(1)),

@@ -1,5 +1,6 @@
 //! The order of the lessons.
 
+use partitura_lesson::practice::PathId;
 use partitura_lesson::{BEFORE_AN_INTERVIEW, BUILT_IN, EMPTY, question_of};
 
 /// The lesson that is offered at the end of another one.
@@ -12,12 +13,12 @@ pub struct NextLesson {
 }
 
 /// The lesson after that one; `None` after the last one and after a file. Before an interview, only the most frequent
-/// questions follow each other.
-pub fn next_after(id: &str, before_interview: bool) -> Option<NextLesson> {
-    let all: Vec<&'static str> = if before_interview && BEFORE_AN_INTERVIEW.contains(&id) {
-        BEFORE_AN_INTERVIEW.into()
-    } else {
-        BUILT_IN.iter().map(|(id, _)| *id).filter(|id| *id != EMPTY).collect()
+/// questions follow each other. Any other path leads back to its page.
+pub fn next_after(id: &str, path: Option<PathId>) -> Option<NextLesson> {
+    let all: Vec<&'static str> = match path {
+        Some(PathId::Interview) if BEFORE_AN_INTERVIEW.contains(&id) => BEFORE_AN_INTERVIEW.into(),
+        Some(PathId::Interview) | None => BUILT_IN.iter().map(|(id, _)| *id).filter(|id| *id != EMPTY).collect(),
+        Some(_) => return None,
     };
     let place = all.iter().position(|known| *known == id)?;
     let id = *all.get(place + 1)?;
@@ -36,11 +37,17 @@ mod tests {
 
     #[test]
     fn lessons_before_an_interview_follow_each_other() {
-        let next = |id, before_interview| next_after(id, before_interview).map(|next| next.id);
-        assert_eq!(next("world-cup", false), Some("where-does-my-key-go"));
-        assert_eq!(next("broker-dies", true), Some("what-acks-buys"));
-        assert_eq!(next(BEFORE_AN_INTERVIEW[BEFORE_AN_INTERVIEW.len() - 1], true), None);
-        assert_eq!(next("one-of-my-own", false), None);
+        let next = |id, path| next_after(id, path).map(|next| next.id);
+        assert_eq!(next("world-cup", None), Some("where-does-my-key-go"));
+        assert_eq!(next("broker-dies", Some(PathId::Interview)), Some("what-acks-buys"));
+        assert_eq!(
+            next(
+                BEFORE_AN_INTERVIEW[BEFORE_AN_INTERVIEW.len() - 1],
+                Some(PathId::Interview)
+            ),
+            None
+        );
+        assert_eq!(next("one-of-my-own", None), None);
         assert_eq!(
             place_before_interview("world-cup"),
             Some((1, BEFORE_AN_INTERVIEW.len()))
@@ -49,6 +56,6 @@ mod tests {
 
     #[test]
     fn the_last_lesson_does_not_lead_to_the_empty_cluster() {
-        assert_eq!(next_after(BUILT_IN[BUILT_IN.len() - 2].0, false), None);
+        assert_eq!(next_after(BUILT_IN[BUILT_IN.len() - 2].0, None), None);
     }
 }

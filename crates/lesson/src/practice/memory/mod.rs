@@ -1,6 +1,7 @@
 //! What a person has practised, and which questions the next round gets. `round` has the order within a round.
 
-use super::{QuestionBank, Round, RoundOptions};
+use super::common::rank;
+use super::{MadePoints, QuestionBank, Round, RoundOptions};
 use rand::Rng;
 use rand::seq::SliceRandom;
 use serde::Serialize;
@@ -38,6 +39,9 @@ pub struct OpenCard {
     /// For *true or false?*: what the person has chosen.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub guess: Option<bool>,
+    /// What the person has ticked.
+    #[serde(skip)]
+    pub points: MadePoints,
 }
 
 impl OpenCard {
@@ -83,6 +87,7 @@ impl PracticeMemory {
                 used_ms: card["usedMs"].as_f64().unwrap_or_default() as u64,
                 revealed: read(&card["revealed"]).unwrap_or_default(),
                 guess: read(&card["guess"]),
+                points: MadePoints::default(),
             },
         }
     }
@@ -128,12 +133,17 @@ impl PracticeMemory {
         self.round.as_ref()
     }
 
-    /// Starts a round with the chosen options. It takes missed questions first, then new ones, then known ones, and
-    /// asks them in a random order.
+    /// Starts a round with the chosen options. It takes missed questions first, then new ones, then known ones.
+    /// The common questions are the first new ones, and are asked first. The others come in a random order.
     pub fn start_round(&mut self, bank: &QuestionBank, random: &mut impl Rng) {
         let mut ids: Vec<String> = self.options.matching(bank).map(|one| one.id.clone()).collect();
         ids.shuffle(random);
-        sort_by_key(&mut ids, |id| self.status(id));
+        sort_by_key(&mut ids, |id| {
+            (
+                self.status(id),
+                (self.status(id) == QuestionStatus::New).then(|| rank(id)),
+            )
+        });
         ids.truncate(self.options.round_size(bank));
         self.start_round_of(ids, random);
     }
@@ -159,6 +169,7 @@ impl PracticeMemory {
 
     fn start_round_of(&mut self, mut waiting: Vec<String>, random: &mut impl Rng) {
         waiting.shuffle(random);
+        sort_by_key(&mut waiting, |id| rank(id));
         self.round = Some(Round {
             waiting,
             ..Round::default()

@@ -16,6 +16,7 @@ use partitura_engine::setup::{
 use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::challenge::CHALLENGES;
+use partitura_lesson::practice::PathId;
 use partitura_lesson::{BUILT_IN, Scenario, ViewId};
 use percent_encoding::percent_decode_str;
 use std::rc::Rc;
@@ -244,8 +245,20 @@ impl LinkReader {
                 let step: usize = value.parse().map_err(|_| "step must be a whole number")?;
                 self.link.step = Some(step.checked_sub(1).ok_or("steps count from 1")?);
             }
-            "path" if value == "interview" => self.link.before_interview = true,
-            "path" => return Err("path can only be interview".to_owned()),
+            "path" => {
+                let names = || {
+                    format!(
+                        "path must be one of {}",
+                        PathId::ALL.map(|path| path.row()[0]).join(", ")
+                    )
+                };
+                self.link.path = Some(
+                    PathId::ALL
+                        .into_iter()
+                        .find(|path| path.row()[0] == value)
+                        .ok_or_else(names)?,
+                );
+            }
             "at" => self.link.at_us = Some(moment(&value)?),
             "control" => self.link.control = Some(control::read(&value)?),
             "room" => self.link.view_id = Some(ViewId::named(&value)?),

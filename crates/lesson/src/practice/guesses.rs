@@ -1,0 +1,89 @@
+//! The guesses that were made in lessons, and when a wrong one is asked again.
+
+use serde::{Deserialize, Serialize};
+
+/// A guess with its answer, in the words of the lesson.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct JudgedGuess {
+    /// The id of the lesson.
+    pub lesson: String,
+    /// From 1.
+    pub step: usize,
+    /// What the step has asked.
+    pub question: String,
+    /// What the person has said.
+    pub given: String,
+    /// What the run has shown.
+    pub answer: String,
+    /// The explanation of that answer.
+    pub why: String,
+    /// A number can be right without being the answer.
+    pub is_right: bool,
+    /// The day on which this question was last missed, until it was known on a later one.
+    pub missed_on: Option<u32>,
+}
+
+/// The last guess at each question, by lesson and step. Browsers keep it as JSON. Days count from 1970, in local time.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct JudgedGuesses(Vec<JudgedGuess>);
+
+impl JudgedGuesses {
+    /// Replaces the earlier guess at that step. A right one on the day of a miss proves nothing, so the miss stays.
+    pub fn note(&mut self, mut guess: JudgedGuess, today: u32) {
+        let earlier = self
+            .0
+            .extract_if(.., |one| one.lesson == guess.lesson && one.step == guess.step)
+            .last();
+        let was_missed = earlier.is_some_and(|earlier| earlier.missed_on >= Some(today));
+        guess.missed_on = (was_missed || !guess.is_right).then_some(today);
+        let place = self
+            .0
+            .partition_point(|one| (&one.lesson, one.step) < (&guess.lesson, guess.step));
+        self.0.insert(place, guess);
+    }
+
+    /// Those in one lesson.
+    pub fn of(&self, lesson: &str) -> impl Iterator<Item = &JudgedGuess> {
+        self.0.iter().filter(move |guess| guess.lesson == lesson)
+    }
+
+    /// Those that were missed before today.
+    pub fn due(&self, today: u32) -> impl Iterator<Item = &JudgedGuess> {
+        self.0
+            .iter()
+            .filter(move |guess| guess.missed_on.is_some_and(|day| day < today))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missed_guess_is_due_from_the_next_day_until_it_is_known_on_a_later_one() {
+        let mut guesses = JudgedGuesses::default();
+        let turns = [(1, true), (1, false), (1, true), (2, false), (5, true)];
+        let due = turns.map(|(day, is_right)| {
+            guesses.note(
+                JudgedGuess {
+                    is_right,
+                    ..JudgedGuess::default()
+                },
+                day,
+            );
+            assert!(guesses.of("").map(|guess| guess.is_right).eq([is_right]));
+            [day, day + 1].map(|day| guesses.due(day).count())
+        });
+        assert_eq!(due, [[0, 0], [0, 1], [0, 1], [0, 1], [0, 0]]);
+    }
+
+    #[test]
+    fn the_guesses_of_an_earlier_version_are_read() {
+        let stored = r#"[{"lesson":"a","step":2,"question":"?","given":"3","answer":"4","why":".","isRight":false}]"#;
+        assert_eq!(
+            serde_json::from_str::<JudgedGuesses>(stored).unwrap().of("a").count(),
+            1
+        );
+    }
+}

@@ -1,0 +1,53 @@
+//! What this browser keeps for the next visit, as JSON. Without a storage, it lasts until the page is closed.
+
+use super::RunContext;
+use crate::browser::storage;
+use gloo::events::EventListener;
+use gloo::storage::{LocalStorage, Storage};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use yewdux::{Context, Dispatch, Store};
+
+pub trait Keep: Clone + Default + PartialEq + Serialize + DeserializeOwned + 'static {
+    /// Its name in the storage.
+    const KEY: &'static str;
+}
+
+/// A store that follows the changes of other tabs.
+#[derive(Clone, PartialEq)]
+pub struct Kept<T>(pub T);
+
+impl<T: Keep> Store for Kept<T> {
+    fn new(context: &Context) -> Self {
+        // `gloo` throws if the browser refuses its storage.
+        let stored = || {
+            Self(
+                storage()
+                    .and_then(|_| LocalStorage::get(T::KEY).ok())
+                    .unwrap_or_default(),
+            )
+        };
+        let context = context.clone();
+        EventListener::new(&gloo::utils::window(), "storage", move |_| {
+            Dispatch::new(&context).set(stored());
+        })
+        .forget();
+        stored()
+    }
+
+    fn should_notify(&self, old: &Self) -> bool {
+        self != old
+    }
+}
+
+impl RunContext {
+    /// Changes what is kept.
+    pub fn keep<T: Keep>(&self, change: impl FnOnce(&mut T)) {
+        let store = self.dispatch::<Kept<T>>();
+        let before = store.get();
+        store.reduce_mut(|kept| change(&mut kept.0));
+        if store.get() != before && storage().is_some() {
+            let _ = LocalStorage::set(T::KEY, &store.get().0);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+//! Keeps the guesses of the built-in lessons in this browser.
+
+use crate::browser::today;
+use crate::context::{Keep, Pace, PageState, use_run};
+use partitura_lesson::practice::{JudgedGuess, JudgedGuesses};
+use yew::prelude::*;
+
+impl Keep for JudgedGuesses {
+    const KEY: &'static str = "partitura.interview";
+}
+
+/// Draws nothing. It notes a guess when the run has shown the answer.
+#[component]
+pub fn GuessRecorder() -> Html {
+    let context = use_run(Pace::Controls);
+    let guesses = judged(&context.read());
+    use_effect_with(guesses, move |guesses| {
+        context.keep(|kept: &mut JudgedGuesses| guesses.iter().for_each(|guess| kept.note(guess.clone(), today())));
+    });
+    Html::default()
+}
+
+/// None, unless the lesson runs as written.
+fn judged(page: &PageState) -> Vec<JudgedGuess> {
+    let playback = &page.playback;
+    let is_as_written = page.origin.is_none() && !playback.is_off_the_story();
+    let guesses = playback.guesses().filter(|_| is_as_written).filter_map(|(guess, ask)| {
+        let verdict = guess.verdict(ask)?;
+        let (answer, why) = verdict.solution?;
+        Some(JudgedGuess {
+            is_right: verdict.right?,
+            lesson: playback.run().scenario().id.clone(),
+            step: guess.step + 1,
+            question: ask.question.to_string(),
+            given: verdict.given?,
+            answer,
+            why: why.to_string(),
+            missed_on: None,
+        })
+    });
+    guesses.collect()
+}
