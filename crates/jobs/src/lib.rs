@@ -2,7 +2,7 @@
 
 use partitura_design::judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_engine::base::Micros;
-use partitura_engine::sim::World;
+use partitura_exam::{DesignMarks, MockRuns};
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{Scenario, ScenarioErrors, Solution};
 use partitura_run::export::{Export, ExportFormat};
@@ -37,6 +37,12 @@ pub enum Job {
     Examine(SentDesign, TestRun),
     /// Holds the rules of the advisor against a design. The reply is [`JobReply::Objections`].
     Object(SentDesign),
+    /// Plays a lesson's file. The reply is [`JobReply::Solutions`].
+    Solve(String),
+    /// Plays the file of a design for the challenge with that id. The reply is [`JobReply::Marks`].
+    Mark(String, String),
+    /// The same with the follow-ups of a mock interview. The reply is [`JobReply::MockRuns`].
+    FollowUp(String, String),
 }
 
 /// The result of a [`Job`].
@@ -63,6 +69,12 @@ pub enum JobReply {
     Outcome(TestOutcome),
     /// What an interviewer would object to.
     Objections(Vec<Objection>),
+    /// The right answer for each step.
+    Solutions(Vec<Solution>),
+    /// The verdict on each demand.
+    Marks(DesignMarks),
+    /// Those, and the follow-ups.
+    MockRuns(MockRuns),
 }
 
 /// A design with its challenge, in a form that can be sent.
@@ -155,6 +167,9 @@ impl JobRunner {
             }
             Job::ContinueExport => self.continue_export(),
             Job::Trial(trial) => trial.play().map(JobReply::Readings),
+            Job::Solve(file) => Ok(JobReply::Solutions(parse_clip(file)?.solutions())),
+            Job::Mark(challenge, file) => DesignMarks::new(challenge, file).map(JobReply::Marks),
+            Job::FollowUp(challenge, file) => MockRuns::new(challenge, file).map(JobReply::MockRuns),
             Job::Object(design) => Objection::all(&design.read()?.setup).map(JobReply::Objections),
             Job::Examine(design, run) => {
                 let examiner = match self.examiner.take().filter(|(known, _)| known == design) {
@@ -210,16 +225,9 @@ fn find_changes(file: &str) -> Result<Vec<MeasureChange>, String> {
 }
 
 fn answer_question(file: &str) -> Result<u64, String> {
-    let scenario = parse_clip(file)?;
-    let question = scenario.steps.first().and_then(|step| Some((step, step.ask.as_ref()?)));
-    let (step, ask) = question.ok_or("The first step has no question.")?;
-    let mut world = World::new(&scenario.setup);
-    world.run_until(step.at_us);
-    let before = ask.counts(&world);
-    world.run_until(step.until_us());
-    match ask.solution(&before, &world) {
-        Solution::Number(number) => Ok(number),
-        Solution::Choice(_) | Solution::Nothing => Err("The first step does not ask for a number.".to_owned()),
+    match parse_clip(file)?.solutions().first() {
+        Some(Solution::Number(number)) => Ok(*number),
+        _ => Err("The first step does not ask for a number.".to_owned()),
     }
 }
 

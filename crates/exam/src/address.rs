@@ -1,0 +1,65 @@
+//! The addresses of the pages for a class. `docs/guide/class.md` lists them.
+
+use std::fmt;
+
+/// A page. It is displayed as its fragment, with the `#`. The text of an [`Assignment`](crate::Assignment) is not
+/// checked yet.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ClassPage {
+    /// The ready class, with the notes for its teacher.
+    Ready,
+    /// A teacher chooses the parts of an assignment.
+    Compose(String),
+    /// The questions of an assignment, to print.
+    Worksheet(String),
+    /// The same with their answers.
+    Answers(String),
+    /// A student's page. Without a text, it has the assignment that was opened last.
+    Assignment(String),
+    /// *Mark a class*.
+    Mark,
+    /// The link of a [`HandIn`](crate::HandIn), which adds it to the marks.
+    HandIn(String),
+}
+
+impl ClassPage {
+    /// Reads a fragment, with its `#`. `None` for any other address.
+    #[must_use]
+    pub fn parse(fragment: &str) -> Option<Self> {
+        let fragment = unescaped(fragment);
+        let (name, rest) = fragment.split_once(';').unwrap_or((&fragment, ""));
+        let (page, parts) = rest.split_once('=').unwrap_or((rest, ""));
+        Some(match (name, page) {
+            ("#class", "new") => Self::Compose(parts.to_owned()),
+            ("#class", "worksheet") => Self::Worksheet(parts.to_owned()),
+            ("#class", "answers") => Self::Answers(parts.to_owned()),
+            ("#class", "mark") => Self::Mark,
+            ("#class", _) => Self::Ready,
+            ("#assignment", _) => Self::Assignment(rest.to_owned()),
+            ("#hand-in", _) => Self::HandIn(rest.to_owned()),
+            _ => return None,
+        })
+    }
+}
+
+/// Some programs escape the signs of a link that they pass on.
+pub(crate) fn unescaped(text: &str) -> String {
+    let signs = [("%23", "#"), ("%3B", ";"), ("%3b", ";"), ("%2C", ","), ("%2c", ",")];
+    signs
+        .iter()
+        .fold(text.to_owned(), |text, (escaped, sign)| text.replace(escaped, sign))
+}
+
+impl fmt::Display for ClassPage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Ready => write!(f, "#class"),
+            Self::Compose(parts) => write!(f, "#class;new={parts}"),
+            Self::Worksheet(parts) => write!(f, "#class;worksheet={parts}"),
+            Self::Answers(parts) => write!(f, "#class;answers={parts}"),
+            Self::Assignment(parts) => write!(f, "#assignment;{parts}"),
+            Self::Mark => write!(f, "#class;mark"),
+            Self::HandIn(rest) => write!(f, "#hand-in;{rest}"),
+        }
+    }
+}

@@ -1,0 +1,58 @@
+//! An assignment: some built-in lessons and challenges, in an order.
+
+use partitura_lesson::challenge::CHALLENGES;
+use partitura_lesson::{ListedLesson, Scenario};
+use partitura_words::shortened;
+use std::fmt;
+
+/// The ids of its parts, each once. As text they have commas between them.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Assignment(pub Vec<&'static str>);
+
+impl Assignment {
+    /// Reads its text.
+    ///
+    /// # Errors
+    /// The first id that is neither a lesson nor a challenge, in words without a capital or a full stop.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let mut assignment = Self::default();
+        for name in text.split(',').filter(|name| !name.is_empty()) {
+            let challenge = CHALLENGES.iter().map(|(id, _)| *id).find(|id| *id == name);
+            let id = challenge.or(ListedLesson::find(name).map(|lesson| lesson.id));
+            assignment.add(id.ok_or_else(|| format!("there is no lesson or challenge {:?}", shortened(name, 40)))?);
+        }
+        Ok(assignment)
+    }
+
+    /// Adds a part at the end, unless it is there.
+    pub fn add(&mut self, id: &'static str) {
+        self.0.extend((!self.0.contains(&id)).then_some(id));
+    }
+
+    /// The ids of its lessons.
+    #[must_use]
+    pub fn lessons(&self) -> Vec<&'static str> {
+        self.0.iter().copied().filter(|id| !is_challenge(id)).collect()
+    }
+}
+
+impl fmt::Display for Assignment {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.join(","))
+    }
+}
+
+/// Whether a built-in challenge has that id.
+#[must_use]
+pub fn is_challenge(id: &str) -> bool {
+    CHALLENGES.iter().any(|(known, _)| *known == id)
+}
+
+/// The question of a lesson, or the title of a challenge.
+#[must_use]
+pub fn title_of(id: &str) -> String {
+    let question = ListedLesson::find(id).map(|lesson| lesson.question.to_owned());
+    question
+        .or_else(|| Some(Scenario::built_in(id)?.title))
+        .unwrap_or_default()
+}

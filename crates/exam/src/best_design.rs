@@ -1,0 +1,42 @@
+//! The best known design of each built-in challenge, for the answers of a worksheet.
+
+use crate::plan_of;
+use partitura_design::judge::Design;
+
+macro_rules! files {
+    ($($id:literal: $name:literal,)*) => {
+        [$(($id, include_str!(concat!("../../design/tests/designs/", $id, "/pass-", $name, ".toml")))),*]
+    };
+}
+
+/// The tests of `partitura_design` see them pass.
+const FILES: [(&str, &str); 8] = files![
+    "ad-clicks": "salt-and-merge",
+    "ticket-sale": "retry-in-place",
+    "payments": "retry-in-place",
+    "orders": "two-groups",
+    "comments": "two-groups",
+    "transcoding": "round-robin",
+    "notifications": "wait-in-place",
+    "sensors": "suppress",
+];
+
+/// The cheapest design that is known to pass without an objection.
+///
+/// # Errors
+/// There is no such challenge.
+pub fn best_design(challenge: &str) -> Result<Design, String> {
+    let file = FILES
+        .iter()
+        .find(|(id, _)| *id == challenge)
+        .map_or("", |(_, file)| file);
+    Design::new(&plan_of(challenge, file)?)
+}
+
+#[test]
+fn each_challenge_has_its_best_design() {
+    for (id, _) in partitura_lesson::challenge::CHALLENGES {
+        let design = best_design(id).unwrap();
+        assert_eq!(design.cost().total, design.challenge.best_cost, "{id}");
+    }
+}

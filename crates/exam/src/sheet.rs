@@ -1,0 +1,250 @@
+//! The marks of a class as a table: names against questions and demands.
+
+use crate::{DesignMarks, Marking, is_challenge};
+use partitura_design::judge::DemandState;
+use partitura_lesson::challenge::Challenge;
+use partitura_lesson::{Scenario, Solution};
+use partitura_run::guess::{Given, Guess};
+use partitura_words::{listed, listed_up_to};
+use std::rc::Rc;
+
+/// One cell.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Mark {
+    /// There is no guess, or no design that can be played.
+    Missing,
+    /// The design is not played yet.
+    Waiting,
+    /// The guess is right, or the demand is met.
+    Right,
+    /// A wrong guess, or the objections to a design.
+    Wrong(String),
+    /// The design fails the demand of this column.
+    Failed(Rc<DesignMarks>),
+}
+
+/// A question, a demand, or the objections.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MarkColumn {
+    /// The id of its lesson or challenge.
+    pub part: &'static str,
+    /// The place of its step or of its demand, from 0.
+    pub place: usize,
+    /// Its words.
+    pub title: String,
+    /// One for each row.
+    pub marks: Vec<Mark>,
+}
+
+/// One student.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MarkRow {
+    /// What they have typed.
+    pub name: String,
+    /// Sentences on equal names and designs, and on why a design cannot be played.
+    pub notes: Vec<String>,
+}
+
+/// The table. Its rows are in the order of [`Marking::hand_ins`], and notes name them by their number from 1.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MarkSheet {
+    /// The students.
+    pub rows: Vec<MarkRow>,
+    /// In the order of the assignment. A lesson has none until it is solved.
+    pub columns: Vec<MarkColumn>,
+}
+
+impl Mark {
+    /// One character.
+    #[must_use]
+    pub fn sign(&self) -> &'static str {
+        match self {
+            Self::Missing => "–",
+            Self::Waiting => "…",
+            Self::Right => "✓",
+            Self::Wrong(_) | Self::Failed(_) => "✗",
+        }
+    }
+}
+
+impl MarkColumn {
+    /// The cell of a row in words.
+    #[must_use]
+    pub fn words(&self, row: usize) -> String {
+        match &self.marks[row] {
+            Mark::Missing => "no answer".to_owned(),
+            Mark::Waiting => "not played yet".to_owned(),
+            Mark::Right => "right".to_owned(),
+            Mark::Wrong(given) => format!("wrong: {given}"),
+            Mark::Failed(marks) => format!("wrong: {}", marks.verdicts[self.place].sentence()),
+        }
+    }
+
+    /// How many have it right, and the most common wrong answer. Failures are alike if they have the same hint.
+    #[must_use]
+    pub fn summary(&self) -> String {
+        let like = |one: &Mark| {
+            let is_like = |other: &&Mark| match (one, other) {
+                (Mark::Failed(one), Mark::Failed(other)) => {
+                    one.verdicts[self.place].hint == other.verdicts[self.place].hint
+                }
+                _ => one == *other,
+            };
+            self.marks.iter().filter(is_like).count()
+        };
+        let wrong = self
+            .marks
+            .iter()
+            .filter(|mark| matches!(mark, Mark::Wrong(_) | Mark::Failed(_)));
+        let common = match wrong.rev().max_by_key(|mark| like(mark)) {
+            Some(mark @ Mark::Wrong(given)) => format!(" The most common mistake ({}): {given}.", like(mark)),
+            Some(mark @ Mark::Failed(marks)) => format!(
+                " The most common mistake ({}), for example: {}",
+                like(mark),
+                marks.verdicts[self.place].sentence()
+            ),
+            _ => String::new(),
+        };
+        format!("{} of {} right.{common}", like(&Mark::Right), self.marks.len())
+    }
+}
+
+impl MarkSheet {
+    /// The marks so far.
+    #[must_use]
+    pub fn new(marking: &Marking) -> Self {
+        let rows = marking.hand_ins.iter().enumerate().map(|(row, one)| MarkRow {
+            name: one.name.clone(),
+            notes: Vec::from_iter(
+                (marking.hand_ins[..row].iter().position(|other| other.name == one.name))
+                    .map(|first| format!("The same name as no. {}.", first + 1)),
+            ),
+        });
+        let mut sheet = Self {
+            rows: rows.collect(),
+            columns: Vec::new(),
+        };
+        for &part in &marking.parts.0 {
+            if let Some(solved) = marking.lessons.iter().find(|solved| solved.0.id == part) {
+                sheet.add_lesson(marking, part, solved);
+            } else if is_challenge(part)
+                && let Some(challenge) = Scenario::built_in(part).and_then(|own| own.challenge)
+            {
+                sheet.add_challenge(marking, part, &challenge);
+            }
+        }
+        sheet
+    }
+
+    fn add_lesson(&mut self, marking: &Marking, part: &'static str, (lesson, solutions): &(Scenario, Vec<Solution>)) {
+        for (place, (step, solution)) in lesson.steps.iter().zip(solutions).enumerate() {
+            let Some(ask) = &step.ask else { continue };
+            let mark = |given: Given| {
+                let verdict = Guess::solved(place, given, *solution).verdict(ask)?;
+                Some(if verdict.right? {
+                    Mark::Right
+                } else {
+                    Mark::Wrong(verdict.given?)
+                })
+            };
+            let marks = marking
+                .hand_ins
+                .iter()
+                .map(|one| one.work.guess(part, place).and_then(mark).unwrap_or(Mark::Missing));
+            self.columns.push(MarkColumn {
+                part,
+                place,
+                title: ask.question.to_string(),
+                marks: marks.collect(),
+            });
+        }
+    }
+
+    fn add_challenge(&mut self, marking: &Marking, part: &'static str, challenge: &Challenge) {
+        let played: Vec<_> = marking.hand_ins.iter().map(|one| marking.marks_of(one, part)).collect();
+        let titles = challenge.demands.iter().map(|demand| demand.title.as_str());
+        for (place, title) in titles.chain(["No objections"]).enumerate() {
+            let marks = marking.hand_ins.iter().zip(&played).map(|(one, played)| match played {
+                Some(Ok(marks)) if place == marks.verdicts.len() => match listed(&marks.objections) {
+                    objections if objections.is_empty() => Mark::Right,
+                    objections => Mark::Wrong(objections),
+                },
+                Some(Ok(marks)) if marks.verdicts[place].state == DemandState::Met => Mark::Right,
+                Some(Ok(marks)) => Mark::Failed(marks.clone()),
+                None if one.work.design(part).is_some() => Mark::Waiting,
+                None | Some(Err(_)) => Mark::Missing,
+            });
+            self.columns.push(MarkColumn {
+                part,
+                place,
+                title: title.to_owned(),
+                marks: marks.collect(),
+            });
+        }
+        for (row, MarkRow { name, notes }) in self.rows.iter_mut().enumerate() {
+            match played[row] {
+                Some(Ok(own)) => {
+                    let is_equal = |other: &usize| {
+                        marking.hand_ins[*other].name != *name
+                            && matches!(played[*other], Some(Ok(marks)) if marks.outline == own.outline)
+                    };
+                    let equal = listed_up_to(5, (0..played.len()).filter(is_equal).map(|other| other + 1));
+                    notes.extend((!equal.is_empty()).then(|| format!("The same design for {part} as no. {equal}.")));
+                }
+                Some(Err(problem)) => notes.push(format!("The design for {part} cannot be played: {problem}")),
+                None => {}
+            }
+        }
+    }
+
+    /// The number of cells of a row that are right.
+    #[must_use]
+    pub fn score(&self, row: usize) -> usize {
+        self.columns
+            .iter()
+            .filter(|column| column.marks[row] == Mark::Right)
+            .count()
+    }
+
+    /// The table as CSV, with the byte order mark by which a spreadsheet knows UTF-8.
+    #[must_use]
+    pub fn csv(&self) -> String {
+        let mut head = ["No.", "Name", &format!("Right, of {}", self.columns.len()), "Notes"]
+            .map(str::to_owned)
+            .to_vec();
+        head.extend(
+            self.columns
+                .iter()
+                .map(|column| format!("{}: {}", column.part, column.title)),
+        );
+        let rows = self.rows.iter().enumerate().map(|(row, MarkRow { name, notes })| {
+            let start = [
+                (row + 1).to_string(),
+                as_text(name),
+                self.score(row).to_string(),
+                as_text(&notes.join(" ")),
+            ];
+            start
+                .into_iter()
+                .chain(self.columns.iter().map(|column| column.words(row)))
+                .collect()
+        });
+        let mut writer = csv::Writer::from_writer(Vec::from("\u{feff}"));
+        for row in [head].into_iter().chain(rows) {
+            writer
+                .write_record(row)
+                .expect("invariant sheet-is-square: each row has each column");
+        }
+        String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
+    }
+}
+
+/// A spreadsheet takes a cell for a formula by its first sign, and in some countries it begins a cell at each `;`.
+fn as_text(cell: &str) -> String {
+    let quote = if cell.starts_with(|first: char| !first.is_alphabetic()) {
+        "'"
+    } else {
+        ""
+    };
+    format!("{quote}{}", cell.replace(';', ","))
+}

@@ -1,0 +1,223 @@
+use super::*;
+use partitura_engine::base::Random;
+use partitura_lesson::Scenario;
+use partitura_lesson::practice::{COMMON, Level, MadePoints, PracticeMemory, QuestionBank};
+use partitura_run::guess::Given;
+
+const GOOD: &str = include_str!("../../design/tests/designs/payments/pass-retry-in-place.toml");
+
+fn link(name: &str, guesses: &[Given], design: &str) -> String {
+    let mut homework = Homework::default();
+    homework.open("poison-record,payments");
+    guesses
+        .iter()
+        .for_each(|given| homework.note_guess("poison-record", 1, *given));
+    homework.note_design("payments", design.to_owned());
+    format!(
+        "https://example.org/{}",
+        HandIn::new(name, homework.on("")).unwrap().fragment()
+    )
+}
+
+fn marking(text: &str) -> Marking {
+    let mut marking = Marking::default();
+    marking.add("chat.txt", text);
+    marking
+}
+
+#[test]
+fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
+    let careless = GOOD.replace("sink.dedup = \"on\"", "");
+    let mut marking = marking(
+        &[
+            link("Anna", &[Given::Choice(2)], GOOD),
+            link("Ben", &[Given::Choice(0), Given::Choice(2)], &careless),
+            link("Carla", &[Given::Choice(0)], &careless.replace("bookers", "mine")),
+            link(
+                "Dora",
+                &[Given::Pass, Given::Choice(2)],
+                &format!("{GOOD}processing.ms = 0"),
+            ),
+            link(
+                "Emil",
+                &[Given::Choice(3)],
+                &format!("{GOOD}auto.offset.reset = 'latest'"),
+            ),
+        ]
+        .join("\n"),
+    );
+    for id in marking.unsolved() {
+        let lesson = Scenario::built_in(id).unwrap();
+        marking.solve(lesson.clone(), lesson.solutions());
+    }
+    for (id, file) in marking.unplayed() {
+        marking.mark(id, &file, DesignMarks::new(id, &file));
+    }
+    let sheet = MarkSheet::new(&marking);
+    let signs = |row: usize| {
+        sheet
+            .columns
+            .iter()
+            .map(|column| column.marks[row].sign())
+            .collect::<String>()
+    };
+    assert_eq!(
+        [0, 1, 2, 3, 4].map(signs),
+        ["✓✓✓✓✓✓✓✓", "✗✓✗✓✓✓✓✓", "✗✓✗✓✓✓✓✓", "––––––––", "✗✓✓✓✓✓✓✗"]
+    );
+    assert_eq!(
+        sheet.columns[0].summary(),
+        "1 of 5 right. The most common mistake (2): None."
+    );
+    assert!(sheet.rows[0].notes.is_empty());
+    assert_eq!(sheet.rows[1].notes, ["The same design for payments as no. 3."]);
+    assert!(sheet.rows[3].notes[0].contains("the challenge gives processing.ms"));
+    assert_eq!(sheet.columns[7].words(4), "wrong: auto.offset.reset=latest");
+    assert!(
+        sheet
+            .csv()
+            .contains("\n2,Ben,6,The same design for payments as no. 3.,wrong: None,right,")
+    );
+}
+
+#[test]
+fn a_damaged_entry_is_named_and_the_others_are_read() {
+    let [anna, ben, carla] = ["Anna", "Ben Ö", "Carla; #1"].map(|name| link(name, &[], GOOD));
+    let (cut, wrapped) = (
+        &ben[..ben.len() - 5],
+        format!("> {}\r\n> {}", &carla[..70], &carla[70..]),
+    );
+    let marking = marking(&format!(
+        "Here: {anna} thanks\n{cut}\n{wrapped}\n{anna}\nhttps://example.org/#v1;scenario=payments"
+    ));
+    assert!(marking.hand_ins.iter().map(|one| &one.name).eq(["Anna", "Carla; #1"]));
+    assert_eq!(marking.unplayed().len(), 1);
+    assert_eq!(
+        marking.problems,
+        [
+            "chat.txt, line 2 (Ben Ö): the link is cut off, or a character is wrong.",
+            "chat.txt, line 6: this link is not one that Hand in gives.",
+        ]
+    );
+}
+
+#[test]
+fn a_changed_letter_never_gives_another_hand_in() {
+    let link = link("Anna", &[Given::Choice(1)], GOOD);
+    for place in 0..link.len() {
+        let changed = marking(&format!("{}x{}", &link[..place], &link[place + 1..]));
+        assert!(
+            changed.hand_ins == marking(&link).hand_ins || changed.hand_ins.is_empty() && changed.problems.len() == 1
+        );
+    }
+}
+
+#[test]
+fn a_class_has_a_limit_and_names_are_only_text() {
+    let links: Vec<String> = (0..203)
+        .map(|number| link(&format!(" ={number}+1;\t\"a\""), &[], ""))
+        .collect();
+    let marking = marking(&links.join(" "));
+    assert_eq!(
+        marking.problems,
+        ["chat.txt has 3 too many: a class has at most 200 hand-ins."]
+    );
+    let csv = MarkSheet::new(&marking).csv();
+    let last = csv::Reader::from_reader(csv.as_bytes())
+        .into_records()
+        .last()
+        .unwrap()
+        .unwrap();
+    assert_eq!(&last[1], "'=199+1, \"a\"");
+}
+
+#[test]
+fn the_ready_class_takes_45_minutes_and_has_time_for_its_lessons() {
+    assert_eq!(ready_class::PARTS.iter().map(|part| part.minutes).sum::<u32>(), 45);
+    for part in &ready_class::PARTS {
+        assert!(
+            part.id
+                .is_none_or(|id| Scenario::built_in(id).unwrap().minutes() < part.minutes.into())
+        );
+    }
+    let assignment = ready_class::assignment();
+    assert_eq!(Assignment::parse(&assignment.to_string()), Ok(assignment));
+}
+
+fn bank() -> QuestionBank {
+    let read = |path| std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    QuestionBank::parse(&QuestionBank::paths().map(read).collect::<Vec<_>>()).unwrap()
+}
+
+#[test]
+fn practice_begins_with_the_common_questions_and_each_answer_has_three_points() {
+    let (bank, mut memory) = (bank(), PracticeMemory::default());
+    memory.options.size = COMMON.len();
+    memory.start_round(&bank, &mut Random::named(1, "practice"));
+    assert_eq!(memory.round().unwrap().waiting, COMMON);
+    for question in bank.questions().filter(|one| one.is_true.is_none()) {
+        assert_eq!(
+            (question.points().len(), question.points().join(" ")),
+            (3, question.answer.join(" "))
+        );
+    }
+}
+
+#[test]
+fn each_role_gets_four_questions_and_a_challenge_of_its_level() {
+    let bank = bank();
+    for (seed, level) in (0..30).zip(Level::ALL.into_iter().cycle()) {
+        let interview = MockInterview::new(level, &bank, &mut Random::named(seed, "mock"));
+        assert!(
+            interview
+                .questions
+                .iter()
+                .map(|id| bank.find(id).unwrap().level)
+                .eq([level; 4])
+        );
+        assert_eq!(
+            Scenario::built_in(&interview.challenge)
+                .unwrap()
+                .challenge
+                .unwrap()
+                .level,
+            level
+        );
+        assert_eq!(unpack(&pack(&interview)), Some(interview));
+    }
+}
+
+#[test]
+fn the_follow_ups_and_the_report_are_about_the_candidates_own_design() {
+    let (bank, weak) = (
+        bank(),
+        GOOD.replace("factor = 3", "factor = 1") + "failure.policy = 'in-place'",
+    );
+    let runs = [GOOD, &weak].map(|file| MockRuns::new("payments", file).unwrap());
+    let answers =
+        |runs: &MockRuns| [0, 1].map(|place| runs.follow_ups[place].choices[runs.follow_ups[place].right].clone());
+    assert_eq!(answers(&runs[0]), ["None", "Nothing that the task forbids"]);
+    assert_eq!(
+        answers(&runs[1]),
+        ["More than 20", "Some are lost, or still missing two minutes later"]
+    );
+    let interview = MockInterview {
+        challenge: "payments".to_owned(),
+        design: GOOD.to_owned(),
+        points: vec![MadePoints([true, false, true]); 4],
+        choices: runs[0].follow_ups.iter().map(|one| one.right).collect(),
+        ..MockInterview::new(Level::Staff, &bank, &mut Random::named(1, "mock"))
+    };
+    let [good, weak] = runs.map(|runs| MockReport::new(&interview, &runs, &bank));
+    let mistakes = |report: &MockReport| {
+        report
+            .sections
+            .each_ref()
+            .map(|(_, lines)| lines.iter().flat_map(|line| &line.mistake).count())
+    };
+    assert_eq!((mistakes(&good), good.lessons.len()), ([0, 0, 0], 3));
+    assert_eq!(
+        (mistakes(&weak), &weak.lessons[..2]),
+        ([0, 3, 2], &["broker-dies", "retry-topics"][..])
+    );
+}
