@@ -10,6 +10,7 @@ mod export;
 mod hash;
 mod input;
 mod keys;
+mod mark;
 mod picture;
 mod run;
 mod serve;
@@ -38,6 +39,7 @@ enum Command {
     Console(console::Args),
     Check(check::Args),
     Challenge(challenge::Args),
+    Mark(mark::Args),
     Steps(steps::Args),
     Picture(picture::Args),
     Hash(hash::Args),
@@ -55,6 +57,7 @@ fn main() -> ExitCode {
         Command::Console(args) => console::console(&args),
         Command::Check(args) => check::check(&args),
         Command::Challenge(args) => challenge::challenge(&args),
+        Command::Mark(args) => mark::mark(&args),
         Command::Steps(args) => steps::steps(&args),
         Command::Picture(args) => picture::picture(&args),
         Command::Hash(args) => hash::hash(&args),

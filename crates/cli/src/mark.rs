@@ -1,0 +1,103 @@
+//! `partitura mark`: marks what a class has handed in, as *Mark a class* does on the page.
+
+use crate::end::Failure;
+use crate::table::render;
+use partitura_exam::{DesignMarks, FORGERY, MarkSheet, Marking};
+use partitura_lesson::Scenario;
+use rayon::prelude::*;
+use std::fmt::Write as _;
+use std::io::{Read, Write as _};
+
+/// Two hundred hand-ins are far smaller, also in a long chat.
+const MOST_BYTES: u64 = 16 << 20;
+
+/// Mark the guesses and the designs that a class has handed in
+#[derive(Debug, clap::Args)]
+#[command(
+    after_help = "Exit status: 0 when all entries are marked, 2 when one is damaged. The others are marked anyway.\n\n\
+                  Example: partitura mark chat.txt hand-ins/*.txt --csv > marks.csv"
+)]
+pub(crate) struct Args {
+    /// Files with the links of Hand in, such links in 'quotes', or - for the standard input
+    #[arg(value_name = "FILE", required = true)]
+    inputs: Vec<String>,
+    /// Write the table as CSV
+    #[arg(long)]
+    csv: bool,
+}
+
+pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
+    let mut marking = Marking::default();
+    for (place, input) in args.inputs.iter().enumerate() {
+        let (source, text) = match input.as_str() {
+            "-" => ("The input".to_owned(), read(std::io::stdin())),
+            link if link.contains("#hand-in") => (format!("Argument {}", place + 1), Ok(link.to_owned())),
+            path => (path.to_owned(), std::fs::File::open(path).and_then(read)),
+        };
+        match text {
+            Ok(text) => marking.add(&source, &text),
+            Err(error) => marking.problems.push(format!("{source} cannot be read: {error}.")),
+        }
+    }
+    for lesson in marking.unsolved().into_iter().filter_map(Scenario::built_in) {
+        let solutions = lesson.solutions();
+        marking.solve(lesson, solutions);
+    }
+    let designs = marking.unplayed();
+    let marks: Vec<_> = designs
+        .par_iter()
+        .map(|(id, file)| DesignMarks::new(id, file))
+        .collect();
+    for ((id, file), marks) in designs.iter().zip(marks) {
+        marking.mark(id, file, marks);
+    }
+    let sheet = MarkSheet::new(&marking);
+    if !sheet.rows.is_empty() {
+        let text = if args.csv { sheet.csv() } else { as_text(&sheet) };
+        std::io::stdout().write_all(text.as_bytes()).map_err(Failure::stdout)?;
+    }
+    marking
+        .problems
+        .is_empty()
+        .then_some(())
+        .ok_or_else(|| Failure::BadInput(marking.problems.join("\n")))
+}
+
+/// The links are ASCII, so the encoding of the text around them does not matter.
+fn read(source: impl Read) -> std::io::Result<String> {
+    let mut bytes = Vec::new();
+    if source.take(MOST_BYTES + 1).read_to_end(&mut bytes)? as u64 > MOST_BYTES {
+        return Err(std::io::ErrorKind::FileTooLarge.into());
+    }
+    Ok(String::from_utf8_lossy(&bytes).into_owned())
+}
+
+fn as_text(sheet: &MarkSheet) -> String {
+    let numbers: Vec<String> = (1..=sheet.columns.len()).map(|number| number.to_string()).collect();
+    let head: Vec<&str> = ["name", "right"]
+        .into_iter()
+        .chain(numbers.iter().map(String::as_str))
+        .collect();
+    let name = |row: usize| format!("{}. {}", row + 1, sheet.rows[row].name);
+    let rows = (0..sheet.rows.len()).map(|row| {
+        let signs = sheet.columns.iter().map(|column| column.marks[row].sign().to_owned());
+        [name(row), sheet.score(row).to_string()]
+            .into_iter()
+            .chain(signs)
+            .collect()
+    });
+    let mut text = render(&head, &rows.collect::<Vec<_>>()) + "\n";
+    for (number, column) in numbers.iter().zip(&sheet.columns) {
+        let _ = writeln!(
+            text,
+            "{number:>2}  {}: {}\n    {}",
+            column.part,
+            column.title,
+            column.summary()
+        );
+    }
+    for (row, own) in sheet.rows.iter().enumerate().filter(|(_, own)| !own.notes.is_empty()) {
+        let _ = write!(text, "\n{}: {}", name(row), own.notes.join(" "));
+    }
+    format!("{}\n\n{FORGERY}\n", text.trim_end())
+}
