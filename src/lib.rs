@@ -14,6 +14,7 @@ mod articles;
 mod board;
 mod browser;
 mod challenge;
+mod class;
 #[cfg(target_arch = "wasm32")]
 mod cluster;
 mod compare;

@@ -263,6 +263,8 @@ addEventListener(
   "drop",
   (event) => {
     const files = [...event.dataTransfer.files];
+    // *Mark a class* takes its own, and a drop beside it must not close the page.
+    if (files.length && document.querySelector(".marking")) return event.preventDefault();
     if (!files.length || !isForCluster(event.target, files)) return;
     event.preventDefault();
     event.stopPropagation();

@@ -14,6 +14,7 @@ mod shortcuts;
 mod tryouts;
 
 use crate::browser::{announce, make_room};
+use crate::class::{self, HomeworkRecorder};
 use crate::components::theme::{SystemWatch, Theme};
 use crate::console::Console;
 use crate::context::{Pace, RunProvider, SitePage, address, use_run};
@@ -42,6 +43,7 @@ use menus::Menus;
 use notices::{Banner, Toast};
 use page::Page;
 use paper::Paper;
+use partitura_lesson::practice::PathId;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::YewduxRoot;
@@ -103,6 +105,8 @@ fn App() -> Html {
                 <Handbook address={address.clone()} />
             } else if let Some(SitePage::Path(page)) = layout.site_page() {
                 <InterviewPath page={*page} />
+            } else if let Some(SitePage::Class(page)) = layout.site_page() {
+                { class::view(page) }
             } else if layout.shows_start_page() {
                 <StartPage />
             }
@@ -122,6 +126,7 @@ fn App() -> Html {
             <RealRecordDialog />
             <AddressBar />
             if !layout.is_at_start && !layout.is_embedded { <GuessRecorder /> }
+            if layout.path == Some(PathId::Assignment) { <HomeworkRecorder /> }
             if layout.is_presenting { <SlideWindow /> }
         </>
     }

@@ -67,7 +67,7 @@ pub(super) fn Page() -> Html {
                 <KeysView />
                 if layout.view.is_of_the_run() {
                     if is_challenge {
-                        <ChallengePanel on_more={context.callback(more::choose)} />
+                        <ChallengePanel on_more={context.callback(more::choose)} clock={None::<Html>} />
                     } else {
                         <TextPanel />
                     }

@@ -2,10 +2,12 @@
 
 mod demand;
 mod objections;
+mod on_path;
 mod result;
 mod test;
 mod watched;
 
+pub use on_path::{board_address, use_design_on, watch_design};
 pub use watched::WatchedFigure;
 
 use crate::browser::bring_into_view;
@@ -23,6 +25,8 @@ use yewdux::use_store_value;
 pub struct ChallengePanelProps {
     /// Does what an entry of the menu *More* does.
     pub on_more: Callback<MoreEntry>,
+    /// The clock of a mock interview.
+    pub clock: Option<Html>,
 }
 
 #[component]
@@ -47,7 +51,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let number = CHALLENGES
         .iter()
         .position(|(id, _)| *id == scenario.id)
-        .filter(|_| page.origin.is_none());
+        .filter(|_| page.origin.is_none() && page.layout.path.is_none());
     let place = number.map_or(String::new(), |number| {
         format!(" {} of {}", number + 1, CHALLENGES.len())
     });
@@ -118,6 +122,9 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
             </div>
             <div class="challenge-foot">
                 if let Some(problem) = &state.problem { <p class="board-problem" role="alert">{ problem }</p> }
+                if let Some(link) = on_path::way_back(page.layout.path) {
+                    <div class="practice-about">{ link }{ props.clock.clone() }</div>
+                }
                 <p data-testid="cost">
                     <b>{ dollars(cost.total) }</b>
                     { format!("{budget} a month · best known: {}", dollars(challenge.best_cost)) }

@@ -15,7 +15,9 @@ pub(super) fn view(objections: &[Objection]) -> Html {
                         <h4>{ title }</h4>
                         <p>{ text }</p>
                         // In another tab, so that the design stays open.
-                        <p class="demand-ways"><a class="link" href={format!("#{link}")} target="_blank">{ "See the harm" }</a></p>
+                        <p class="demand-ways">
+                            <a class="link" href={format!("#{link}")} target="_blank">{ "See the harm" }</a>
+                        </p>
                     </li>
                 }
             </ul>

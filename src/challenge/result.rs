@@ -8,6 +8,7 @@ use crate::dialogs::real_kafka;
 use partitura_design::judge::{DemandState, DemandVerdict, Examination, dollars};
 use partitura_lesson::ViewId;
 use partitura_lesson::challenge::CHALLENGES;
+use partitura_lesson::practice::PathId;
 use partitura_scene::menu::more::MoreEntry;
 use std::cmp::Ordering;
 use yew::prelude::*;
@@ -41,7 +42,9 @@ pub(super) fn view(
     html! {
         <section class="challenge-result" aria-label="Result" data-testid="challenge-result">
             <p class="challenge-passed">
-                <b>{ if examination.is_good() { "Your design passes. " } else { "Your design meets the demands. " } }</b>
+                <b>
+                    { if examination.is_good() { "Your design passes. " } else { "Your design meets the demands. " } }
+                </b>
                 { format!("It costs {} for {}{beside}.", dollars(cost.total), cost.parts()) }
             </p>
             { examination.objections.as_deref().map(super::objections::view) }
@@ -49,17 +52,20 @@ pub(super) fn view(
                 <h3>{ "Five sentences to say" }</h3>
                 <ol data-testid="sentences">{ for sentences.map(|one| html! { <li>{ one }</li> }) }</ol>
             }
-            <h3>{ "What it still cannot survive" }</h3>
-            <ul data-testid="limits">
-                { for follow_ups.iter().filter(is_failed).map(limit) }
-                if !examination.is_over() {
-                    <li>{ "The follow-up questions are being played." }</li>
-                } else if !follow_ups.iter().any(|one| is_failed(&one)) {
-                    <li>{ "The challenge has no further trouble that it fails in." }</li>
+            // In a mock interview these are the questions to come.
+            if context.read().layout.path != Some(PathId::Mock) {
+                <h3>{ "What it still cannot survive" }</h3>
+                <ul data-testid="limits">
+                    { for follow_ups.iter().filter(is_failed).map(limit) }
+                    if !examination.is_over() {
+                        <li>{ "The follow-up questions are being played." }</li>
+                    } else if !follow_ups.iter().any(|one| is_failed(&one)) {
+                        <li>{ "The challenge has no further trouble that it fails in." }</li>
+                    }
+                </ul>
+                if !survived.is_empty() {
+                    <p class="form-note">{ format!("It also survives: {}.", survived.join(". ")) }</p>
                 }
-            </ul>
-            if !survived.is_empty() {
-                <p class="form-note">{ format!("It also survives: {}.", survived.join(". ")) }</p>
             }
             <p class="stack-row">
                 { exports(context, examination, on_more) }

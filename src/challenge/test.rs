@@ -18,6 +18,8 @@ pub(super) struct TestState {
     pub problem: Option<String>,
     /// The run that is watched, with its plan.
     pub watched: Option<Rc<(Plan, Replay)>>,
+    /// Whether another page has opened that run.
+    pub is_watched_from_path: bool,
 }
 
 #[derive(Clone, PartialEq)]
@@ -68,7 +70,7 @@ async fn work(store: &Dispatch<TestState>, design: &SentDesign, objects: bool) -
             state
                 .test
                 .iter_mut()
-                .for_each(|test| test.examination.objections.clone_from(&objections))
+                .for_each(|test| test.examination.objections.clone_from(&objections));
         });
     }
     let mut outcome: Option<TestOutcome> = None;

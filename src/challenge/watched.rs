@@ -5,6 +5,7 @@ use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_design::judge::{Replay, flaw_figure};
 use partitura_lesson::ViewId;
+use partitura_lesson::practice::PathId;
 use partitura_run::intent::Intent;
 use partitura_run::{Plan, Side};
 use std::rc::Rc;
@@ -22,7 +23,7 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
         let watched = Some(Rc::new((plan.clone(), replay.clone())));
         context
             .dispatch::<TestState>()
-            .reduce_mut(|state| state.watched = watched);
+            .reduce_mut(|state| (state.watched, state.is_watched_from_path) = (watched, false));
         context.open_view(ViewId::System);
         context.execute(Intent::Watch(Box::new(plan), replay.from_us, replay.title.clone()));
         // On a phone the picture is above the demands.
@@ -41,11 +42,7 @@ pub fn WatchedFigure() -> Html {
     let Some((_, replay)) = state.watched.as_deref().filter(is_shown) else {
         return Html::default();
     };
-    let Some(report) = &replay.report else {
-        return Html::default();
-    };
     let amount = replay.amount_at(run.now());
-    let (label, value) = flaw_figure(report, amount);
     let calm = context.callback(|context, _| {
         let plan = context.read().playback.run().plan().only_settings();
         let from_us = plan
@@ -56,11 +53,23 @@ pub fn WatchedFigure() -> Html {
         context.execute(Intent::Watch(Box::new(plan), from_us, "A calm day".to_owned()));
     });
     let end = button("link", "end-watching").screen_only().on(calm);
-    let class = classes!((amount > report.limit).then_some("is-over"));
+    let end = match page.layout.path {
+        Some(path @ PathId::Mock) => Some(html! { <a class="strong" href={path.row()[1]}>{ "See the answer" }</a> }),
+        path @ Some(PathId::Marks) => super::on_path::way_back(path),
+        _ => None,
+    }
+    .filter(|_| state.is_watched_from_path)
+    .unwrap_or_else(|| end.text("End the trouble"));
+    let figure = replay.report.as_ref().map(|report| {
+        let (label, value) = flaw_figure(report, amount);
+        html! {
+            <p>{ label }<strong class={classes!((amount > report.limit).then_some("is-over"))}>{ value }</strong></p>
+        }
+    });
     html! {
         <div class="watched" data-testid="watched">
-            <p><b>{ &replay.title }</b>{ end.text("End the trouble") }</p>
-            <p>{ label }<strong {class}>{ value }</strong></p>
+            <p><b>{ &replay.title }</b>{ end }</p>
+            { figure }
         </div>
     }
 }

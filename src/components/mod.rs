@@ -7,6 +7,7 @@ pub mod code_block;
 pub mod data_table;
 pub mod dialog;
 pub mod figure;
+pub mod file_button;
 pub mod focus;
 pub mod form;
 pub mod icon;

@@ -3,6 +3,7 @@
 use super::{Problems, SitePage, article};
 use crate::browser::{file_text, home, prefers_stillness};
 use partitura_engine::sim::Selection;
+use partitura_exam::ClassPage;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
 use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed, ViewId};
 use partitura_library::handbook::HandbookAddress;
@@ -32,8 +33,10 @@ pub(super) fn site_page() -> Option<SitePage> {
     let fragment = fragment();
     let practice = PracticeAddress::parse(&fragment).map(SitePage::Practice);
     let handbook = HandbookAddress::parse(&fragment).map(SitePage::Handbook);
+    let class = ClassPage::parse(&fragment).map(SitePage::Class);
     practice
         .or(handbook)
+        .or(class)
         .or(PathPage::parse(&fragment).map(SitePage::Path))
 }
 

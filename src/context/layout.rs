@@ -2,6 +2,7 @@
 
 use partitura_engine::base::KeyId;
 use partitura_engine::sim::RealRecordPlace;
+use partitura_exam::ClassPage;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
 use partitura_lesson::practice::{PathId, PathPage, PracticeAddress};
@@ -75,7 +76,7 @@ impl PageLayout {
     pub fn practice(&self) -> Option<&PracticeAddress> {
         match self.site_page()? {
             SitePage::Practice(address) => Some(address),
-            SitePage::Handbook(_) | SitePage::Path(_) => None,
+            SitePage::Handbook(_) | SitePage::Path(_) | SitePage::Class(_) => None,
         }
     }
 }
@@ -86,6 +87,7 @@ pub enum SitePage {
     Handbook(HandbookAddress),
     /// Of the path before an interview.
     Path(PathPage),
+    Class(ClassPage),
 }
 
 partitura_words::table! {

@@ -15,6 +15,7 @@ partitura_words::table! {
         Practice = ["#practice", "Practice", "Kafka interview practice"],
         CheatSheet = ["#cheat-sheet", "Cheat sheet", "Kafka cheat sheet"],
         Handbook = ["#handbook", "Handbook", "Kafka handbook"],
+        Class = ["#class", "Class", "Kafka in class"],
     }
 }
 

@@ -7,6 +7,7 @@ pub use frame::{SiteFrame, SiteSection};
 
 use gloo::utils::window;
 use web_sys::HtmlElement;
+use yew::html::ChildrenProps;
 use yew::prelude::*;
 
 /// The element that a reader begins at. Whenever `content` changes, the page scrolls to its top, and that element
@@ -22,6 +23,25 @@ pub fn use_first_focus<T: PartialEq + 'static>(content: T) -> NodeRef {
         }
     });
     first
+}
+
+/// The heading that a reader begins at: see [`use_first_focus`].
+pub fn heading(words: impl Into<Html>) -> Html {
+    html! { <Heading>{ words.into() }</Heading> }
+}
+
+#[component]
+fn Heading(props: &ChildrenProps) -> Html {
+    let heading = use_first_focus(props.children.clone());
+    html! { <h1 ref={heading} tabindex="-1">{ props.children.clone() }</h1> }
+}
+
+pub fn problem(text: impl Into<AttrValue>) -> Html {
+    html! { <p class="practice-problem" role="alert">{ text.into() }</p> }
+}
+
+pub fn print_button() -> Html {
+    html! { <button class="strong" onclick={|_| drop(window().print())}>{ "Print" }</button> }
 }
 
 /// A page whose files are on their way.
@@ -43,7 +63,7 @@ pub fn FilesMissing(props: &FilesMissingProps) -> Html {
     let button = use_first_focus(());
     html! {
         <main>
-            <p class="practice-problem" role="alert">{ props.what }{ " could not be opened. " }{ &props.problem }</p>
+            { problem(format!("{} could not be opened. {}", props.what, props.problem)) }
             <button class="strong" ref={button} onclick={props.retry.reform(|_| ())}>{ "Try again" }</button>
         </main>
     }

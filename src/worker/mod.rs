@@ -14,7 +14,9 @@ use gloo::file::{Blob, ObjectUrl};
 use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Registrable, Spawnable, WorkerBridge};
 use partitura_design::judge::{Objection, TestOutcome, TestRun};
+use partitura_exam::{DesignMarks, MockRuns};
 use partitura_jobs::{Job, JobReply, SentDesign};
+use partitura_lesson::{Scenario, Solution};
 use partitura_run::measure_change::MeasureChange;
 use partitura_run::trial::{Trial, TrialOutcome};
 use yew::platform::pinned::mpsc::{UnboundedReceiver, unbounded};
@@ -97,6 +99,29 @@ impl JobWorker {
         }
     }
 
+    /// Plays the file of a design for that challenge. The inner error is the design's, and the outer one the worker's.
+    pub async fn mark(&mut self, challenge: &str, file: &str) -> Result<Result<DesignMarks, String>, String> {
+        match self.run(Job::Mark(challenge.to_owned(), file.to_owned())).await {
+            Ok(JobReply::Marks(marks)) => Ok(Ok(marks)),
+            Err(problem) if problem != STOPPED => Ok(Err(problem)),
+            _ => {
+                // One design must not keep the others from being marked.
+                *self = Self::start().await?;
+                Ok(Err(STOPPED.to_owned()))
+            }
+        }
+    }
+
+    /// Fetches a built-in lesson, and plays it for its answers. `Err` has a sentence for the visitor.
+    pub async fn solve(&mut self, id: &str) -> Result<(Scenario, Vec<Solution>), String> {
+        let file = file_text(&format!("scenarios/{id}.toml")).await.ok_or(MISSING)?;
+        let lesson = Scenario::parse(&file).map_err(|_| MISSING)?;
+        match self.run(Job::Solve(file)).await? {
+            JobReply::Solutions(solutions) => Ok((lesson, solutions)),
+            _ => Err(STOPPED.to_owned()),
+        }
+    }
+
     /// Plays a design in one trouble. `Err` has a sentence for the visitor.
     pub async fn examine(&mut self, design: &SentDesign, run: TestRun) -> Result<TestOutcome, String> {
         match self.run(Job::Examine(design.clone(), run)).await? {
@@ -142,6 +167,14 @@ pub async fn find_changes(file: String) -> Result<Vec<MeasureChange>, String> {
 pub async fn answer_question(file: String) -> Result<u64, String> {
     match JobWorker::start().await?.run(Job::AnswerQuestion(file)).await? {
         JobReply::Number(number) => Ok(number),
+        _ => Err(STOPPED.to_owned()),
+    }
+}
+
+/// Plays the file of a design for that challenge, with the follow-ups of a mock interview.
+pub async fn follow_up(challenge: String, file: String) -> Result<MockRuns, String> {
+    match JobWorker::start().await?.run(Job::FollowUp(challenge, file)).await? {
+        JobReply::MockRuns(runs) => Ok(runs),
         _ => Err(STOPPED.to_owned()),
     }
 }

@@ -14,7 +14,7 @@ import { lastStep, randomJumps } from "./jumps.mjs";
 import { flowAtLimits, millionRows, oneRun, twelveTopics, twoRuns } from "./scenes.mjs";
 import { serve } from "./server.mjs";
 import { measureSpeed, printMedians } from "./speed.mjs";
-import { measureVerdict } from "./verdict.mjs";
+import { measureMarking, measureVerdict } from "./verdict.mjs";
 
 const ROUNDS = 3;
 
@@ -153,6 +153,7 @@ try {
   await measureSpeed(browser, site.url, other);
   await measureAll();
   await measureVerdict(browser, site.url);
+  await measureMarking(browser, site.url);
 } finally {
   await browser.close();
   await site.stop();

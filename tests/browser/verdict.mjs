@@ -1,8 +1,10 @@
-// Measures how long *Test my design* takes, on the wall clock. `bench.mjs` prints the results, and so does this file:
+// Measures how long *Test my design* and *Mark a class* take, on the wall clock. `bench.mjs` prints the results, and so
+// does this file:
 //
 //   node verdict.mjs
 
 import { fileURLToPath } from "node:url";
+import { deflateSync } from "node:zlib";
 import { chromium } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
 import { serve } from "./server.mjs";
@@ -10,7 +12,7 @@ import { serve } from "./server.mjs";
 const COUNTER = "#v1;scenario=ad-clicks;group.id=writers;replication.factor=3;sink.name=billing";
 const DESIGNS = {
   "a click counter that fails": `${COUNTER};partitions=6;consumers=6`,
-  "one that passes": `${COUNTER};partitions=8;consumers=8;key=none;sink.dedup=on;failure.policy=skip`,
+  "one that passes": `${COUNTER};partitions=8;consumers=8;key=none;sink.dedup=on;retry.poison=off`,
 };
 
 /** Returns the milliseconds until the first run and until the whole verdict, and the longest pause between frames. */
@@ -48,9 +50,53 @@ export async function measureVerdict(browser, url, rounds = 3) {
   }
 }
 
+/** The link of a student. All thirty designs differ: half of them pass, and the others have one or all of four mistakes. */
+function handIn(number) {
+  const has = (mistake) => number % 2 && [mistake, 4].includes((number >> 1) % 5);
+  const design = `challenge = "ad-clicks"
+    [[topic]]
+    name = "clicks"
+    partitions = ${8 + (number % 3)}
+    replication.factor = ${has(0) ? 1 : 3}
+    min.insync.replicas = ${has(0) ? 1 : 2}
+    key = "${has(1) ? "subject" : "none"}"
+    [[group]]
+    name = "writers"
+    consumers = ${8 + (number % 3)}
+    max.poll.records = ${500 - number}
+    sink.name = "billing"
+    sink.dedup = "${has(2) ? "off" : "on"}"
+    retry.poison = "${has(3) ? "on" : "off"}"`;
+  const work = { assignment: "ad-clicks", guesses: [], designs: [["ad-clicks", design]] };
+  return `#hand-in;;${deflateSync(JSON.stringify({ name: `Student ${number}`, work })).toString("base64url")}`;
+}
+
+export async function measureMarking(browser, url) {
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await page.goto(`${url}#class;mark`);
+  const links = Array.from({ length: 30 }, (_, number) => handIn(number)).join("\n");
+  const [rows, first, all, pause] = await page.getByRole("textbox").evaluate(async (field, value) => {
+    const start = performance.now();
+    const when = (selector) => (document.querySelector(selector) ? performance.now() - start : 0);
+    let [rows, first, all, last, longest] = [0, 0, 0, start, 0];
+    Object.assign(field, { value }).dispatchEvent(new InputEvent("input", { bubbles: true }));
+    while (!all) {
+      await new Promise(requestAnimationFrame);
+      [longest, last] = [Math.max(longest, performance.now() - last), performance.now()];
+      [rows, first, all] = [rows || when(".mark-sheet"), first || when(".is-right"), when(".marking .strong:enabled")];
+    }
+    return [rows, first, all, longest].map(Math.round);
+  }, links);
+  console.log(
+    `Mark a class of 30: rows ${rows} ms, first verdict ${first} ms, all ${all} ms, longest frame ${pause} ms`,
+  );
+  await page.close();
+}
+
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [site, browser] = [await serve(), await chromium.launch(launchOptions)];
   await measureVerdict(browser, site.url);
+  await measureMarking(browser, site.url);
   await browser.close();
   await site.stop();
 }

@@ -346,6 +346,7 @@ mod tests {
         "practice",
         "handbook",
         "interview",
+        "class",
         "start",
         "slides",
         "articles",

@@ -1,0 +1,70 @@
+//! A challenge as a part of an assignment or of a mock interview. Those keep the design as its file.
+
+use super::test::TestState;
+use crate::context::{Pace, RunContext, address, use_run};
+use partitura_design::judge::Replay;
+use partitura_exam::plan_of;
+use partitura_lesson::practice::PathId;
+use partitura_run::Plan;
+use partitura_run::link::Link;
+use std::rc::Rc;
+use yew::prelude::*;
+
+fn address_of(plan: &Plan, path: PathId) -> Result<String, String> {
+    let link = Link {
+        path: Some(path),
+        ..Link::from_plan(plan, None, None)
+    };
+    Ok(format!(
+        "#{}",
+        link.to_fragment().map_err(|too_long| too_long.to_string())?
+    ))
+}
+
+/// The address of the board with that design. A file that cannot be read gives the design to start from.
+pub fn board_address(challenge: &str, file: &str, path: PathId) -> String {
+    let address = plan_of(challenge, file).and_then(|plan| address_of(&plan, path));
+    address.unwrap_or_else(|_| path.address_of(challenge, None))
+}
+
+/// Leaves the open page, and plays a run of that design.
+pub fn watch_design(context: &RunContext, challenge: &str, file: &str, replay: &Replay, path: PathId) {
+    let plan = plan_of(challenge, file).and_then(|design| replay.plan(&design));
+    match plan.and_then(|plan| Ok((address_of(&plan, path)?, plan))) {
+        Ok((fragment, plan)) => {
+            context.dispatch::<TestState>().reduce_mut(|state| {
+                (state.watched, state.is_watched_from_path) = (Some(Rc::new((plan, replay.clone()))), true);
+            });
+            address::open_fragment(&fragment);
+            gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+        }
+        Err(problem) => context.say(problem),
+    }
+}
+
+/// Calls `keep` with the challenge's id and the design's file, after each change of a design on that path.
+#[hook]
+pub fn use_design_on(path: PathId, keep: fn(&RunContext, &str, String)) {
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    let is_on_path = page.layout.path == Some(path) && page.is_challenge();
+    let (context, is_file, opened) = (context.clone(), page.origin.is_some(), use_mut_ref(|| None));
+    let plan = page.playback.run().plan();
+    // Each link that is opened has a scenario of its own. Back in the browser must not bring an older design.
+    let is_edit = opened
+        .replace(Some(plan.scenario.clone()))
+        .is_some_and(|before| Rc::ptr_eq(&before, &plan.scenario));
+    use_effect_with(is_on_path.then(|| plan.only_settings()), move |plan| {
+        if let Some(plan) = plan.as_ref().filter(|_| is_edit || is_file)
+            && let Ok(setup) = plan.setup()
+        {
+            keep(&context, &plan.scenario.id, plan.scenario.write_design(&setup));
+        }
+    });
+}
+
+/// The link to the page that has led here.
+pub(super) fn way_back(path: Option<PathId>) -> Option<Html> {
+    let [_, href, words] = path?.row();
+    Some(html! { <a class="link" {href}>{ words }</a> })
+}

@@ -1,0 +1,133 @@
+//! A student's page: the parts of an assignment, and *Hand in*.
+
+use crate::browser::save;
+use crate::challenge::board_address;
+use crate::components::button::button;
+use crate::components::code_block::code_block;
+use crate::components::form::{TextField, note, warning};
+use crate::context::library::{self, Loaded, use_loaded};
+use crate::context::{Kept, Pace, address, article, use_run};
+use crate::site::{FilesMissing, heading, problem, waiting};
+use partitura_exam::{Assignment, ClassPage, HandIn, Homework, Work, title_of};
+use partitura_lesson::Scenario;
+use partitura_lesson::practice::PathId;
+use partitura_words::counted;
+use yew::prelude::*;
+use yewdux::use_store_value;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct AssignmentPageProps {
+    /// That of the address. An empty one stands for the one that was opened last.
+    pub named: Assignment,
+}
+
+#[component]
+pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps) -> Html {
+    let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Homework>>());
+    let work = kept.0.on(&named.to_string());
+    let begin_again = context.callback(|context, _| {
+        if gloo::dialogs::confirm("Forget the guesses and the designs of this assignment?") {
+            context.keep(Homework::begin_again);
+        }
+    });
+    use_effect_with(
+        (named.0.is_empty(), work.assignment.clone()),
+        move |(is_unnamed, parts)| match is_unnamed {
+            _ if parts.is_empty() => {}
+            true => address::redirect(&ClassPage::Assignment(parts.clone()).to_string()),
+            false => context.keep(|kept: &mut Homework| kept.open(parts)),
+        },
+    );
+    let (ids, name) = (named.lessons(), use_state(String::new));
+    let lessons = match use_loaded(!named.0.is_empty(), move || library::lessons(ids.clone())) {
+        _ if work.assignment.is_empty() => {
+            return html! { <main>{ problem("This browser has no assignment. Open the link of your teacher.") }</main> };
+        }
+        Loaded::Waiting => return waiting("Loading the lessons …"),
+        Loaded::Failed(problem, retry) => return html! { <FilesMissing what="The lessons" {problem} {retry} /> },
+        Loaded::Ready(lessons) => lessons,
+    };
+    let parts: Vec<_> = named
+        .0
+        .iter()
+        .map(|id| part(id, lessons.iter().find(|one| one.id == *id), &work))
+        .collect();
+    let open = parts.iter().filter(|(is_done, _)| !is_done).count();
+    let (value, hand_in) = ((*name).clone(), HandIn::new(&name, work));
+    html! {
+        <main class="path">
+            { heading("Your assignment") }
+            <p class="practice-lead">
+                { "Your first guess at each question counts, and your last design. This browser keeps them." }
+            </p>
+            <ol class="path-lessons">{ for parts.into_iter().map(|(_, row)| row) }</ol>
+            <section class="practice-box stack">
+                <h2>{ "Hand in" }</h2>
+                <TextField
+                    label="Your name" {value} max_length={HandIn::MOST_NAME} on_input={move |text| name.set(text)}
+                />
+                if let Some(hand_in) = hand_in {
+                    if open > 0 { { warning(format!("You have not finished {}.", counted(open as u64, "part"))) } }
+                    { ways_to_hand_in(hand_in) }
+                } else {
+                    { note("Type your name, and you get a link and a file for your teacher.") }
+                }
+            </section>
+            <p class="practice-foot">{ button("quiet", "").on(begin_again).text("I am another student") }</p>
+        </main>
+    }
+}
+
+/// Whether a part is done, and its row. `lesson` is `None` for a challenge.
+fn part(id: &str, lesson: Option<&Scenario>, work: &Work) -> (bool, Html) {
+    let (href, kind, state, is_done) = if let Some(lesson) = lesson {
+        let asking = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].ask.is_some());
+        let (all, answered) = (
+            asking.clone().count(),
+            asking.filter_map(|step| work.guess(id, step)).count(),
+        );
+        let kind = format!("Lesson, {} min", lesson.minutes());
+        (
+            PathId::Assignment.address_of(id, None),
+            kind,
+            format!("{answered} of {all} answered"),
+            answered == all,
+        )
+    } else {
+        let file = work.design(id).unwrap_or_default();
+        let state = if file.is_empty() { "no design" } else { "design saved" };
+        (
+            board_address(id, file, PathId::Assignment),
+            "Challenge".to_owned(),
+            state.to_owned(),
+            !file.is_empty(),
+        )
+    };
+    let row = html! {
+        <li>
+            <a {href} data-done={is_done.then_some("")}>
+                <b>{ title_of(id) }</b>{ " " }<span>{ kind }</span>{ " " }<small>{ state }</small>
+            </a>
+        </li>
+    };
+    (is_done, row)
+}
+
+fn ways_to_hand_in(hand_in: HandIn) -> Html {
+    let link = article::address_of(&hand_in.fragment());
+    let block = code_block(&link);
+    let file = Callback::from(move |_| {
+        save(
+            &format!("hand-in {}.txt", hand_in.name),
+            "text/plain",
+            &*format!("{link}\n"),
+        );
+    });
+    html! {
+        <>
+            <p>{ "Send this link or the file to your teacher. This page sends nothing." }</p>
+            { block }
+            <p>{ button("quiet", "").on(file).text("Save as a file") }</p>
+        </>
+    }
+}

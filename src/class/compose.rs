@@ -1,0 +1,62 @@
+//! A teacher chooses the parts of an assignment. The address has them, so a bookmark keeps the choice.
+
+use crate::components::button::button;
+use crate::components::form::SelectField;
+use crate::components::icon::Icon;
+use crate::context::address;
+use crate::site::heading;
+use partitura_exam::{Assignment, ClassPage, title_of};
+use partitura_lesson::SUBJECTS;
+use partitura_lesson::challenge::CHALLENGES;
+use yew::prelude::*;
+
+fn show(parts: String) {
+    address::redirect(&ClassPage::Compose(parts).to_string());
+}
+
+pub(super) fn view(assignment: &Assignment) -> Html {
+    let adder = |label: &'static str, parts: Vec<(&str, String)>| {
+        let free = parts.into_iter().filter(|(id, _)| !assignment.0.contains(id));
+        let options: Vec<_> = [("", "Choose …".to_owned())]
+            .into_iter()
+            .chain(free)
+            .map(|(id, title)| (id.to_owned(), title))
+            .collect();
+        let before = assignment.to_string();
+        html! { <SelectField {label} {options} value="" on_choose={move |id| show(format!("{before},{id}"))} /> }
+    };
+    let row = |(place, id): (usize, &&str)| {
+        let changing = |label: &str, change: fn(&mut Vec<&'static str>, usize)| {
+            let mut changed = assignment.clone();
+            change(&mut changed.0, place);
+            let button = button("quiet", "")
+                .label(format!("{label}: {}", title_of(id)))
+                .disabled(changed == *assignment);
+            button.on(Callback::from(move |_| show(changed.to_string())))
+        };
+        html! {
+            <li>
+                <span>{ format!("{}. {}", place + 1, title_of(id)) }</span>
+                { changing("Up", |parts, place| parts.swap(place, place.saturating_sub(1))).text("Up") }
+                { changing("Remove", |parts, place| _ = parts.remove(place)).icon(Icon::Close) }
+            </li>
+        }
+    };
+    let lessons = SUBJECTS.iter().flat_map(|subject| subject.lessons);
+    html! {
+        <main>
+            { heading("Your own assignment") }
+            <p class="practice-lead">
+                { "Students hand in their first guess at each question, and their design for each challenge." }
+            </p>
+            <div class="stack-row">
+                { adder("Add a lesson", lessons.map(|one| (one.id, format!("{}: {}", one.term, one.question))).collect()) }
+                { adder("Add a challenge", CHALLENGES.map(|(id, _)| (id, title_of(id))).into()) }
+            </div>
+            if !assignment.0.is_empty() {
+                <ol class="class-parts">{ for assignment.0.iter().enumerate().map(row) }</ol>
+                { super::hand_out::view(assignment) }
+            }
+        </main>
+    }
+}

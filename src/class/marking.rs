@@ -1,0 +1,164 @@
+//! *Mark a class*: takes the hand-ins, and sends their runs to a worker on each core.
+
+use crate::browser::save;
+use crate::components::button::button;
+use crate::components::file_button::{file_button, listed};
+use crate::components::form::{checkbox, note};
+use crate::context::{Pace, address, files, use_run};
+use crate::site::{heading, problem};
+use crate::worker::{JobWorker, worker_count};
+use futures::future::try_join_all;
+use partitura_exam::{ClassPage, FORGERY, MarkSheet, Marking};
+use partitura_words::counted;
+use std::cell::RefCell;
+use web_sys::{File, HtmlTextAreaElement};
+use yew::platform::spawn_local;
+use yew::prelude::*;
+use yewdux::{Dispatch, Store, use_store};
+
+/// It stays while a run is watched, and is never stored: it has names.
+#[derive(Clone, Default, PartialEq, Store)]
+struct Class {
+    marking: Marking,
+    is_playing: bool,
+    /// Why the runs have stopped.
+    problem: Option<String>,
+    hides_names: bool,
+}
+
+fn add(store: &Dispatch<Class>, source: &str, text: &str) {
+    store.reduce_mut(|class| class.marking.add(source, text));
+    play(store.clone());
+}
+
+fn play(store: Dispatch<Class>) {
+    if !store.get().is_playing {
+        store.reduce_mut(|class| (class.is_playing, class.problem) = (true, None));
+        spawn_local(async move {
+            let problem = play_all(&store).await.err();
+            store.reduce_mut(|class| (class.is_playing, class.problem) = (false, problem));
+        });
+    }
+}
+
+/// It also plays what is added meanwhile.
+async fn play_all(store: &Dispatch<Class>) -> Result<(), String> {
+    loop {
+        let (lessons, designs) = (store.get().marking.unsolved(), store.get().marking.unplayed());
+        let count = worker_count().min(lessons.len() + designs.len());
+        if count == 0 {
+            return Ok(());
+        }
+        let (lessons, designs) = (RefCell::new(lessons.into_iter()), RefCell::new(designs.into_iter()));
+        let (next_lesson, next_design) = (|| lessons.borrow_mut().next(), || designs.borrow_mut().next());
+        let work = async |_| {
+            let mut worker = JobWorker::start().await?;
+            while let Some(id) = next_lesson() {
+                let (lesson, solutions) = worker.solve(id).await?;
+                store.reduce_mut(|class| class.marking.solve(lesson, solutions));
+            }
+            while let Some((id, file)) = next_design() {
+                let marks = worker.mark(id, &file).await?;
+                store.reduce_mut(|class| class.marking.mark(id, &file, marks));
+            }
+            Ok::<(), String>(())
+        };
+        try_join_all((0..count).map(work)).await?;
+    }
+}
+
+async fn add_files(store: Dispatch<Class>, chosen: Vec<File>) {
+    let mut texts = Vec::new();
+    for file in chosen {
+        texts.push((file.name(), files::text_of(&file).await));
+    }
+    store.reduce_mut(|Class { marking, .. }| {
+        for (name, text) in texts {
+            match text {
+                Ok(text) => marking.add(&name, &text),
+                Err(_) => marking
+                    .problems
+                    .push(format!("{name} cannot be read, or has more than 1 MB.")),
+            }
+        }
+    });
+    play(store);
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct MarkingPageProps {
+    /// The link of a hand-in that has opened the page.
+    pub link: Option<String>,
+}
+
+#[component]
+pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
+    let (context, (class, store)) = (use_run(Pace::Still), use_store::<Class>());
+    use_effect_with((props.link.clone(), store.clone()), |(link, store)| {
+        if let Some(link) = link {
+            add(store, "The link", link);
+            // The address has a name, and may be on a projector.
+            address::redirect(&ClassPage::Mark.to_string());
+        }
+    });
+    let oninput = context.callback(|context, event: InputEvent| {
+        let field = event.target_unchecked_into::<HtmlTextAreaElement>();
+        add(&context.dispatch(), "The pasted text", &field.value());
+        field.set_value("");
+    });
+    let on_files = context.callback(|context, chosen| spawn_local(add_files(context.dispatch(), chosen)));
+    let ondrop = on_files.reform(|event: DragEvent| {
+        event.prevent_default();
+        listed(files::dropped(&event))
+    });
+    let (marking, hide) = (
+        &class.marking,
+        store.reduce_mut_callback_with(|class, hides| class.hides_names = hides),
+    );
+    let csv = context.callback(|context, _| {
+        save(
+            "marks.csv",
+            "text/csv",
+            &*MarkSheet::new(&context.dispatch::<Class>().get().marking).csv(),
+        );
+    });
+    let forget = store.reduce_mut_callback(|class| class.marking = Marking::default());
+    let left = marking.unsolved().len() + marking.unplayed().len();
+    let status = match counted(marking.hand_ins.len() as u64, "hand-in") {
+        all if left == 0 => format!("{all} marked."),
+        all => format!("{all}. Still to play: {left}."),
+    };
+    html! {
+        <main class="marking" {ondrop}>
+            { heading("Mark a class") }
+            <p class="practice-lead">{ FORGERY }{ " Nothing is sent to a server, or stored: save the CSV." }</p>
+            <label class="on-screen">
+                { "Paste the links of Hand in, with any text around them, or drop their files here." }
+                <textarea class="field" rows="2" {oninput} />
+            </label>
+            <div class="practice-buttons on-screen">
+                { file_button("Choose files", true, &on_files) }
+                if !marking.hand_ins.is_empty() {
+                    { button("strong", "").disabled(left > 0).on(csv).text("Save as CSV") }
+                    { button("quiet", "").on(forget).text("Another class") }
+                    { checkbox("Hide the names", class.hides_names, &hide) }
+                }
+            </div>
+            if class.hides_names && !marking.problems.is_empty() {
+                { problem("Some entries are not marked. Show the names to see which.") }
+            } else {
+                { for marking.problems.iter().cloned().map(problem) }
+            }
+            if let Some(why) = &class.problem {
+                { problem(why.clone()) }
+                { button("strong", "").on(Callback::from(move |_| play(store.clone()))).text("Try again") }
+            }
+            if !marking.hand_ins.is_empty() {
+                <h2 aria-live="polite" data-testid="marked">{ status }</h2>
+                { note("✓ right, ✗ wrong, – no answer. The numbers are those of the questions and demands below.") }
+                { note("Click a framed ✗ to play the first run that has failed, without the name.") }
+                { super::sheet::view(&context, marking, class.hides_names) }
+            }
+        </main>
+    }
+}

@@ -1,0 +1,43 @@
+//! The pages for a class: the ready one, an assignment, its worksheet, and the marks. Their rules are in
+//! `partitura_exam`.
+
+mod assignment;
+mod compose;
+mod hand_out;
+mod marking;
+mod ready;
+mod recorder;
+mod sheet;
+mod worksheet;
+
+pub use recorder::HomeworkRecorder;
+
+use crate::site::{SiteFrame, SiteSection, problem};
+use assignment::AssignmentPage;
+use marking::MarkingPage;
+use partitura_exam::{Assignment, ClassPage};
+use worksheet::Worksheet;
+use yew::prelude::*;
+
+pub fn view(page: &ClassPage) -> Html {
+    let key = page.to_string();
+    let with = |parts: &str, show: &dyn Fn(Assignment) -> Html| match Assignment::parse(parts) {
+        Ok(assignment) => show(assignment),
+        Err(why) => {
+            html! { <main>{ problem(format!("This link is damaged, or made by another version: {why}.")) }</main> }
+        }
+    };
+    let has_answers = matches!(page, ClassPage::Answers(_));
+    let page = match page {
+        ClassPage::Ready => ready::view(),
+        ClassPage::Compose(parts) => with(parts, &|assignment| compose::view(&assignment)),
+        ClassPage::Worksheet(parts) | ClassPage::Answers(parts) => with(
+            parts,
+            &|assignment| html! { <Worksheet key={&*key} {assignment} {has_answers} /> },
+        ),
+        ClassPage::Assignment(parts) => with(parts, &|named| html! { <AssignmentPage key={&*key} {named} /> }),
+        ClassPage::Mark => html! { <MarkingPage link={None::<String>} /> },
+        ClassPage::HandIn(_) => html! { <MarkingPage link={Some(key)} /> },
+    };
+    html! { <SiteFrame section={SiteSection::Class}>{ page }</SiteFrame> }
+}

@@ -1,0 +1,35 @@
+//! Keeps a student's first guesses and designs in this browser.
+
+use crate::challenge::use_design_on;
+use crate::context::{Keep, Pace, use_run};
+use partitura_exam::Homework;
+use partitura_lesson::practice::PathId;
+use yew::prelude::*;
+
+impl Keep for Homework {
+    const KEY: &'static str = "partitura.homework";
+}
+
+/// Draws nothing. It notes a guess before its clip shows the answer.
+#[component]
+pub fn HomeworkRecorder() -> Html {
+    use_design_on(PathId::Assignment, |context, challenge, file| {
+        context.keep(|kept: &mut Homework| kept.note_design(challenge, file));
+    });
+    let context = use_run(Pace::Controls);
+    let page = context.read();
+    let guesses = page.playback.guesses().filter(|_| page.origin.is_none());
+    let guesses: Vec<_> = guesses.map(|(guess, _)| (guess.step, guess.given)).collect();
+    let context = context.clone();
+    use_effect_with(
+        (page.playback.run().scenario().id.clone(), guesses),
+        move |(lesson, guesses)| {
+            context.keep(|kept: &mut Homework| {
+                guesses
+                    .iter()
+                    .for_each(|(step, given)| kept.note_guess(lesson, *step, *given));
+            });
+        },
+    );
+    Html::default()
+}

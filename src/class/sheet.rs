@@ -1,0 +1,73 @@
+//! The table of marks, and below it what each column is about, with its most common wrong answer.
+
+use crate::challenge::watch_design;
+use crate::components::button::button;
+use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
+use crate::context::RunContext;
+use partitura_exam::{Mark, MarkColumn, MarkSheet, Marking, title_of};
+use partitura_lesson::practice::PathId;
+use yew::prelude::*;
+
+pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -> Html {
+    let sheet = MarkSheet::new(marking);
+    let begins_part = |place: usize| place == 0 || sheet.columns[place - 1].part != sheet.columns[place].part;
+    let cell = |row: usize, (place, column): (usize, &MarkColumn)| {
+        let (mark, words) = (&column.marks[row], column.words(row));
+        let content = match mark {
+            Mark::Failed(marks) if marks.verdicts[column.place].replay.is_some() => {
+                let (marks, hand_in, id, demand) =
+                    (marks.clone(), marking.hand_ins[row].clone(), column.part, column.place);
+                let watch = context.callback(move |context, _| {
+                    if let Some((file, replay)) = hand_in.work.design(id).zip(marks.verdicts[demand].replay.as_ref()) {
+                        watch_design(context, id, file, replay, PathId::Marks);
+                    }
+                });
+                button("", "watch")
+                    .label(format!("Play it, {words}"))
+                    .on(watch)
+                    .text(mark.sign())
+            }
+            _ => mark.sign().into(),
+        };
+        let class = match mark {
+            Mark::Right => "is-right",
+            Mark::Wrong(_) | Mark::Failed(_) => "is-wrong",
+            Mark::Missing | Mark::Waiting => "",
+        };
+        TableCell::new(content)
+            .title(words)
+            .class(class)
+            .class(begins_part(place).then_some("begins-part"))
+    };
+    let columns = || sheet.columns.iter().enumerate();
+    let mut head = vec![
+        TableCell::heading("Name"),
+        TableCell::heading(format!("Right, of {}", sheet.columns.len())),
+    ];
+    head.extend(columns().map(|(place, column)| TableCell::heading(place + 1).title(column.title.clone())));
+    head.extend(headings(["Notes"]));
+    let rows = sheet.rows.iter().enumerate().map(|(row, own)| {
+        let name = TableCell::heading(format!("{}. {}", row + 1, if hides_names { "" } else { &own.name }));
+        let marks = columns().map(|column| cell(row, column));
+        TableRow::new(
+            [name, TableCell::new(sheet.score(row))]
+                .into_iter()
+                .chain(marks)
+                .chain([TableCell::new(own.notes.join(" "))]),
+        )
+    });
+    html! {
+        <>
+            <div class="mark-sheet" role="group" aria-label="Marks" tabindex="0">
+                <DataTable {head} rows={rows.collect::<Vec<_>>()} ruled=true test_id="marks" />
+            </div>
+            for (place, column) in columns() {
+                <div class="marks-column">
+                    if begins_part(place) { <h2>{ title_of(column.part) }</h2> }
+                    <h3>{ format!("{}. {}", place + 1, column.title) }</h3>
+                    <p>{ column.summary() }</p>
+                </div>
+            }
+        </>
+    }
+}

@@ -1,0 +1,93 @@
+//! The questions and the demands of an assignment, to print: for students, or with the answers that the runs give.
+
+use crate::context::library::{self, Loaded, use_loaded};
+use crate::site::{FilesMissing, heading, print_button, waiting};
+use crate::worker::JobWorker;
+use partitura_exam::{Assignment, best_design, title_of};
+use partitura_lesson::{Answers, Ask, Scenario, Solution};
+use partitura_run::guess::{Given, Guess};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct WorksheetProps {
+    pub assignment: Assignment,
+    pub has_answers: bool,
+}
+
+async fn lessons(ids: Vec<&'static str>, has_answers: bool) -> Result<Vec<(Scenario, Vec<Solution>)>, String> {
+    if !has_answers {
+        return Ok(library::lessons(ids)
+            .await?
+            .into_iter()
+            .map(|lesson| (lesson, Vec::new()))
+            .collect());
+    }
+    let (mut worker, mut solved) = (JobWorker::start().await?, Vec::new());
+    for id in ids {
+        solved.push(worker.solve(id).await?);
+    }
+    Ok(solved)
+}
+
+#[component]
+pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
+    let (ids, has_answers) = (props.assignment.lessons(), props.has_answers);
+    let lessons = match use_loaded(true, move || lessons(ids.clone(), has_answers)) {
+        Loaded::Waiting => return waiting("Loading the lessons …"),
+        Loaded::Failed(problem, retry) => return html! { <FilesMissing what="The lessons" {problem} {retry} /> },
+        Loaded::Ready(lessons) => lessons,
+    };
+    let part = |id: &str| {
+        let Some((lesson, solutions)) = lessons.iter().find(|(lesson, _)| lesson.id == id) else {
+            return challenge(id, has_answers);
+        };
+        let steps = lesson.steps.iter().enumerate();
+        let questions = steps.filter_map(|(place, step)| Some(question(step.ask.as_ref()?, solutions.get(place))));
+        Some(html! { <ol>{ for questions }</ol> })
+    };
+    html! {
+        <main class="worksheet">
+            { heading(if has_answers { "Kafka: the answers" } else { "Kafka: a worksheet" }) }
+            if !has_answers { <p class="worksheet-line">{ "Name:" }</p> }
+            <p class="practice-buttons on-screen">{ print_button() }</p>
+            for id in &props.assignment.0 { <section><h2>{ title_of(id) }</h2>{ part(id) }</section> }
+        </main>
+    }
+}
+
+fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
+    let answer = solution.and_then(|solution| Guess::solved(0, Given::Pass, *solution).verdict(ask)?.solution);
+    let choices = match &ask.answers {
+        Answers::Choices(choices) => choices.iter().map(|choice| format!("☐ {}", choice.answer)).collect(),
+        Answers::Number(number) => vec![format!("______ {}", number.unit)],
+    };
+    html! {
+        <li>
+            { ask.question.to_string() }
+            if let Some((answer, why)) = answer {
+                <p><b>{ answer }{ ". " }</b>{ why.to_string() }</p>
+            } else {
+                if let Some(hint) = &ask.hint { { format!(" ({hint})") } }
+                <ul>for choice in choices { <li>{ choice }</li> }</ul>
+                <p class="worksheet-line">{ "Why?" }</p>
+            }
+        </li>
+    }
+}
+
+fn challenge(id: &str, has_answers: bool) -> Option<Html> {
+    let scenario = Scenario::built_in(id)?;
+    Some(html! {
+        <>
+            <p>{ scenario.summary.to_string() }{ " Which choice of your design meets each demand?" }</p>
+            if has_answers {
+                <p><b>{ "Many designs pass. This is the cheapest that we know:" }</b></p>
+                for sentence in best_design(id).ok()?.sentences() { <p>{ sentence }</p> }
+            } else {
+                <ol>
+                    for demand in &scenario.challenge.as_ref()?.demands { <li class="worksheet-line">{ &demand.title }{ ":" }</li> }
+                </ol>
+            }
+        </>
+    })
+}

@@ -1,0 +1,81 @@
+// A class: its link, a student's work, and the marks. `crates/exam` has the tests of damaged and equal hand-ins.
+
+import { readFileSync } from "node:fs";
+import { add, connect } from "./board.mjs";
+import { partitura, press, saved } from "./handouts.mjs";
+import { arrive, expect, expectAccessible, expectAccessibleEverywhere, id, phone, test, visit } from "./support.mjs";
+
+const link = (page, name) => page.getByRole("link", { name });
+
+test("the ready class is on the first screen, with a worksheet and its answers", async ({ page }) => {
+  await page.setViewportSize(phone);
+  await visit(page);
+  await expect(link(page, /^Teach a class/)).toBeInViewport({ ratio: 1 });
+  await link(page, /^Teach a class/).click();
+  await expect(page.locator("pre")).toContainText("#assignment;where-does-my-key-go,");
+  await expectAccessible(page);
+  const failover = page.getByRole("listitem").filter({ hasText: "When can producers write to P0 again?" });
+  await link(page, "Worksheet").click();
+  await expect(failover).toContainText("☐ At once");
+  await page.goBack();
+  await link(page, "Answers").click();
+  await expect(failover.locator("b")).toHaveText("After about 9 seconds.");
+  await expect(page.locator(".worksheet")).toContainText("A salt gives each ad");
+});
+
+test("homework goes from the teacher's link to the CSV", async ({ page }) => {
+  const [name, requests] = ["<b>Anna</b>", []];
+  page.on("request", (request) => requests.push(request.url().split("#")[0] + request.postData()));
+  await visit(page, "./#class;new");
+  await page.getByLabel("Add a challenge").selectOption("payments");
+  await expect(page.locator("pre")).toContainText("payments");
+  await page.getByLabel("Add a lesson").selectOption("broker-dies");
+  await page.getByRole("button", { name: /^Up: What happens/ }).click();
+  await expect(page.locator("pre")).toContainText("#assignment;broker-dies,payments");
+  await link(page, "Open it").click();
+
+  await link(page, /leader dies/).click();
+  for (const button of ["next", "answer-1"]) await id(page, button).click();
+  await page.keyboard.press("Control+z");
+  await id(page, "answer-2").click();
+  await link(page, "Your assignment").click();
+  const emptyBoard = await link(page, /Book each payment/).getAttribute("href");
+  await link(page, /Book each payment/).click();
+  await expect(id(page, "challenge")).toBeVisible();
+  await arrive(page);
+  await add(page, "consumers", "bookers");
+  await connect(page, "in", "payments");
+  await connect(page, "out", "ledger");
+  await link(page, "Your assignment").click();
+  await expect(page).toHaveURL(/#assignment;broker-dies/);
+  // An earlier address of the board does not replace the design.
+  await visit(page, `./${emptyBoard}`);
+  await link(page, "Your assignment").click();
+  await page.reload();
+  await expect(link(page, /Book each payment/)).toHaveAttribute("href", /bookers/);
+  await expect(page.locator(".path-lessons small")).toHaveText(["1 of 1 answered", "design saved"]);
+  await page.getByLabel("Your name").fill(name);
+  const file = await saved(page, "Save as a file");
+  await page.getByLabel("Your name").fill("Ben");
+  const copy = await page.locator("pre").textContent();
+
+  await visit(page, "./#class;mark");
+  await page.getByLabel("Choose files").setInputFiles(file);
+  await expect(id(page, "marks")).toContainText(name);
+  await page.getByRole("textbox").fill(`${copy.slice(0, -20)} Sorry, again: ${copy}`);
+  await expect(page.getByRole("alert")).toContainText("line 1 (Ben): the link is cut off");
+  await expect(id(page, "marked")).toHaveText("2 hand-ins marked.");
+  await expect(id(page, "marks")).toContainText("The same design for payments as no. 1.");
+  await expect(page.getByText("0 of 2 right. The most common mistake (2): At once.")).toBeVisible();
+  expect(readFileSync(await saved(page, "Save as CSV"), "utf8")).toBe(partitura("mark", file, copy, "--csv"));
+  await expectAccessibleEverywhere(page);
+
+  await id(page, "watch").first().click();
+  await expect(id(page, "watched")).toBeInViewport();
+  await arrive(page);
+  await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
+  expect(page.url() + (await page.content()) + requests).not.toContain("Anna");
+  await id(page, "watched").getByRole("link").click();
+  await press(page, "Another class");
+  await expect(id(page, "marks")).toHaveCount(0);
+});
