@@ -13,12 +13,14 @@ use crate::context::{Pace, files, use_run};
 use crate::lesson::{Task, TextPanel, caption};
 use crate::live::{LiveBar, awaits_picture};
 use crate::panel::{self, Panel};
+use crate::practice::mock::MockClock;
 use crate::slides::Slide;
 use crate::timeline::Timeline;
 use crate::views::{KeysView, Picture};
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_lesson::ViewId;
+use partitura_lesson::practice::PathId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_words::clock_ms;
@@ -36,6 +38,7 @@ pub(super) fn Page() -> Html {
     });
     use_focus_in_view(layout.view);
     let is_challenge = page.is_challenge() && !layout.is_presenting && layout.view.is_of_the_run();
+    let clock = (layout.path == Some(PathId::Mock)).then(|| html! { <MockClock /> });
     let folded = |is_folded: bool| if is_folded { "folded" } else { "open" };
     html! {
         <div
@@ -67,7 +70,7 @@ pub(super) fn Page() -> Html {
                 <KeysView />
                 if layout.view.is_of_the_run() {
                     if is_challenge {
-                        <ChallengePanel on_more={context.callback(more::choose)} clock={None::<Html>} />
+                        <ChallengePanel on_more={context.callback(more::choose)} {clock} />
                     } else {
                         <TextPanel />
                     }

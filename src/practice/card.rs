@@ -1,7 +1,8 @@
-//! One question: think against the timer, reveal the model answer, and say whether you knew it. For
+//! One question: think against the timer, reveal the model answer, and tick the points that you made. For
 //! *true or false?*, choose one of the two, and the page says whether you knew it.
 
 use super::parts::{go_to, prose};
+use super::points::{self, Points};
 use super::progress::{ProgressHandle, ProgressMsg};
 use super::shortcut::ShortcutButton;
 use super::timer::Countdown;
@@ -48,7 +49,7 @@ pub fn QuestionCard(props: &QuestionCardProps) -> Html {
             if card.revealed {
                 <h1>{ prose(&question.question) }</h1>
                 { model_answer(props, question, &card, first) }
-                { grades(props, subject, question.is_true.map(|truth| card.guess == Some(truth))) }
+                { way_on(props, subject, question, &card) }
             } else {
                 <h1 ref={first} tabindex="-1">{ prose(&question.question) }</h1>
                 if question.is_true.is_some() {
@@ -118,7 +119,7 @@ fn guesses(props: &QuestionCardProps) -> Html {
 /// The heading of the model answer.
 fn answer_title(question: &InterviewQuestion, card: &OpenCard) -> String {
     let Some(truth) = question.is_true else {
-        return "You could say".to_owned();
+        return points::TITLE.to_owned();
     };
     let verdict = if card.guess == Some(truth) {
         "✓ Right"
@@ -143,8 +144,16 @@ fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &
                 <h2 ref={heading} tabindex="-1" class={classes!(question.is_true.map(|_| "practice-verdict"))}>
                     { answer_title(question, card) }
                 </h2>
-                for paragraph in &question.answer {
-                    <p>{ prose(paragraph) }</p>
+                if question.is_true.is_some() {
+                    for paragraph in &question.answer {
+                        <p>{ prose(paragraph) }</p>
+                    }
+                } else {
+                    <Points
+                        question={question.clone()}
+                        made={card.points}
+                        on_change={send(props, |id, points| ProgressMsg::Tick { id, points })}
+                    />
                 }
                 <div class="practice-show">
                     <ShortcutButton shortcut="S" class="strong" text="Show me" href={show.to_string()} />
@@ -155,13 +164,16 @@ fn model_answer(props: &QuestionCardProps, question: &InterviewQuestion, card: &
     }
 }
 
-/// `is_right` is the result of a guess. Without one, the person says whether they knew the answer.
-fn grades(props: &QuestionCardProps, subject: &QuestionSubject, is_right: Option<bool>) -> Html {
+fn way_on(props: &QuestionCardProps, subject: &QuestionSubject, question: &InterviewQuestion, card: &OpenCard) -> Html {
+    let (is_known, text) = match question.is_true {
+        Some(truth) => (card.guess == Some(truth), "Next"),
+        None if card.points.is_known() => (true, "I knew it"),
+        None => (false, "I missed it"),
+    };
     let next = subject.after(&props.id);
     let next = next.map_or(PracticePage::Home, |next| PracticePage::Question(next.id.clone()));
-    let grade = |is_known: bool| {
+    let onclick = {
         let (progress, id, in_round) = (props.progress.dispatcher(), props.id.to_string(), props.in_round);
-        let next = next.clone();
         Callback::from(move |event: MouseEvent| {
             // The second half of a double click on Reveal must not count as an answer.
             if event.detail() > 1 {
@@ -180,12 +192,7 @@ fn grades(props: &QuestionCardProps, subject: &QuestionSubject, is_right: Option
     };
     html! {
         <div class="practice-buttons practice-grade">
-            if let Some(is_right) = is_right {
-                <ShortcutButton shortcut="Enter" class="quiet" text="Next" onclick={grade(is_right)} />
-            } else {
-                <ShortcutButton shortcut="1" class="quiet" text="I missed it" onclick={grade(false)} />
-                <ShortcutButton shortcut="2" class="quiet" text="I knew it" onclick={grade(true)} />
-            }
+            <ShortcutButton shortcut="Enter" class="quiet" {text} {onclick} />
         </div>
     }
 }

@@ -1,8 +1,10 @@
 //! The first page of the practice: the choices for a round, and all questions.
 
 use super::list::question_list;
+use super::missed_guesses::MissedGuesses;
 use super::parts::{ChoiceList, go_to, subject_options};
 use super::progress::{ProgressHandle, ProgressMsg};
+use super::progress_file::ProgressFile;
 use crate::site::use_first_focus;
 use partitura_lesson::practice::{Level, PracticeMemory, PracticePage, QuestionStatus, QuestionSubject, RoundOptions};
 use partitura_words::counted;
@@ -51,10 +53,12 @@ pub fn PracticeHome(HomeProps { progress, notice }: &HomeProps) -> Html {
             <p class="practice-lead">
                 { "Answer aloud, compare with a model answer, and watch the run that proves it." }
             </p>
+            <MissedGuesses />
             <div class="practice-box">{ round_options(progress) }{ round_buttons(progress) }</div>
             <h2>{ format!("All {} questions", progress.bank.questions().count()) }</h2>
             { for progress.bank.subjects.iter().map(subject) }
             <ForgetAnswers progress={progress.clone()} />
+            <ProgressFile />
         </main>
     }
 }
@@ -121,6 +125,7 @@ fn round_buttons(progress: &ProgressHandle) -> Html {
                 { format!("Start a round of {}", counted(size as u64, "question")) }
             </button>
             { true_or_false_button(progress) }
+            <a class="quiet" href={PracticePage::Mock(None).to_string()}>{ "Mock interview" }</a>
             { repeat_button(progress) }
         </div>
     }

@@ -5,8 +5,12 @@ mod card;
 mod cheat_sheet;
 mod home;
 mod list;
+mod missed_guesses;
+pub mod mock;
 mod parts;
+mod points;
 mod progress;
+mod progress_file;
 mod proof_bar;
 mod result;
 mod shortcut;
@@ -111,6 +115,7 @@ fn page(address: &PracticeAddress, progress: ProgressHandle) -> Html {
             let (bank, line) = (progress.bank.clone(), line.filter(|_| unknown.is_none()));
             html! { <CheatSheetPage key={address.to_string()} {bank} {line} {notice} /> }
         }
+        (PracticePage::Mock(shared), _) => html! { <mock::MockPage {progress} {shared} /> },
         (PracticePage::Question(id), _) if unknown.is_none() => {
             html! { <QuestionCard {progress} {id} in_round=false /> }
         }

@@ -1,6 +1,6 @@
 //! What the pages of the practice and the cheat sheet have in common.
 
-use gloo::utils::window;
+use crate::context::address;
 use partitura_lesson::Span;
 use partitura_lesson::practice::{self, PracticePage, QuestionBank};
 use web_sys::HtmlSelectElement;
@@ -17,7 +17,7 @@ pub fn prose(text: &str) -> Html {
 
 /// Opens a page by its address, so that the browser can go back.
 pub fn go_to(page: &PracticePage) {
-    let _ = window().location().set_hash(&page.to_string());
+    address::open_fragment(&page.to_string());
 }
 
 #[derive(PartialEq, Properties)]

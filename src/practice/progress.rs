@@ -5,12 +5,12 @@ use gloo::events::EventListener;
 use gloo::utils::window;
 use partitura_engine::base::Random;
 use partitura_lesson::BEFORE_AN_INTERVIEW;
-use partitura_lesson::practice::{PracticeMemory, QuestionBank, RoundOptions};
+use partitura_lesson::practice::{MadePoints, PracticeMemory, QuestionBank, RoundOptions};
 use std::rc::Rc;
 use web_sys::js_sys::Math;
 use yew::prelude::*;
 
-const STORAGE_KEY: &str = "partitura.practice";
+pub const STORAGE_KEY: &str = "partitura.practice";
 
 /// The questions, and what the person has made of them.
 #[derive(Clone)]
@@ -46,6 +46,10 @@ pub enum ProgressMsg {
     Reveal {
         id: String,
     },
+    Tick {
+        id: String,
+        points: MadePoints,
+    },
     Guess {
         id: String,
         is_true: bool,
@@ -70,7 +74,6 @@ impl Reducible for PracticeProgress {
         // Only what the person does is stored. Otherwise an idle tab would overwrite the round of a used one.
         let is_stored = !matches!(msg, ProgressMsg::Think { .. } | ProgressMsg::TakeStoredAnswers);
         let Self { bank, memory } = Rc::make_mut(&mut self);
-        let random = || Random::named(Math::random().to_bits(), "practice");
         match msg {
             ProgressMsg::Choose(options) => memory.options = options,
             ProgressMsg::StartRound => memory.start_round(bank, &mut random()),
@@ -82,6 +85,7 @@ impl Reducible for PracticeProgress {
                 card.used_ms = card.used_ms.saturating_add(ms);
             }
             ProgressMsg::Reveal { id } => memory.card_mut(&id).revealed = true,
+            ProgressMsg::Tick { id, points } => memory.card_mut(&id).points = points,
             ProgressMsg::Guess { id, is_true } => memory.guess(&id, is_true),
             ProgressMsg::Answer { id, is_known } => memory.answer(&id, is_known),
             ProgressMsg::AnswerInRound { is_known } => memory.answer_in_round(is_known),
@@ -95,6 +99,10 @@ impl Reducible for PracticeProgress {
         }
         self
     }
+}
+
+pub fn random() -> Random {
+    Random::named(Math::random().to_bits(), "practice")
 }
 
 fn stored_memory(bank: &QuestionBank) -> PracticeMemory {

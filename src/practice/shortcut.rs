@@ -19,10 +19,11 @@ pub struct ShortcutProps {
     pub onclick: Callback<MouseEvent>,
 }
 
-#[component]
-pub fn ShortcutButton(props: &ShortcutProps) -> Html {
+/// The element that a key clicks.
+#[hook]
+pub fn use_shortcut(shortcut: &'static str) -> NodeRef {
     let node = use_node_ref();
-    use_effect_with((props.shortcut, node.clone()), |(shortcut, node)| {
+    use_effect_with((shortcut, node.clone()), |(shortcut, node)| {
         let (shortcut, node) = (*shortcut, node.clone());
         let options = EventListenerOptions::enable_prevent_default();
         let listener = EventListener::new_with_options(&document(), "keydown", options, move |event| {
@@ -35,6 +36,12 @@ pub fn ShortcutButton(props: &ShortcutProps) -> Html {
         });
         move || drop(listener)
     });
+    node
+}
+
+#[component]
+pub fn ShortcutButton(props: &ShortcutProps) -> Html {
+    let node = use_shortcut(props.shortcut);
     html! {
         <@{if props.href.is_some() { "a" } else { "button" }}
             ref={node}

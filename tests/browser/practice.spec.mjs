@@ -1,6 +1,7 @@
 // Interview practice and the cheat sheet. `crates/run/tests/practice.rs` checks the run of every question.
 
 import { readFileSync } from "node:fs";
+import { saved } from "./handouts.mjs";
 import {
   arrive,
   expect,
@@ -28,6 +29,7 @@ const asked = (page) => page.locator(".practice-card").getAttribute("data-questi
 async function answer(page, isKnown) {
   const question = await asked(page);
   await button(page, "Reveal the answer").click();
+  for (const point of isKnown ? [0, 2] : [1]) await page.getByRole("checkbox").nth(point).check();
   await button(page, isKnown ? "I knew it" : "I missed it").click();
   return question;
 }
@@ -114,7 +116,9 @@ test("Show me plays the run without another guess, and leads back to the answer,
   await page.reload();
   await link(page, "Back to the question").press("Enter");
   await expect(page.locator(".practice-notes p")).toHaveText("<b>2 sends</b>");
-  await page.keyboard.press("2");
+  for (const key of "12") await page.keyboard.press(key);
+  await expect(button(page, "I knew it")).toBeVisible();
+  await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/question=idempotence$/);
 
   // Opened as a lesson, another step still asks.
@@ -194,4 +198,37 @@ test("a missing file, an unknown question and damaged answers do not stop the pr
   await expect(page.getByRole("alert")).toContainText("There is no question “nothing”");
   await button(page, "Repeat the 1 you missed").click();
   expect(await asked(page)).toBe("acks");
+});
+
+test("a lesson ends with its score, a missed guess comes back on the next day, and a file keeps it", async ({
+  page,
+}) => {
+  await visit(page, "./#v1;scenario=broker-dies;step=2");
+  const question = await id(page, "question").textContent();
+  // No frame is drawn, so the clip never shows its answer.
+  for (const name of ["answer-1", "finish-clip", "next", "next", "next"]) await id(page, name).click();
+  await expect(id(page, "score")).toContainText("You guessed 0 of 1 right");
+  await id(page, "score").getByRole("link").click();
+  await expect(title(page)).toContainText("Practise");
+  await expect(id(page, "missed-guesses")).toHaveCount(0);
+
+  const file = await saved(page, "Save progress as a file");
+  await page.evaluate(() => localStorage.clear());
+  await page
+    .getByLabel("Load progress")
+    .setInputFiles({ name: "a.txt", mimeType: "text/plain", buffer: Buffer.from("A") });
+  await expect(page.getByText("a.txt is no file of progress.")).toBeVisible();
+  await page.addInitScript(() => {
+    const { getTime } = Date.prototype;
+    Date.prototype.getTime = function () {
+      return getTime.call(this) + 24 * 3_600_000;
+    };
+  });
+  await page.getByLabel("Load progress").setInputFiles(file);
+  await link(page, question).click();
+  for (const name of ["answer-2", "finish-clip"]) await id(page, name).click();
+  await playUntil(page, (expect) => expect(id(page, "verdict")).toHaveClass(/right/));
+  await id(page, "path-result").click();
+  await expect(title(page)).toContainText("Practise");
+  await expect(id(page, "missed-guesses")).toHaveCount(0);
 });

@@ -66,7 +66,7 @@ pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) 
                     chosen={sheet.subject.clone()}
                     {on_choose}
                 />
-                <button class="strong" onclick={|_| drop(window().print())}>{ "Print" }</button>
+                { crate::site::print_button() }
             </div>
             <div class="cheat-subjects" ref={subjects}>
                 for subject in sheet.subjects(bank) {

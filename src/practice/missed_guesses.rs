@@ -1,0 +1,30 @@
+//! The guesses that were missed on an earlier day. Each is asked again in its lesson, with its picture.
+
+use crate::browser::today;
+use crate::context::Kept;
+use partitura_lesson::practice::{JudgedGuess, JudgedGuesses, PathId};
+use yew::prelude::*;
+use yewdux::use_store_value;
+
+/// More would push the round out of sight. The others follow when these are answered.
+const MOST: usize = 3;
+
+#[component]
+pub fn MissedGuesses() -> Html {
+    let kept = use_store_value::<Kept<JudgedGuesses>>();
+    let due: Vec<&JudgedGuess> = kept.0.due(today()).collect();
+    html! {
+        if !due.is_empty() {
+            <section class="practice-box practice-missed" data-testid="missed-guesses">
+                <h2>{ format!("First guess again: you missed {} in the lessons", due.len()) }</h2>
+                <ul class="practice-list">
+                    for guess in due.iter().take(MOST) {
+                        <li>
+                            <a href={PathId::Practice.address_of(&guess.lesson, Some(guess.step))}>{ &guess.question }</a>
+                        </li>
+                    }
+                </ul>
+            </section>
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! A model answer as three points. The candidate ticks those that they have made.
+
+use super::parts::prose;
+use super::shortcut::use_shortcut;
+use partitura_lesson::practice::{InterviewQuestion, MadePoints};
+use yew::prelude::*;
+
+pub const TITLE: &str = "You could say this. Tick the points that you made.";
+
+#[derive(PartialEq, Properties)]
+pub struct PointsProps {
+    pub question: InterviewQuestion,
+    pub made: MadePoints,
+    pub on_change: Callback<MadePoints>,
+}
+
+#[component]
+pub fn Points(
+    PointsProps {
+        question,
+        made,
+        on_change,
+    }: &PointsProps,
+) -> Html {
+    let boxes = [use_shortcut("1"), use_shortcut("2"), use_shortcut("3")];
+    let point = |(place, (text, node)): (usize, (&str, NodeRef))| {
+        let mut toggled = *made;
+        toggled.0[place] ^= true;
+        html! {
+            <label class="practice-point">
+                <input
+                    ref={node} type="checkbox" checked={made.0[place]} onchange={on_change.reform(move |_| toggled)}
+                />
+                <span>{ prose(text) }</span><kbd aria-hidden="true">{ place + 1 }</kbd>
+            </label>
+        }
+    };
+    question
+        .points()
+        .into_iter()
+        .zip(boxes)
+        .enumerate()
+        .map(point)
+        .collect()
+}
