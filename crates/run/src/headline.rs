@@ -79,7 +79,7 @@ impl Headline {
             (None, None) if shown.is_empty() && is_dead_letter => (
                 2,
                 HeadlineTone::Plain,
-                "A record has failed too often: it is a dead letter".to_owned(),
+                "A record is given up: it is a dead letter".to_owned(),
             ),
             (None, told) => told?,
             (Some(shown), told) => {
