@@ -79,6 +79,12 @@ fn of_repeats(way: &Way) -> Cause {
         let has_transactions = writers.any(|writer| setup.groups[writer].application.has_transactions());
         is_blind && has_transactions && read(**group, Measure::TRANSACTIONS_ABORTED) > 0
     };
+    // What a step repeats after an abort shows only to a reader of aborted records. A database is in no transaction.
+    let repeats_work = |focus: &&Focus| {
+        let is_undone =
+            focus.group().application.has_transactions() && focus.group().downstream.name != way.database.name;
+        !is_undone && read(**focus, Measure::REDELIVERED) > 0
+    };
     let at_source = |measure| way.topics.first().map_or(0, |source| read(*source, measure));
     let has_two_ways = way.groups.windows(2).any(|pair| pair[0].group == pair[1].group);
     let repeat = if has_two_ways {
@@ -89,7 +95,7 @@ fn of_repeats(way: &Way) -> Cause {
     } else if at_source(Measure::DUPLICATED) > 0 {
         hint = Hint::Idempotence;
         "producers without idempotence have sent them again".to_owned()
-    } else if let Some(group) = groups.iter().rfind(|group| read(**group, Measure::REDELIVERED) > 0) {
+    } else if let Some(group) = groups.iter().rfind(repeats_work) {
         format!("{} reads again what it had not committed", the_group(*group))
     } else if let Some(group) = way.groups.iter().rfind(reads_aborted) {
         format!("{} reads the records of an aborted transaction", the_group(*group))

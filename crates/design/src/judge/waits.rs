@@ -38,8 +38,8 @@ pub(super) fn cause(way: &Way, overload: Overload, allowed_us: Micros, has_crash
         .or(long)
         .or_else(|| overload.cause(way.design, allowed_us).filter(|cause| !is_burst(cause)))
         .or(short)
-        .or_else(|| overload.backlog())
         .or_else(|| way.groups.iter().find_map(|group| of_transactions(*group)))
+        .or_else(|| overload.backlog())
 }
 
 /// A topic does not get its records.
@@ -228,7 +228,8 @@ fn of_linger(source: Focus) -> Option<Hold> {
 }
 
 fn of_transactions(focus: Focus) -> Option<Cause> {
-    (read(focus, Measure::UNSTABLE) > 0).then(|| {
+    // Most of what waits is behind the last stable offset.
+    (2 * read(focus, Measure::UNSTABLE) > read(focus, Measure::UNPROCESSED)).then(|| {
         Hint::CommitOften.because(format!(
             "{} waits for a transaction that is still open",
             the_group(focus)
