@@ -16,7 +16,7 @@ pub fn MissedGuesses() -> Html {
     html! {
         if !due.is_empty() {
             <section class="practice-box practice-missed" data-testid="missed-guesses">
-                <h2>{ format!("First guess again: you missed {} in the lessons", due.len()) }</h2>
+                <h2>{ format!("You missed {} in the lessons. Guess again:", due.len()) }</h2>
                 <ul class="practice-list">
                     for guess in due.iter().take(MOST) {
                         <li>

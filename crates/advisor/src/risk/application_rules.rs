@@ -75,7 +75,7 @@ pub(super) static RULES: [Rule; 3] = [
             moment.script.act(moment.at_ms + 2_000, "downstream:up");
             12
         },
-        remark: Some("With stop, it pauses the partition, and goes on polling."),
+        remark: Some("With stop, the consumer pauses the partition and still polls."),
     },
 ];
 
