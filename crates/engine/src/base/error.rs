@@ -72,6 +72,10 @@ errors! {
     RebalanceInProgress = 27, "REBALANCE_IN_PROGRESS", false, false;
     /// The client's user has no ACL for this on the topic.
     TopicAuthorizationFailed = 29, "TOPIC_AUTHORIZATION_FAILED", false, false;
+    /// The client's user has no ACL for this on the group.
+    GroupAuthorizationFailed = 30, "GROUP_AUTHORIZATION_FAILED", false, false;
+    /// The client's user has no ACL for this on the transactional id.
+    TransactionalIdAuthorizationFailed = 53, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", false, false;
     /// The client's user has no ACL for this on the cluster.
     ClusterAuthorizationFailed = 31, "CLUSTER_AUTHORIZATION_FAILED", false, false;
     /// A topic with this name exists.

@@ -69,7 +69,7 @@ impl AdminClient {
         let kind = ClientKind::Consumer;
         let config = ClientConfig {
             kind,
-            credentials: crate::wire::Credentials::Valid,
+            login: None,
             max_in_flight: 1,
             request_timeout_us: 30_000_000,
             retry: Backoff::new(kind, RETRY_BACKOFF_US, 1_000_000),

@@ -5,7 +5,7 @@ use crate::apps::workload::{Interval, KeySampler, Keying};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId, TopicId, ValueId};
 use crate::handover::ProducerCall;
 use crate::server::share::ShareCall;
-use crate::wire::{AdminRequest, NewTopic, SeekTo};
+use crate::wire::{AdminRequest, Login, NewTopic, SeekTo};
 use std::sync::Arc;
 
 /// What happens to a consumer of Kafka, and so to the consumer in the same place of each other broker.
@@ -82,8 +82,8 @@ pub enum NodeCommand {
     Transaction(ProducerCall),
     /// Producer with transactions: close, and open a producer with this `transactional.id`.
     SetTransactionalId(Arc<str>),
-    /// Producer: show valid credentials from now on.
-    FixCredentials,
+    /// Producer: sign in with this login from now on.
+    SetLogin(Arc<Login>),
     /// Consumer: the process dies when this call returns the next time.
     CrashAfter(CallName),
     /// Broker as leader: abort the transaction that begins at this offset.

@@ -6,9 +6,7 @@ use crate::handover::Handover;
 use crate::log::Batch;
 use crate::server::share::ShareStates;
 use crate::trace::{Fact, FatalError, Sent, Trace};
-use crate::wire::{
-    AdminRequest, Channel, Credentials, Message, Request, RequestBody, Response, ResponseBody, WorkMessage,
-};
+use crate::wire::{AdminRequest, Channel, Message, Request, RequestBody, Response, ResponseBody, WorkMessage};
 use std::ops::Range;
 
 /// A node's requests to the world.
@@ -202,7 +200,7 @@ impl<'w> Ctx<'w> {
         let request = Request {
             correlation,
             channel,
-            credentials: Credentials::Valid,
+            login: None,
             client_id: None,
             body,
         };
@@ -214,7 +212,7 @@ impl<'w> Ctx<'w> {
         let request = Request {
             correlation,
             channel,
-            credentials: Credentials::Valid,
+            login: None,
             client_id: None,
             body,
         };

@@ -14,6 +14,7 @@ mod loose_part;
 mod network;
 mod nodes;
 mod outputs;
+mod rights;
 mod setting;
 mod suggest;
 mod tool_fields;

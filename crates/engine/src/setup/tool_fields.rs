@@ -80,6 +80,8 @@ fn tables(call: AdminCall) -> Option<[&'static str; 2]> {
         | AdminCall::FindCoordinator
         | AdminCall::CommitOffsets
         | AdminCall::DeleteOffsets
+        | AdminCall::CreateAcl
+        | AdminCall::DeleteAcl
         | AdminCall::AlterShareOffsets => return None,
     })
 }
@@ -90,6 +92,9 @@ fn tables(call: AdminCall) -> Option<[&'static str; 2]> {
 ///
 /// Returns a message that names the first field or value that the call does not take.
 pub(crate) fn checked_fields(call: AdminCall, fields: &Fields) -> Result<Fields, String> {
+    if matches!(call, AdminCall::CreateAcl | AdminCall::DeleteAcl) {
+        fields.acl("")?;
+    }
     let Some(tables) = tables(call) else {
         return Ok(fields.clone());
     };

@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** only `observe` depends on the world; a node sees only a [`Ctx`].
 
+mod access;
 mod apps;
 mod authority;
 mod availability;
@@ -401,6 +402,9 @@ impl World {
     fn post_messages(&mut self, from: NodeId) {
         if self.has_external_clients() {
             self.filter_for_externals(from);
+        }
+        if self.setup.broker.is_secured {
+            self.learn_names_in_requests();
         }
         for (to, message, bytes, cause) in self.outbox.messages.drain(..) {
             let parcel = Parcel {

@@ -22,6 +22,7 @@ use crate::server::controller::Controller;
 use crate::server::share::ShareStates;
 use crate::setup::{Limits, Setup};
 use crate::trace::Trace;
+use crate::wire::Credentials;
 use std::sync::Arc;
 
 impl World {
@@ -148,10 +149,11 @@ pub(super) fn bootstrap(setup: &Setup) -> Arc<[BrokerId]> {
 fn nodes(setup: &Setup) -> Nodes {
     let stream = |node: NodeId| Random::named(setup.seed, &node.to_string());
     let controller_config = Arc::new(setup.controller.clone());
+    let first_access: Arc<[_]> = setup.first_access().into();
     let controllers = (1..=setup.controllers).map(|number| {
         let mut stream = stream(NodeId::Controller(number));
         let controller = Controller::new(number, setup.controllers, controller_config.clone(), &mut stream);
-        (controller, stream)
+        (controller.with_first_access(first_access.clone()), stream)
     });
     let config = Arc::new(setup.broker.clone());
     let brokers = (1..=setup.brokers).map(|number| new_broker(setup, BrokerId(number), config.clone()));
@@ -194,6 +196,7 @@ pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random
         if config.client_id.is_empty() {
             config.client_id = config.topic.clone();
         }
+        config.login = setup.login(&setup.user_of_producers(index), config.credentials);
         let producer = Producer::new(number, Arc::new(config), bootstrap(setup));
         producers.push((
             producer,
@@ -273,6 +276,7 @@ fn share_consumers(setup: &Setup) -> Vec<(ShareConsumer, Random)> {
             let random = Random::named(setup.seed, &node.to_string());
             let own = setup.own_share_consumers.iter().find(|(of, _)| *of == number);
             let mut config = own.map_or(&config, |(_, own)| own).clone();
+            config.consumer.login = config.consumer.login.or(setup.login(&group.name, Credentials::Valid));
             config.consumer.topics = vec![of_topic.name.as_str().into()];
             consumers.push((ShareConsumer::new(number, Arc::new(config), bootstrap(setup)), random));
         }

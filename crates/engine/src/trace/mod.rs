@@ -21,6 +21,7 @@ mod readable;
 mod reads;
 mod reason;
 mod recent;
+mod right;
 mod sent;
 mod share;
 mod text;
@@ -50,6 +51,7 @@ pub(crate) use reason::{BatchWhy, ReconcileStep};
 pub use reason::{
     Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, Reason, ShareStep, WorkStep,
 };
+pub use right::{ResourceName, Right};
 pub use sent::Sent;
 pub(crate) use share::ShareCounters;
 pub use share::ShareFact;

@@ -1,6 +1,6 @@
 //! Requests of an administrator that a broker forwards to the active controller (KIP-590).
 
-use super::ConfigEntry;
+use super::{Acl, ConfigEntry};
 use crate::base::{BrokerId, ErrorCode, PartitionId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -38,6 +38,13 @@ pub enum ForwardedRequest {
         changes: Vec<(Arc<str>, ConfigChange)>,
         /// Whether all other configs of the resource are deleted, as with the older `AlterConfigs`.
         replaces_all: bool,
+    },
+    /// `CreateAcls` or `DeleteAcls`, for exactly one ACL.
+    AlterAcl {
+        /// The ACL.
+        acl: Box<Acl>,
+        /// Whether it is added, or else removed.
+        is_added: bool,
     },
     /// `ElectLeaders`.
     ElectLeader {

@@ -223,6 +223,13 @@ pub enum AdminRequest {
         /// All settings of the group.
         config: Arc<ShareConfig>,
     },
+    /// `CreateAcls` or `DeleteAcls`, for exactly one ACL.
+    AlterAcl {
+        /// The ACL.
+        acl: Box<super::Acl>,
+        /// Whether it is added, or else removed.
+        is_added: bool,
+    },
     /// `AlterClientQuotas` of every client-id.
     AlterClientQuotas {
         /// The kind of quota.

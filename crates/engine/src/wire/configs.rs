@@ -1,6 +1,6 @@
 //! Dynamic configs: the texts that `kafka-configs` sets and shows (KIP-226, KIP-339).
 
-use super::{AdminRequest, ConfigDefinition, QuotaType, TopicState};
+use super::{AdminRequest, ConfigDefinition, Login, QuotaType, TopicState};
 use crate::log::LogConfig;
 use std::sync::Arc;
 
@@ -19,6 +19,15 @@ pub struct ConfigEntry {
 }
 
 impl ConfigEntry {
+    /// Sets the password of a user, or deletes it (`UserScramCredentialRecord`).
+    pub fn password(user: &str, password: Option<&str>) -> Self {
+        Self {
+            resource: resource_of_user(user).into(),
+            name: Login::MECHANISM.into(),
+            value: password.map(Into::into),
+        }
+    }
+
     /// The type and the `client.id`, if this is a quota of bytes for clients. The id is empty for the default.
     pub(crate) fn client_quota(&self) -> Option<(QuotaType, String)> {
         let id = self.resource.strip_prefix("clients/")?;
@@ -50,6 +59,10 @@ impl ConfigEntry {
     }
 }
 
+fn resource_of_user(user: &str) -> String {
+    format!("users/{}", user.replace('/', "%2F"))
+}
+
 /// All dynamic configs of a cluster, sorted by resource and name. Most runs have none.
 #[derive(Debug, Clone, Default)]
 pub struct Configs(Vec<ConfigEntry>);
@@ -78,6 +91,11 @@ impl Configs {
     /// One value.
     pub fn get(&self, resource: &str, name: &str) -> Option<&str> {
         self.0[self.place(resource, name).ok()?].value.as_deref()
+    }
+
+    /// The password of a user; `None` if there is no such user.
+    pub fn password_of(&self, user: &str) -> Option<&str> {
+        self.get(&resource_of_user(user), Login::MECHANISM)
     }
 
     /// The cluster's `min.insync.replicas`, if it was changed.

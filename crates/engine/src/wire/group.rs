@@ -167,4 +167,6 @@ pub struct OffsetFetchResponse {
     pub offsets: Vec<(PartitionId, OffsetAndMetadata)>,
     /// The partitions with offsets in an open transaction. The client must ask again (`UNSTABLE_OFFSET_COMMIT`).
     pub unstable: Vec<PartitionId>,
+    /// Partitions with an offset whose topic the user may not describe. Their offsets are left out.
+    pub unauthorized: Vec<PartitionId>,
 }

@@ -21,8 +21,8 @@ use super::transaction::{
     TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
 };
 use super::{
-    AdminRefusal, Credentials, Envelope, Features, GroupDescription, MetadataImage, ProducedPartition, SocketId,
-    WorkMessage,
+    AdminRefusal, Envelope, Features, GroupDescription, Login, MetadataImage, ProducedPartition, SignInFailure,
+    SocketId, WorkMessage,
 };
 use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId};
 use std::sync::Arc;
@@ -124,7 +124,7 @@ apis! {
     EndTxn(EndTransactionRequest) => TransactionResponse;
     WriteTxnMarkers(WriteMarkersRequest) => Vec<ProducedPartition>;
     /// Stands for the handshakes of TLS and SASL. Only a failed one is sent, as the response to the first request.
-    SaslAuthenticate => Credentials;
+    SaslAuthenticate => SignInFailure;
     /// Deletes a group's offsets of these partitions (KIP-496).
     OffsetDelete(Box<(GroupId, Vec<PartitionId>)>) => ErrorCode;
     ApiVersions => Features;
@@ -196,8 +196,8 @@ pub struct Request {
     pub correlation: u32,
     /// The connection that carries it.
     pub channel: Channel,
-    /// Those of its connection.
-    pub credentials: Credentials,
+    /// What its client shows to a secured listener. The cluster's own nodes and its operator have none.
+    pub login: Option<Arc<Login>>,
     /// The sender's `client.id`, by which quotas apply. Brokers and some simulated clients have none.
     pub client_id: Option<Arc<str>>,
     /// The content.

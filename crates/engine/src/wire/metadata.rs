@@ -1,6 +1,6 @@
 //! Cluster metadata: the records of the metadata log, and the image that nodes build from them (KIP-500).
 
-use super::{ConfigEntry, Configs, QuotaType};
+use super::{Acl, ConfigEntry, Configs, QuotaType};
 use crate::base::{
     BrokerEpoch, BrokerId, EventId, GroupId, LeaderEpoch, Offset, PartitionId, ProducerId, QuorumEpoch, ShortMap,
     TopicId,
@@ -85,6 +85,13 @@ pub enum MetadataRecord {
     },
     /// `ConfigRecord` with the text of any config. The records above have what the simulation makes of it.
     Config(ConfigEntry),
+    /// `AccessControlEntryRecord` or `RemoveAccessControlEntryRecord`.
+    AccessControlEntry {
+        /// The ACL.
+        acl: Arc<Acl>,
+        /// Whether it is added, or else removed.
+        is_added: bool,
+    },
     /// `ClientQuotaRecord` of every client-id.
     ClientQuota {
         /// The kind of quota.
@@ -241,6 +248,11 @@ pub struct MetadataImage {
     pub share_groups: ShortMap<GroupId, Arc<ShareConfig>>,
     /// The configs that were set with `kafka-configs`.
     pub configs: Configs,
+    /// The ACLs, the oldest first.
+    pub acls: Arc<[Acl]>,
+    /// Only in the response to a user: the topics with `TOPIC_AUTHORIZATION_FAILED`, and their ids if they exist. They
+    /// are missing in all else.
+    pub unauthorized: Vec<(Arc<str>, Option<TopicId>)>,
 }
 
 impl MetadataImage {
@@ -294,6 +306,10 @@ impl MetadataImage {
                         None => by_id.remove(id.as_str()),
                     };
                 }
+            }
+            MetadataRecord::AccessControlEntry { acl, is_added } => {
+                let others = self.acls.iter().filter(|other| *other != &**acl);
+                self.acls = others.chain(is_added.then_some(&**acl)).cloned().collect();
             }
             MetadataRecord::ProducerIds { next } => self.next_producer_id = *next,
             MetadataRecord::TopicConfig {
@@ -350,7 +366,14 @@ impl MetadataImage {
 
     /// Whether the topic has existed, and no longer does.
     pub fn is_deleted(&self, topic: TopicId) -> bool {
-        topic.0 < self.next_topic_id && !self.topics.contains_key(&topic)
+        topic.0 < self.next_topic_id
+            && !self.topics.contains_key(&topic)
+            && self.unauthorized.iter().all(|(_, hidden)| *hidden != Some(topic))
+    }
+
+    /// Whether the response has `TOPIC_AUTHORIZATION_FAILED` for the topic.
+    pub fn is_unauthorized(&self, topic: &str) -> bool {
+        self.unauthorized.iter().any(|(name, _)| **name == *topic)
     }
 
     /// The partition's current leader.

@@ -1,12 +1,13 @@
 //! The protocol: requests, responses and errors with Kafka's names, and the identifiers in them.
 
+mod access;
 mod admin;
 mod cluster;
 mod config_check;
 mod config_definition;
 mod configs;
 mod consumer_group;
-mod credentials;
+mod error_response;
 mod external;
 mod group;
 mod group_description;
@@ -24,6 +25,8 @@ mod transaction;
 mod wire_size;
 mod work;
 
+pub(crate) use access::Need;
+pub use access::{Acl, AclOperation, Authorizer, Credentials, Login, Permissions, Proof, ResourceType, SignInFailure};
 pub use admin::{AdminRefusal, ConfigChange, CreatableTopic, Envelope, ForwardedRequest};
 pub use cluster::{AdminRequest, AlteredPartition, LogChange, NewTopic, QuorumRole, QuotaType};
 pub(crate) use cluster::{
@@ -37,7 +40,6 @@ pub use config_definition::{ConfigDefinition, as_double, rounded_outward};
 pub(crate) use configs::{ALL_BROKERS, ConfigEntry, Configs};
 pub use consumer_group::{ConsumerGroupHeartbeatRequest, JOIN_EPOCH};
 pub(crate) use consumer_group::{ConsumerGroupHeartbeatResponse, LEAVE_EPOCH, STATIC_LEAVE_EPOCH};
-pub use credentials::Credentials;
 pub use external::{ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, SocketId};
 pub(crate) use group::{
     FindCoordinatorResponse, JoinGroupResponse, JoinedMember, OffsetCommitResponse, SyncGroupResponse,

@@ -56,7 +56,7 @@ pub struct ProduceRequest {
 }
 
 /// The response to a [`ProduceRequest`].
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct ProduceResponse {
     /// The results, in the order of the batches.
     pub partitions: Vec<ProducedPartition>,
@@ -126,7 +126,7 @@ pub struct FetchPartition {
 }
 
 /// The response to a [`FetchRequest`].
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub struct FetchResponse {
     /// The requested partitions in their order, except the unchanged ones. Empty if the client is over its quota.
     pub partitions: Vec<FetchedPartition>,
@@ -162,6 +162,26 @@ pub struct FetchedPartition {
     pub served_by: ServedBy,
     /// Whole batches, starting with the one that contains the fetch offset.
     pub entries: Vec<LogEntry>,
+}
+
+impl FetchedPartition {
+    /// An answer with nothing but an error, or with none.
+    #[inline]
+    pub(crate) fn without_records(partition: PartitionId, error: ErrorCode) -> Self {
+        Self {
+            partition,
+            error,
+            high_watermark: 0,
+            fetch_offset: 0,
+            last_stable: 0,
+            aborted: Vec::new(),
+            log_start: 0,
+            log_end: 0,
+            diverging: None,
+            served_by: ServedBy::Leader,
+            entries: Vec::new(),
+        }
+    }
 }
 
 /// Which replica serves a consumer's fetch of a partition (KIP-392).

@@ -20,10 +20,11 @@ pub(crate) use truncation::{divergent_offset, is_former_leader};
 use crate::base::Micros;
 
 /// The settings that all clients have (`CommonClientConfigs`).
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub(crate) struct ClientConfig {
     pub(crate) kind: ClientKind,
-    pub(crate) credentials: crate::wire::Credentials,
+    /// `sasl.jaas.config`, and the certificate.
+    pub(crate) login: Option<std::sync::Arc<crate::wire::Login>>,
     /// `max.in.flight.requests.per.connection`. Only batches count.
     pub(crate) max_in_flight: usize,
     /// `request.timeout.ms`.

@@ -6,7 +6,7 @@ use super::{ClientConfig, ClientKind};
 use crate::base::{BrokerId, EventId, Micros, ShortMap};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
-use crate::wire::{Acks, Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Credentials, Message, Request, RequestBody};
+use crate::wire::{Acks, Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Login, Message, Request, RequestBody};
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
 
@@ -84,12 +84,12 @@ impl NetworkClient {
         }
     }
 
-    pub(crate) fn credentials(&self) -> Credentials {
-        self.config.credentials
+    pub(crate) fn login(&self) -> Option<&Arc<Login>> {
+        self.config.login.as_ref()
     }
 
-    pub(crate) fn set_credentials(&mut self, credentials: Credentials) {
-        self.config.credentials = credentials;
+    pub(crate) fn set_login(&mut self, login: Arc<Login>) {
+        self.config.login = Some(login);
     }
 
     /// Sets the `client.id` in its requests. An empty one is left out.
@@ -119,7 +119,7 @@ impl NetworkClient {
         let request = Request {
             correlation,
             channel,
-            credentials: self.config.credentials,
+            login: self.config.login.clone(),
             client_id: self.client_id.clone(),
             body,
         };

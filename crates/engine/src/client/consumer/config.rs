@@ -169,6 +169,12 @@ config! {
         /// one quota. Empty gives each its own, such as consumer-billing-1.
         #[setting(407, group.client.id, Consumers, OPTIONAL_NAME)]
         pub client_id: Arc<str> = "".into(),
+        /// With security.protocol=SASL_SSL, the user of the consumers and of all that their application writes. Empty
+        /// for the name of the group. The cluster starts with this user, and with the least rights that it needs.
+        #[setting(2255, group.sasl.username, Systems, OPTIONAL_NAME, inherited(false))]
+        pub user: Arc<str> = "".into(),
+        /// What the consumer shows to a secured listener. The world makes it from the user.
+        pub login: Option<Arc<crate::wire::Login>> = None,
         /// Whether the consumer adds its number to `group.instance.id`.
         pub numbers_instance_id: bool = true,
         /// The rack that the consumers name in their fetches, so that they can read from a follower there. Consumer 1
@@ -189,7 +195,7 @@ impl ConsumerConfig {
         let kind = ClientKind::Consumer;
         ClientConfig {
             kind,
-            credentials: crate::wire::Credentials::Valid,
+            login: self.login.clone(),
             max_in_flight: 100, // `ConsumerUtils.CONSUMER_MAX_INFLIGHT_REQUESTS_PER_CONNECTION`
             request_timeout_us: self.request_timeout_us,
             retry: Backoff::new(kind, self.retry_backoff_us, self.retry_backoff_max_us),

@@ -8,7 +8,7 @@ use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::log::{Record, Timestamp};
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
-use crate::wire::Credentials;
+use crate::wire::SignInFailure;
 use std::collections::VecDeque;
 
 /// The application whose thread calls `send()`. No call really blocks here, so the producer says when one returns.
@@ -243,14 +243,14 @@ impl Producer {
     }
 
     /// The broker has refused the credentials. `send()` does not wait any longer (`Metadata.fatalError`).
-    pub(super) fn on_unauthenticated(&mut self, credentials: Credentials, caller: &mut dyn Caller, ctx: &mut Ctx) {
+    pub(super) fn on_unauthenticated(&mut self, failure: SignInFailure, caller: &mut dyn Caller, ctx: &mut Ctx) {
         self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
         self.metadata.request_update();
         self.blocked.blocks += 1;
         let blocked = std::mem::take(&mut self.blocked.records);
         for pending in &blocked {
             ctx.record(Fact::AuthenticationFailed {
-                exception: credentials.exception(),
+                exception: failure.exception(),
             });
             match pending.ticket {
                 Some(ticket) => self.tell_relayed(ticket, Err(Exception::Kafka), ctx),

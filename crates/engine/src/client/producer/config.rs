@@ -44,6 +44,12 @@ config! {
             Choice(&["valid", "no-password", "wrong-password", "read-only", "expired-certificate"]), inherited(false)
         )]
         pub credentials: crate::wire::Credentials = crate::wire::Credentials::Valid,
+        /// With security.protocol=SASL_SSL, the user of the producers. Empty for one such as orders-producer. The
+        /// cluster starts with this user, and with the least rights that it needs.
+        #[setting(2250, sasl.username, Systems, OPTIONAL_NAME, inherited(false))]
+        pub user: Arc<str> = "".into(),
+        /// What the producer shows to a secured listener. The world makes it from the user and the credentials.
+        pub login: Option<Arc<crate::wire::Login>> = None,
         /// How the producer compresses each batch. It saves network and disk, but only in batches of many records.
         #[setting(632, compression.type, Producers, Choice(&["none", "gzip", "snappy", "lz4", "zstd"]))]
         pub compression: Codec = Codec::None,
@@ -206,7 +212,7 @@ impl ProducerConfig {
         let kind = ClientKind::Producer;
         ClientConfig {
             kind,
-            credentials: self.credentials,
+            login: self.login.clone(),
             max_in_flight: self.max_in_flight.max(1) as usize,
             request_timeout_us: self.request_timeout_us,
             retry: Backoff::new(kind, self.retry_backoff_us, self.retry_backoff_max_us),

@@ -38,7 +38,7 @@ use crate::base::{BrokerId, Micros, NodeId};
 use crate::client::common::NetworkClient;
 use crate::handover::{Handover, ProducerCall};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
-use crate::wire::{Credentials, Message, Response, ResponseBody};
+use crate::wire::{Login, Message, Response, ResponseBody};
 use accumulator::Accumulator;
 use blocking::BlockedSends;
 use idempotence::Idempotence;
@@ -125,7 +125,7 @@ impl Producer {
             Input::Handover(Handover::Send(relayed)) => self.send_on(*relayed, ctx),
             Input::Command(NodeCommand::Transaction(call)) => self.call_for_source(call, ctx),
             Input::Command(NodeCommand::SetTransactionalId(id)) => self.change_transactional_id(id, ctx),
-            Input::Command(NodeCommand::FixCredentials) => self.requests.set_credentials(Credentials::Valid),
+            Input::Command(NodeCommand::SetLogin(login)) => self.requests.set_login(login),
             Input::Handover(Handover::Call(call)) => self.call(call, ctx),
             Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, caller, ctx),
             Input::Command(_) | Input::Handover(_) => {}
@@ -166,7 +166,7 @@ impl Producer {
             ResponseBody::Metadata(image) => self.on_metadata(&image, caller, ctx),
             ResponseBody::Produce(produced) => self.on_produced(asked, &produced, ctx),
             ResponseBody::InitProducerId(answer) => self.on_producer_id(answer, ctx),
-            ResponseBody::SaslAuthenticate(credentials) => self.on_unauthenticated(credentials, caller, ctx),
+            ResponseBody::SaslAuthenticate(failure) => self.on_unauthenticated(failure, caller, ctx),
             body if self.transactions.is_some() => {
                 self.on_transaction_response(asked.correlation, Some(body), ctx);
                 self.run_sender(ctx);
@@ -177,8 +177,8 @@ impl Producer {
 
     /// What it shows to a broker now.
     #[must_use]
-    pub fn credentials(&self) -> Credentials {
-        self.requests.credentials()
+    pub fn login(&self) -> Option<&Arc<Login>> {
+        self.requests.login()
     }
 
     /// `client.id`; empty if it has none, and so shares no quota.

@@ -4,6 +4,8 @@ use crate::base::{Micros, config};
 use crate::log::{MaxMillis, MaxRecords};
 use crate::server::coordinator::GroupCoordinatorConfig;
 use crate::wire::ShareConfig;
+use crate::wire::{Authorizer, MetadataImage};
+use std::sync::Arc;
 
 config! {
     /// A broker's settings.
@@ -104,6 +106,16 @@ config! {
         /// the processor time to take in records, so its capacity is that much lower.
         #[setting(1920, security.protocol, Systems, Choice(&["PLAINTEXT", "SASL_SSL"]))]
         pub is_secured: bool = false,
+        /// Whether each user may use a topic or a group that no ACL is about. The first ACL for it then locks out all
+        /// other users.
+        #[setting(2260, allow.everyone.if.no.acl.found, Systems, Switch)]
+        pub allows_everyone: bool = false,
+        /// `super.users`. Brokers and the operator's actions need no entry.
+        pub super_users: Vec<Arc<str>> = Vec::new(),
+        /// After how long a client must show its password again; 0 for never. With 0, a new password or a deleted user
+        /// stops no client that is connected.
+        #[setting(2265, connections.max.reauth.ms, Systems, millis(0, HOUR_MS))]
+        pub max_reauth_us: Micros = 0,
         /// How many bytes per second the producers with one client.id may send to each broker, the default quota; 0 for
         /// none. Above it nothing is refused: the broker makes them wait, and records pile up at the source.
         #[setting(
@@ -148,5 +160,16 @@ config! {
         pub groups: GroupCoordinatorConfig = GroupCoordinatorConfig::default(),
         /// The settings of share groups.
         pub sharing: ShareConfig = ShareConfig::default(),
+    }
+}
+
+impl BrokerConfig {
+    /// The authorizer with these settings, and with the ACLs of an image.
+    pub(crate) fn authorizer<'a>(&'a self, image: &'a MetadataImage) -> Authorizer<'a> {
+        Authorizer {
+            acls: &image.acls,
+            super_users: &self.super_users,
+            allows_everyone: self.allows_everyone,
+        }
     }
 }

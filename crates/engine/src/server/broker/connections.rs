@@ -1,5 +1,6 @@
 //! Connections: at most one request at a time is handled on each.
 
+use super::security::Session;
 use crate::base::{EventId, Micros, NodeId, ShortMap};
 use crate::node::{Ctx, ReplyTo};
 use crate::trace::Fact;
@@ -32,6 +33,7 @@ struct State {
     /// Bounded by the client's in-flight limit: a client that gives up its requests closes the connection. For a
     /// real client, the gateway has such a limit.
     waiting: VecDeque<Held>,
+    session: Option<Box<Session>>,
 }
 
 impl Connections {
@@ -60,6 +62,12 @@ impl Connections {
             connection: state.map_or(0, |state| state.connection),
             correlation,
         }
+    }
+
+    /// The place for the session of a connection; `None` if the connection is closed.
+    pub(super) fn session(&mut self, of: ReplyTo) -> Option<&mut Option<Box<Session>>> {
+        let state = self.channels.get_mut(&(of.node, of.channel))?;
+        (state.connection == of.connection).then_some(&mut state.session)
     }
 
     /// Unmutes the connection after a response. Returns `false` if the connection is closed, so that no response can be

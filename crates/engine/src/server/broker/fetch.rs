@@ -71,7 +71,7 @@ impl Broker {
                 read.response.unchanged += 1;
                 continue;
             }
-            let mut fetched = without_records(wanted.partition, ErrorCode::None);
+            let mut fetched = FetchedPartition::without_records(wanted.partition, ErrorCode::None);
             fetched.fetch_offset = wanted.fetch_offset;
             match found {
                 Ok((replica, readable)) => {
@@ -151,7 +151,7 @@ impl Broker {
                     }
                 }
                 Err(error) => {
-                    let refused = without_records(partition, error);
+                    let refused = FetchedPartition::without_records(partition, error);
                     if let Some(fetched) = fetched {
                         *fetched = refused;
                     } else {
@@ -220,21 +220,5 @@ fn visible(replica: &Replica, up_to: Offset, isolation: IsolationLevel, bug: Opt
     match isolation {
         IsolationLevel::ReadCommitted if bug != Some(Bug::ReadsOpenTransactions) => replica.log.last_stable(up_to),
         _ => up_to,
-    }
-}
-
-fn without_records(partition: PartitionId, error: ErrorCode) -> FetchedPartition {
-    FetchedPartition {
-        partition,
-        error,
-        high_watermark: 0,
-        fetch_offset: 0,
-        last_stable: 0,
-        aborted: Vec::new(),
-        log_start: 0,
-        log_end: 0,
-        diverging: None,
-        served_by: ServedBy::Leader,
-        entries: Vec::new(),
     }
 }

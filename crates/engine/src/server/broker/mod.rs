@@ -65,7 +65,7 @@ use crate::base::{
 };
 use crate::node::{Alarm, Ctx, Input, NodeCommand, ReplyTo};
 use crate::server::coordinator::{Coordinator, CoordinatorEvent};
-use crate::wire::{Channel, Credentials, Message, MetadataImage, Request, RequestBody, Response, ResponseBody};
+use crate::wire::{Channel, Message, MetadataImage, Request, RequestBody, Response, ResponseBody};
 use alter_partition::Proposals;
 use connections::Connections;
 use controller_link::ControllerLink;
@@ -234,14 +234,17 @@ impl Broker {
         let Request {
             correlation,
             channel,
-            credentials,
+            login,
             client_id,
-            body,
+            mut body,
         } = request;
         let to = self.connections.reply_to(from, channel, correlation);
         self.note_client_id(to, client_id);
-        if credentials != Credentials::Valid && self.config.is_secured && self.refuses(to, credentials, &body, ctx) {
-            return;
+        if let Some(login) = login {
+            let Some(admitted) = self.admitted(to, &login, body, ctx) else {
+                return;
+            };
+            body = admitted;
         }
         match body {
             RequestBody::Produce(produce) if produce.transaction.is_none() => {
@@ -300,8 +303,22 @@ impl Broker {
     /// Sends a response and unmutes its connection.
     fn answer(&mut self, to: ReplyTo, body: ResponseBody, ctx: &mut Ctx) {
         if self.connections.release(to) {
-            ctx.respond(to, body);
+            self.respond(to, body, ctx);
         }
+    }
+
+    #[inline]
+    fn respond(&mut self, to: ReplyTo, mut body: ResponseBody, ctx: &mut Ctx) {
+        if self.config.is_secured {
+            self.complete_for_user(to, &mut body);
+        }
+        ctx.respond(to, body);
+    }
+
+    /// Closes a client's connection in place of a response.
+    fn hang_up(&mut self, to: ReplyTo, ctx: &mut Ctx) {
+        self.connections.close(to.node, to.channel);
+        ctx.disconnect(to.node, to.channel);
     }
 
     fn on_response(&mut self, from: NodeId, response: Response, ctx: &mut Ctx) {

@@ -23,7 +23,7 @@ impl Peers {
         let kind = ClientKind::Consumer;
         let client = ClientConfig {
             kind,
-            credentials: crate::wire::Credentials::Valid,
+            login: None,
             max_in_flight: usize::MAX,
             // Stands for the broker's `request.timeout.ms`, which has the same default.
             request_timeout_us: config.replica_socket_timeout_us,

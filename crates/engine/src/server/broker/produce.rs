@@ -51,10 +51,8 @@ impl Broker {
         match request.acks {
             // acks=0 has no response. After an error the broker closes the connection instead
             // (`KafkaApis.sendResponseCallback`).
-            Acks::None if response.partitions.iter().any(|p| p.error != ErrorCode::None) => {
-                self.connections.close(to.node, to.channel);
-                ctx.disconnect(to.node, to.channel);
-            }
+            Acks::None if response.partitions.iter().any(|p| p.error != ErrorCode::None) => self.hang_up(to, ctx),
+            Acks::None if self.config.is_secured && self.has_refused_part(to) => self.hang_up(to, ctx),
             Acks::None => self.release_unanswered(to, bytes, ctx),
             Acks::Leader => self.answer_produce(to, response, bytes, ctx),
             Acks::All => {

@@ -40,6 +40,7 @@ impl Controller {
         }
         self.await_rebalance(ctx);
         self.await_unclean_election(ctx);
+        self.write_first_access(ctx);
         self.create_wanted(ctx);
     }
 

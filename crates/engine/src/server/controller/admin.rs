@@ -65,6 +65,7 @@ impl Controller {
                 self.write(MetadataRecord::ShareGroupConfig { group, config }, ctx.cause());
                 Ok(())
             }
+            AdminRequest::AlterAcl { acl, is_added } => self.alter_acl(acl, *is_added, ctx),
             AdminRequest::AlterClientQuotas { quota, bytes_per_s } => {
                 self.alter_client_quotas(*quota, *bytes_per_s, ctx);
                 Ok(())

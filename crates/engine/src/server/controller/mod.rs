@@ -3,6 +3,7 @@
 //! Controllers are voters of a [`crate::server::quorum`]. Its leader is the active controller, the only one that
 //! answers brokers and writes. The others apply committed records and are ready to take over.
 
+mod access;
 mod active;
 mod admin;
 mod alter_partition;
@@ -25,7 +26,9 @@ pub(crate) use config::{ControllerConfig, controller_settings};
 use crate::base::{NodeId, Offset, QuorumEpoch, Random};
 use crate::node::{ControllerTimer, Ctx, Input, NewTopic, NodeCommand, ReplyTo, Timer};
 use crate::server::quorum::{Quorum, QuorumConfig};
-use crate::wire::{Message, MetadataEntry, MetadataImage, QuorumRole, Request, RequestBody, ResponseBody};
+use crate::wire::{
+    Message, MetadataEntry, MetadataImage, MetadataRecord, QuorumRole, Request, RequestBody, ResponseBody,
+};
 use active::Duties;
 use java_random::JavaRandom;
 use metadata_log::{Held, not_controller};
@@ -44,6 +47,8 @@ pub struct Controller {
     placement: JavaRandom,
     /// Topics to create once enough brokers are unfenced. Every controller has the list; the active one creates them.
     wanted: Vec<NewTopic>,
+    /// The users and ACLs with which the cluster starts.
+    first_access: Arc<[MetadataRecord]>,
     duties: Duties,
     number: u8,
     config: Arc<ControllerConfig>,
@@ -66,10 +71,18 @@ impl Controller {
             held: Vec::new(),
             placement: JavaRandom::new(random.bits().cast_signed()),
             wanted: Vec::new(),
+            first_access: [].into(),
             duties: Duties::default(),
             number,
             config,
         }
+    }
+
+    /// Sets the users and ACLs with which the cluster starts.
+    #[must_use]
+    pub fn with_first_access(mut self, records: Arc<[MetadataRecord]>) -> Self {
+        self.first_access = records;
+        self
     }
 
     /// Handles one input.

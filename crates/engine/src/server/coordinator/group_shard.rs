@@ -4,7 +4,7 @@ use super::consumer_protocol::Topics;
 use super::group::Group;
 use super::load::replay;
 use super::records::{Stored, tombstone_bytes};
-use super::responses::{error_response, join_error, offsets_answer};
+use super::responses::offsets_answer;
 use super::runtime::{OFFSETS_TOPIC, Shard, Turn, Write};
 use crate::base::{ErrorCode, GroupId, Offset, OffsetAndMetadata, PartitionId};
 use crate::log::{CoordinatorRecord, LogEntry, Marker};
@@ -39,8 +39,8 @@ impl Shard for GroupShard {
 
     fn refusal(&self, body: &RequestBody, error: ErrorCode) -> ResponseBody {
         match body {
-            RequestBody::JoinGroup(request) => join_error(error, request.member.clone()),
-            _ => error_response(body.api(), error),
+            RequestBody::JoinGroup(request) => ResponseBody::join_error(error, request.member.clone()),
+            _ => ResponseBody::with_error(body.api(), error),
         }
     }
 

@@ -1,7 +1,6 @@
 //! JoinGroup: entering the next generation.
 
 use super::group::{Group, Member, PendingMember};
-use super::responses::join_error;
 use super::runtime::Turn;
 use super::session::{NEW_MEMBER_JOIN_TIMEOUT_US, Session};
 use crate::base::{Assignment, ErrorCode, MemberId, Random};
@@ -15,17 +14,23 @@ impl Group {
         let allowed = turn.config.min_session_timeout_us..=turn.config.max_session_timeout_us;
         let is_dynamic = request.instance.is_none();
         if !allowed.contains(&request.session_timeout_us) {
-            turn.reply(reply_to, join_error(ErrorCode::InvalidSessionTimeout, request.member));
+            turn.reply(
+                reply_to,
+                ResponseBody::join_error(ErrorCode::InvalidSessionTimeout, request.member),
+            );
         } else if !self.accepts(&request.member, is_dynamic, turn.config.max_size) {
             // In a group that is too large, the last members to rejoin are removed.
             if let Some(number) = self.member(&request.member).map(|member| member.number) {
                 self.remove(number);
             }
-            turn.reply(reply_to, join_error(ErrorCode::GroupMaxSizeReached, "".into()));
+            turn.reply(
+                reply_to,
+                ResponseBody::join_error(ErrorCode::GroupMaxSizeReached, "".into()),
+            );
         } else if !self.supports(&request) {
             turn.reply(
                 reply_to,
-                join_error(ErrorCode::InconsistentGroupProtocol, request.member),
+                ResponseBody::join_error(ErrorCode::InconsistentGroupProtocol, request.member),
             );
         } else if request.member.is_empty() {
             self.join_without_id(reply_to, request, turn);
@@ -41,7 +46,7 @@ impl Group {
                 turn,
             ) {
                 ErrorCode::None => self.rejoin(reply_to, request, turn),
-                error => turn.reply(reply_to, join_error(error, request.member)),
+                error => turn.reply(reply_to, ResponseBody::join_error(error, request.member)),
             }
         }
     }
@@ -107,7 +112,7 @@ impl Group {
             id: id.clone(),
             session,
         });
-        turn.reply(reply_to, join_error(ErrorCode::MemberIdRequired, id));
+        turn.reply(reply_to, ResponseBody::join_error(ErrorCode::MemberIdRequired, id));
     }
 
     /// `addMemberThenRebalanceOrCompleteJoin`.
@@ -151,7 +156,10 @@ impl Group {
             // The leader joins again to trigger a new assignment.
             GroupStateName::Stable => unchanged && !is_leader,
             GroupStateName::Empty | GroupStateName::Dead | GroupStateName::Assigning | GroupStateName::Reconciling => {
-                return turn.reply(reply_to, join_error(ErrorCode::UnknownMemberId, request.member));
+                return turn.reply(
+                    reply_to,
+                    ResponseBody::join_error(ErrorCode::UnknownMemberId, request.member),
+                );
             }
         };
         if missed_the_answer {

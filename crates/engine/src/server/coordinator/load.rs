@@ -3,13 +3,13 @@
 use super::consumer_protocol::ConsumerGroup;
 use super::group::{Group, Member};
 use super::pending_offsets::PendingOffset;
-use super::responses::{join_error, sync_error};
+use super::responses::sync_error;
 use super::runtime::Turn;
 use super::session::Session;
 use crate::base::{ErrorCode, GroupId, Micros, OffsetAndMetadata, PartitionId, ProducerId, ShortMap, Subscription};
 use crate::log::{CoordinatorRecord, GroupMetadata, LogEntry, Marker};
 use crate::trace::GroupStateName;
-use crate::wire::GroupProtocol;
+use crate::wire::{GroupProtocol, ResponseBody};
 use std::sync::Arc;
 
 /// A group as its log describes it. Later records override earlier ones.
@@ -173,7 +173,7 @@ impl Group {
     pub(super) fn dissolve(self, turn: &mut Turn) {
         for member in self.members {
             if let Some(reply_to) = member.join {
-                turn.reply(reply_to, join_error(ErrorCode::NotCoordinator, member.id));
+                turn.reply(reply_to, ResponseBody::join_error(ErrorCode::NotCoordinator, member.id));
             }
             if let Some(reply_to) = member.sync {
                 turn.reply(reply_to, sync_error(ErrorCode::NotCoordinator));

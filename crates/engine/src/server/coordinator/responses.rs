@@ -1,33 +1,15 @@
 //! Responses to group requests.
 
 use super::Group;
-use crate::base::{Assignment, ErrorCode, MemberId};
-use crate::wire::{
-    Api, ConsumerGroupHeartbeatResponse, JoinGroupResponse, OffsetCommitResponse, OffsetFetchResponse, ResponseBody,
-    SyncGroupResponse, TransactionResponse,
-};
-
-pub(super) fn join_error(error: ErrorCode, member: MemberId) -> ResponseBody {
-    ResponseBody::JoinGroup(JoinGroupResponse {
-        error,
-        generation: 0,
-        member,
-        protocol: None,
-        leader: "".into(),
-        skip_assignment: false,
-        members: Vec::new(),
-    })
-}
+use crate::base::ErrorCode;
+use crate::wire::{Api, OffsetFetchResponse, ResponseBody};
 
 pub(super) fn sync_error(error: ErrorCode) -> ResponseBody {
-    ResponseBody::SyncGroup(SyncGroupResponse {
-        error,
-        assignment: Assignment::default(),
-    })
+    ResponseBody::with_error(Api::SyncGroup, error)
 }
 
 pub(super) fn commit_answer(error: ErrorCode) -> ResponseBody {
-    ResponseBody::OffsetCommit(OffsetCommitResponse { error })
+    ResponseBody::with_error(Api::OffsetCommit, error)
 }
 
 pub(super) fn offsets_answer(group: Option<&Group>) -> ResponseBody {
@@ -39,35 +21,12 @@ pub(super) fn offsets_answer(group: Option<&Group>) -> ResponseBody {
             .map(|(id, offset)| (*id, offset.clone()))
             .collect(),
         unstable: group.map(Group::unstable_partitions).unwrap_or_default(),
+        unauthorized: Vec::new(),
     })
 }
 
 pub(super) fn heartbeat_error(error: ErrorCode) -> ResponseBody {
-    ResponseBody::ConsumerGroupHeartbeat(ConsumerGroupHeartbeatResponse::refusal(error))
-}
-
-/// A response that has only an error code. JoinGroup also needs the member id: see [`join_error`].
-pub(super) fn error_response(api: Api, error: ErrorCode) -> ResponseBody {
-    match api {
-        Api::SyncGroup => sync_error(error),
-        Api::LeaveGroup => ResponseBody::LeaveGroup(error),
-        Api::OffsetCommit => commit_answer(error),
-        Api::OffsetFetch => ResponseBody::OffsetFetch(OffsetFetchResponse {
-            error,
-            offsets: Vec::new(),
-            unstable: Vec::new(),
-        }),
-        Api::ConsumerGroupHeartbeat => heartbeat_error(error),
-        Api::OffsetDelete => ResponseBody::OffsetDelete(error),
-        Api::DeleteGroups => ResponseBody::DeleteGroups(error),
-        Api::DescribeGroups => ResponseBody::DescribeGroups(Err(error)),
-        Api::InitTransactions => ResponseBody::InitTransactions(TransactionResponse::refused(error)),
-        Api::EndTxn => ResponseBody::EndTxn(TransactionResponse::refused(error)),
-        Api::AddPartitionsToTxn => ResponseBody::AddPartitionsToTxn(error),
-        Api::AddOffsetsToTxn => ResponseBody::AddOffsetsToTxn(error),
-        Api::TxnOffsetCommit => ResponseBody::TxnOffsetCommit(error),
-        _ => ResponseBody::Heartbeat(error),
-    }
+    ResponseBody::with_error(Api::ConsumerGroupHeartbeat, error)
 }
 
 /// The client's error when a write to `__consumer_offsets` fails (`CoordinatorOperationExceptionHelper`). The client

@@ -4,7 +4,7 @@
 use super::group_shard::GroupShard;
 use super::partition_for::partition_for;
 use super::records::Stored;
-use super::responses::{as_group_error, error_response};
+use super::responses::as_group_error;
 use super::share_shard::ShareShard;
 use super::transactions::TransactionShard;
 use super::{Group, GroupCoordinatorConfig};
@@ -259,7 +259,7 @@ impl Write {
     fn reply(self, result: Result<(), ErrorCode>) -> Option<CoordinatorEffect> {
         let (to, mut body) = self.response?;
         if let Err(error) = result {
-            body = error_response(body.api(), as_group_error(error));
+            body = ResponseBody::with_error(body.api(), as_group_error(error));
         }
         Some(CoordinatorEffect::Reply(to, body))
     }

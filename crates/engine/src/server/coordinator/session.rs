@@ -1,7 +1,6 @@
 //! Sessions, heartbeats and LeaveGroup: how the coordinator learns that a member is alive or gone.
 
 use super::group::{Group, Member};
-use super::responses::join_error;
 use super::runtime::Turn;
 use crate::base::{ErrorCode, Micros};
 use crate::node::{Alarm, CoordinatorTimer, Ctx, ReplyTo};
@@ -87,7 +86,10 @@ impl Group {
     pub(super) fn remove_member(&mut self, number: u32, turn: &mut Turn) {
         let Some(removed) = self.remove(number) else { return };
         if let Some(reply_to) = removed.join {
-            turn.reply(reply_to, join_error(ErrorCode::UnknownMemberId, removed.id));
+            turn.reply(
+                reply_to,
+                ResponseBody::join_error(ErrorCode::UnknownMemberId, removed.id),
+            );
         }
         self.rebalance_after_leave(turn);
     }

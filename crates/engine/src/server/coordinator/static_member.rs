@@ -4,13 +4,13 @@
 use super::group::{Group, Member};
 use super::join::member_id;
 use super::records::Stored;
-use super::responses::{as_group_error, join_error, sync_error};
+use super::responses::{as_group_error, sync_error};
 use super::runtime::Turn;
 use super::session::Session;
 use crate::base::{ErrorCode, InstanceId, MemberId, Micros};
 use crate::node::ReplyTo;
 use crate::trace::{Fact, GroupStateName};
-use crate::wire::{Api, GroupProtocol, JoinGroupRequest, MemberAssignment};
+use crate::wire::{Api, GroupProtocol, JoinGroupRequest, MemberAssignment, ResponseBody};
 use std::sync::Arc;
 
 /// A static member's previous data, restored if the new id cannot be stored.
@@ -96,7 +96,10 @@ impl Group {
             rebalance_timeout_us: std::mem::replace(&mut member.rebalance_timeout_us, request.rebalance_timeout_us),
         };
         if let Some(waiting) = member.join.replace(reply_to) {
-            turn.reply(waiting, join_error(ErrorCode::FencedInstanceId, former.id.clone()));
+            turn.reply(
+                waiting,
+                ResponseBody::join_error(ErrorCode::FencedInstanceId, former.id.clone()),
+            );
         }
         if let Some(waiting) = member.sync.take() {
             turn.reply(waiting, sync_error(ErrorCode::FencedInstanceId));
@@ -154,6 +157,6 @@ impl Group {
         member.session_timeout_us = former.session_timeout_us;
         member.rebalance_timeout_us = former.rebalance_timeout_us;
         member.extend_session(group, turn.ctx);
-        turn.reply(reply_to, join_error(as_group_error(error), "".into()));
+        turn.reply(reply_to, ResponseBody::join_error(as_group_error(error), "".into()));
     }
 }

@@ -82,7 +82,17 @@ const NEEDS: &[Need] = &[
     ),
     need(&["restart.transactional.id"], "output.topic", &[""]),
     // Without a password, a broker cannot tell the users apart, so no ACL is for one of them.
-    need(&["credentials"], "security.protocol", &["PLAINTEXT"]),
+    need(
+        &[
+            "credentials",
+            "sasl.username",
+            "group.sasl.username",
+            "allow.everyone.if.no.acl.found",
+            "connections.max.reauth.ms",
+        ],
+        "security.protocol",
+        &["PLAINTEXT"],
+    ),
     need(
         &["partitioner.availability.timeout.ms"],
         "partitioner.adaptive.partitioning.enable",

@@ -78,7 +78,7 @@ impl World {
             Role::Main | Role::Retry(_) => Role::Main,
         };
         producer.topic = self.setup.topic_for(group, own_role).into();
-        producer.credentials = Credentials::Valid;
+        producer.login = self.setup.login(self.setup.user_of_group(group), Credentials::Valid);
         producer.transactional_id = "".into();
         producer.client_id = config.consumer.client_id.clone();
         if application.has_transactions() {
@@ -148,6 +148,7 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
     let (mut consumer, mut application) = (own.consumer.clone(), own.application.clone());
     let topics = setup.topics_of(group).into_iter();
     consumer.topics = topics.map(|topic| setup.topics[topic].name.as_str().into()).collect();
+    consumer.login = setup.login(setup.user_of_group(group), Credentials::Valid);
     application.stream = setup.stream_of(group);
     if role != Role::Main && application.has_transactions() {
         // After an abort, the record of a copy is read again from where it was.

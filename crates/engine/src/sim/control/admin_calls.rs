@@ -33,6 +33,10 @@ impl World {
             }),
             AdminCall::MovePartition => self.move_partition(name, fields).map(Some),
             AdminCall::AlterConfigs => Ok(Some(AdminRequest::AlterDynamicConfigs(fields.config_entries(name)))),
+            AdminCall::CreateAcl | AdminCall::DeleteAcl => {
+                let acl = fields.acl(name).map_err(|_| ErrorCode::InvalidRequest);
+                acl.map(|acl| self.acl_request(acl, call == AdminCall::CreateAcl, command))
+            }
             AdminCall::FindCoordinator | AdminCall::CommitOffsets | AdminCall::DeleteOffsets => {
                 self.partitions_in(fields).map(|offsets| {
                     let work = match call {

@@ -1,12 +1,10 @@
-//! Commands about the identity of clients: their `client.id`, their `transactional.id`, their `client.rack` and
-//! their credentials.
+//! Commands about the identity of clients: their `client.id`, their `transactional.id` and their `client.rack`.
 
 use crate::base::{EventId, NodeId};
 use crate::client::consumer::ConsumerConfig;
-use crate::client::producer::Producer;
 use crate::node::NodeCommand;
 use crate::sim::{Command, World};
-use crate::wire::{ConfigEntry, Credentials, QuotaType};
+use crate::wire::{ConfigEntry, QuotaType};
 use std::sync::Arc;
 
 impl World {
@@ -51,19 +49,6 @@ impl World {
             NodeCommand::SetTransactionalId(id.into()),
             cause,
         );
-    }
-
-    /// Gives the producers of a topic valid credentials. The setup keeps those that they began with.
-    pub(super) fn fix_credentials(&mut self, topic: usize, command: &Command, cause: EventId) {
-        let is_wrong = |own: &Producer| own.credentials() != Credentials::Valid;
-        let producers = self.setup.producers_of(topic);
-        let wrong: Vec<u8> = producers.filter(|n| self.producer(*n).is_some_and(is_wrong)).collect();
-        if wrong.is_empty() {
-            return self.had_no_effect(command, "the producers have valid credentials");
-        }
-        for number in wrong {
-            self.order(NodeId::Producer(number), NodeCommand::FixCredentials, cause);
-        }
     }
 
     /// Sets `client.rack` of a group: of its consumers, and of those that start later.

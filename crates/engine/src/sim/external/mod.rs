@@ -25,10 +25,11 @@ use super::network::link::Parcel;
 use super::{Focus, World};
 use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
 use crate::log::{Arrival, Batch};
+use crate::sim::access::learn_names;
 use crate::trace::{Fact, Sent};
 use crate::wire::{
-    Acks, Channel, Credentials, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, Message,
-    ProduceRequest, Request, RequestBody, SocketId,
+    Acks, Channel, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, Login, Message, ProduceRequest,
+    Proof, Request, RequestBody, SocketId,
 };
 use late_answers::LateAnswer;
 use names::RecordNames;
@@ -170,10 +171,15 @@ impl World {
         if let RequestBody::Produce(produce) = &body {
             self.note_write(id, produce);
         }
+        let login = self.setup.broker.is_secured.then(|| {
+            let (user, proof) = (Login::ANONYMOUS.into(), Proof::Checked);
+            learn_names(&mut self.dictionary, Login::ANONYMOUS, &body);
+            Arc::new(Login { user, proof })
+        });
         let message = Message::Request(Request {
             correlation,
             channel: Channel::Socket(id),
-            credentials: Credentials::Valid,
+            login,
             client_id: Some(Arc::clone(self.dictionary.client_id(client))),
             body,
         });

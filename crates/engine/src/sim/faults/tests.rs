@@ -46,7 +46,7 @@ fn ask(world: &mut World, from: NodeId, to: NodeId) {
         to,
         Message::Request(Request {
             correlation: 1,
-            credentials: crate::wire::Credentials::Valid,
+            login: None,
             client_id: None,
             channel: Channel::Data,
             body: RequestBody::Metadata,

@@ -20,7 +20,7 @@ fn network(setup: impl FnOnce(&mut Setup)) -> Network {
 fn request(correlation: u32) -> Message {
     Message::Request(Request {
         correlation,
-        credentials: crate::wire::Credentials::Valid,
+        login: None,
         client_id: None,
         channel: Channel::Data,
         body: RequestBody::Metadata,

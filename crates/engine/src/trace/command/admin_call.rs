@@ -24,6 +24,8 @@ pub enum AdminCall {
     OpenConsumer,
     PerfTest,
     DeleteRecords,
+    CreateAcl,
+    DeleteAcl,
 }
 
 /// What a call is about: the name of a topic, a group or another resource. It can be any text.

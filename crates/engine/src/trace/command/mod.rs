@@ -15,6 +15,7 @@
 //!
 //! Live settings are commands, too. How files write them is up to the setting.
 
+mod acl;
 mod admin_call;
 mod table;
 

@@ -890,12 +890,29 @@ commands! {
             file "alter-configs:{resource}:{value}"
                 "alter-configs:topics/orders:retention.ms=60000,segment.ms"
                 "sets dynamic configs, and deletes those without a value; also for `brokers/1`, `brokers/` (all), \
-                `groups/workers` and `clients/`. A wrong value is refused, and a config that is only stored is \
+                `groups/workers`, `clients/` and `users/alice`, whose password is `SCRAM-SHA-256`. A wrong value is refused, and a config that is only stored is \
                 listed as without effect"
         | { call: AdminCall::AlterConfigs, resource, .. } [resource]
             trace "alter configs of {resource}"
             page "changed the configs of {resource}"
             mark "new configs"
+        | { call: AdminCall::CreateAcl, resource, value } [resource, value]
+            file "add-acl:{resource}:{value}"
+                "add-acl:alice:operation=Read,topic=orders"
+                "gives a user a right on a `topic`, a `group`, a `transactional-id` or the `cluster`; further fields \
+                are `prefixed`, `deny` and `host`"
+        | { call: AdminCall::CreateAcl, resource, .. } [resource]
+            trace "add an ACL of {resource}"
+            page "asked to add an ACL of {resource}"
+            mark "new ACL of {resource}"
+        | { call: AdminCall::DeleteAcl, resource, value } [resource, value]
+            file "remove-acl:{resource}:{value}"
+                "remove-acl:alice:operation=Read,topic=orders"
+                "removes exactly this ACL"
+        | { call: AdminCall::DeleteAcl, resource, .. } [resource]
+            trace "remove an ACL of {resource}"
+            page "asked to remove an ACL of {resource}"
+            fault "{resource} loses an ACL"
         | { call: AdminCall::FindCoordinator, resource, value } [resource, value]
             file "find-coordinator:{resource}:{value}"
                 "find-coordinator:billing"

@@ -35,7 +35,7 @@ use super::reason::{
     WorkStep,
 };
 use super::text::{Field, FieldValue};
-use super::{CommandFact, Sent, ShareFact, WorkFact};
+use super::{CommandFact, Right, Sent, ShareFact, WorkFact};
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ProducerEpoch,
     ProducerId, QuorumEpoch, TopicId,

@@ -6,7 +6,28 @@ macro_rules! security { ([$next:ident $($later:ident)*] $($before:tt)*) => { $ne
         trace "refuses {client}: {why}",
         page "refused {client}: {why}",
         settings &["credentials", "security.protocol"],
-        event "client refused" "a broker refuses a client's credentials, or its request",
+        event "client refused" "a broker refuses a client's certificate or password",
+    /// Broker: the user of a client lacks a right for its request.
+    249 Denied { client: NodeId, right: Right } =>
+        trace "denies {client}: {user} has no {operation} on {resource_type} {resource}",
+        page "refused {client}: the user {user} has no right to {operation} the {resource_type} {resource}",
+        event "denied" "a broker refuses a request, because its user lacks a right",
+    /// Controller: an ACL is added or removed.
+    250 AclChanged { right: Right, is_deny: bool, is_added: bool } is MILESTONE =>
+        trace match (is_added, is_deny) {
+            (true, false) => "adds ACL: {user} may {operation} {resource_type} {resource}",
+            (true, true) => "adds ACL: {user} must not {operation} {resource_type} {resource}",
+            (false, false) => "removes ACL: {user} may {operation} {resource_type} {resource}",
+            (false, true) => "removes ACL: {user} must not {operation} {resource_type} {resource}",
+        },
+        page match (is_added, is_deny) {
+            (true, false) => "gave {user} the right to {operation} the {resource_type} {resource}",
+            (true, true) => "forbade {user} to {operation} the {resource_type} {resource}",
+            (false, false) => "took from {user} the right to {operation} the {resource_type} {resource}",
+            (false, true) => "no longer forbids {user} to {operation} the {resource_type} {resource}",
+        },
+        event "acl added" "the controller adds an ACL" if is_added,
+        event "acl removed" "the controller removes an ACL" if !is_added,
     /// Producer: `send()` has failed, because a broker has refused its credentials.
     131 AuthenticationFailed { exception: &'static str } =>
         trace "send() fails: {exception}",

@@ -4,7 +4,7 @@ use super::gate::Gate;
 use crate::drawing::Sheet;
 use partitura_engine::base::{ErrorCode, KeyId};
 use partitura_engine::sim::Focus;
-use partitura_engine::wire::Credentials;
+use partitura_engine::wire::{Credentials, Login, Proof, SignInFailure};
 use partitura_lesson::Target;
 use partitura_words::counted;
 use tiny_sort::stable::sort_by_key;
@@ -57,9 +57,27 @@ impl Client {
         let (world, config, writes) = (topic.world(), &topic.topic().producer, topic.writes());
         let producer = world.producer(world.setup().producers_of(topic.topic).next()?)?;
         let failed = |error| writes.failed_by_error.get(&error).copied().unwrap_or(0);
+        let credentials = match producer.login().map(|login| &login.proof) {
+            Some(Proof::ExpiredCertificate) => Credentials::ExpiredCertificate,
+            Some(Proof::NoPassword) => Credentials::NoPassword,
+            Some(Proof::Password(own)) if **own != *Login::PASSWORD => Credentials::WrongPassword,
+            _ if world
+                .setup()
+                .rights_of_producers(topic.topic)
+                .iter()
+                .all(|acl| world.authorizer().acls.contains(acl)) =>
+            {
+                Credentials::Valid
+            }
+            _ => Credentials::ReadOnly,
+        };
+        let failure = match config.credentials {
+            Credentials::ExpiredCertificate => SignInFailure::Certificate,
+            _ => SignInFailure::Password,
+        };
         let is_silent = config.credentials == Credentials::NoPassword;
         let failures = [
-            (writes.unauthenticated, config.credentials.exception()),
+            (writes.unauthenticated, failure.exception()),
             (
                 if is_silent { writes.send_timed_out } else { 0 },
                 "TimeoutException: Topic not present in metadata",
@@ -74,12 +92,12 @@ impl Client {
             ),
         ];
         let most_us = config.max_block_us.max(1);
-        let waits = producer.credentials() == Credentials::NoPassword && producer.is_blocked();
+        let waits = credentials == Credentials::NoPassword && producer.is_blocked();
         Some(Self {
             number: topic.topic as u16,
             topic: topic.topic().name.clone(),
             subject: *topic.keys().first()?,
-            credentials: producer.credentials(),
+            credentials,
             mistake: Gate::about(config.credentials),
             refused: failures.iter().map(|(records, _)| records).sum(),
             exception: failures.iter().find(|(records, _)| *records > 0).map(|(_, name)| *name),

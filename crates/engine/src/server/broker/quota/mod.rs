@@ -149,7 +149,7 @@ impl Broker {
         }
         let cause = ctx.cause();
         if self.throttle(to, throttle_ms, ctx) {
-            ctx.respond(to, body);
+            self.respond(to, body, ctx);
         }
         ctx.set_cause(cause);
     }

@@ -143,7 +143,7 @@ impl Lab {
     pub(super) fn ask(&mut self, broker: u8, body: RequestBody) {
         let request = Request {
             correlation: 1,
-            credentials: crate::wire::Credentials::Valid,
+            login: None,
             client_id: None,
             channel: Channel::Data,
             body,

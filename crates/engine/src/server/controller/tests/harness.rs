@@ -112,7 +112,7 @@ impl Harness {
         let from = NodeId::Broker(broker);
         let message = Message::Request(Request {
             correlation: 1,
-            credentials: crate::wire::Credentials::Valid,
+            login: None,
             client_id: None,
             channel: Channel::Data,
             body,

@@ -43,7 +43,7 @@ impl Harness {
         self.correlation += 1;
         let request = Request {
             correlation: self.correlation,
-            credentials: crate::wire::Credentials::Valid,
+            login: None,
             client_id: None,
             channel: Channel::Data,
             body,

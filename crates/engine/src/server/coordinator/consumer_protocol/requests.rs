@@ -7,7 +7,7 @@ use crate::log::{ConsumerGroupRecord, CoordinatorRecord};
 use crate::node::ReplyTo;
 use crate::server::coordinator::group::Group;
 use crate::server::coordinator::records::{Stored, length};
-use crate::server::coordinator::responses::{heartbeat_error, join_error};
+use crate::server::coordinator::responses::heartbeat_error;
 use crate::server::coordinator::runtime::Turn;
 use crate::trace::EpochWhy;
 use crate::wire::{ConsumerGroupHeartbeatRequest, JoinGroupRequest, LeaveGroupRequest, ResponseBody};
@@ -57,7 +57,7 @@ impl Group {
     ) {
         if self.consumer_protocol.as_ref().is_some_and(|group| !group.is_empty()) {
             let error = ErrorCode::InconsistentGroupProtocol;
-            return turn.reply(reply_to, join_error(error, request.member));
+            return turn.reply(reply_to, ResponseBody::join_error(error, request.member));
         }
         self.consumer_protocol = None;
         self.join(reply_to, request, turn);

@@ -10,7 +10,6 @@ mod rules;
 pub(crate) use config::{TransactionConfig, transaction_settings};
 
 use super::records::{Stored, batch_of, length};
-use super::responses::error_response;
 use super::runtime::{OFFSETS_TOPIC, Shard, TRANSACTIONS_TOPIC, Turn, Write, partition_of};
 use crate::base::{ErrorCode, EventId, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, LogEntry, TransactionMetadata, TransactionState};
@@ -72,7 +71,7 @@ impl Shard for TransactionShard {
     }
 
     fn refusal(&self, body: &RequestBody, error: ErrorCode) -> ResponseBody {
-        error_response(body.api(), error)
+        ResponseBody::with_error(body.api(), error)
     }
 
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
@@ -83,12 +82,12 @@ impl Shard for TransactionShard {
         let loaded = self.ids.get(id).filter(|entry| !entry.is_settled);
         let loaded = loaded.and_then(|entry| entry.metadata.clone());
         match self.next_for(id, &body, turn).map(|next| next.or(loaded)) {
-            Err(error) => turn.reply(reply_to, error_response(api, error)),
+            Err(error) => turn.reply(reply_to, ResponseBody::with_error(api, error)),
             Ok(None) => turn.reply(reply_to, self.success(api, self.describe(id), turn)),
             Ok(Some(next)) => {
                 // The new producer asks again until the old one's transaction is aborted.
                 let response = if api == Api::InitTransactions && next.decision().is_some() {
-                    error_response(api, ErrorCode::ConcurrentTransactions)
+                    ResponseBody::with_error(api, ErrorCode::ConcurrentTransactions)
                 } else {
                     self.success(api, Some(&next), turn)
                 };
@@ -317,7 +316,7 @@ impl TransactionShard {
         match api {
             Api::InitTransactions => ResponseBody::InitTransactions(response),
             Api::EndTxn => ResponseBody::EndTxn(response),
-            _ => error_response(api, ErrorCode::None),
+            _ => ResponseBody::with_error(api, ErrorCode::None),
         }
     }
 

@@ -1,0 +1,54 @@
+//! A listener with `SASL_SSL`. A client signs in once for each connection, and each of its requests is authorised.
+//!
+//! A request without a login is one of the cluster itself or of its operator, who are super users.
+
+mod request;
+mod response;
+mod sign_in;
+
+use super::Broker;
+use crate::base::{ErrorCode, Micros, PartitionId};
+use crate::node::{Ctx, ReplyTo};
+use crate::wire::{Authorizer, Login, RequestBody};
+use std::sync::Arc;
+
+/// A connection whose client has signed in.
+#[derive(Debug, Clone)]
+pub(super) struct Session {
+    login: Arc<Login>,
+    /// When the client must sign in again (KIP-368).
+    expires_us: Micros,
+    /// What was taken out of the request in progress. Its response gets an error for each.
+    refused: Vec<RefusedPartition>,
+    /// The topics that the request in progress names, if it asks for metadata.
+    topics: Arc<[Arc<str>]>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct RefusedPartition {
+    /// Its place in the request.
+    place: usize,
+    partition: PartitionId,
+    error: ErrorCode,
+}
+
+impl Broker {
+    /// The broker's authorizer, with the ACLs that it has applied.
+    pub fn authorizer(&self) -> Authorizer<'_> {
+        self.config.authorizer(&self.image)
+    }
+
+    /// Returns what may be done of a request. `None` if the request is refused, and so is finished.
+    #[cold]
+    #[inline(never)]
+    pub(super) fn admitted(
+        &mut self,
+        to: ReplyTo,
+        login: &Arc<Login>,
+        body: RequestBody,
+        ctx: &mut Ctx,
+    ) -> Option<RequestBody> {
+        self.sign_in(to, login, ctx)?;
+        self.authorize(to, &login.user, body, ctx)
+    }
+}

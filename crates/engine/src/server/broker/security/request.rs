@@ -1,0 +1,83 @@
+//! Authorises a request (`KafkaApis`, `AuthHelper`).
+
+use super::{Broker, RefusedPartition};
+use crate::base::{ErrorCode, PartitionId};
+use crate::node::{Ctx, ReplyTo};
+use crate::trace::{Fact, Right};
+use crate::wire::{Acks, AclOperation, Need, RequestBody, ResourceType, ResponseBody};
+
+impl Broker {
+    /// Takes out of a request what its user may not do. Returns `None` if nothing is left, and the request is answered.
+    pub(super) fn authorize(
+        &mut self,
+        to: ReplyTo,
+        user: &str,
+        mut body: RequestBody,
+        ctx: &mut Ctx,
+    ) -> Option<RequestBody> {
+        let permissions = self.authorizer().of_user(user);
+        let deny = |right: Right, ctx: &mut Ctx| {
+            ctx.record_as_cause(Fact::Denied { client: to.node, right });
+            right.resource_type.error()
+        };
+        let missing = body.needs().find(|need| !need.is_met(&permissions));
+        let of_request = missing.map(|need| {
+            let right = Right::new(user, need.operation, need.resource_type, need.name, ctx.dictionary());
+            deny(right, ctx)
+        });
+        let (operation, partitions) = body.partitions().unwrap_or((AclOperation::Describe, Vec::new()));
+        let mut refused: Vec<RefusedPartition> = Vec::new();
+        for (place, &partition) in partitions.iter().enumerate() {
+            let of_same_topic = refused.iter().find(|before| before.partition.topic == partition.topic);
+            let error = of_request.or(of_same_topic.map(|before| before.error)).or_else(|| {
+                // The request itself finds out that a topic does not exist.
+                let name = &self.image.topics.get(&partition.topic)?.name;
+                let right = Right::on_topic(user, operation, partition.topic, ctx.dictionary());
+                (!permissions.allows(operation, ResourceType::Topic, name)).then(|| deny(right, ctx))
+            });
+            refused.extend(error.map(|error| RefusedPartition {
+                place,
+                partition,
+                error,
+            }));
+        }
+        let mut topics = [].into();
+        if let RequestBody::TopicMetadata(names) = &mut body {
+            // The broker creates the missing ones among them.
+            let may_create = |name: &str| {
+                let (operation, resource_type) = (AclOperation::Create, ResourceType::Topic);
+                let need = Need {
+                    operation,
+                    resource_type,
+                    name,
+                };
+                permissions.allows(AclOperation::Describe, resource_type, name) && need.is_met(&permissions)
+            };
+            let is_withheld = |name: &str| self.image.topic(name).is_none() && !may_create(name);
+            let (withheld, rest): (Vec<_>, Vec<_>) = names.iter().cloned().partition(|name| is_withheld(name));
+            (topics, *names) = (withheld.into(), rest.into());
+        }
+
+        let is_refused = |id: PartitionId| refused.iter().any(|one| one.partition == id);
+        let error = of_request.or(refused.first().map(|first| first.error));
+        let has_rest = error.is_none() || (refused.len() < partitions.len() && body.leave_out(&is_refused));
+        let session = self.connections.session(to)?.as_mut()?;
+        (session.refused, session.topics) = (refused, topics);
+        match &body {
+            _ if has_rest => return Some(body),
+            RequestBody::Produce(request) if request.acks == Acks::None => self.hang_up(to, ctx),
+            _ => self.answer(
+                to,
+                ResponseBody::with_error(body.api(), error.unwrap_or(ErrorCode::None)),
+                ctx,
+            ),
+        }
+        None
+    }
+
+    /// Whether a part of the connection's request was refused.
+    pub(in crate::server::broker) fn has_refused_part(&mut self, to: ReplyTo) -> bool {
+        let session = self.connections.session(to).and_then(|session| session.as_ref());
+        session.is_some_and(|session| !session.refused.is_empty())
+    }
+}

@@ -1,0 +1,114 @@
+//! Completes a response for a user: it gets the errors of refused partitions, and loses what the user may not see.
+
+use super::{Broker, RefusedPartition};
+use crate::base::{ErrorCode, PartitionId};
+use crate::node::ReplyTo;
+use crate::wire::{
+    AclOperation, FetchedPartition, ListedOffset, MetadataImage, OffsetCommitResponse, Permissions, ProducedPartition,
+    ResourceType, ResponseBody, SharePartitionResponse,
+};
+use std::sync::Arc;
+
+impl Broker {
+    /// Changes a response as the session of its connection demands.
+    #[cold]
+    #[inline(never)]
+    pub(in crate::server::broker) fn complete_for_user(&mut self, to: ReplyTo, body: &mut ResponseBody) {
+        let Some(Some(session)) = self.connections.session(to) else {
+            return;
+        };
+        let (login, withheld) = (session.login.clone(), std::mem::take(&mut session.topics));
+        for refused in std::mem::take(&mut session.refused) {
+            add_error(body, refused);
+        }
+        let user = self.authorizer().of_user(&login.user);
+        match body {
+            ResponseBody::Metadata(image) | ResponseBody::TopicMetadata(image) => {
+                hide_topics(image, &user);
+                // Without the right, a user does not learn that a topic is missing.
+                let is_secret = |name: &&Arc<str>| self.config.auto_create_topics || !may_see(&user, name);
+                for name in withheld.iter().filter(is_secret) {
+                    Arc::make_mut(image).unauthorized.push((name.clone(), None));
+                }
+            }
+            ResponseBody::OffsetFetch(response) => {
+                let is_hidden = |id: PartitionId| {
+                    let topic = self.image.topics.get(&id.topic);
+                    topic.is_some_and(|topic| !may_see(&user, &topic.name))
+                };
+                let hidden = response.offsets.extract_if(.., |(id, _)| is_hidden(*id));
+                response.unauthorized = hidden.map(|(id, _)| id).collect();
+            }
+            ResponseBody::ListGroups(groups) if !user.allows_on_cluster(AclOperation::Describe) => {
+                groups.retain(|one| user.allows(AclOperation::Describe, ResourceType::Group, &one.group));
+            }
+            _ => {}
+        }
+    }
+}
+
+fn may_see(user: &Permissions, topic: &str) -> bool {
+    user.allows(AclOperation::Describe, ResourceType::Topic, topic)
+}
+
+/// Leaves out the topics that a user may not describe.
+fn hide_topics(image: &mut Arc<MetadataImage>, user: &Permissions) {
+    let hidden = image.topics.iter().filter(|(_, topic)| !may_see(user, &topic.name));
+    let hidden: Vec<_> = hidden.map(|(id, topic)| (topic.name.clone(), Some(*id))).collect();
+    if !hidden.is_empty() {
+        let image = Arc::make_mut(image);
+        let is_shown = |id| hidden.iter().all(|(_, hidden)| *hidden != Some(id));
+        image.topics.retain(|id, _| is_shown(*id));
+        image.partitions.retain(|id, _| is_shown(id.topic));
+        image.unauthorized = hidden;
+    }
+}
+
+/// Adds the error of one partition at its place. A response with one error for all gets it, unless it has another.
+fn add_error(body: &mut ResponseBody, refused: RefusedPartition) {
+    fn insert<T>(list: &mut Vec<T>, place: usize, item: T) {
+        list.insert(place.min(list.len()), item);
+    }
+    let RefusedPartition {
+        place,
+        partition,
+        error,
+    } = refused;
+    match body {
+        ResponseBody::Produce(response) => {
+            let refused = ProducedPartition {
+                partition,
+                error,
+                base_offset: 0,
+            };
+            insert(&mut response.partitions, place, refused);
+        }
+        // An answer to a throttled client has no partitions.
+        ResponseBody::Fetch(response) if response.throttle_ms == 0 => {
+            let refused = FetchedPartition::without_records(partition, error);
+            insert(&mut response.partitions, place, refused);
+        }
+        ResponseBody::ShareFetch(response) => {
+            let refused = SharePartitionResponse {
+                partition,
+                error,
+                acknowledge_error: error,
+                entries: Vec::new(),
+                acquired: Vec::new(),
+            };
+            insert(&mut response.partitions, place, refused);
+        }
+        ResponseBody::ListOffsets(response) => {
+            insert(&mut response.partitions, place, ListedOffset::refused(partition, error));
+        }
+        ResponseBody::OffsetForLeaderEpoch(ends) => insert(ends, place, Err(error)),
+        ResponseBody::OffsetCommit(OffsetCommitResponse { error: own })
+        | ResponseBody::TxnOffsetCommit(own)
+        | ResponseBody::OffsetDelete(own)
+            if *own == ErrorCode::None =>
+        {
+            *own = error;
+        }
+        _ => {}
+    }
+}

@@ -1,0 +1,48 @@
+//! Authentication (`SaslServerAuthenticator`). The first request of a connection stands for the handshakes.
+
+use super::{Broker, Session};
+use crate::base::Micros;
+use crate::node::{Ctx, ReplyTo};
+use crate::trace::Fact;
+use crate::wire::{Login, Proof, ResponseBody, SignInFailure};
+use std::sync::Arc;
+
+impl Broker {
+    /// Checks the login, unless the connection has a session with it. So a new password, or a deleted user, does not
+    /// concern a connection that is open. Returns `None` if the client is refused.
+    pub(super) fn sign_in(&mut self, to: ReplyTo, login: &Arc<Login>, ctx: &mut Ctx) -> Option<()> {
+        let session = self.connections.session(to)?;
+        if session
+            .take_if(|own| own.login != *login || own.expires_us <= ctx.now())
+            .is_none()
+            && session.is_some()
+        {
+            return Some(());
+        }
+        let (why, failure) = match &login.proof {
+            Proof::NoPassword => ("Unexpected Kafka request of type METADATA during SASL handshake", None),
+            Proof::ExpiredCertificate => ("SSL handshake failed", Some(SignInFailure::Certificate)),
+            Proof::Password(shown) if self.image.configs.password_of(&login.user) != Some(shown) => (
+                "Authentication failed: invalid credentials",
+                Some(SignInFailure::Password),
+            ),
+            Proof::Password(_) | Proof::Checked => {
+                let lasts_us = Some(self.config.max_reauth_us).filter(|us| *us > 0);
+                *session = Some(Box::new(Session {
+                    login: login.clone(),
+                    expires_us: lasts_us.map_or(Micros::MAX, |us| ctx.now() + us),
+                    refused: Vec::new(),
+                    topics: [].into(),
+                }));
+                return Some(());
+            }
+        };
+        ctx.record_as_cause(Fact::ClientRefused { client: to.node, why });
+        match failure {
+            Some(failure) => self.answer(to, ResponseBody::SaslAuthenticate(failure), ctx),
+            // The client cannot tell why its connection closes.
+            None => self.hang_up(to, ctx),
+        }
+        None
+    }
+}

@@ -1,0 +1,45 @@
+//! Users and ACLs (`ScramControlManager`, `AclControlManager`). A user's password is one of its configs.
+
+use super::Controller;
+use crate::base::ErrorCode;
+use crate::node::Ctx;
+use crate::trace::{Fact, Right};
+use crate::wire::{Acl, MetadataRecord};
+
+impl Controller {
+    /// Writes the users and ACLs with which the cluster starts, unless an earlier controller has (`BootstrapMetadata`).
+    pub(super) fn write_first_access(&mut self, ctx: &Ctx) {
+        if self.image.configs.all().is_empty() && self.image.brokers.is_empty() {
+            for record in self.first_access.clone().iter() {
+                self.write(record.clone(), ctx.cause());
+            }
+        }
+    }
+
+    /// Adds or removes exactly this ACL. It is no error if that changes nothing.
+    ///
+    /// # Errors
+    /// `POLICY_VIOLATION` beyond [`Acl::MOST`].
+    pub(super) fn alter_acl(&mut self, acl: &Acl, is_added: bool, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        if self.image.acls.contains(acl) == is_added {
+            return Ok(());
+        }
+        if is_added && self.image.acls.len() >= Acl::MOST {
+            return Err(ErrorCode::PolicyViolation);
+        }
+        let cause = ctx.record_as_cause(Fact::AclChanged {
+            right: Right::new(
+                acl.user(),
+                acl.operation,
+                acl.resource_type,
+                &acl.name,
+                ctx.dictionary(),
+            ),
+            is_deny: acl.is_deny,
+            is_added,
+        });
+        let acl = acl.clone().into();
+        self.write(MetadataRecord::AccessControlEntry { acl, is_added }, cause);
+        Ok(())
+    }
+}

@@ -1,0 +1,77 @@
+//! What the operator of a secured cluster does about users and rights.
+
+use crate::base::{Dictionary, EventId, NodeId};
+use crate::node::NodeCommand;
+use crate::sim::{Command, World};
+use crate::wire::{Acl, AdminRequest, Authorizer, ConfigEntry, Credentials, Login, Message, RequestBody};
+use std::sync::Arc;
+
+impl World {
+    /// The authorizer with the newest ACLs. A broker applies them a moment later.
+    #[must_use]
+    pub fn authorizer(&self) -> Authorizer<'_> {
+        self.setup.broker.authorizer(self.image())
+    }
+
+    /// The request that adds or removes an ACL, unless the cluster has no authorizer.
+    pub(super) fn acl_request(&mut self, acl: Acl, is_added: bool, command: &Command) -> Option<AdminRequest> {
+        if !self.setup.broker.is_secured {
+            self.had_no_effect(command, "only a cluster with security.protocol=SASL_SSL has ACLs");
+            return None;
+        }
+        self.key(acl.user());
+        self.key(&acl.name);
+        let acl = Box::new(acl);
+        Some(AdminRequest::AlterAcl { acl, is_added })
+    }
+
+    /// Gives the producers of a topic all that they lack: a valid login, its password in the cluster, and their rights.
+    pub(super) fn fix_credentials(&mut self, topic: usize, command: &Command, cause: EventId) {
+        let user = self.setup.user_of_producers(topic);
+        let Some(valid) = self.setup.login(&user, Credentials::Valid) else {
+            return self.had_no_effect(command, "the producers have valid credentials");
+        };
+        let is_wrong = |number: &u8| self.producer(*number).is_some_and(|own| own.login() != Some(&valid));
+        let wrong: Vec<u8> = self.setup.producers_of(topic).filter(is_wrong).collect();
+        let mut missing = self.setup.rights_of_producers(topic);
+        missing.retain(|acl| !self.image().acls.contains(acl));
+        let has_password = self.image().configs.password_of(&user) == Some(Login::PASSWORD);
+        if wrong.is_empty() && missing.is_empty() && has_password {
+            return self.had_no_effect(command, "the producers have valid credentials");
+        }
+        for number in wrong {
+            self.order(NodeId::Producer(number), NodeCommand::SetLogin(valid.clone()), cause);
+        }
+        if !has_password {
+            let password = vec![ConfigEntry::password(&user, Some(Login::PASSWORD))];
+            self.ask_controller(AdminRequest::AlterDynamicConfigs(password), command, cause);
+        }
+        for acl in missing {
+            if let Some(request) = self.acl_request(acl, true, command) {
+                self.ask_controller(request, command, cause);
+            }
+        }
+    }
+
+    /// Learns the names in the requests of users that a node has just sent.
+    #[cold]
+    pub(super) fn learn_names_in_requests(&mut self) {
+        for (_, message, ..) in &self.outbox.messages {
+            if let Message::Request(request) = message
+                && let Some(login) = &request.login
+            {
+                learn_names(&mut self.dictionary, &login.user, &request.body);
+            }
+        }
+    }
+}
+
+/// Adds the names that a broker needs to record a refusal of this request. A node cannot add any to the dictionary.
+pub(super) fn learn_names(dictionary: &mut Arc<Dictionary>, user: &str, request: &RequestBody) {
+    for name in request.needs().map(|need| need.name).chain([user]) {
+        // Keyframes share the dictionary, so a change may copy it.
+        if dictionary.find_key(name).is_none() {
+            Arc::make_mut(dictionary).key(name);
+        }
+    }
+}

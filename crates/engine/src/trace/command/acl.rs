@@ -1,0 +1,116 @@
+//! An ACL as an action: `add-acl:alice:operation=Read,topic=orders`. The fields are the options of `kafka-acls`.
+
+use super::{AdminCall, Command, Fields, Resource};
+use crate::wire::{Acl, AclOperation, ResourceType};
+
+impl Command {
+    /// The action that adds an ACL, or removes it.
+    #[must_use]
+    pub fn for_acl(acl: &Acl, is_added: bool) -> Self {
+        let mut value = Fields::default();
+        value.set("operation", &acl.operation.name());
+        match acl.resource_type {
+            ResourceType::Cluster => value.add("cluster"),
+            other => value.set(other.option(), &acl.name),
+        }
+        for (flag, is_set) in [("prefixed", acl.is_prefixed), ("deny", acl.is_deny)] {
+            if is_set {
+                value.add(flag);
+            }
+        }
+        if *acl.host != *"*" {
+            value.set("host", &acl.host);
+        }
+        // The colon tells a principal from a user's name.
+        let user = Some(acl.user()).filter(|user| !user.is_empty() && !user.contains(':'));
+        let resource = Resource(user.unwrap_or(&acl.principal).to_owned());
+        let call = if is_added {
+            AdminCall::CreateAcl
+        } else {
+            AdminCall::DeleteAcl
+        };
+        Self::Admin { call, resource, value }
+    }
+}
+
+impl Fields {
+    /// The ACL that the fields describe. `user` is a user's name, or a principal such as `User:alice`.
+    ///
+    /// # Errors
+    /// A message that names a wrong field, or what is missing.
+    pub fn acl(&self, user: &str) -> Result<Acl, String> {
+        let wanted = self.get("operation").unwrap_or_default();
+        let operation = AclOperation::ALL
+            .into_iter()
+            .find(|one| one.name().eq_ignore_ascii_case(wanted));
+        let operation = operation.ok_or("an ACL needs an operation, such as operation=Read or operation=Write")?;
+        let mut acl = Acl::allow(user, operation, ResourceType::Cluster, Acl::CLUSTER);
+        if user.contains(':') {
+            acl.principal = user.into();
+        }
+        let mut resources = 0;
+        for (field, value) in self.iter() {
+            let resource_type = ResourceType::ALL.into_iter().find(|one| one.option() == field);
+            match (field, value.filter(|value| !value.is_empty()), resource_type) {
+                ("operation", ..) => {}
+                ("prefixed", None, _) => acl.is_prefixed = true,
+                ("deny", None, _) => acl.is_deny = true,
+                ("cluster", None, _) => resources += 1,
+                ("prefixed" | "deny" | "cluster", ..) => return Err(format!("{field} takes no value")),
+                ("host", Some(host), _) => acl.host = host.into(),
+                (_, Some(name), Some(resource_type)) => {
+                    (acl.resource_type, acl.name, resources) = (resource_type, name.into(), resources + 1);
+                }
+                ("host", ..) | (.., Some(_)) => return Err(format!("{field} needs a value")),
+                _ => return Err(
+                    "an ACL has the fields operation, topic, group, transactional-id, cluster, prefixed, deny and host"
+                        .to_owned(),
+                ),
+            }
+        }
+        match resources {
+            1 => Ok(acl),
+            _ => Err("an ACL needs one resource, such as topic=orders or group=billing".to_owned()),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::trace::command::Argument;
+
+    #[test]
+    fn each_acl_comes_back_from_its_action() {
+        let plain = Acl::allow("alice", AclOperation::Read, ResourceType::Topic, "orders");
+        let odd = Acl {
+            principal: "user:alice".into(),
+            is_deny: true,
+            host: "10.0.0.0/8".into(),
+            ..plain.clone().prefixed()
+        };
+        let cluster = Acl::allow("a:b", AclOperation::Alter, ResourceType::Cluster, Acl::CLUSTER);
+        for acl in [plain, odd, cluster] {
+            let Command::Admin { resource, value, .. } = Command::for_acl(&acl, true) else {
+                panic!("{acl}");
+            };
+            assert_eq!(value.acl(&resource.0), Ok(acl));
+        }
+    }
+
+    #[test]
+    fn a_wrong_acl_says_what_is_wrong() {
+        for (fields, word) in [
+            ("topic=orders", "needs an operation"),
+            ("operation=Eat,topic=orders", "needs an operation"),
+            ("operation=Read", "one resource"),
+            ("operation=Read,topic=a,group=b", "one resource"),
+            ("operation=Read,topic", "topic needs a value"),
+            ("operation=Read,topic=a,deny=no", "deny takes no value"),
+            ("operation=Read,queue=a", "has the fields"),
+        ] {
+            let message = Fields::read(fields, "", "").unwrap().acl("alice").unwrap_err();
+            assert!(message.contains(word), "{fields}: {message}");
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! A right, as a trace keeps it.
+
+use super::text::{Field, FieldValue};
+use crate::base::{Dictionary, KeyId, TopicId};
+use crate::wire::{AclOperation, ResourceType};
+
+/// A user's right to do one thing with one resource. Texts get the fields `user`, `operation`, `resource_type` and
+/// `resource`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+#[allow(missing_docs)]
+pub struct Right {
+    pub user: Option<KeyId>,
+    pub operation: AclOperation,
+    pub resource_type: ResourceType,
+    pub resource: ResourceName,
+}
+
+/// The name of a resource.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum ResourceName {
+    /// That of a topic that exists.
+    Topic(TopicId),
+    /// Any other.
+    Text(Option<KeyId>),
+}
+
+impl Right {
+    /// The right on a resource with that name. The dictionary has the names of all requests with a login.
+    pub(crate) fn new(
+        user: &str,
+        operation: AclOperation,
+        resource_type: ResourceType,
+        name: &str,
+        dictionary: &Dictionary,
+    ) -> Self {
+        Self {
+            user: dictionary.find_key(user),
+            operation,
+            resource_type,
+            resource: ResourceName::Text(dictionary.find_key(name)),
+        }
+    }
+
+    /// The right on a topic that exists.
+    pub(crate) fn on_topic(user: &str, operation: AclOperation, topic: TopicId, dictionary: &Dictionary) -> Self {
+        Self {
+            user: dictionary.find_key(user),
+            operation,
+            resource_type: ResourceType::Topic,
+            resource: ResourceName::Topic(topic),
+        }
+    }
+}
+
+impl Field for Right {
+    #[inline(never)]
+    fn tell(self, _: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
+        tell("user", FieldValue::Key(self.user));
+        tell("operation", FieldValue::Text(self.operation.name()));
+        tell("resource_type", FieldValue::Text(self.resource_type.name()));
+        match self.resource {
+            ResourceName::Topic(topic) => topic.tell("resource", tell),
+            ResourceName::Text(name) => name.tell("resource", tell),
+        }
+    }
+}

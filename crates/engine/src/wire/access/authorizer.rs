@@ -1,0 +1,143 @@
+//! Decides whether a principal may do something (KIP-801, `StandardAuthorizer`).
+
+use super::{Acl, AclOperation, ResourceType};
+use std::net::IpAddr;
+use std::sync::Arc;
+
+/// The authorizer of one node.
+#[derive(Debug, Clone, Copy)]
+pub struct Authorizer<'a> {
+    /// The ACLs that the node has applied.
+    pub acls: &'a [Acl],
+    /// `super.users`: principals that may do everything.
+    pub super_users: &'a [Arc<str>],
+    /// `allow.everyone.if.no.acl.found`.
+    pub allows_everyone: bool,
+}
+
+/// What one principal may do from one address.
+#[derive(Debug, Clone, Copy)]
+pub struct Permissions<'a> {
+    authorizer: Authorizer<'a>,
+    /// `User`, as a rule.
+    principal_type: &'a str,
+    name: &'a str,
+    host: &'a str,
+}
+
+impl<'a> Authorizer<'a> {
+    /// The address of all clients of a run.
+    pub const HOST: &'static str = "127.0.0.1";
+
+    /// For a principal such as `User:alice`, whose client has the IP address `host`.
+    pub fn of_principal(self, principal: &'a str, host: &'a str) -> Permissions<'a> {
+        let (principal_type, name) = principal.split_once(':').unwrap_or(("", principal));
+        Permissions {
+            authorizer: self,
+            principal_type,
+            name,
+            host,
+        }
+    }
+
+    /// For a user, whose client has the address [`Authorizer::HOST`].
+    pub fn of_user(self, name: &'a str) -> Permissions<'a> {
+        Permissions {
+            name,
+            ..self.of_principal("User:", Self::HOST)
+        }
+    }
+}
+
+impl Permissions<'_> {
+    /// Whether the operation on that resource is allowed (`StandardAuthorizerData.authorize`).
+    pub fn allows(&self, operation: AclOperation, resource_type: ResourceType, name: &str) -> bool {
+        if self.is_super_user() {
+            return true;
+        }
+        let (mut is_found, mut is_allowed) = (false, false);
+        for acl in self
+            .authorizer
+            .acls
+            .iter()
+            .filter(|acl| acl.covers(resource_type, name))
+        {
+            is_found = true;
+            if self.is_meant_by(acl) {
+                if acl.is_deny && is_about(acl, operation) {
+                    return false;
+                }
+                is_allowed |= !acl.is_deny && (is_about(acl, operation) || implies(acl.operation, operation));
+            }
+        }
+        is_allowed || (!is_found && self.authorizer.allows_everyone)
+    }
+
+    /// Whether the operation on the cluster is allowed.
+    pub fn allows_on_cluster(&self, operation: AclOperation) -> bool {
+        self.allows(operation, ResourceType::Cluster, Acl::CLUSTER)
+    }
+
+    /// Whether the operation is allowed on at least one resource of a type (KIP-679,
+    /// `Authorizer.authorizeByResourceType`).
+    pub fn allows_on_any(&self, operation: AclOperation, resource_type: ResourceType) -> bool {
+        // Kafka asks for this name first, which finds super users and `allow.everyone.if.no.acl.found`.
+        if self.allows(operation, resource_type, "hardcode") {
+            return true;
+        }
+        let own = |is_deny: bool| {
+            self.authorizer.acls.iter().filter(move |acl| {
+                (acl.resource_type, acl.is_deny) == (resource_type, is_deny)
+                    && is_about(acl, operation)
+                    && self.is_meant_by(acl)
+            })
+        };
+        let is_all = |acl: &Acl| !acl.is_prefixed && *acl.name == *"*";
+        // The Deny of one name leaves the rest of a prefix.
+        let is_denied = |allow: &Acl| {
+            own(true).any(|deny| deny.covers(resource_type, &allow.name) && (deny.is_prefixed || !allow.is_prefixed))
+        };
+        !own(true).any(is_all) && own(false).any(|allow| is_all(allow) || !is_denied(allow))
+    }
+
+    fn is_super_user(&self) -> bool {
+        let mut super_users = self.authorizer.super_users.iter();
+        super_users.any(|principal| self.is(principal))
+    }
+
+    fn is_meant_by(&self, acl: &Acl) -> bool {
+        (*acl.principal == *"User:*" || self.is(&acl.principal)) && has_host(&acl.host, self.host)
+    }
+
+    fn is(&self, principal: &str) -> bool {
+        principal.split_once(':') == Some((self.principal_type, self.name))
+    }
+}
+
+fn is_about(acl: &Acl, operation: AclOperation) -> bool {
+    acl.operation == operation || acl.operation == AclOperation::All
+}
+
+/// Whether an Allow of one operation allows the other, too.
+fn implies(allowed: AclOperation, wanted: AclOperation) -> bool {
+    use AclOperation::{Alter, AlterConfigs, Delete, Describe, DescribeConfigs, Read, Write};
+    matches!(
+        (allowed, wanted),
+        (Read | Write | Delete | Alter, Describe) | (AlterConfigs, DescribeConfigs)
+    )
+}
+
+/// Whether the host of an ACL stands for an address. A host's name stands for none.
+fn has_host(pattern: &str, address: &str) -> bool {
+    let is_in_range = || {
+        let (first, bits) = pattern.split_once('/')?;
+        let (differing, width) = match (first.parse().ok()?, address.parse().ok()?) {
+            (IpAddr::V4(first), IpAddr::V4(own)) => (u128::from(first.to_bits() ^ own.to_bits()), 32_u32),
+            (IpAddr::V6(first), IpAddr::V6(own)) => (first.to_bits() ^ own.to_bits(), 128),
+            _ => return None,
+        };
+        let free_bits = width.checked_sub(bits.parse().ok()?)?;
+        Some(differing.checked_shr(free_bits).unwrap_or(0) == 0)
+    };
+    pattern == "*" || pattern == address || is_in_range() == Some(true)
+}

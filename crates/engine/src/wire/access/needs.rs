@@ -1,0 +1,168 @@
+//! The rights that each request needs (`KafkaApis`, `ControllerApis`).
+
+use super::{Acl, AclOperation, Permissions, ResourceType};
+use crate::base::PartitionId;
+use crate::wire::{ForwardedRequest, RequestBody};
+use AclOperation::{Alter, AlterConfigs, ClusterAction, Create, Delete, Describe, IdempotentWrite, Read, Write};
+
+/// A right without which a whole request is refused.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Need<'r> {
+    pub(crate) operation: AclOperation,
+    pub(crate) resource_type: ResourceType,
+    pub(crate) name: &'r str,
+}
+
+impl Need<'_> {
+    /// Whether a user has the right, or one that stands in for it.
+    pub(crate) fn is_met(self, user: &Permissions) -> bool {
+        user.allows(self.operation, self.resource_type, self.name)
+            || match (self.operation, self.resource_type) {
+                (Create | Delete, ResourceType::Topic) => user.allows_on_cluster(self.operation),
+                // KIP-679
+                (IdempotentWrite, _) => user.allows_on_any(Write, ResourceType::Topic),
+                _ => false,
+            }
+    }
+}
+
+fn need(operation: AclOperation, resource_type: ResourceType, name: &str) -> Option<Need<'_>> {
+    Some(Need {
+        operation,
+        resource_type,
+        name,
+    })
+}
+
+fn topic(operation: AclOperation, name: &str) -> Option<Need<'_>> {
+    need(operation, ResourceType::Topic, name)
+}
+
+fn group(operation: AclOperation, name: &str) -> Option<Need<'_>> {
+    need(operation, ResourceType::Group, name)
+}
+
+fn transaction(id: &str) -> Option<Need<'_>> {
+    need(Write, ResourceType::TransactionalId, id)
+}
+
+fn cluster(operation: AclOperation) -> Option<Need<'static>> {
+    need(operation, ResourceType::Cluster, Acl::CLUSTER)
+}
+
+impl RequestBody {
+    /// The rights that the request needs as a whole, in the order in which Kafka checks them.
+    pub(crate) fn needs(&self) -> impl Iterator<Item = Need<'_>> {
+        let second = match self {
+            Self::AddOffsetsToTxn(request) => group(Read, &request.group),
+            Self::TxnOffsetCommit(request) => group(Read, &request.commit.group),
+            Self::ShareGroupHeartbeat(request) => topic(Describe, &request.topic),
+            _ => None,
+        };
+        self.first_need().into_iter().chain(second)
+    }
+
+    fn first_need(&self) -> Option<Need<'_>> {
+        match self {
+            Self::Produce(request) => transaction(&request.transaction.as_ref()?.id),
+            Self::Fetch(request) => request.replica.and(cluster(ClusterAction)),
+            Self::FindCoordinator(id) | Self::OffsetFetch(id) | Self::DescribeGroups(id) => group(Describe, id),
+            Self::JoinGroup(request) => group(Read, &request.group),
+            Self::SyncGroup(request) => group(Read, &request.group),
+            Self::Heartbeat(request) => group(Read, &request.group),
+            Self::LeaveGroup(request) => group(Read, &request.group),
+            Self::OffsetCommit(request) => group(Read, &request.group),
+            Self::ConsumerGroupHeartbeat(request) => group(Read, &request.group),
+            Self::ShareGroupHeartbeat(request) => group(Read, &request.group),
+            Self::ShareFetch(request) => group(Read, &request.group),
+            Self::DeleteGroups(id) => group(Delete, id),
+            Self::OffsetDelete(request) => group(Delete, &request.0),
+            Self::InitProducerId => cluster(IdempotentWrite),
+            Self::FindTransactionCoordinator(id) => need(Describe, ResourceType::TransactionalId, id),
+            Self::InitTransactions(request) => transaction(&request.id),
+            Self::AddPartitionsToTxn(request) if request.verify_only => cluster(ClusterAction),
+            Self::AddPartitionsToTxn(request) => transaction(&request.producer.id),
+            Self::AddOffsetsToTxn(request) => transaction(&request.producer.id),
+            Self::TxnOffsetCommit(request) => transaction(&request.producer.id),
+            Self::EndTxn(request) => transaction(&request.producer.id),
+            Self::Envelope(envelope) => envelope.request.need(),
+            // These need rights for their topics and groups only, or none.
+            Self::Metadata
+            | Self::TopicMetadata(_)
+            | Self::ListOffsets(_)
+            | Self::OffsetForLeaderEpoch(_)
+            | Self::DeleteRecords(_)
+            | Self::ListGroups
+            | Self::ApiVersions
+            | Self::SaslAuthenticate => None,
+            // Only brokers and controllers send these.
+            Self::WriteTxnMarkers(_)
+            | Self::CreateTopics { .. }
+            | Self::BrokerRegistration(_)
+            | Self::BrokerHeartbeat(_)
+            | Self::FetchMetadataLog(_)
+            | Self::AlterPartition(_)
+            | Self::AllocateProducerIds(_)
+            | Self::Vote(_)
+            | Self::BeginQuorumEpoch(_)
+            | Self::EndQuorumEpoch(_) => cluster(ClusterAction),
+        }
+    }
+
+    /// The partitions that the request names, in its order, and the operation that each needs on its topic.
+    pub(crate) fn partitions(&self) -> Option<(AclOperation, Vec<PartitionId>)> {
+        let first = |offsets: &[(PartitionId, _)]| offsets.iter().map(|(id, _)| *id).collect();
+        Some(match self {
+            Self::Produce(request) => (Write, request.batches.iter().map(|(id, _)| *id).collect()),
+            Self::Fetch(request) => (Read, request.partitions.iter().map(|one| one.partition).collect()),
+            Self::ShareFetch(request) => (Read, request.partitions.iter().map(|one| one.partition).collect()),
+            Self::ListOffsets(request) => (Describe, request.partitions.iter().map(|one| one.partition).collect()),
+            Self::OffsetForLeaderEpoch(queries) => (Describe, queries.iter().map(|one| one.partition).collect()),
+            Self::OffsetCommit(request) => (Read, first(&request.offsets)),
+            Self::TxnOffsetCommit(request) => (Read, first(&request.commit.offsets)),
+            Self::OffsetDelete(request) => (Read, request.1.clone()),
+            Self::AddPartitionsToTxn(request) => (Write, request.partitions.clone()),
+            Self::DeleteRecords((partition, _)) => (Delete, vec![*partition]),
+            Self::ConsumerGroupHeartbeat(request) => {
+                let topics = request.subscription.as_deref()?.iter();
+                (Describe, topics.map(|topic| topic.partition_at(0)).collect())
+            }
+            _ => return None,
+        })
+    }
+
+    /// Takes partitions out of the request. Returns `false` if it succeeds or fails only as a whole.
+    pub(crate) fn leave_out(&mut self, is_refused: &dyn Fn(PartitionId) -> bool) -> bool {
+        match self {
+            Self::Produce(request) => request.batches.retain(|(id, _)| !is_refused(*id)),
+            Self::Fetch(request) => request.partitions.retain(|one| !is_refused(one.partition)),
+            Self::ShareFetch(request) => request.partitions.retain(|one| !is_refused(one.partition)),
+            Self::ListOffsets(request) => request.partitions.retain(|one| !is_refused(one.partition)),
+            Self::OffsetForLeaderEpoch(queries) => queries.retain(|one| !is_refused(one.partition)),
+            Self::OffsetCommit(request) => request.offsets.retain(|(id, _)| !is_refused(*id)),
+            Self::TxnOffsetCommit(request) => request.commit.offsets.retain(|(id, _)| !is_refused(*id)),
+            Self::OffsetDelete(request) => request.1.retain(|id| !is_refused(*id)),
+            _ => return false,
+        }
+        true
+    }
+}
+
+impl ForwardedRequest {
+    fn need(&self) -> Option<Need<'_>> {
+        match self {
+            Self::CreateTopic(new) => topic(Create, &new.name),
+            Self::DeleteTopic(name) => topic(Delete, name),
+            Self::CreatePartitions { topic: name, .. } => topic(Alter, name),
+            Self::AlterConfigs { changes, .. } if changes.iter().any(|(name, _)| name.starts_with("SCRAM")) => {
+                cluster(Alter)
+            }
+            Self::AlterConfigs { resource, .. } => match resource.split_once('/') {
+                Some(("topics", name)) => topic(AlterConfigs, name),
+                Some(("groups", name)) => group(AlterConfigs, name),
+                _ => cluster(AlterConfigs),
+            },
+            Self::ElectLeader { .. } | Self::Reassign { .. } | Self::AlterAcl { .. } => cluster(Alter),
+        }
+    }
+}
