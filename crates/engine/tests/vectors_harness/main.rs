@@ -4,6 +4,7 @@
 //! how many of its cases match Kafka.
 
 mod assignors;
+mod authorizer;
 mod batch_sizes;
 mod builtin_partitioner;
 mod clients;
