@@ -30,6 +30,7 @@ mod pipelines;
 mod played;
 mod quorum;
 mod rebalances;
+mod refused_clients;
 mod retries;
 mod runs;
 mod share_groups;

@@ -7,7 +7,7 @@ use partitura_engine::trace::{Fact, FatalError};
 
 /// **No consumer is turned away for good.** The other checks ask nothing of a group without consumers, so an end
 /// without a reason would switch them off. Holds unless a second process may have the consumer's `group.instance.id`
-/// (KIP-345), `auto.offset.reset` is `none`, or its group was deleted or lost.
+/// (KIP-345), `auto.offset.reset` is `none`, its user may lack a right, or its group was deleted or lost.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     let is_about_an_end = |fact| matches!(fact, Fact::CoordinatorRefused { .. } | Fact::ConsumerClosed);
     if !moment.events().any(|event| is_about_an_end(event.fact)) {
@@ -33,7 +33,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                     .has_moved(&config.group)
                     .then_some(Waiver::Moved))
             }
-            FatalError::Refused(_) => None,
+            FatalError::Refused(error) => by_settings(error.is_refusal() && config.login.is_some()),
             FatalError::NoOffset(_) => by_settings(config.auto_offset_reset.is_none()),
             _ => continue,
         };

@@ -56,6 +56,7 @@ impl EndedProcess {
                         names.partition(partition)
                     )
                 }
+                FatalError::Refused(error) if error.is_refusal() => format!("a broker has refused its user ({error})"),
                 FatalError::Refused(error) => format!("its group's coordinator has refused it ({})", error.name()),
                 FatalError::NotCopartitioned => "its topics have different numbers of partitions".to_owned(),
             },

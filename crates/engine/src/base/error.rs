@@ -78,6 +78,8 @@ errors! {
     TransactionalIdAuthorizationFailed = 53, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", false, false;
     /// The client's user has no ACL for this on the cluster.
     ClusterAuthorizationFailed = 31, "CLUSTER_AUTHORIZATION_FAILED", false, false;
+    /// The client could not sign in.
+    SaslAuthenticationFailed = 58, "SASL_AUTHENTICATION_FAILED", false, false;
     /// A topic with this name exists.
     TopicAlreadyExists = 36, "TOPIC_ALREADY_EXISTS", false, false;
     /// The number of partitions is invalid.
@@ -178,6 +180,20 @@ errors! {
     InvalidTopicException = 17, "INVALID_TOPIC_EXCEPTION", false, false;
     /// The `group.id` is empty.
     InvalidGroupId = 24, "INVALID_GROUP_ID", false, false;
+}
+
+impl ErrorCode {
+    /// Whether the client's user lacks a right, or could not sign in.
+    pub fn is_refusal(self) -> bool {
+        matches!(
+            self,
+            Self::TopicAuthorizationFailed
+                | Self::GroupAuthorizationFailed
+                | Self::TransactionalIdAuthorizationFailed
+                | Self::ClusterAuthorizationFailed
+                | Self::SaslAuthenticationFailed
+        )
+    }
 }
 
 impl fmt::Display for ErrorCode {

@@ -301,7 +301,42 @@ const OF_CONSUMERS: &[DefaultsRow] = &[
     ),
 ];
 
+/// What a library does in another way than Java's client, when its user lacks a right or cannot sign in.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Habit {
+    /// A consumer ends with its first such error.
+    ConsumerEnds,
+    /// After its first missing right, an idempotent producer fails each record.
+    ProducerEnds,
+    /// It only logs a failed sign-in, and tries again. Records wait.
+    WaitsForSignIn,
+    /// A refused heartbeat or commit is an error at once. The member drops its partitions, and joins again.
+    RejoinsWhenRefused,
+    /// The application does not learn of a refused commit.
+    HidesRefusedCommits,
+    /// A consumer asks again and again for a topic that it may not describe.
+    AsksForHiddenTopics,
+    /// Meanwhile it does not join its group, and so reads no other topic.
+    NeedsAllTopics,
+    /// A group's leader gives out no partition of a topic that it may not describe, and reports nothing.
+    LeaderSkipsHiddenTopics,
+}
+
 impl ClientLibrary {
+    /// Whether the library has the habit. `tests/stories/recorded/security.json` has what each one did.
+    pub(crate) fn has(self, habit: Habit) -> bool {
+        match habit {
+            Habit::ConsumerEnds => matches!(self, Kafkajs | Platformatic),
+            Habit::ProducerEnds => self == KafkaPython,
+            Habit::WaitsForSignIn => matches!(self, ConfluentKafka | KafkaPython | Aiokafka | FranzGo),
+            Habit::RejoinsWhenRefused => matches!(self, Kafkajs | FranzGo | Sarama | KafkaGo),
+            Habit::HidesRefusedCommits => self == Platformatic,
+            Habit::AsksForHiddenTopics => matches!(self, Aiokafka | FranzGo | Sarama | KafkaGo),
+            Habit::NeedsAllTopics => matches!(self, Aiokafka | Sarama | KafkaGo),
+            Habit::LeaderSkipsHiddenTopics => self == ConfluentKafka,
+        }
+    }
+
     /// The names, for the settings that choose a library.
     pub(crate) const NAMES: [&'static str; Self::ALL.len()] = {
         let mut names = [""; Self::ALL.len()];

@@ -38,6 +38,7 @@ fetch.min.bytes INT _ 0..
 max.poll.records INT _ 1..";
 
 const OF_CONSOLE_CONSUMER: &str = "topic STRING
+sasl.username STRING
 max.messages LONG _ 0..
 partition INT _ 0..
 offset LONG _ 0..";

@@ -16,7 +16,7 @@ pub enum FatalError {
     ResultRefused(&'static str),
     /// The group has no valid offset for the partition, and `auto.offset.reset` is `none`.
     NoOffset(PartitionId),
-    /// The group's coordinator has refused the consumer for good, so `poll()` throws.
+    /// The group's coordinator has refused the consumer for good, or a broker has refused its user. So `poll()` throws.
     Refused(ErrorCode),
     /// The topics of a stream application have different numbers of partitions.
     NotCopartitioned,

@@ -1,7 +1,8 @@
 //! A right, as a trace keeps it.
 
+use super::Fact;
 use super::text::{Field, FieldValue};
-use crate::base::{Dictionary, KeyId, TopicId};
+use crate::base::{Dictionary, ErrorCode, KeyId, TopicId};
 use crate::wire::{AclOperation, ResourceType};
 
 /// A user's right to do one thing with one resource. Texts get the fields `user`, `operation`, `resource_type` and
@@ -61,6 +62,25 @@ impl Field for Right {
         match self.resource {
             ResourceName::Topic(topic) => topic.tell("resource", tell),
             ResourceName::Text(name) => name.tell("resource", tell),
+        }
+    }
+}
+
+impl Fact {
+    /// An exception that fails no record by itself.
+    pub(crate) fn not_authorized(error: ErrorCode, right: Right) -> Self {
+        Self::NotAuthorized {
+            error,
+            right,
+            fails_send: false,
+        }
+    }
+
+    /// The exception of a consumer that cannot sign in.
+    pub(crate) fn poll_cannot_sign_in() -> Self {
+        Self::CallThrew {
+            call: "poll",
+            exception: ErrorCode::SaslAuthenticationFailed.name(),
         }
     }
 }

@@ -177,6 +177,14 @@ impl Writes {
                 self.failed += u64::from(records);
                 *self.failed_by_error.entry(error).or_default() += u64::from(records);
             }
+            Fact::NotAuthorized {
+                error,
+                fails_send: true,
+                ..
+            } => {
+                self.failed += 1;
+                *self.failed_by_error.entry(error).or_default() += 1;
+            }
             Fact::SendTimedOut => {
                 self.failed += 1;
                 self.send_timed_out += 1;

@@ -376,6 +376,11 @@ impl MetadataImage {
         self.unauthorized.iter().any(|(name, _)| **name == *topic)
     }
 
+    /// The id of such a topic, if it exists.
+    pub(crate) fn hidden(&self, topic: &str) -> Option<TopicId> {
+        self.unauthorized.iter().find(|(name, _)| **name == *topic)?.1
+    }
+
     /// The partition's current leader.
     pub fn leader(&self, partition: PartitionId) -> Option<BrokerId> {
         self.partitions.get(&partition).and_then(|p| p.leader)

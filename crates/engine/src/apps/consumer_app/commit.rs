@@ -73,6 +73,12 @@ impl ConsumerApp {
 
     /// `commitSync()` has returned or thrown.
     pub(super) fn after_commit(&mut self, result: CommitResult, ctx: &mut AppCtx) {
+        if result == CommitResult::Refused {
+            self.catch_refusal(ctx);
+            if self.consumer.is_closed() {
+                return;
+            }
+        }
         match result {
             // In `poll()` the consumer joins again.
             CommitResult::Failed => {
@@ -80,7 +86,7 @@ impl ConsumerApp {
                 self.consumer.enter_poll();
             }
             // They may only be processed after their commit.
-            CommitResult::Rebalancing | CommitResult::TimedOut
+            CommitResult::Rebalancing | CommitResult::TimedOut | CommitResult::Refused
                 if self.commits_by_itself(CommitStrategy::BeforeProcessing) =>
             {
                 self.put_back();
@@ -97,7 +103,7 @@ impl ConsumerApp {
                 self.consumer.defer_commit();
                 self.resume(ctx);
             }
-            CommitResult::Stored | CommitResult::Rebalancing | CommitResult::TimedOut => self.resume(ctx),
+            _ => self.resume(ctx),
         }
     }
 

@@ -20,6 +20,7 @@ mod pausing;
 mod poll;
 mod printer;
 mod processing;
+mod refusal;
 mod restore;
 mod results;
 mod revoked;

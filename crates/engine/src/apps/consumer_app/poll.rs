@@ -71,6 +71,8 @@ pub(super) struct AppState {
     /// The deserializer's cache, by id.
     pub(super) schemas: Vec<(u8, Schema)>,
     pub(super) waits_for_schema: bool,
+    /// The end of the pause after a refusal.
+    pub(super) next_poll_us: Micros,
 }
 
 impl ConsumerApp {
@@ -158,7 +160,7 @@ impl ConsumerApp {
 
     /// The part of `poll()` before it takes records: the group, the positions and the state stores.
     fn may_take_records(&mut self, ctx: &mut AppCtx) -> bool {
-        if self.is_kafka_streams() && self.begins_commit(ctx) {
+        if !self.may_poll(ctx) || self.is_kafka_streams() && self.begins_commit(ctx) {
             return false;
         }
         if !self.consumer.is_open() {
@@ -166,6 +168,9 @@ impl ConsumerApp {
             return false;
         }
         let may_read = self.consumer.poll_group(ctx);
+        if self.consumer.is_refused() {
+            return self.may_take_records(ctx); // The group's leader has failed, and `poll()` throws.
+        }
         self.follow_assignment();
         self.catch_up();
         if !may_read || !self.has_workers() && self.commit_deferred(ctx) {

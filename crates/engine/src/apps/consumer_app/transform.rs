@@ -79,15 +79,17 @@ impl ConsumerApp {
     }
 
     /// A result that its topic never takes ends the application, as in Kafka Streams. After other errors it tries
-    /// again.
+    /// again. Kafka Streams also ends for a missing right, whatever its exception handler says.
     pub(super) fn on_result_failed(&mut self, exception: Exception, ctx: &mut AppCtx) {
+        self.pause_after(exception.code(), ctx);
+        let is_refused = exception.code().is_refusal() && self.is_kafka_streams();
         let transform = &mut self.state.transform;
         transform.has_failed = true;
         let is_invalid = matches!(
             exception.code(),
             ErrorCode::InvalidRecord | ErrorCode::InvalidTimestamp | ErrorCode::MessageTooLarge
         );
-        if is_invalid && !std::mem::replace(&mut transform.gives_up, true) {
+        if (is_invalid || is_refused) && !std::mem::replace(&mut transform.gives_up, true) {
             ctx.fatal_error(FatalError::ResultRefused(exception.name()));
             ctx.record(Fact::CallThrew {
                 call: "send",
@@ -121,6 +123,14 @@ impl ConsumerApp {
     /// Continues after a call of the producer.
     #[inline(never)]
     pub(super) fn on_returned(&mut self, call: ProducerCall, result: Result<(), Thrown>, ctx: &mut AppCtx) {
+        if let Err(thrown) = result {
+            let error = thrown.cause.unwrap_or(thrown.class).code();
+            if error.is_refusal() && thrown.is_fatal && self.is_kafka_streams() {
+                return self.give_up(FatalError::ResultRefused(error.name()), ctx);
+            } else if error.is_refusal() {
+                self.on_result_failed(Exception::Of(error), ctx);
+            }
+        }
         match (call, result) {
             (call, Err(thrown)) => match thrown.remedy(call) {
                 // A pause, or two instances with one id would fence each other without end.

@@ -165,10 +165,18 @@ impl Metadata {
         self.image.as_deref()
     }
 
-    /// The topic's id and number of partitions. A topic without partitions is about to be created.
+    /// The topic's id and number of partitions. A topic without partitions is about to be created. One that the
+    /// user may not describe has none: a member subscribes to it all the same.
     fn topic(&self, name: &str) -> Option<(TopicId, u16)> {
-        let (id, state) = self.image()?.topic(name)?;
+        let Some((id, state)) = self.image()?.topic(name) else {
+            return Some((self.hidden(name)?, 0));
+        };
         (state.partitions > 0).then_some((id, state.partitions))
+    }
+
+    /// The id of a topic that the user may not describe.
+    pub(crate) fn hidden(&self, name: &str) -> Option<TopicId> {
+        self.image()?.hidden(name)
     }
 
     /// Returns whether all these topics exist.

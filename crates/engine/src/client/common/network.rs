@@ -88,6 +88,10 @@ impl NetworkClient {
         self.config.login.as_ref()
     }
 
+    pub(crate) fn user(&self) -> &str {
+        self.login().map_or(Login::ANONYMOUS, |login| &login.user)
+    }
+
     pub(crate) fn set_login(&mut self, login: Arc<Login>) {
         self.config.login = Some(login);
     }
@@ -152,6 +156,12 @@ impl NetworkClient {
             self.timeout_alarm.arm(deadline, ClientTimer::RequestTimeout, ctx);
         }
         correlation
+    }
+
+    /// A request in flight.
+    pub(crate) fn find(&self, correlation: u32) -> Option<InFlightRequest> {
+        let mut in_flight = self.in_flight.iter();
+        in_flight.find(|request| request.correlation == correlation).copied()
     }
 
     /// Removes and returns the request whose response has arrived. Returns `None` if the request was given up before.

@@ -27,6 +27,8 @@ pub(crate) enum CommitResult {
     Rebalancing,
     /// `TimeoutException`, after `default.api.timeout.ms`.
     TimedOut,
+    /// Its user lacks a right, or cannot sign in. [`Consumer::throw`] has the exception.
+    Refused,
 }
 
 impl Consumer {
@@ -75,10 +77,14 @@ impl Consumer {
         self.commit.offsets = self.with_epochs(offsets);
     }
 
+    fn is_member_or_assigned(&self) -> bool {
+        self.membership.generation.is_some() || !self.is_subscribed
+    }
+
     /// Sends the commit, if possible. Returns `None` while the application has to wait; the coordinator's answer comes
     /// as an [event](ConsumerEvent::CommitAnswered).
     pub(crate) fn continue_commit(&mut self, ctx: &mut Ctx) -> Option<CommitResult> {
-        if self.membership.generation.is_none() && self.is_subscribed {
+        if !self.is_member_or_assigned() {
             return Some(CommitResult::Failed);
         }
         if self.commit.offsets.is_empty() {
@@ -162,6 +168,7 @@ impl Consumer {
             self.on_group_error(Api::OffsetCommit, error, ctx);
             match error {
                 ErrorCode::RebalanceInProgress => CommitResult::Rebalancing,
+                _ if error.is_refusal() && self.is_member_or_assigned() => CommitResult::Refused,
                 _ if error.is_retriable() || error == ErrorCode::StaleMemberEpoch => return,
                 _ => CommitResult::Failed,
             }

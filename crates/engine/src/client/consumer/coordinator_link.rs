@@ -20,7 +20,11 @@ impl Consumer {
 
     pub(super) fn on_coordinator(&mut self, found: &FindCoordinatorResponse, ctx: &mut Ctx) {
         let now = ctx.now();
+        self.membership.is_shut_out = found.error.is_refusal();
         let found = self.coordinator.found(found, ctx);
+        if self.membership.is_shut_out {
+            self.on_coordinator_refused(ctx);
+        }
         // The broker that responded may not know yet that the coordinator is gone
         // (`client.isUnavailable(coordinator)`).
         if found.is_some_and(|broker| self.requests.can_send(broker, Channel::Coordinator, now)) {

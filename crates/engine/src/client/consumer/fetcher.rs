@@ -12,8 +12,8 @@ use crate::log::{LogEntry, Timestamp};
 use crate::node::{Alarm, Bug, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{
-    Api, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, MetadataImage, OffsetSpec, RequestBody,
-    ServedBy,
+    AclOperation, Api, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, MetadataImage, OffsetSpec,
+    RequestBody, ServedBy,
 };
 use std::collections::VecDeque;
 use tiny_sort::stable::sort_by_key;
@@ -320,6 +320,9 @@ impl Consumer {
                     self.fetcher.owned[slot].place = PositionState::Reset;
                 }
                 error => {
+                    if error.is_refusal() {
+                        self.refuse_topic(AclOperation::Read, fetched.partition.topic, ctx);
+                    }
                     if error != ErrorCode::UnknownLeaderEpoch {
                         self.fetcher.owned[slot].clear_preferred(ctx);
                     }

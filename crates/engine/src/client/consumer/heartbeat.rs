@@ -94,6 +94,8 @@ impl Consumer {
                 self.membership.heard_of_coordinator(ctx.now());
                 self.coordinator.succeeded();
             }
+            // The coordinator has not counted it, so the session runs out on both sides.
+            ErrorCode::GroupAuthorizationFailed => self.on_group_refusal(Api::Heartbeat, error, ctx),
             // The member has already joined again.
             ErrorCode::RebalanceInProgress if self.membership.state != MemberState::Stable => {}
             ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration if !same_generation => {}

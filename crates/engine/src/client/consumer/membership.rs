@@ -25,6 +25,16 @@ pub(super) enum Held {
     Synced(SyncGroupResponse),
 }
 
+/// Whether a group's leader has the metadata of the other members' topics.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum GroupMetadata {
+    #[default]
+    Old,
+    /// The response to JoinGroup is held until they come.
+    Asked,
+    Fresh,
+}
+
 /// The state of a membership.
 #[derive(Debug, Clone)]
 pub(super) struct Membership {
@@ -39,6 +49,9 @@ pub(super) struct Membership {
     pub(super) assigned: Arc<[PartitionId]>,
     pub(super) assigned_in: Option<u32>,
     pub(super) held: Option<Held>,
+    pub(super) group_metadata: GroupMetadata,
+    /// Whether FindCoordinator was last refused for a missing right. `poll()` then does not get to the records.
+    pub(super) is_shut_out: bool,
     /// Whether `assigned` takes tasks away, and is not taken over yet.
     pub(super) is_revoking: bool,
     /// Counts the assignments. A response to a request of an earlier round may be about partitions that were revoked
@@ -67,6 +80,8 @@ impl Default for Membership {
             assigned: [].into(),
             assigned_in: None,
             held: None,
+            group_metadata: GroupMetadata::Old,
+            is_shut_out: false,
             is_revoking: false,
             round: 0,
             rejoin: true,

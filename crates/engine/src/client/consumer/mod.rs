@@ -25,6 +25,7 @@ mod poll;
 mod positions;
 mod read_replica;
 mod rebalance;
+mod refusal;
 mod seek;
 mod state;
 mod subscription;
@@ -50,8 +51,9 @@ use crate::wire::{Api, Channel, MetadataImage, Response, ResponseBody, SeekTo};
 use auto_commit::AutoCommit;
 use commit::SyncCommit;
 use fetcher::Fetcher;
-use membership::{Held, Membership};
+use membership::{GroupMetadata, Held, Membership};
 use modern::Modern;
+use refusal::Refusal;
 use state::Life;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -84,6 +86,7 @@ pub struct Consumer {
     /// Seeks to carry out in the next `poll()`.
     seeks: Vec<(SeekTo, Option<TopicId>)>,
     events: VecDeque<ConsumerEvent>,
+    refusal: Option<Box<Refusal>>,
 }
 
 impl Consumer {
@@ -113,6 +116,7 @@ impl Consumer {
             auto: AutoCommit::default(),
             seeks: Vec::new(),
             events: VecDeque::new(),
+            refusal: None,
             config,
         }
     }
@@ -161,7 +165,7 @@ impl Consumer {
         }
         self.metadata.refresh(&mut self.requests, ctx);
         if !self.has_topics() {
-            return self.life != Life::Open;
+            return self.life != Life::Open || self.is_refused();
         }
         self.coordinator
             .find(&self.config.group, 0, &self.metadata, &mut self.requests, ctx);
@@ -174,6 +178,9 @@ impl Consumer {
     /// Handles a response of a broker.
     #[inline(never)]
     pub(crate) fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
+        if let ResponseBody::SaslAuthenticate(_) = response.body {
+            return self.on_sign_in_failed(response.correlation, ctx);
+        }
         // A response to a request that was given up is ignored.
         let Some(asked) = self.requests.take(response.correlation) else {
             return;
@@ -213,6 +220,10 @@ impl Consumer {
         }
         if !self.metadata.knows(&self.config.topics) {
             self.metadata.request_update();
+        }
+        self.notice_hidden_topic(ctx);
+        if self.membership.group_metadata == GroupMetadata::Asked {
+            self.membership.group_metadata = GroupMetadata::Fresh;
         }
         let Some((topics, partitions)) = self.metadata.subscribed(&self.config.topics) else {
             return;

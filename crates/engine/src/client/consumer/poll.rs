@@ -92,6 +92,7 @@ impl Consumer {
             self.join(ctx);
         }
         match self.membership.state {
+            _ if self.membership.is_shut_out => false,
             // Records after its last commit would come again (`maybeMarkPartitionsPendingRevocation`).
             MemberState::Stable => self.config.is_cooperative() || !self.auto.has_begun_last(),
             _ => self.config.is_cooperative() && self.membership.generation.is_some(),

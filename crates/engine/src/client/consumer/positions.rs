@@ -8,7 +8,8 @@ use crate::client::common::InFlightRequest;
 use crate::node::Ctx;
 use crate::trace::Fact;
 use crate::wire::{
-    Api, ListOffsetsRequest, ListOffsetsResponse, OffsetFetchResponse, OffsetSpec, RequestBody, UNKNOWN_OFFSET,
+    AclOperation, Api, ListOffsetsRequest, ListOffsetsResponse, OffsetFetchResponse, OffsetSpec, RequestBody,
+    UNKNOWN_OFFSET,
 };
 
 impl Consumer {
@@ -44,6 +45,13 @@ impl Consumer {
                 self.on_group_error(Api::OffsetFetch, answer.error, ctx);
             }
             return;
+        }
+        // Such a partition may have a committed offset, so it must not be reset.
+        let is_hidden =
+            |owned: &&Owned| owned.place == PositionState::Unknown && answer.unauthorized.contains(&owned.id);
+        if let Some(hidden) = self.fetcher.owned.iter().find(is_hidden) {
+            self.refuse_topic(AclOperation::Read, hidden.id.topic, ctx);
+            return self.back_off_coordinator(ctx);
         }
         self.coordinator.succeeded();
         self.events.push_back(ConsumerEvent::CommittedOffsets(answer.clone()));
@@ -132,7 +140,10 @@ impl Consumer {
             if owned.place != PositionState::Reset {
                 continue;
             }
-            if listed.offset == UNKNOWN_OFFSET {
+            if listed.error.is_refusal() {
+                self.refuse_topic(AclOperation::Read, listed.partition.topic, ctx);
+                self.fetcher.back_off(slot, self.config.retry_backoff_us, ctx);
+            } else if listed.offset == UNKNOWN_OFFSET {
                 // No record is young enough. The client takes that for a lost response (`OffsetFetcher`,
                 // `SubscriptionState.setNextAllowedRetry`), and may miss records until it asks again.
                 self.fetcher.back_off(slot, self.config.request_timeout_us, ctx);

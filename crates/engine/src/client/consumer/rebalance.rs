@@ -5,11 +5,12 @@
 //! and reads its partitions while it joins. Then it revokes those that the new assignment takes away, and joins again
 //! immediately, so that a second rebalance can assign them.
 
-use super::membership::{Held, MemberState};
+use super::membership::{GroupMetadata, Held, MemberState};
 use super::owned::Owned;
 use super::{Consumer, tasks};
 use crate::assignor::{MemberSubscription, Strategy};
 use crate::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode, PartitionId, Subscription, TopicId};
+use crate::client::defaults::Habit;
 use crate::node::{Bug, Ctx};
 use crate::trace::{Fact, FatalError};
 use crate::wire::{
@@ -27,6 +28,9 @@ impl Consumer {
         if self.ready_coordinator(ctx.now()).is_none() || self.requests.is_waiting(Api::LeaveGroup) {
             return;
         }
+        if self.has(Habit::NeedsAllTopics) && self.hidden_topic().is_some() {
+            return;
+        }
         if self.auto_commits_first(self.config.max_poll_interval_us, ctx) {
             return;
         }
@@ -36,6 +40,9 @@ impl Consumer {
         }
         self.on_join_prepare(ctx);
         self.membership.state = MemberState::Joining;
+        if std::mem::take(&mut self.membership.group_metadata) != GroupMetadata::Old {
+            self.membership.held = None; // It is of an earlier attempt.
+        }
         self.membership.heartbeats += 1;
         let join = JoinGroupRequest {
             group: self.config.group.clone(),
@@ -97,6 +104,9 @@ impl Consumer {
 
     /// Called by `poll()`: handles a response that arrived while the application was working.
     pub(super) fn read_held(&mut self, ctx: &mut Ctx) {
+        if self.membership.group_metadata == GroupMetadata::Asked {
+            return;
+        }
         match self.membership.held.take() {
             Some(Held::Joined(joined)) => self.on_joined(joined, ctx),
             Some(Held::Synced(synced)) => self.on_synced(&synced, ctx),
@@ -104,9 +114,15 @@ impl Consumer {
         }
     }
 
-    pub(super) fn on_joined(&mut self, joined: JoinGroupResponse, ctx: &mut Ctx) {
+    pub(super) fn on_joined(&mut self, mut joined: JoinGroupResponse, ctx: &mut Ctx) {
         if self.membership.state != MemberState::Joining {
             return;
+        }
+        if self.requests.login().is_some() && !joined.members.is_empty() {
+            let Some(described) = self.describe_topics_of_others(joined, ctx) else {
+                return;
+            };
+            joined = described;
         }
         match joined.error {
             ErrorCode::None => {
@@ -257,7 +273,9 @@ impl Consumer {
 
     /// Handles an error of the coordinator.
     pub(super) fn on_group_error(&mut self, api: Api, error: ErrorCode, ctx: &mut Ctx) {
-        if self.modern.is_some() {
+        if error.is_refusal() {
+            return self.on_group_refusal(api, error, ctx);
+        } else if self.modern.is_some() {
             return self.on_modern_error(api, error, ctx);
         }
         let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });

@@ -52,7 +52,7 @@ impl Producer {
         }
         let partitions = self.metadata.partitions();
         let given = pending.partition.map(u32::from);
-        if partitions == 0 || given.is_some_and(|given| given >= partitions) {
+        if partitions == 0 || given.is_some_and(|given| given >= partitions) || self.refusals.blocks(0) {
             // `KafkaProducer.waitOnMetadata` requests metadata until the partition exists.
             self.metadata.request_update();
             return Attempt::NoMetadata;

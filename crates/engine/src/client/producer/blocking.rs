@@ -8,7 +8,6 @@ use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::log::{Record, Timestamp};
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
-use crate::wire::SignInFailure;
 use std::collections::VecDeque;
 
 /// The application whose thread calls `send()`. No call really blocks here, so the producer says when one returns.
@@ -242,23 +241,35 @@ impl Producer {
         }
     }
 
-    /// The broker has refused the credentials. `send()` does not wait any longer (`Metadata.fatalError`).
-    pub(super) fn on_unauthenticated(&mut self, failure: SignInFailure, caller: &mut dyn Caller, ctx: &mut Ctx) {
-        self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
-        self.metadata.request_update();
-        self.blocked.blocks += 1;
-        let blocked = std::mem::take(&mut self.blocked.records);
-        for pending in &blocked {
-            ctx.record(Fact::AuthenticationFailed {
-                exception: failure.exception(),
-            });
+    /// Makes the first blocked calls throw, as long as `refusal` has a fact for their record.
+    pub(super) fn fail_blocked(
+        &mut self,
+        error: ErrorCode,
+        refusal: &dyn Fn(&mut Self, &Pending, &Ctx) -> Option<Fact>,
+        caller: &mut dyn Caller,
+        ctx: &mut Ctx,
+    ) {
+        let mut failed = 0;
+        while let Some(&pending) = self.blocked.records.front().filter(|_| !self.source.is_calling)
+            && let Some(fact) = refusal(self, &pending, ctx)
+        {
+            self.blocked.records.pop_front();
+            failed += 1;
+            ctx.record(fact);
             match pending.ticket {
-                Some(ticket) => self.tell_relayed(ticket, Err(Exception::Kafka), ctx),
+                Some(ticket) => self.tell_relayed(ticket, Err(Exception::Of(error)), ctx),
                 None => ctx.never_sent(pending.record.subject, pending.record.sequence),
             }
         }
-        if !blocked.is_empty() {
-            self.call_back_failed(blocked.len() as u32, ErrorCode::UnknownServerError);
+        if failed == 0 {
+            return;
+        }
+        self.call_back_failed(failed, error);
+        self.fail_transaction(error, ctx);
+        if self.is_blocked() {
+            self.start_block(ctx);
+        } else {
+            self.blocked.blocks += 1;
             self.go_on(caller, ctx);
         }
     }

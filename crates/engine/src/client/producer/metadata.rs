@@ -111,6 +111,10 @@ impl ProducerMetadata {
         self.others = topics.into_iter().map(|name| (name, None)).collect();
     }
 
+    pub(super) fn other_topics(&self) -> impl Iterator<Item = &Arc<str>> {
+        self.others.iter().map(|(name, _)| name)
+    }
+
     /// Index of a partition among all known ones. `topic` is 0 for the producer's topic, and from 1 for the further
     /// ones.
     pub(super) fn place(&self, topic: usize, index: u32) -> Option<u32> {

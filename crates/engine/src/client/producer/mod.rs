@@ -23,6 +23,7 @@ mod outcome;
 mod partitioner;
 pub mod partitioner_class;
 mod queued_batch;
+mod refusal;
 mod relay;
 mod requests;
 mod sender;
@@ -44,6 +45,7 @@ use blocking::BlockedSends;
 use idempotence::Idempotence;
 use metadata::ProducerMetadata;
 use partitioner::Partitioner;
+use refusal::Refusals;
 use relay::Relay;
 use sender::Sender;
 use std::sync::Arc;
@@ -74,6 +76,7 @@ pub struct Producer {
     calling: Option<Calling>,
     call_alarm: Alarm,
     source: TransactionalSource,
+    refusals: Refusals,
 }
 
 impl Producer {
@@ -96,6 +99,7 @@ impl Producer {
             requests: NetworkClient::new(config.client()).with_client_id(&config.client_id),
             relay: Relay::default(),
             callbacks: None,
+            refusals: Refusals::default(),
             config,
         }
     }
@@ -125,7 +129,7 @@ impl Producer {
             Input::Handover(Handover::Send(relayed)) => self.send_on(*relayed, ctx),
             Input::Command(NodeCommand::Transaction(call)) => self.call_for_source(call, ctx),
             Input::Command(NodeCommand::SetTransactionalId(id)) => self.change_transactional_id(id, ctx),
-            Input::Command(NodeCommand::SetLogin(login)) => self.requests.set_login(login),
+            Input::Command(NodeCommand::SetLogin(login)) => self.set_login(login),
             Input::Handover(Handover::Call(call)) => self.call(call, ctx),
             Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, caller, ctx),
             Input::Command(_) | Input::Handover(_) => {}
@@ -152,6 +156,11 @@ impl Producer {
 
     fn on_message(&mut self, from: BrokerId, message: Message, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match message {
+            Message::Response(Response {
+                channel,
+                body: ResponseBody::SaslAuthenticate(failure),
+                ..
+            }) => self.on_sign_in_failed((from, channel), failure, caller, ctx),
             Message::Response(response) => self.on_response(response, caller, ctx),
             Message::Disconnect(channel) => self.on_disconnect(from, channel, ctx),
             Message::Request(_) | Message::Work(_) => {}
@@ -166,7 +175,6 @@ impl Producer {
             ResponseBody::Metadata(image) => self.on_metadata(&image, caller, ctx),
             ResponseBody::Produce(produced) => self.on_produced(asked, &produced, ctx),
             ResponseBody::InitProducerId(answer) => self.on_producer_id(answer, ctx),
-            ResponseBody::SaslAuthenticate(failure) => self.on_unauthenticated(failure, caller, ctx),
             body if self.transactions.is_some() => {
                 self.on_transaction_response(asked.correlation, Some(body), ctx);
                 self.run_sender(ctx);

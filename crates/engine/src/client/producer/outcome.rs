@@ -81,6 +81,9 @@ impl Producer {
     }
 
     pub(super) fn fail(&mut self, partition: u32, batch: &QueuedBatch, error: ErrorCode, ctx: &mut Ctx) {
+        if error.is_refusal() {
+            self.on_batch_refused(partition, error, ctx);
+        }
         self.report_failure(partition, batch, error, ctx);
         self.fail_transaction(error, ctx);
     }

@@ -29,7 +29,26 @@ pub(super) struct Relay {
     pub(super) record_errors: Vec<(PartitionId, u32)>,
 }
 
+impl Relay {
+    /// The place of a destination among the producer's topics.
+    fn place_of(&self, to: Destination) -> usize {
+        match to {
+            Destination::Main => 0,
+            Destination::Tier(tier) => self.outputs + usize::from(tier),
+            Destination::Output(place) => usize::from(place) + 1,
+            Destination::DeadLetters => self.dead_letters,
+        }
+    }
+}
+
 impl Producer {
+    /// The place of a record's topic among the producer's topics.
+    pub(super) fn topic_of(&self, pending: &Pending) -> usize {
+        let mut waiting = self.relay.waiting.iter();
+        let relayed = waiting.find(|relayed| Some(relayed.ticket) == pending.ticket);
+        relayed.map_or(0, |relayed| self.relay.place_of(relayed.to))
+    }
+
     /// Turns the producer into a relay that writes to these topics for results, retries and dead letters.
     pub(crate) fn make_relay(&mut self, outputs: Vec<Arc<str>>, tiers: Vec<Arc<str>>, dead_letters: Option<Arc<str>>) {
         self.relay.outputs = outputs.len();
@@ -79,12 +98,7 @@ impl Producer {
             timestamp,
             ..
         } = waiting[index].clone();
-        let topic = match to {
-            Destination::Main => 0,
-            Destination::Tier(tier) => self.relay.outputs + usize::from(tier),
-            Destination::Output(place) => usize::from(place) + 1,
-            Destination::DeadLetters => self.relay.dead_letters,
-        };
+        let topic = self.relay.place_of(to);
         let partition = match partition {
             Partitioning::Index(index) => index.into(),
             Partitioning::Available(choice) => {
@@ -95,7 +109,11 @@ impl Producer {
             Partitioning::ByKey => to_positive(ctx.dictionary().key_hash(record.key.unwrap_or(record.subject))),
             Partitioning::ByHashOf(key) => to_positive(ctx.dictionary().key_hash(key)),
         };
-        let Some(place) = self.metadata.place(topic, partition) else {
+        let Some(place) = self
+            .metadata
+            .place(topic, partition)
+            .filter(|_| !self.refusals.blocks(topic))
+        else {
             self.metadata.request_update();
             return Attempt::NoMetadata;
         };

@@ -54,6 +54,11 @@ impl Producer {
         }
         if self.metadata.partitions() > 0 {
             self.accumulator.resize(self.metadata.partitions());
+        }
+        if self.requests.login().is_some() {
+            self.notice_hidden_topics(image, caller, ctx);
+        }
+        if self.metadata.partitions() > 0 {
             self.send_blocked(caller, ctx);
         }
         self.run_sender(ctx);
@@ -66,6 +71,8 @@ impl Producer {
         // A producer with transactions gets its id from its coordinator. Until then its batches only grow older.
         if !self.config.is_idempotent() || self.transactions.is_some() || self.idempotence.identity().is_some() {
             return true;
+        } else if self.refusals.has_given_up_id {
+            return true; // No batch is sent, and all expire.
         }
         if !self.requests.is_waiting(Api::InitProducerId) && self.sender.id_not_before_us <= ctx.now() {
             self.ask_any(RequestBody::InitProducerId, ctx);
@@ -140,7 +147,7 @@ impl Producer {
     /// idempotence the newest ends up at the front (`InFlightRequests.clearAll`). Metadata is refreshed, because the
     /// broker may no longer lead any partition. That happens after a backoff if a metadata request was lost on an
     /// established connection (`Metadata.failedUpdate`), and at once otherwise.
-    fn on_lost(&mut self, lost: &[InFlightRequest], was_connected: bool, error: ErrorCode, ctx: &mut Ctx) {
+    pub(super) fn on_lost(&mut self, lost: &[InFlightRequest], was_connected: bool, error: ErrorCode, ctx: &mut Ctx) {
         for request in lost {
             self.on_transaction_response(request.correlation, None, ctx);
             for (partition, batch) in self.sender.take_batches(request.correlation) {

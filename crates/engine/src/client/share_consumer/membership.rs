@@ -4,7 +4,7 @@ use super::ShareConsumer;
 use crate::base::{BrokerId, ErrorCode, Micros, PartitionId};
 use crate::client::common::CoordinatorLookup;
 use crate::node::{ClientTimer, Ctx};
-use crate::trace::Fact;
+use crate::trace::{Fact, FatalError};
 use crate::wire::{
     Api, Channel, FindCoordinatorResponse, RequestBody, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse,
 };
@@ -56,6 +56,7 @@ impl ShareConsumer {
         if self.membership.coordinator.found(found, ctx).is_some() {
             self.membership.is_due = true;
         } else {
+            self.throw_if_refused(found.error, ctx);
             self.forget_coordinator(ctx);
         }
     }
@@ -111,9 +112,17 @@ impl ShareConsumer {
                     api: Api::ShareGroupHeartbeat,
                     error,
                 });
+                self.throw_if_refused(error, ctx);
                 match (error, &mut self.hand) {
-                    // The name belongs to a group of another type. `poll()` throws, and no heartbeat follows.
-                    (ErrorCode::GroupIdNotFound, Some(hand)) => hand.refused = Some(error),
+                    // The name belongs to a group of another type, or the user may not read the group. `poll()`
+                    // throws, and no heartbeat follows.
+                    (ErrorCode::GroupIdNotFound | ErrorCode::GroupAuthorizationFailed, Some(hand)) => {
+                        hand.refused = Some(error);
+                    }
+                    (ErrorCode::GroupAuthorizationFailed, None) => {
+                        ctx.fatal_error(FatalError::Refused(error));
+                        self.close(ctx);
+                    }
                     (ErrorCode::GroupIdNotFound, None) => self.close(ctx),
                     _ => self.forget_coordinator(ctx),
                 }

@@ -15,13 +15,16 @@ pub use by_hand::{Acknowledged, Delivered, IllegalCall};
 pub use config::ShareConsumerConfig;
 
 use crate::apps::application::AttemptOutcome;
-use crate::base::{BrokerId, KeyId, NodeId, Offset, PartitionId, ShortMap};
+use crate::base::{BrokerId, ErrorCode, KeyId, NodeId, Offset, PartitionId, ShortMap};
 use crate::client::common::{InFlightRequest, Metadata, NetworkClient};
 use crate::log::{FailureWhy, Record};
 use crate::node::{AppCtx, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::server::share::AcknowledgementMode;
-use crate::trace::{Fact, FatalError};
-use crate::wire::{AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, Response, ResponseBody, ShareMember};
+use crate::trace::{Fact, FatalError, Right};
+use crate::wire::AclOperation::Read;
+use crate::wire::{
+    AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, ResourceType, Response, ResponseBody, ShareMember,
+};
 use membership::Membership;
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -130,6 +133,13 @@ impl ShareConsumer {
     }
 
     fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
+        if let ResponseBody::SaslAuthenticate(_) = response.body
+            && let Some(asked) = self.requests.find(response.correlation)
+        {
+            ctx.record_as_cause(Fact::poll_cannot_sign_in());
+            let lost = self.requests.close(asked.to, asked.channel, ctx);
+            return self.on_lost(&lost, ctx);
+        }
         let Some(asked) = self.requests.take(response.correlation) else {
             return;
         };
@@ -140,6 +150,19 @@ impl ShareConsumer {
             ResponseBody::ShareFetch(fetched) => self.on_fetched(asked.to, &fetched, ctx),
             _ => {}
         }
+    }
+
+    /// Makes `poll()` throw, if the error is a missing right on the group or on the topic.
+    fn throw_if_refused(&self, error: ErrorCode, ctx: &mut Ctx) {
+        let (config, user, names) = (&self.config.consumer, self.requests.user(), ctx.dictionary());
+        let right = match (error, self.metadata.subscribed(&config.topics)) {
+            (ErrorCode::GroupAuthorizationFailed, _) => {
+                Right::new(user, Read, ResourceType::Group, &config.group, names)
+            }
+            (ErrorCode::TopicAuthorizationFailed, Some((topics, _))) => Right::on_topic(user, Read, topics[0], names),
+            _ => return,
+        };
+        ctx.record_as_cause(Fact::not_authorized(error, right));
     }
 
     fn on_timer(&mut self, timer: ClientTimer, ctx: &mut Ctx) {

@@ -13,7 +13,7 @@ use crate::sim::queue::Due;
 use crate::sim::start::bootstrap;
 use crate::sim::{Node, World};
 use crate::trace::Fields;
-use crate::wire::{Acks, IsolationLevel, OffsetSpec, SeekTo};
+use crate::wire::{Acks, Credentials, IsolationLevel, OffsetSpec, SeekTo};
 use std::sync::Arc;
 
 const CONSOLE: NodeId = NodeId::System(System::Console);
@@ -179,7 +179,10 @@ impl World {
         cause: EventId,
     ) -> Result<(), ErrorCode> {
         let number = u8::try_from(self.consumer_count() + 1).map_err(|_| ErrorCode::PolicyViolation)?;
-        let config = consumer_config(group, fields);
+        let mut config = consumer_config(group, fields);
+        // Without a user, it is the operator's.
+        let user = fields.get("sasl.username");
+        config.login = user.and_then(|user| self.setup.login(user, Credentials::Valid));
         let first = config.topics.first().and_then(|name| self.image().topic(name));
         let (first, _) = first.ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let assigned = fields.number("partition").map(|index| {

@@ -990,7 +990,7 @@ commands! {
             file "console-consumer:{resource}:{value}"
                 "console-consumer:billing:topic=orders,auto.offset.reset=earliest"
                 "starts `kafka-console-consumer` in this group, as the next consumer; it takes properties, \
-                `max.messages`, `partition` and `offset`"
+                `max.messages`, `partition`, `offset` and `sasl.username`"
         | { call: AdminCall::OpenConsumer, resource, .. } [resource]
             trace "start a console consumer in {resource}"
             page "started a console consumer in {resource}"

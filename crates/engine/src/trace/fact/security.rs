@@ -12,6 +12,12 @@ macro_rules! security { ([$next:ident $($later:ident)*] $($before:tt)*) => { $ne
         trace "denies {client}: {user} has no {operation} on {resource_type} {resource}",
         page "refused {client}: the user {user} has no right to {operation} the {resource_type} {resource}",
         event "denied" "a broker refuses a request, because its user lacks a right",
+    /// Client: its application gets an exception, because its user lacks a right. `right` is the one to grant.
+    /// With `fails_send`, `send()` has not taken a record. A failed batch has a `RecordsFailed`, too.
+    251 NotAuthorized { error: ErrorCode, right: Right, fails_send: bool } =>
+        trace "throws {error}: {user} has no {operation} on {resource_type} {resource}",
+        page "got the error {error}: the user {user} has no right to {operation} the {resource_type} {resource}",
+        event "not authorized" "an application gets an exception, because its user lacks a right",
     /// Controller: an ACL is added or removed.
     250 AclChanged { right: Right, is_deny: bool, is_added: bool } is MILESTONE =>
         trace match (is_added, is_deny) {

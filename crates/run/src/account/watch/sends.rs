@@ -29,6 +29,7 @@ impl Sends {
             | Fact::SourceDropped { .. }
             | Fact::RecordTooLarge { .. }
             | Fact::KeyRequired { .. }
+            | Fact::NotAuthorized { fails_send: true, .. }
             | Fact::AuthenticationFailed { .. } => 1,
             _ => return,
         };

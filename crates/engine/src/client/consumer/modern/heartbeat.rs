@@ -147,7 +147,7 @@ impl Consumer {
             return; // The member has left meanwhile.
         }
         if answer.error != ErrorCode::None {
-            return self.on_modern_error(Api::ConsumerGroupHeartbeat, answer.error, ctx);
+            return self.on_group_error(Api::ConsumerGroupHeartbeat, answer.error, ctx);
         }
         modern.interval_us = answer.heartbeat_interval_us;
         modern.is_full = false;

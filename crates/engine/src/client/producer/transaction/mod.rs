@@ -324,7 +324,12 @@ impl Producer {
             return;
         };
         transactions.needs_new_epoch = !transactions.bumps_epoch;
-        let is_fatal = matches!(error, ErrorCode::ProducerFenced | ErrorCode::InvalidProducerIdMapping);
+        let is_fatal = matches!(
+            error,
+            ErrorCode::ProducerFenced
+                | ErrorCode::InvalidProducerIdMapping
+                | ErrorCode::TransactionalIdAuthorizationFailed
+        );
         let is_unclear = error.is_retriable() || error == ErrorCode::InvalidTxnState;
         let error = if is_unclear {
             ErrorCode::TransactionAbortable
@@ -334,7 +339,7 @@ impl Producer {
         self.enter_error(Exception::Of(error), is_fatal, ctx);
     }
 
-    fn enter_error(&mut self, error: Exception, is_fatal: bool, ctx: &mut Ctx) {
+    pub(super) fn enter_error(&mut self, error: Exception, is_fatal: bool, ctx: &mut Ctx) {
         let Some(transactions) = &mut self.transactions else {
             return;
         };

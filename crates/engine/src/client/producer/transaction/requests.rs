@@ -6,10 +6,11 @@ use crate::client::producer::Producer;
 use crate::client::producer::idempotence::Identity;
 use crate::handover::Exception;
 use crate::node::{ClientTimer, Ctx};
-use crate::trace::Fact;
+use crate::trace::{Fact, Right};
+use crate::wire::AclOperation::{Read, Write};
 use crate::wire::{
     AddOffsetsRequest, AddPartitionsRequest, Api, EndTransactionRequest, InitTransactionsRequest, RequestBody,
-    ResponseBody, Transactional, TransactionalCommitRequest,
+    ResourceType, ResponseBody, Transactional, TransactionalCommitRequest,
 };
 
 /// The request in flight.
@@ -186,17 +187,43 @@ impl Producer {
             coordinator.back_off(&self.requests, ctx);
             return;
         }
+        if error.is_refusal() {
+            // An application that tries again must not do so at once.
+            coordinator.back_off(&self.requests, ctx);
+        }
         match body {
-            Some(ResponseBody::FindCoordinator(found) | ResponseBody::FindTransactionCoordinator(found)) => {
+            Some(ResponseBody::FindCoordinator(found) | ResponseBody::FindTransactionCoordinator(found))
+                if !error.is_refusal() =>
+            {
                 coordinator.found(&found, ctx);
             }
             Some(body) if error != ErrorCode::None => {
                 let (exception, is_fatal) = transactions.exception_for(body.api(), error);
+                if let Some(right) = self.right_of_transaction(error, ctx) {
+                    ctx.record_as_cause(Fact::not_authorized(error, right));
+                }
                 self.enter_error(exception, is_fatal, ctx);
             }
             Some(body) => self.on_transaction_success(&body, asked.adds, ctx),
             None => {}
         }
+    }
+
+    /// The right whose lack gives the transaction this error.
+    pub(in crate::client::producer) fn right_of_transaction(&self, error: ErrorCode, ctx: &Ctx) -> Option<Right> {
+        let (own, user, names) = (self.transactions.as_ref()?, self.requests.user(), ctx.dictionary());
+        let commit = own.offsets.as_ref().map(|(commit, _)| commit);
+        Some(match error {
+            ErrorCode::TransactionalIdAuthorizationFailed => {
+                Right::new(user, Write, ResourceType::TransactionalId, &own.id, names)
+            }
+            ErrorCode::GroupAuthorizationFailed => Right::new(user, Read, ResourceType::Group, &commit?.group, names),
+            ErrorCode::TopicAuthorizationFailed => match own.unadded.first() {
+                Some(partition) => Right::on_topic(user, Write, self.metadata.partition_id(*partition)?.topic, names),
+                None => Right::on_topic(user, Read, commit?.offsets.first()?.0.topic, names),
+            },
+            _ => return None,
+        })
     }
 
     fn on_transaction_success(&mut self, body: &ResponseBody, adds: usize, ctx: &mut Ctx) {
@@ -260,7 +287,12 @@ impl Transactions {
             | ErrorCode::IllegalGeneration
             | ErrorCode::StaleMemberEpoch
             | ErrorCode::GroupIdNotFound => (Exception::CommitFailed, false),
-            ErrorCode::FencedInstanceId => (Exception::Of(error), false),
+            // The client does not expect this error for the topics of its offsets.
+            ErrorCode::TopicAuthorizationFailed if api == Api::TxnOffsetCommit => (Exception::Kafka, true),
+            ErrorCode::FencedInstanceId | ErrorCode::TopicAuthorizationFailed | ErrorCode::GroupAuthorizationFailed => {
+                (Exception::Of(error), false)
+            }
+            ErrorCode::TransactionalIdAuthorizationFailed => (Exception::Of(error), true),
             ErrorCode::TransactionAbortable => (Exception::Of(error), self.state == State::Aborting),
             _ if api == Api::InitTransactions => (Exception::Kafka, true),
             // The group's coordinator passes these on from the transaction coordinator. The client does not expect them

@@ -1,0 +1,57 @@
+//! What the application does when a call throws, because its user lacks a right or cannot sign in.
+
+use super::ConsumerApp;
+use crate::base::{ErrorCode, Micros};
+use crate::handover::Exception;
+use crate::node::{AppCtx, ClientTimer};
+use crate::trace::FatalError;
+
+/// How long the application waits after such an exception, before it polls again.
+const PAUSE_US: Micros = 100_000;
+
+impl ConsumerApp {
+    /// The start of `poll()`. Returns `false` if it throws, and during the pause after that.
+    #[inline]
+    pub(super) fn may_poll(&mut self, ctx: &mut AppCtx) -> bool {
+        let is_due = |app: &Self, now| app.state.next_poll_us <= now || !app.consumer.is_open();
+        if self.consumer.is_refused() && is_due(self, ctx.now()) {
+            self.catch_refusal(ctx);
+            if self.consumer.is_closed() || self.by_hand.is_some() {
+                return false;
+            }
+        }
+        is_due(self, ctx.now())
+    }
+
+    /// Catches the exception of the consumer. Kafka Streams and the console consumer end, and the others try again.
+    #[cold]
+    pub(super) fn catch_refusal(&mut self, ctx: &mut AppCtx) {
+        let Some(error) = self.consumer.throw(ctx) else { return };
+        if let Some(results) = self.results() {
+            results.thrown = Some(Exception::Of(error));
+            self.return_from_call(ctx);
+        } else if self.is_kafka_streams() || self.config.printing.is_some() {
+            self.give_up(FatalError::Refused(error), ctx);
+        } else {
+            self.pause_after(error, ctx);
+        }
+    }
+
+    /// Delays the next `poll()`, if the error is a refusal.
+    pub(super) fn pause_after(&mut self, error: ErrorCode, ctx: &mut AppCtx) {
+        if error.is_refusal() {
+            self.state.next_poll_us = ctx.now() + PAUSE_US;
+            ctx.timer_in(PAUSE_US, ClientTimer::FetchRetry);
+        }
+    }
+
+    /// Closes the consumer without a further commit of the application.
+    pub(super) fn give_up(&mut self, error: FatalError, ctx: &mut AppCtx) {
+        if self.consumer.is_open() {
+            ctx.fatal_error(error);
+        }
+        self.state.interval.due_us = None;
+        self.consumer.enter_poll();
+        self.close();
+    }
+}

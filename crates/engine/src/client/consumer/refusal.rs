@@ -1,0 +1,203 @@
+//! What a consumer does when its user lacks a right, or cannot sign in. The recordings are in
+//! `tests/stories/recorded/security.json`.
+
+use super::membership::{GroupMetadata, Held};
+use super::owned::PositionState;
+use super::{Call, CommitResult, Consumer, ConsumerEvent};
+use crate::base::{ErrorCode, EventId, TopicId};
+use crate::client::defaults::Habit;
+use crate::node::Ctx;
+use crate::trace::{Fact, FatalError, Right};
+use crate::wire::{AclOperation, Api, Channel, JoinGroupResponse, ResourceType};
+
+/// An exception that the application gets from its current call, or from its next `poll()`.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Refusal {
+    error: ErrorCode,
+    /// The missing right; `None` if the consumer could not sign in.
+    right: Option<Right>,
+    cause: EventId,
+    /// Whether the consumer is of no more use.
+    is_fatal: bool,
+}
+
+impl Consumer {
+    pub(super) fn has(&self, habit: Habit) -> bool {
+        self.config.library.has(habit)
+    }
+
+    /// Whether the next `poll()` throws.
+    #[inline]
+    pub(crate) fn is_refused(&self) -> bool {
+        self.refusal.is_some()
+    }
+
+    /// Throws the exception that waits, and returns its error. A fatal one ends the consumer.
+    #[cold]
+    pub(crate) fn throw(&mut self, ctx: &mut Ctx) -> Option<ErrorCode> {
+        let Refusal {
+            error,
+            right,
+            cause,
+            is_fatal,
+        } = *self.refusal.take()?;
+        ctx.set_cause(cause);
+        ctx.record_as_cause(right.map_or(Fact::poll_cannot_sign_in(), |right| Fact::not_authorized(error, right)));
+        if self.is_open() && (is_fatal || self.has(Habit::ConsumerEnds)) {
+            ctx.fatal_error(FatalError::Refused(error));
+            self.membership.generation = None;
+            self.end(ctx);
+        }
+        Some(error)
+    }
+
+    fn refuse(&mut self, error: ErrorCode, right: Option<Right>, ctx: &Ctx) -> &mut Refusal {
+        self.refusal.get_or_insert(Box::new(Refusal {
+            error,
+            right,
+            cause: ctx.cause(),
+            is_fatal: false,
+        }))
+    }
+
+    #[cold]
+    pub(super) fn refuse_topic(&mut self, operation: AclOperation, topic: TopicId, ctx: &Ctx) {
+        let right = Right::on_topic(self.requests.user(), operation, topic, ctx.dictionary());
+        self.refuse(ErrorCode::TopicAuthorizationFailed, Some(right), ctx);
+    }
+
+    fn refuse_group(&mut self, ctx: &Ctx) -> &mut Refusal {
+        // A consumer outside the group only looks up its offsets.
+        let operation = if self.is_subscribed || self.call == Some(Call::CommitSync) {
+            AclOperation::Read
+        } else {
+            AclOperation::Describe
+        };
+        let (user, group) = (self.requests.user(), &self.config.group);
+        let right = Right::new(user, operation, ResourceType::Group, group, ctx.dictionary());
+        self.refuse(ErrorCode::GroupAuthorizationFailed, Some(right), ctx)
+    }
+
+    /// Makes a `commitSync()` throw that is waiting.
+    fn refuse_commit(&mut self) {
+        if self.call == Some(Call::CommitSync) {
+            self.events
+                .push_back(ConsumerEvent::CommitAnswered(CommitResult::Refused));
+        }
+    }
+
+    /// The first of its topics that the metadata hide.
+    pub(super) fn hidden_topic(&self) -> Option<TopicId> {
+        self.config.topics.iter().find_map(|name| self.metadata.hidden(name))
+    }
+
+    /// Handles metadata that hide one of its topics. Java's consumer throws once, reads the other topics, and asks
+    /// again only after `metadata.max.age.ms`.
+    pub(super) fn notice_hidden_topic(&mut self, ctx: &Ctx) {
+        let Some(topic) = self.hidden_topic() else { return };
+        // `commitSync()` does not look at the metadata.
+        if self.is_subscribed || self.call != Some(Call::CommitSync) {
+            self.refuse_topic(AclOperation::Read, topic, ctx);
+        }
+        if self.has(Habit::AsksForHiddenTopics) {
+            self.metadata.request_update();
+        }
+    }
+
+    /// Handles a refused FindCoordinator. After `assign()` only a commit or a missing position needs the coordinator.
+    pub(super) fn on_coordinator_refused(&mut self, ctx: &Ctx) {
+        let lacks_position = self.fetcher.owned.iter().any(|own| own.place == PositionState::Unknown);
+        if self.is_subscribed || lacks_position || self.call == Some(Call::CommitSync) {
+            if self.call == Some(Call::CommitSync) {
+                self.refusal = None;
+            }
+            self.refuse_group(ctx);
+            self.refuse_commit();
+        }
+    }
+
+    /// Handles a request that the coordinator has refused for a missing right.
+    #[cold]
+    pub(super) fn on_group_refusal(&mut self, api: Api, error: ErrorCode, ctx: &mut Ctx) {
+        let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });
+        let is_of_group = error == ErrorCode::GroupAuthorizationFailed;
+        let is_routine = matches!(api, Api::Heartbeat | Api::OffsetCommit);
+        let rejoins = is_routine && is_of_group && self.has(Habit::RejoinsWhenRefused);
+        if rejoins {
+            self.membership.reset(false, refused);
+        }
+        // Java only logs a refused heartbeat or automatic commit.
+        let is_awaited =
+            api == Api::OffsetCommit && self.call == Some(Call::CommitSync) && !self.has(Habit::HidesRefusedCommits);
+        if is_routine && !is_awaited && !rejoins {
+            return;
+        }
+        if is_of_group {
+            // `AbstractHeartbeatRequestManager.handleFatalFailure`
+            self.refuse_group(ctx).is_fatal |= api == Api::ConsumerGroupHeartbeat;
+        } else {
+            // The response does not say which topic it is.
+            let committed = self
+                .commit
+                .offsets
+                .first()
+                .filter(|_| is_awaited)
+                .map(|(id, _)| id.topic);
+            let first = || Some(self.metadata.subscribed(&self.config.topics)?.0[0]);
+            if let Some(topic) = committed.or(self.hidden_topic()).or_else(first) {
+                self.refuse_topic(AclOperation::Read, topic, ctx);
+            }
+        }
+        if !is_routine {
+            self.modern.iter_mut().for_each(super::Modern::start_over);
+            self.back_off_coordinator(ctx);
+        }
+    }
+
+    /// Called before a member assigns the partitions as its group's leader. It needs the metadata of the other members'
+    /// topics (`ConsumerCoordinator.updateGroupSubscription`). Returns the response if the leader may continue.
+    #[cold]
+    pub(super) fn describe_topics_of_others(
+        &mut self,
+        joined: JoinGroupResponse,
+        ctx: &Ctx,
+    ) -> Option<JoinGroupResponse> {
+        let own = self.metadata.subscribed(&self.config.topics).unwrap_or_default().0;
+        let all = joined.members.iter().flat_map(|member| member.metadata.topics.iter());
+        let others: Vec<TopicId> = all.copied().filter(|topic| !own.contains(topic)).collect();
+        let is_fresh = std::mem::take(&mut self.membership.group_metadata) == GroupMetadata::Fresh;
+        if !others.is_empty() && !is_fresh {
+            self.metadata.request_update();
+            (self.membership.group_metadata, self.membership.held) = (GroupMetadata::Asked, Some(Held::Joined(joined)));
+            return None;
+        }
+        let is_hidden = |topic: &TopicId| {
+            let mut hidden = self.metadata.image().into_iter().flat_map(|image| &image.unauthorized);
+            hidden.any(|(_, id)| *id == Some(*topic)) && !self.has(Habit::LeaderSkipsHiddenTopics)
+        };
+        let Some(topic) = others.into_iter().find(is_hidden) else {
+            return Some(joined);
+        };
+        self.refuse_topic(AclOperation::Describe, topic, ctx);
+        self.membership.member = joined.member;
+        self.membership.join_failed(ctx.cause());
+        None
+    }
+
+    /// Handles a broker's refusal of the login, which ends the connection.
+    #[cold]
+    pub(super) fn on_sign_in_failed(&mut self, correlation: u32, ctx: &mut Ctx) {
+        let Some(asked) = self.requests.find(correlation) else {
+            return;
+        };
+        if !self.has(Habit::WaitsForSignIn) {
+            self.refuse(ErrorCode::SaslAuthenticationFailed, None, ctx);
+            self.refuse_commit();
+        }
+        let lost = self.requests.close(asked.to, asked.channel, ctx);
+        if asked.channel == Channel::Coordinator {
+            self.forget_coordinator(asked.to, ctx);
+        }
+        self.on_lost(&lost, ctx);
+    }
+}

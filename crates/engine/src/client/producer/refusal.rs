@@ -1,0 +1,119 @@
+//! What a producer does when its user lacks a right, or cannot sign in. The recordings are in
+//! `tests/stories/recorded/security.json`.
+
+use super::{Caller, Pending, Producer};
+use crate::base::{BrokerId, ErrorCode, TopicId};
+use crate::client::defaults::Habit;
+use crate::handover::Exception;
+use crate::node::Ctx;
+use crate::trace::{Fact, Right};
+use crate::wire::{AclOperation, Channel, Login, MetadataImage, SignInFailure};
+use std::sync::Arc;
+
+/// What refusals have left behind.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Refusals {
+    /// Whether a sign-in has failed since the last metadata. Java's producer then drops them (KIP-899).
+    is_signed_out: bool,
+    /// The topics that the last metadata hide, by their place among the producer's topics.
+    hidden: Vec<(usize, TopicId)>,
+    /// Whether the request for the first producer id has failed with a sign-in. Java's producer never repeats it.
+    pub(super) has_given_up_id: bool,
+    /// The topic whose refusal has ended a producer with [`Habit::ProducerEnds`].
+    ended_by: Option<TopicId>,
+}
+
+impl Refusals {
+    /// Whether `send()` to the topic at that place waits for the next metadata.
+    #[inline]
+    pub(super) fn blocks(&self, topic: usize) -> bool {
+        self.is_signed_out || self.refused(topic).is_some()
+    }
+
+    fn refused(&self, topic: usize) -> Option<TopicId> {
+        let hidden = self.hidden.iter().find(|(place, _)| *place == topic);
+        self.ended_by.or(hidden.map(|(_, id)| *id))
+    }
+}
+
+impl Producer {
+    /// Continues with another login, as a new process would.
+    pub(super) fn set_login(&mut self, login: Arc<Login>) {
+        self.requests.set_login(login);
+        (self.refusals.has_given_up_id, self.refusals.ended_by) = (false, None);
+    }
+
+    fn right_to_write(&self, topic: TopicId, ctx: &Ctx) -> Right {
+        Right::on_topic(self.requests.user(), AclOperation::Write, topic, ctx.dictionary())
+    }
+
+    /// Records the right that a failed batch has lacked. The request for a producer id also needs Write on a topic.
+    #[cold]
+    pub(super) fn on_batch_refused(&mut self, partition: u32, error: ErrorCode, ctx: &mut Ctx) {
+        let Some(id) = self.metadata.partition_id(partition) else {
+            return;
+        };
+        let right = match error {
+            ErrorCode::TransactionalIdAuthorizationFailed => self.right_of_transaction(error, ctx),
+            _ => Some(self.right_to_write(id.topic, ctx)),
+        };
+        if let Some(right) = right {
+            ctx.record(Fact::not_authorized(error, right));
+        }
+        self.end_by_habit(id.topic);
+    }
+
+    fn end_by_habit(&mut self, topic: TopicId) {
+        if self.config.library.has(Habit::ProducerEnds) && self.config.is_idempotent() && self.transactions.is_none() {
+            self.refusals.ended_by = Some(topic);
+        }
+    }
+
+    /// Fails the calls of `send()` that wait for a topic which the metadata hide (`Metadata.maybeThrowExceptionForTopic`).
+    #[cold]
+    pub(super) fn notice_hidden_topics(&mut self, image: &MetadataImage, caller: &mut dyn Caller, ctx: &mut Ctx) {
+        let names = std::iter::once(&self.config.topic).chain(self.metadata.other_topics());
+        let hidden = names
+            .enumerate()
+            .filter_map(|(place, name)| Some((place, image.hidden(name)?)));
+        (self.refusals.hidden, self.refusals.is_signed_out) = (hidden.collect(), false);
+        let error = ErrorCode::TopicAuthorizationFailed;
+        let refusal = |producer: &mut Self, pending: &Pending, ctx: &Ctx| {
+            let topic = producer.refusals.refused(producer.topic_of(pending))?;
+            producer.end_by_habit(topic);
+            Some(Fact::NotAuthorized {
+                error,
+                right: producer.right_to_write(topic, ctx),
+                fails_send: true,
+            })
+        };
+        self.fail_blocked(error, &refusal, caller, ctx);
+    }
+
+    /// Handles a broker's refusal of the login, which ends the connection. Batches wait for the next attempt, and
+    /// `send()` fails (`Metadata.fatalError`).
+    #[cold]
+    pub(super) fn on_sign_in_failed(
+        &mut self,
+        (broker, channel): (BrokerId, Channel),
+        failure: SignInFailure,
+        caller: &mut dyn Caller,
+        ctx: &mut Ctx,
+    ) {
+        let error = ErrorCode::SaslAuthenticationFailed;
+        self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
+        if !self.config.library.has(Habit::WaitsForSignIn) {
+            self.refusals.is_signed_out = true;
+            self.refusals.has_given_up_id |= self.idempotence.identity().is_none();
+            let exception = failure.exception();
+            let refusal = |_: &mut Self, _: &Pending, _: &Ctx| Some(Fact::AuthenticationFailed { exception });
+            self.fail_blocked(error, &refusal, caller, ctx);
+            // `TransactionManager.authenticationFailed`
+            if self.calling.is_some() {
+                self.enter_error(Exception::Of(error), true, ctx);
+            }
+        }
+        let lost = self.requests.close(broker, channel, ctx);
+        self.on_lost(&lost, false, ErrorCode::NetworkException, ctx);
+    }
+}
