@@ -115,6 +115,27 @@ impl Acl {
         self.principal.strip_prefix("User:").unwrap_or(&self.principal)
     }
 
+    /// The command that adds it, for the console and for a real cluster. `$BOOTSTRAP` is the address of a broker.
+    pub fn command(&self) -> String {
+        let kind = if self.is_deny { "deny" } else { "allow" };
+        let mut line = format!(
+            "kafka-acls.sh --bootstrap-server $BOOTSTRAP --add --{kind}-principal {} --operation {} --{}",
+            shell_word(&self.principal),
+            self.operation.name(),
+            self.resource_type.option()
+        );
+        if self.resource_type != ResourceType::Cluster {
+            line = format!("{line} {}", shell_word(&self.name));
+        }
+        if self.is_prefixed {
+            line += " --resource-pattern-type prefixed";
+        }
+        if *self.host != *"*" {
+            line = format!("{line} --{kind}-host {}", shell_word(&self.host));
+        }
+        line
+    }
+
     /// Whether it is about that resource.
     pub fn covers(&self, resource_type: ResourceType, name: &str) -> bool {
         self.resource_type == resource_type
@@ -124,6 +145,15 @@ impl Acl {
                 *self.name == *name || *self.name == *"*"
             }
     }
+}
+
+/// A text as one word of a shell, in quotes if it needs them.
+fn shell_word(text: &str) -> String {
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._-:/".contains(&byte);
+    if !text.is_empty() && text.bytes().all(is_plain) {
+        return text.to_owned();
+    }
+    format!("'{}'", text.replace('\'', r"'\''"))
 }
 
 /// Writes the right without its principal and its host: `Read Topic orders`, `Deny Write Topic shop- prefixed`.
