@@ -103,8 +103,9 @@ impl Broker {
     }
 
     /// Whether the broker accepts requests. A restarted process does so once it has caught up with the metadata
-    /// (`SocketServer.enableRequestProcessing`). At the start of a run there is no metadata to catch up with.
+    /// (`SocketServer.enableRequestProcessing`). At the start of a run only a secured broker waits, because the users
+    /// and their rights are metadata.
     pub(super) fn is_open(&self) -> bool {
-        self.has_caught_up || self.lives == 0
+        self.has_caught_up || self.lives == 0 && !self.config.is_secured
     }
 }
