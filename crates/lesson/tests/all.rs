@@ -16,6 +16,7 @@ mod scenario_files;
 mod scenario_mistakes;
 mod scenario_mutations;
 mod scenario_readme;
+mod secured;
 mod setting_pairs;
 mod streams;
 mod systems;

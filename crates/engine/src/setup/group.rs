@@ -125,6 +125,13 @@ impl Setup {
         name
     }
 
+    /// Whether a group has no consumers, and is only there because each topic needs a group.
+    #[must_use]
+    pub fn is_spare_group(&self, group: usize) -> bool {
+        let (own, topic) = (&self.groups[group], &self.topics[self.topics_of(group)[0]]);
+        own.consumers == 0 && own.name().starts_with(&format!("{}-readers", topic.name))
+    }
+
     /// The topic that a group's consumers with that role read: `orders`, `orders-retry-1`, `orders-dlq`. Groups must
     /// not read each other's failed records, so later groups on a topic add their name: `orders-billing-dlq`. With
     /// `retry.topics.shared` they do not.

@@ -30,6 +30,7 @@ pub(crate) use group::group_settings;
 pub(crate) use list::List;
 pub use loose_part::{LoosePart, PartKind};
 pub(crate) use network::{LinkConfig, NetworkConfig, link_settings};
+pub use rights::NeededRight;
 pub use setting::{
     Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, SettingKind, apply_all, check_key,
     settings_without_effect,

@@ -1,17 +1,40 @@
 //! The users of a setup, and the least rights that they need.
+//!
+//! MirrorMaker and Kafka's tools have no user. They belong to the operator, who is a super user.
 
 use super::Setup;
-use crate::apps::application::Role;
+use crate::apps::application::{Restore, Role};
+use crate::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
+use crate::base::{ServiceWrites, System};
+use crate::client::producer::ProducerConfig;
 use crate::wire::AclOperation::{Read, Write};
 use crate::wire::ResourceType::{Group, Topic, TransactionalId};
 use crate::wire::{Acl, ConfigEntry, Credentials, Login, MetadataRecord};
 use std::sync::Arc;
 
+/// An ACL that a client needs, and what for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NeededRight {
+    /// It allows one operation to the client's user.
+    pub acl: Acl,
+    /// What the user does with it, as the rest of a sentence: `writes its results`.
+    pub purpose: &'static str,
+}
+
+fn needed(purpose: &'static str, acl: Acl) -> NeededRight {
+    NeededRight { acl, purpose }
+}
+
 impl Setup {
-    /// The user of a topic's producers: their `sasl.username`, or else `orders-producer`.
+    /// The user of a topic's producers, and of its service: their `sasl.username`, or else `orders-producer`.
     #[must_use]
     pub fn user_of_producers(&self, topic: usize) -> String {
-        match &*self.topics[topic].producer.user {
+        self.user_of_producer(topic, &self.topics[topic].producer)
+    }
+
+    /// The same for a producer with settings of its own.
+    pub(crate) fn user_of_producer(&self, topic: usize, producer: &ProducerConfig) -> String {
+        match &*producer.user {
             "" => format!("{}-producer", self.topics[topic].name),
             user => user.to_owned(),
         }
@@ -27,6 +50,16 @@ impl Setup {
         }
     }
 
+    /// The user of the service, of Kafka Connect or of the registry; `None` for other systems.
+    #[must_use]
+    pub fn user_of_system(&self, system: System) -> Option<String> {
+        match system {
+            System::Service => Some(self.user_of_producers(self.find_topic(&self.systems.service_topic)?)),
+            System::Connect | System::Registry => Some(system.name().to_owned()),
+            _ => None,
+        }
+    }
+
     /// What a client of this user shows; `None` if the cluster does not ask.
     pub(crate) fn login(&self, user: &str, credentials: Credentials) -> Option<Arc<Login>> {
         self.broker.is_secured.then(|| Login::with(user, credentials))
@@ -35,65 +68,155 @@ impl Setup {
     /// The least rights of a topic's producers. Write also lets them describe the topic, and get a producer id.
     #[must_use]
     pub fn rights_of_producers(&self, topic: usize) -> Vec<Acl> {
-        let (user, own) = (self.user_of_producers(topic), &self.topics[topic]);
-        let mut acls = vec![Acl::allow(&user, Write, Topic, &own.name)];
-        match &*own.producer.transactional_id {
-            "" => {}
-            id if own.producer.numbers_transactional_id => {
-                acls.push(Acl::allow(&user, Write, TransactionalId, &format!("{id}-")).prefixed());
-            }
-            id => acls.push(Acl::allow(&user, Write, TransactionalId, id)),
-        }
-        acls
+        without_purposes(self.needs_of_producers(topic))
     }
 
     /// The least rights of a group's application.
     #[must_use]
     pub fn rights_of_group(&self, group: usize) -> Vec<Acl> {
-        let (user, own) = (self.user_of_group(group), &self.groups[group]);
-        let read = self.topics_of(group).into_iter().map(|topic| &self.topics[topic].name);
-        let mut acls: Vec<Acl> = read.map(|topic| Acl::allow(user, Read, Topic, topic)).collect();
-        acls.push(Acl::allow(user, Read, Group, own.name()));
-        for role in own.side_roles() {
-            let topic = self.topic_for(group, role);
-            acls.push(Acl::allow(user, Write, Topic, &topic));
-            acls.push(Acl::allow(user, Read, Topic, &topic));
-            acls.push(Acl::allow(user, Read, Group, &own.name_for(role)));
-            if role == Role::DeadLetter {
-                let redriven_to = self.topic_for(group, own.application.redrives_to());
-                acls.push(Acl::allow(user, Write, Topic, &redriven_to));
-            }
-        }
-        for topic in own.application.written_topics() {
-            acls.push(Acl::allow(user, Write, Topic, topic));
-        }
-        if own.application.has_transactions() {
-            acls.push(Acl::allow(user, Write, TransactionalId, &format!("{}-", own.name())).prefixed());
-        }
-        acls
+        without_purposes(self.needs_of_group(group))
     }
 
-    /// The least rights of all clients, each once, in the order of topics and groups.
+    pub(crate) fn rights_of_system(&self, system: System) -> Vec<Acl> {
+        without_purposes(self.needs_of_system(system))
+    }
+
+    /// The least rights of the design, each once. Without any one of them, records are refused or are not processed.
+    /// A group without consumers has none, and neither have producers that leave their topic to an application.
+    #[must_use]
+    pub fn rights_of_design(&self) -> Vec<NeededRight> {
+        let systems = &self.systems;
+        let is_left_to_others = |topic: usize| {
+            let name = &self.topics[topic].name;
+            let mut written = self.groups.iter().flat_map(|own| own.application.written_topics());
+            *name == systems.service_topic || systems.regions.is_copy(name) || written.any(|own| own == name)
+        };
+        let works = |system| match system {
+            System::Service => systems.service_writes != ServiceWrites::Outbox,
+            _ => true,
+        };
+        self.needs(
+            &|topic| self.has_own_records(topic) || !is_left_to_others(topic),
+            &|group| self.groups[group].consumers > 0,
+            &works,
+        )
+    }
+
+    /// The ACLs with which a secured cluster starts: the least rights of all its clients. A client without work has
+    /// them, too, because it connects, and may get work at any moment.
     #[must_use]
     pub fn least_rights(&self) -> Vec<Acl> {
-        let mut all: Vec<Acl> = Vec::new();
-        let producers = (0..self.topics.len()).filter(|topic| self.topics[*topic].producers > 0);
-        all.extend(producers.flat_map(|topic| self.rights_of_producers(topic)));
-        all.extend((0..self.groups.len()).flat_map(|group| self.rights_of_group(group)));
-        for (topic, group) in self.share_groups() {
-            all.push(Acl::allow(&group.name, Read, Topic, &self.topics[topic].name));
-            all.push(Acl::allow(&group.name, Read, Group, &group.name));
-        }
-        let mut acls = Vec::new();
-        for acl in all {
-            if !acls.contains(&acl) {
-                acls.push(acl);
-            }
-        }
-        acls
+        let has_clients = |group: usize| !self.is_spare_group(group) || self.groups[group].application.sends_on();
+        without_purposes(self.needs(&|_| true, &has_clients, &|_| true))
     }
 
-    /// The users and ACLs with which a secured cluster starts: the least rights, except for `credentials=read-only`.
+    /// The needs of the topics' producers, the systems and the groups that count, and of all share groups.
+    fn needs(
+        &self,
+        topic_counts: &dyn Fn(usize) -> bool,
+        group_counts: &dyn Fn(usize) -> bool,
+        system_counts: &dyn Fn(System) -> bool,
+    ) -> Vec<NeededRight> {
+        let mut all = Vec::new();
+        for topic in (0..self.topics.len()).filter(|topic| self.topics[*topic].producers > 0 && topic_counts(*topic)) {
+            all.extend(self.needs_of_producers(topic));
+        }
+        for system in System::ALL {
+            if self.systems.has(system) && system_counts(system) {
+                all.extend(self.needs_of_system(system));
+            }
+        }
+        for group in (0..self.groups.len()).filter(|group| group_counts(*group)) {
+            all.extend(self.needs_of_group(group));
+        }
+        for (topic, group) in self.share_groups().filter(|(_, group)| group.consumers > 0) {
+            for (kind, name) in [(Topic, &self.topics[topic].name), (Group, &group.name)] {
+                all.push(needed(
+                    "reads as a share group",
+                    Acl::allow(&group.name, Read, kind, name),
+                ));
+            }
+        }
+        each_once(all)
+    }
+
+    fn needs_of_producers(&self, topic: usize) -> Vec<NeededRight> {
+        let (own, mut all) = (&self.topics[topic], Vec::new());
+        let others = own.own_producers.iter().map(|(_, producer)| producer);
+        for producer in [&own.producer].into_iter().chain(others) {
+            let user = &self.user_of_producer(topic, producer);
+            all.push(needed("writes its records", Acl::allow(user, Write, Topic, &own.name)));
+            let of_transactions = match &*producer.transactional_id {
+                "" => continue,
+                id if producer.numbers_transactional_id => numbered_ids(user, id),
+                id => Acl::allow(user, Write, TransactionalId, id),
+            };
+            all.push(needed("uses transactions", of_transactions));
+        }
+        all
+    }
+
+    fn needs_of_system(&self, system: System) -> Vec<NeededRight> {
+        let (Some(user), topic) = (self.user_of_system(system), &*self.systems.service_topic) else {
+            return Vec::new();
+        };
+        let on_topic = |purpose, operation, name| needed(purpose, Acl::allow(&user, operation, Topic, name));
+        match system {
+            System::Connect => vec![
+                on_topic("copies the outbox", Write, topic),
+                on_topic("keeps its position", Write, CONNECT_OFFSETS_TOPIC),
+                on_topic("keeps its position", Read, CONNECT_OFFSETS_TOPIC),
+            ],
+            System::Registry => vec![
+                on_topic("keeps the schemas", Write, SCHEMAS_TOPIC),
+                on_topic("keeps the schemas", Read, SCHEMAS_TOPIC),
+            ],
+            _ => vec![on_topic("writes its records", Write, topic)],
+        }
+    }
+
+    fn needs_of_group(&self, group: usize) -> Vec<NeededRight> {
+        let (user, own, stream) = (self.user_of_group(group), &self.groups[group], self.stream_of(group));
+        let (application, mut all) = (&own.application, Vec::new());
+        let mut add = |purpose, operation, kind, name: &str| {
+            all.push(needed(purpose, Acl::allow(user, operation, kind, name)));
+        };
+        for topic in self.topics_of(group) {
+            add("reads as a group", Read, Topic, &self.topics[topic].name);
+        }
+        add("reads as a group", Read, Group, own.name());
+        for topic in application.output_topics() {
+            add("writes its results", Write, Topic, topic);
+        }
+        let has_changelog = stream.has_counts() && stream.restore == Restore::Changelog;
+        if let Some(changelog) = application.output_topics().next().filter(|_| has_changelog) {
+            add("restores its state from its results", Read, Topic, changelog);
+        }
+        for topic in application.written_topics().skip(application.output_topics().count()) {
+            add("writes dead letters", Write, Topic, topic);
+        }
+        for role in own.side_roles() {
+            let topic = self.topic_for(group, role);
+            let (writes, reads) = match role {
+                Role::DeadLetter => ("writes dead letters", "needs these only to send dead letters back"),
+                _ => ("tries records again", "tries records again"),
+            };
+            add(writes, Write, Topic, &topic);
+            if own.consumers_for(role) > 0 {
+                add(reads, Read, Topic, &topic);
+                add(reads, Read, Group, &own.name_for(role));
+            }
+            if role == Role::DeadLetter {
+                add(reads, Write, Topic, &self.topic_for(group, application.redrives_to()));
+            }
+        }
+        if application.has_transactions() {
+            all.push(needed("uses transactions", numbered_ids(user, own.name())));
+        }
+        all
+    }
+
+    /// The first users and ACLs of a secured cluster: [`Setup::least_rights`], except for `credentials=read-only`.
     pub(crate) fn first_access(&self) -> Vec<MetadataRecord> {
         if !self.broker.is_secured {
             return Vec::new();
@@ -121,4 +244,23 @@ impl Setup {
         }
         records
     }
+}
+
+/// The right on the transactional ids of several instances: `pay-1`, `pay-2`.
+fn numbered_ids(user: &str, stem: &str) -> Acl {
+    Acl::allow(user, Write, TransactionalId, &format!("{stem}-")).prefixed()
+}
+
+fn each_once(all: Vec<NeededRight>) -> Vec<NeededRight> {
+    let mut kept: Vec<NeededRight> = Vec::new();
+    for right in all {
+        if kept.iter().all(|other| other.acl != right.acl) {
+            kept.push(right);
+        }
+    }
+    kept
+}
+
+fn without_purposes(all: Vec<NeededRight>) -> Vec<Acl> {
+    each_once(all).into_iter().map(|right| right.acl).collect()
 }

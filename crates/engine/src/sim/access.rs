@@ -1,12 +1,57 @@
 //! What the operator of a secured cluster does about users and rights.
 
-use crate::base::{Dictionary, EventId, NodeId};
+use crate::base::{Dictionary, EventId, Micros, NodeId};
 use crate::node::NodeCommand;
+use crate::setup::Setup;
 use crate::sim::{Command, World};
 use crate::wire::{Acl, AdminRequest, Authorizer, ConfigEntry, Credentials, Login, Message, RequestBody};
 use std::sync::Arc;
 
+/// How long a new client waits for its rights to reach the brokers.
+const SPREAD_US: Micros = 250_000;
+
+/// The rights that the operator has given to clients. Each is given once, so a right that was taken away stays away.
+#[derive(Debug, Clone, Default)]
+pub(super) struct GivenRights {
+    acls: Vec<Acl>,
+    /// When the last of them should have reached the brokers.
+    ready_us: Micros,
+}
+
+impl GivenRights {
+    pub(super) fn at_start(setup: &Setup) -> Self {
+        let acls = setup.broker.is_secured.then(|| setup.least_rights());
+        Self {
+            acls: acls.unwrap_or_default(),
+            ready_us: 0,
+        }
+    }
+}
+
 impl World {
+    /// Gives a client that joins a secured run its user and its rights. Returns the moment at which it may start.
+    pub(super) fn give_rights(&mut self, rights: &dyn Fn(&Setup) -> Vec<Acl>, cause: EventId) -> Micros {
+        if !self.setup.broker.is_secured {
+            return self.now;
+        }
+        for acl in rights(&self.setup) {
+            let given = &self.given_rights.acls;
+            let of_user = || given.iter().filter(|own| own.principal == acl.principal);
+            if of_user().any(|own| own.operation == acl.operation && own.covers(acl.resource_type, &acl.name)) {
+                continue;
+            }
+            if of_user().next().is_none() && self.image().configs.password_of(acl.user()).is_none() {
+                let password = vec![ConfigEntry::password(acl.user(), Some(Login::PASSWORD))];
+                self.ask_controller_for_client(AdminRequest::AlterDynamicConfigs(password), cause);
+            }
+            self.given_rights.acls.push(acl.clone());
+            self.given_rights.ready_us = self.now + SPREAD_US;
+            let request = self.alter_acl(acl, true);
+            self.ask_controller_for_client(request, cause);
+        }
+        self.given_rights.ready_us.max(self.now)
+    }
+
     /// The authorizer with the newest ACLs. A broker applies them a moment later.
     #[must_use]
     pub fn authorizer(&self) -> Authorizer<'_> {
@@ -19,10 +64,14 @@ impl World {
             self.had_no_effect(command, "only a cluster with security.protocol=SASL_SSL has ACLs");
             return None;
         }
+        Some(self.alter_acl(acl, is_added))
+    }
+
+    fn alter_acl(&mut self, acl: Acl, is_added: bool) -> AdminRequest {
         self.key(acl.user());
         self.key(&acl.name);
         let acl = Box::new(acl);
-        Some(AdminRequest::AlterAcl { acl, is_added })
+        AdminRequest::AlterAcl { acl, is_added }
     }
 
     /// Gives the producers of a topic all that they lack: a valid login, its password in the cluster, and their rights.

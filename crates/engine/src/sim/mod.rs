@@ -114,6 +114,7 @@ pub struct World {
     rolling: Option<Box<Rolling>>,
     /// The rate of the mirrored topic before its region went down. A failover continues with it.
     interrupted_rate: u32,
+    given_rights: access::GivenRights,
 }
 
 impl World {

@@ -1,5 +1,6 @@
 //! Creates a world from its setup.
 
+use super::access::GivenRights;
 use super::apps::source::Source;
 use super::apps::work_queue::WorkNodes;
 use super::availability::Availability;
@@ -75,6 +76,7 @@ impl World {
             alerts: Vec::new(),
             rolling: None,
             interrupted_rate: 0,
+            given_rights: GivenRights::at_start(setup),
             dictionary: Arc::new(dictionary),
             setup: Arc::new(setup.clone()),
         };
@@ -196,7 +198,7 @@ pub(super) fn producers_of(setup: &Setup, index: usize) -> Vec<(Producer, Random
         if config.client_id.is_empty() {
             config.client_id = config.topic.clone();
         }
-        config.login = setup.login(&setup.user_of_producers(index), config.credentials);
+        config.login = setup.login(&setup.user_of_producer(index, &config), config.credentials);
         let producer = Producer::new(number, Arc::new(config), bootstrap(setup));
         producers.push((
             producer,

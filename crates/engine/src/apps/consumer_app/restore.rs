@@ -68,7 +68,8 @@ impl ConsumerApp {
                         from: if is_replay { "its input" } else { "its changelog" },
                     });
                     Box::new(Restoring {
-                        reader: Reader::new(topic, self.consumer.metadata().bootstrap().clone(), FETCH_BYTES),
+                        reader: Reader::new(topic, self.consumer.metadata().bootstrap().clone(), FETCH_BYTES)
+                            .with_login(self.consumer.config().login.as_ref()),
                         since_us: ctx.now(),
                         records: 0,
                     })

@@ -75,7 +75,7 @@ impl Connect {
             has_failed: false,
             stop: GracefulStop::default(),
             writer: Writer::new(&client, Some(CONNECT_OFFSETS_TOPIC)),
-            loader: Some(Reader::to_the_end_of(CONNECT_OFFSETS_TOPIC, client.bootstrap.clone())),
+            loader: Some(client.loader(CONNECT_OFFSETS_TOPIC)),
             client,
             name,
             flush_interval_us,

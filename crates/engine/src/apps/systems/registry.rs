@@ -25,7 +25,7 @@ impl Registry {
     pub(crate) fn new(client: SystemClient, compatibility: Compatibility, keys: Vec<KeyId>) -> Self {
         Self {
             writer: Writer::new(&client, None),
-            loader: Some(Reader::to_the_end_of(SCHEMAS_TOPIC, client.bootstrap.clone())),
+            loader: Some(client.loader(SCHEMAS_TOPIC)),
             client,
             compatibility,
             keys,
@@ -77,7 +77,7 @@ impl Registry {
                 // The record may be stored all the same, so the ids in memory are no longer certain.
                 Some((_, Err(_))) => {
                     self.schemas.clear();
-                    self.loader = Some(Reader::to_the_end_of(SCHEMAS_TOPIC, self.client.bootstrap.clone()));
+                    self.loader = Some(self.client.loader(SCHEMAS_TOPIC));
                 }
                 None => {}
             },

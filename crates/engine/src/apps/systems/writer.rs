@@ -1,6 +1,7 @@
 //! The producer inside a system.
 
 use crate::base::{BrokerId, KeyId, Micros, Offset, PartitionId};
+use crate::client::common::Reader;
 use crate::client::producer::{Producer, ProducerConfig};
 use crate::handover::{Destination, Exception, Handover, Partitioning, RelayedRecord};
 use crate::log::{Record, Timestamp};
@@ -13,6 +14,13 @@ pub(crate) struct SystemClient {
     /// Its `topic` is the first one that the system writes to.
     pub(crate) config: Arc<ProducerConfig>,
     pub(crate) bootstrap: Arc<[BrokerId]>,
+}
+
+impl SystemClient {
+    /// A reader of the topic in which the system keeps its state.
+    pub(super) fn loader(&self, topic: &str) -> Reader {
+        Reader::to_the_end_of(topic, self.bootstrap.clone()).with_login(self.config.login.as_ref())
+    }
 }
 
 /// A producer with `acks=all`, and the records that it has no result for. `T` is what the system knows about each.

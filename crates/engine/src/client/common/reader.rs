@@ -10,8 +10,8 @@ use crate::base::{BrokerId, ErrorCode, LeaderEpoch, Micros, Offset, PartitionId,
 use crate::log::{Record, Timestamp};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::wire::{
-    Channel, FetchPartition, FetchRequest, FetchedPartition, IsolationLevel, Message, MetadataImage, RequestBody,
-    Response, ResponseBody,
+    Channel, FetchPartition, FetchRequest, FetchedPartition, IsolationLevel, Login, Message, MetadataImage, Request,
+    RequestBody, Response, ResponseBody,
 };
 use std::sync::Arc;
 
@@ -27,6 +27,7 @@ const BACKOFF_US: Micros = 100_000;
 pub(crate) struct Reader {
     topic: Arc<str>,
     bootstrap: Arc<[BrokerId]>,
+    login: Option<Arc<Login>>,
     isolation: IsolationLevel,
     /// Whether it reads for ever, and not only to the end of each cursor.
     follows: bool,
@@ -78,6 +79,7 @@ impl Reader {
         Self {
             topic,
             bootstrap,
+            login: None,
             isolation: IsolationLevel::ReadCommitted,
             follows: false,
             is_remote: false,
@@ -107,6 +109,12 @@ impl Reader {
             is_remote: true,
             ..Self::new(topic, bootstrap, 1 << 20)
         }
+    }
+
+    /// The same reader with the login of its owner.
+    pub(crate) fn with_login(mut self, login: Option<&Arc<Login>>) -> Self {
+        self.login = login.cloned();
+        self
     }
 
     /// Reads a partition from an offset on. Like `seek()`, it has no leader epoch for that offset.
@@ -216,7 +224,14 @@ impl Reader {
         if self.is_remote {
             ctx.request_remotely(to, Channel::Reader, self.correlation, body);
         } else {
-            ctx.request(to.into(), Channel::Reader, self.correlation, body);
+            let request = Request {
+                correlation: self.correlation,
+                channel: Channel::Reader,
+                login: self.login.clone(),
+                client_id: None,
+                body,
+            };
+            ctx.send(to.into(), Message::Request(request));
         }
     }
 
@@ -248,6 +263,8 @@ impl Reader {
         };
         self.asked.remove(place);
         match response.body {
+            ResponseBody::SaslAuthenticate(_) => self.back_off(now),
+            ResponseBody::Metadata(image) if image.is_unauthorized(&self.topic) => self.back_off(now),
             ResponseBody::Metadata(image) => {
                 let before = self.topic_id();
                 (self.image, self.is_stale) = (Some(image), false);

@@ -147,7 +147,8 @@ impl World {
         if self.setup.topics[topic].producers == 0 {
             return;
         }
-        let at = self.setup.topics[topic].producers_start_us.max(self.now);
+        let ready_us = self.give_rights(&|setup| setup.rights_of_producers(topic), cause);
+        let at = self.setup.topics[topic].producers_start_us.max(ready_us);
         for node in self.setup.producers_of(topic).map(NodeId::Producer) {
             self.queue.push(at, Due::Start { node, cause });
         }

@@ -13,7 +13,7 @@ use crate::sim::queue::Due;
 use crate::sim::start::bootstrap;
 use crate::sim::{Command, Focus, Node, ProcessState, World};
 use crate::trace::{Fact, ProcessFault};
-use crate::wire::{Acks, Schema, SeekTo};
+use crate::wire::{Acks, Credentials, Schema, SeekTo};
 use std::sync::Arc;
 
 /// Generates the method that returns one of the systems, if the run has it.
@@ -64,12 +64,14 @@ impl World {
         let config = &setup.systems;
         let topic = setup.find_topic(&config.service_topic).unwrap_or(0);
         let own = &setup.topics[topic];
+        let user = setup.user_of_system(system);
         // Only the service has the settings of its topic's producers.
         let client = |topic: &str, like: &ProducerConfig| SystemClient {
             config: Arc::new(ProducerConfig {
                 topic: topic.into(),
                 acks: Acks::All,
                 transactional_id: "".into(),
+                login: user.as_ref().and_then(|user| setup.login(user, Credentials::Valid)),
                 ..like.clone()
             }),
             bootstrap: bootstrap(&setup),
@@ -219,7 +221,8 @@ impl World {
             if self.system(system).is_none() {
                 self.processes.add_system(system, self.now);
                 let node = self.add_system(system);
-                self.queue.push(self.now, Due::Start { node, cause });
+                let at = self.give_rights(&|setup| setup.rights_of_system(system), cause);
+                self.queue.push(at, Due::Start { node, cause });
             }
         }
         let missing = self

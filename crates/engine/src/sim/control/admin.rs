@@ -52,6 +52,16 @@ impl World {
         });
     }
 
+    /// The same for a request that prepares a new client.
+    pub(crate) fn ask_controller_for_client(&mut self, request: AdminRequest, cause: EventId) {
+        self.administer(ControllerCall {
+            request,
+            command: None,
+            cause,
+            until_us: self.now + API_TIMEOUT_US,
+        });
+    }
+
     /// Queues the requests that a system has just made. They are not repeated, because the system looks again.
     #[inline(never)]
     pub(crate) fn queue_admin_requests(&mut self) {

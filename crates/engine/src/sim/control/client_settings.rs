@@ -4,7 +4,7 @@ use crate::base::{EventId, NodeId};
 use crate::client::consumer::ConsumerConfig;
 use crate::node::NodeCommand;
 use crate::sim::{Command, World};
-use crate::wire::{ConfigEntry, QuotaType};
+use crate::wire::{Acl, AclOperation, ConfigEntry, QuotaType, ResourceType};
 use std::sync::Arc;
 
 impl World {
@@ -43,6 +43,12 @@ impl World {
     pub(super) fn set_transactional_id(&mut self, producer: u8, id: &str, command: &Command, cause: EventId) {
         if self.producer(producer).is_none_or(|own| own.transaction().is_none()) {
             return self.had_no_effect(command, "the producer has no transactional.id");
+        }
+        let user = self.producer(producer).and_then(|own| Some(own.login()?.user.clone()));
+        let right = user.map(|user| Acl::allow(&user, AclOperation::Write, ResourceType::TransactionalId, id));
+        let ready_us = self.give_rights(&|_| right.iter().cloned().collect(), cause);
+        if ready_us > self.now {
+            return self.schedule(ready_us, command.clone());
         }
         self.order(
             NodeId::Producer(producer),

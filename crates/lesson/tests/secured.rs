@@ -1,0 +1,77 @@
+//! A run on a secured cluster has the rights for all its clients, also for those that join it later.
+
+use crate::played::Played;
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::World;
+use partitura_engine::trace::{Fact, readable};
+use partitura_lesson::Scenario;
+
+/// The first refusal up to that second.
+fn refusal(mut setup: Setup, until_s: u64) -> Option<String> {
+    setup.broker.is_secured = true;
+    let mut world = World::new(&setup);
+    loop {
+        let seen = world.trace().count();
+        let is_over = world.run_some(until_s * 1_000_000, 100);
+        let mut events = world.trace().since(seen);
+        let refusal = events.find(|event| matches!(event.fact, Fact::Denied { .. } | Fact::ClientRefused { .. }));
+        if is_over || refusal.is_some() {
+            return refusal.map(|event| readable(event, &world.names()));
+        }
+    }
+}
+
+#[test]
+fn no_client_of_a_lesson_is_refused() {
+    // Each has a kind of client that the others lack.
+    for id in [
+        "retry-topics",
+        "topic-to-topic",
+        "one-id-twice",
+        "dual-write",
+        "clicks-per-minute",
+        "table-join",
+        "rebuild-state",
+        "schema-registry",
+        "queue-or-stream",
+        "region-fails",
+    ] {
+        assert_eq!(refusal(Scenario::built_in(id).unwrap().setup, 15), None, "{id}");
+    }
+}
+
+#[test]
+fn a_client_that_joins_later_gets_its_rights_first() {
+    for (id, settings, actions) in [
+        ("empty-cluster", &[][..], &["group:audit:2"][..]),
+        (
+            "empty-cluster",
+            &[],
+            &["create-topic:logs:partitions=1", "logs/rate:5", "group:logs-readers:1"],
+        ),
+        (
+            "empty-cluster",
+            &[("transactional.id", "pay")],
+            &["transactional-id:p1:other"],
+        ),
+        ("dual-write", &[], &["service.writes:outbox"]),
+    ] {
+        let actions: Vec<_> = (2..)
+            .map(|second| second * 1_000)
+            .zip(actions.iter().copied())
+            .collect();
+        assert_eq!(refusal(Played::setup(id, settings, &actions), 6), None, "{actions:?}");
+    }
+}
+
+#[test]
+fn a_right_that_was_taken_away_stays_away_when_a_consumer_joins() {
+    let actions = [
+        (2_000, "remove-acl:app:operation=Read,group=app"),
+        (3_000, "consumers:5"),
+    ];
+    let setup = Played::setup("empty-cluster", &[("security.protocol", "SASL_SSL")], &actions);
+    let Played(mut world) = Played::start(&setup);
+    world.run_until(4_000_000);
+    assert_eq!(world.authoritative_image().acls.len() + 1, setup.least_rights().len());
+}
