@@ -10,8 +10,9 @@ use std::path::{Path, PathBuf};
 
 /// Write a design as files for a real Kafka
 ///
-/// They are create-topics.sh, compose.yaml, and a .properties file for the producers of each topic and for each group.
-/// A file gives the design at its start, and a link the one at its moment.
+/// They are create-topics.sh, compose.yaml, grant-rights.sh with the least ACLs, and a .properties file for the
+/// producers of each topic and for each group. A file gives the design at its start, and a link the one at its
+/// moment.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Example: partitura export docs/examples/shop.toml --to shop")]
 pub(crate) struct Args {

@@ -123,5 +123,5 @@ fn a_link_is_exported_into_a_folder_and_replaces_no_file_unasked() {
     assert_eq!([export(&[]), export(&[]), export(&["--force"])], [0, 2, 0].map(Some));
     let script = std::fs::read_to_string(folder.join("create-topics.sh")).unwrap();
     assert!(script.contains("--topic events --partitions 5"), "{script}");
-    assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 4);
+    assert_eq!(std::fs::read_dir(&folder).unwrap().count(), 5);
 }

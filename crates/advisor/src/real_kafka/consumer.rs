@@ -38,7 +38,7 @@ pub(super) fn of_group(setup: &Setup, group: usize) -> Vec<DesignFile> {
         .iter()
         .map(|topic| &*setup.topics[*topic].name)
         .collect();
-    if own.consumers == 0 && name.starts_with(&format!("{}-readers", topics[0])) {
+    if setup.is_spare_group(group) {
         return Vec::new();
     }
     let is_streams = application.stream.is_kafka_streams();

@@ -126,12 +126,34 @@ fn a_client_gets_what_it_had_in_the_run_and_comments_for_the_rest() {
 }
 
 #[test]
+fn the_rights_say_what_they_are_for_and_have_those_that_kafka_streams_needed() {
+    let files = files("more.topics=counts;stream.operation=count;app/output.topic=counts");
+    let script = text(&files, "grant-rights.sh");
+    let commands = script
+        .lines()
+        .filter_map(|line| line.split_once("--add --allow-principal User:"));
+    assert_eq!(
+        commands.map(|(_, rest)| rest).collect::<Vec<_>>(),
+        [
+            "events-producer --operation Write --topic events",
+            "app --operation Read --topic events",
+            "app --operation Read --group app",
+            "app --operation Write --topic counts",
+            "app --operation Read --topic app- --resource-pattern-type prefixed",
+            "app --operation Write --topic app- --resource-pattern-type prefixed",
+            "app --operation Create --topic app- --resource-pattern-type prefixed",
+        ]
+    );
+    assert!(comments(script).contains("The user app writes its results."));
+}
+
+#[test]
 fn kafka_streams_has_its_own_names_and_its_output_has_no_other_producer() {
     let files =
         files("more.topics=counts;stream.operation=count;app/output.topic=counts;processing.guarantee=exactly_once_v2");
     let names: Vec<&str> = files.iter().map(|file| &*file.name).collect();
-    assert_eq!(names[2..], ["producer-events.properties", "streams-app.properties"]);
-    let streams = properties(&files[3].text);
+    assert_eq!(names[3..], ["producer-events.properties", "streams-app.properties"]);
+    let streams = properties(&files[4].text);
     let names = [
         "application.id",
         "processing.guarantee",
@@ -178,7 +200,7 @@ fn your_cluster_reads_the_compose_file_of_each_lesson_as_that_cluster() {
         assert_eq!(report.state.brokers.ids.len(), usize::from(setup.brokers), "{id}");
         assert!(creations(&files[0].text).len() >= setup.topics.len(), "{id}");
         assert!(
-            files[2..]
+            files[3..]
                 .iter()
                 .all(|file| properties(&file.text).contains_key("bootstrap.servers")),
             "{id}"

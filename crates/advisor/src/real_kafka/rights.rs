@@ -1,0 +1,51 @@
+//! `grant-rights.sh`: the least rights of a design. It has only comments and commands, so that it can be pasted.
+
+use super::DesignFile;
+use super::lines::Lines;
+use partitura_engine::apps::application::Operation;
+use partitura_engine::base::System;
+use partitura_engine::setup::Setup;
+use partitura_engine::wire::{Acl, AclOperation, ResourceType};
+
+pub(super) fn script(setup: &Setup) -> DesignFile {
+    let mut lines = Lines::new(
+        "#!/bin/sh\n",
+        "Grants the least rights that this design needs.".to_owned(),
+    );
+    lines.comment("It is for a cluster with an authorizer and these users. Sign in as an administrator:");
+    lines.comment("export BOOTSTRAP=\"kafka-1:9092 --command-config admin.properties\"");
+    let mut said = String::new();
+    for right in setup.rights_of_design() {
+        let sentence = format!("The user {} {}.", right.acl.user(), right.purpose);
+        if sentence != said {
+            lines.paragraph(&sentence);
+            said = sentence;
+        }
+        lines.line(right.acl.command());
+    }
+    (0..setup.groups.len()).for_each(|group| of_kafka_streams(&mut lines, setup, group));
+    if setup.systems.has(System::Connect) || setup.systems.has_registry {
+        lines.paragraph("A real Connect or registry also needs rights for its group, and for its other topics.");
+    }
+    if setup.systems.has(System::Link) {
+        lines.paragraph("MirrorMaker needs rights in both regions. They are not here.");
+    }
+    lines.into_file("grant-rights.sh".to_owned())
+}
+
+/// The rights for changelogs and repartition topics (the recording `streams-internal-topics`).
+fn of_kafka_streams(lines: &mut Lines, setup: &Setup, group: usize) {
+    let (own, user) = (&setup.groups[group], setup.user_of_group(group));
+    let stream = &own.application.stream;
+    let has_topics = stream.is_stateful() || stream.operation == Operation::Repartition;
+    if own.consumers > 0 && stream.is_kafka_streams() && has_topics {
+        lines.paragraph(&format!(
+            "A real Kafka Streams creates topics of its own for {}. The simulation has none.",
+            own.name()
+        ));
+        for operation in [AclOperation::Read, AclOperation::Write, AclOperation::Create] {
+            let acl = Acl::allow(user, operation, ResourceType::Topic, &format!("{}-", own.name()));
+            lines.line(acl.prefixed().command());
+        }
+    }
+}
