@@ -15,6 +15,10 @@ pub(crate) enum Kind {
     Log,
     /// Transactions: calls and results.
     Transactions,
+    /// Tiered storage: steps on named nodes, and their results.
+    Tiered,
+    /// Upgrades: the same form.
+    Upgrades,
     /// Kafka Streams: steps of an application, and its results.
     Streams,
     /// Kafka Connect: steps of workers and tasks, and their results.
@@ -34,6 +38,8 @@ impl Kind {
             Kind::Share => "share",
             Kind::Log => "log",
             Kind::Transactions => "transactions",
+            Kind::Tiered => "tiered",
+            Kind::Upgrades => "upgrades",
             Kind::Streams => "streams",
             Kind::Connect => "connect",
             Kind::Mirror => "mirror",
@@ -53,6 +59,11 @@ impl Kind {
             (_, Some("rabbitmq")) => return Some(Kind::RabbitMq),
             (_, Some("pulsar")) => return Some(Kind::Pulsar),
             _ => {}
+        }
+        if let Some(nodes) = story["cluster"]["nodes"].as_object() {
+            let has_store = |node: &Value| node["config"].get("remote.log.storage.system.enable").is_some();
+            let is_tiered = nodes.values().any(has_store);
+            return Some(if is_tiered { Kind::Tiered } else { Kind::Upgrades });
         }
         match story.get("area").and_then(Value::as_str) {
             Some("share") => Some(Kind::Share),

@@ -11,6 +11,7 @@ mod file;
 mod log;
 mod measured;
 mod mirror;
+mod nodes;
 mod other_brokers;
 mod program;
 mod replication;
@@ -80,6 +81,7 @@ fn play(story: &Recorded) -> Played {
         Kind::Share => share::play(&story.content),
         Kind::Log => log::play(&story.content),
         Kind::Transactions => transactions::play(&story.content),
+        Kind::Tiered | Kind::Upgrades => nodes::play(&story.content),
 
         Kind::Streams => streams::play(&story.content),
 

@@ -3,7 +3,7 @@
 use super::Player;
 use crate::program::{MS, Needs, Outgoing, Refusal, SECOND, Sent, Settings, class_name, items, text, thrown_names};
 use partitura_engine::apps::consumer_app::PolledRecord;
-use partitura_engine::handover::{Exception, ProducerCall};
+use partitura_engine::handover::Exception;
 use partitura_engine::log::Content;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::wire::SeekTo;
@@ -50,15 +50,7 @@ impl<'a> Player<'a> {
                 self.program.commit(client, offsets.transpose()?).map(|()| Value::Null)
             }
             "tx" => {
-                let calls = [
-                    ("init", ProducerCall::Init),
-                    ("begin", ProducerCall::Begin),
-                    ("commit", ProducerCall::Commit),
-                ];
-                let call = calls.into_iter().find(|(name, _)| step["what"] == *name);
-                let result = self
-                    .program
-                    .call(client, call.map_or(ProducerCall::Abort, |(_, call)| call));
+                let result = self.program.call_named(client, text(&step["what"]));
                 Ok(result
                     .and_then(Result::err)
                     .map_or(Value::Null, |thrown| json!({ "error": thrown_names(thrown) })))

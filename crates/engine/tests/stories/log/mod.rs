@@ -21,11 +21,14 @@ pub(crate) fn play(story: &Value) -> Played {
     if items(&story["steps"]).any(|step| step["do"] == "share") {
         return crate::share::play(story);
     }
+    play_in_each_phase(|phase_us| Player::new(story, phase_us)?.play())
+}
+
+/// Plays a story from each moment of a second, until it has no differences.
+pub(crate) fn play_in_each_phase(play: impl Fn(Micros) -> Result<Vec<String>, Needs>) -> Played {
     let mut played = Played::Equal;
     for phase_us in PHASES_US {
-        played = Player::new(story, phase_us)
-            .and_then(Player::play)
-            .map_or_else(Played::Needs, Played::from_differences);
+        played = play(phase_us).map_or_else(Played::Needs, Played::from_differences);
         if !matches!(played, Played::Differs(_)) {
             break;
         }

@@ -99,4 +99,15 @@ impl Program {
         self.begin_call(client, call);
         self.await_call(client)
     }
+
+    /// The same for a step of a transaction: `init`, `begin`, `commit` or `abort`.
+    pub(crate) fn call_named(&mut self, client: u8, name: &str) -> Option<Result<(), Thrown>> {
+        let call = match name {
+            "init" => ProducerCall::Init,
+            "begin" => ProducerCall::Begin,
+            "commit" => ProducerCall::Commit,
+            _ => ProducerCall::Abort,
+        };
+        self.call(client, call)
+    }
 }

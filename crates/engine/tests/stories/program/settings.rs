@@ -33,7 +33,7 @@ impl Settings {
         settings
     }
 
-    pub(super) fn of_cluster(brokers: u8, given: &Value) -> Result<Setup, Needs> {
+    pub(crate) fn of_cluster(brokers: u8, given: &Value) -> Result<Setup, Needs> {
         let mut setup = Setup::new(1, UNUSED);
         let (copies, groups) = (brokers.min(3), &mut setup.broker.groups);
         (
