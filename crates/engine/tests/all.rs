@@ -38,5 +38,6 @@ mod tool_fields;
 mod traces;
 mod truncated_restore;
 mod under_pressure;
+mod upgrades;
 mod work_queue;
 mod workers;

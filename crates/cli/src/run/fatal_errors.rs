@@ -45,6 +45,7 @@ impl EndedProcess {
             at_us: errors.first_us,
             reason: match errors.error {
                 FatalError::DiskFull => "its disk is full".to_owned(),
+                FatalError::VersionTooOld => "its version cannot read the metadata log".to_owned(),
                 FatalError::TaskFailed => "its task has failed, because it could not write a record".to_owned(),
                 FatalError::Record(partition, offset) => {
                     format!("it has failed at {}@{offset}", names.partition(partition))

@@ -80,6 +80,8 @@ errors! {
     ClusterAuthorizationFailed = 31, "CLUSTER_AUTHORIZATION_FAILED", false, false;
     /// The client could not sign in.
     SaslAuthenticationFailed = 58, "SASL_AUTHENTICATION_FAILED", false, false;
+    /// The cluster has not finalized the feature, or a broker's version does not know the levels.
+    UnsupportedVersion = 35, "UNSUPPORTED_VERSION", false, false;
     /// A topic with this name exists.
     TopicAlreadyExists = 36, "TOPIC_ALREADY_EXISTS", false, false;
     /// The number of partitions is invalid.

@@ -190,6 +190,23 @@ impl<'w> Ctx<'w> {
         self.outbox.crashed = true;
     }
 
+    /// Ends the process of a broker or a controller if its version cannot read a metadata log with these levels.
+    /// Returns whether it has.
+    pub(crate) fn ends_as_too_old(
+        &mut self,
+        version: crate::wire::KafkaVersion,
+        levels: crate::wire::FeatureLevels,
+    ) -> bool {
+        let is_too_old = !version.can_run(levels);
+        if is_too_old {
+            let version = version.name();
+            self.record_as_cause(Fact::VersionTooOld { version });
+            self.fatal_error(FatalError::VersionTooOld);
+            self.crash();
+        }
+        is_too_old
+    }
+
     /// Whether the simulation accepts no more records ([`crate::setup::Limits::records`]). Kafka has no such limit.
     pub fn is_record_limit_reached(&self) -> bool {
         self.trace.counters().sent >= self.record_limit

@@ -52,7 +52,10 @@ impl ConfigSources<'_> {
         let sharing = &setup.broker.sharing;
         match &*name {
             // With ELR the controller writes the value of its own file as the cluster's (KIP-966).
-            "min.insync.replicas" => of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string())),
+            "min.insync.replicas" if setup.formatted().came_with_minimum() => {
+                of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string()))
+            }
+            "min.insync.replicas" => fixed = Some(setup.broker.min_insync_replicas.to_string()),
             "unclean.leader.election.enable" => fixed = Some(setup.controller.unclean_leader_election.to_string()),
             "message.max.bytes" => fixed = Some(setup.broker.message_max_bytes.to_string()),
             "group.share.delivery.count.limit" => fixed = Some(sharing.delivery_count_limit.to_string()),

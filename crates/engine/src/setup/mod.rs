@@ -54,8 +54,11 @@ use crate::server::broker::BrokerConfig;
 use crate::server::controller::ControllerConfig;
 use crate::server::share::ShareGroupSetup;
 use crate::trace::Command;
+use crate::wire::{Feature, FeatureLevels, KafkaVersion, metadata_level};
 use std::ops::Range;
 use tiny_sort::stable::sort;
+
+const RELEASES: [&str; 8] = ["3.7", "3.8", "3.9", "4.0", "4.1", "4.2", "4.3", "4.4"];
 
 config! {
     /// The setup of a run: everything but the actions of the person who watches.
@@ -85,6 +88,15 @@ config! {
             via(|setup| u64::from(!setup.combined), |setup, n| setup.combined = n == 0)
         )]
         pub combined: bool = false,
+        /// The version of all brokers and controllers at the start. A cluster of an old version lacks the newer
+        /// features until it is upgraded and finalized.
+        #[setting(2200, kafka.version, Systems, Choice(&["3.9", "4.0", "4.4"]))]
+        pub version: KafkaVersion = KafkaVersion::V4_4,
+        /// The release whose features are finalized at the start, at most that of kafka.version. With an older one, the
+        /// nodes are upgraded, but can still go back.
+        // The field is the place in `RELEASES`.
+        #[setting(2205, release.version, Systems, Choice(&crate::setup::RELEASES))]
+        pub release: u8 = 7,
         /// The controllers' settings.
         pub controller: ControllerConfig = ControllerConfig::default(),
         /// A built-in mistake, for tests of the invariants.
@@ -145,6 +157,21 @@ impl Setup {
         setup.topics.clear();
         setup.topics.add(topic);
         setup
+    }
+
+    /// The feature levels at the start.
+    #[must_use]
+    pub fn formatted(&self) -> FeatureLevels {
+        let most = self.version.metadata_level();
+        let wanted = RELEASES
+            .get(usize::from(self.release))
+            .and_then(|name| metadata_level(name));
+        FeatureLevels::formatted(wanted.map_or(most, |level| level.min(most)))
+            .at_most(
+                Feature::EligibleLeaders,
+                self.controller.eligible_leader_replicas.into(),
+            )
+            .at_most(Feature::Transaction, self.broker.groups.transactions.version)
     }
 
     /// The index of the topic with that name.

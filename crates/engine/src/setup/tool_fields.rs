@@ -63,6 +63,14 @@ reporting.interval LONG _ 0..
 transactional.id STRING
 transaction.duration.ms LONG _ 0..";
 
+const FEATURES: &str = "eligible.leader.replicas.version INT _ 0..255
+group.version INT _ 0..255
+kraft.version INT _ 0..255
+metadata.version INT _ 0..255
+share.version INT _ 0..255
+streams.version INT _ 0..255
+transaction.version INT _ 0..255";
+
 /// The tables of a call. `None` if its fields are partitions or configs, which the cluster checks.
 fn tables(call: AdminCall) -> Option<[&'static str; 2]> {
     Some(match call {
@@ -74,6 +82,7 @@ fn tables(call: AdminCall) -> Option<[&'static str; 2]> {
         AdminCall::MovePartition => ["replicas STRING", ""],
         AdminCall::AbortTransaction => ["start.offset STRING", ""],
         AdminCall::DeleteRecords => ["offset STRING", ""],
+        AdminCall::UpdateFeatures => [FEATURES, ""],
         AdminCall::DeleteTopic | AdminCall::FenceProducer | AdminCall::CloseProducer => ["", ""],
         AdminCall::CreateTopic
         | AdminCall::AlterConfigs

@@ -133,6 +133,7 @@ impl Focus<'_> {
     pub(crate) fn effective_min_isr(&self, topic: TopicId, state: &PartitionState) -> usize {
         let own = self.image().topics.get(&topic);
         let wanted = own.and_then(|topic| topic.min_insync_replicas);
+        let wanted = wanted.or_else(|| self.image().configs.min_insync_replicas());
         effective_min_isr(
             wanted.unwrap_or(self.setup.broker.min_insync_replicas).into(),
             state.replicas.len(),

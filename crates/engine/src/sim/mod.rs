@@ -216,6 +216,7 @@ impl World {
             Due::Round(System::Operator) => self.roll(),
             Due::Round(System::Connect) => self.reassign_task(),
             Due::Round(_) => self.meet_west(),
+            Due::Restart { node, version, cause } => self.restart_with(node, version, cause),
             Due::Admin(call) => self.administer(*call),
         }
         true

@@ -33,6 +33,12 @@ pub(crate) enum Due {
     },
     /// A node starts.
     Start { node: NodeId, cause: EventId },
+    /// A process that was told to stop starts with this version, if it has ended.
+    Restart {
+        node: NodeId,
+        version: crate::wire::KafkaVersion,
+        cause: EventId,
+    },
     /// A command of the scenario, or of a replayed run.
     Command(Box<Command>),
     /// The producers start, or a burst of the workload begins or ends.

@@ -18,12 +18,12 @@ use crate::client::consumer::ConsumerConfig;
 use crate::client::producer::Producer;
 use crate::client::share_consumer::{ShareConsumer, ShareConsumerConfig};
 use crate::node::{Input, NodeCommand, Outbox};
-use crate::server::broker::{Broker, BrokerConfig};
+use crate::server::broker::Broker;
 use crate::server::controller::Controller;
 use crate::server::share::ShareStates;
 use crate::setup::{Limits, Setup};
 use crate::trace::Trace;
-use crate::wire::Credentials;
+use crate::wire::{Credentials, KafkaVersion};
 use std::sync::Arc;
 
 impl World {
@@ -150,15 +150,19 @@ pub(super) fn bootstrap(setup: &Setup) -> Arc<[BrokerId]> {
 
 fn nodes(setup: &Setup) -> Nodes {
     let stream = |node: NodeId| Random::named(setup.seed, &node.to_string());
-    let controller_config = Arc::new(setup.controller.clone());
+    let mut controller_config = setup.controller.clone();
+    (controller_config.version, controller_config.formatted) = (setup.version, setup.formatted());
+    if setup.combined {
+        controller_config.own_min_insync_replicas = setup.broker.min_insync_replicas;
+    }
+    let controller_config = Arc::new(controller_config);
     let first_access: Arc<[_]> = setup.first_access().into();
     let controllers = (1..=setup.controllers).map(|number| {
         let mut stream = stream(NodeId::Controller(number));
         let controller = Controller::new(number, setup.controllers, controller_config.clone(), &mut stream);
         (controller.with_first_access(first_access.clone()), stream)
     });
-    let config = Arc::new(setup.broker.clone());
-    let brokers = (1..=setup.brokers).map(|number| new_broker(setup, BrokerId(number), config.clone()));
+    let brokers = (1..=setup.brokers).map(|number| new_broker(setup, BrokerId(number), setup.version));
     let producers: Vec<_> = (0..setup.topics.len())
         .flat_map(|topic| producers_of(setup, topic))
         .collect();
@@ -177,9 +181,11 @@ fn nodes(setup: &Setup) -> Nodes {
 }
 
 /// A broker that has not started, with its random stream.
-pub(super) fn new_broker(setup: &Setup, id: BrokerId, config: Arc<BrokerConfig>) -> (Broker, Random) {
+pub(super) fn new_broker(setup: &Setup, id: BrokerId, version: KafkaVersion) -> (Broker, Random) {
+    let mut config = setup.broker.clone();
+    (config.version, config.groups.formatted) = (version, setup.formatted());
     let voters = (1..=setup.controllers).map(NodeId::Controller).collect();
-    let broker = Broker::new(id, setup.rack_of(id).map(Arc::from), voters, config);
+    let broker = Broker::new(id, setup.rack_of(id).map(Arc::from), voters, Arc::new(config));
     let stream = Random::named(setup.seed, &NodeId::from(id).to_string());
     (broker.with_node_id(setup.broker_ids.of(id)), stream)
 }

@@ -7,6 +7,8 @@ use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
 pub enum FatalError {
     /// A broker has no room in its only log directory.
     DiskFull,
+    /// The version of a broker or a controller does not know the finalized levels.
+    VersionTooOld,
     /// A task of Connect or MirrorMaker cannot write a record.
     TaskFailed,
     /// The record at this place has crashed the application, or has made Kafka Streams shut down.

@@ -10,7 +10,7 @@ use crate::base::{
 };
 use crate::handover::Destination;
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, TransactionState};
-use crate::wire::{Acks, Api, QuorumRole, QuotaType, Schema};
+use crate::wire::{Acks, Api, KafkaVersion, QuorumRole, QuotaType, Schema};
 
 /// The value of a field, for texts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -130,6 +130,7 @@ fields! {
     TransactionState: |state| FieldValue::Text(state.name());
     FenceProducerWhy: |why| FieldValue::Text(why.name());
     Region: |region| FieldValue::Text(region.name());
+    KafkaVersion: |version| FieldValue::Text(version.name());
     Schema: |schema| FieldValue::Text(schema.name());
     ServiceWrites: |writes| FieldValue::Text(writes.name());
     MigrationStep: |step| FieldValue::Text(step.name());

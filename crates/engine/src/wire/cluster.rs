@@ -19,12 +19,14 @@ pub struct BrokerRegistrationRequest {
     pub previous_broker_epoch: Option<BrokerEpoch>,
     /// Number of the broker's process. Tells a repeated request from a restarted broker.
     pub incarnation: u32,
+    /// Stands for the levels of features that it supports.
+    pub version: super::KafkaVersion,
 }
 
 /// The response to a [`BrokerRegistrationRequest`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BrokerRegistrationResponse {
-    /// `NOT_CONTROLLER`, `DUPLICATE_BROKER_REGISTRATION`.
+    /// `NOT_CONTROLLER`, `DUPLICATE_BROKER_REGISTRATION`, `UNSUPPORTED_VERSION`.
     pub error: ErrorCode,
     /// Offset of the registration record. The broker may be unfenced once it has applied that.
     pub broker_epoch: BrokerEpoch,
@@ -141,15 +143,6 @@ pub struct InitProducerIdResponse {
     pub epoch: ProducerEpoch,
 }
 
-/// The response to ApiVersions: the features of the cluster that clients act on (KIP-584).
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Features {
-    /// The metadata offset that the broker has applied. A client keeps the features with the highest one.
-    pub epoch: Offset,
-    /// `transaction.version`.
-    pub transaction_version: u8,
-}
-
 /// An administrator's request to the controller, as sent by `kafka-leader-election`, `kafka-topics --alter`,
 /// `kafka-reassign-partitions` or `kafka-configs --alter`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -165,8 +158,8 @@ pub enum AdminRequest {
     CreateTopic(Box<NewTopic>),
     /// `DeleteTopics`.
     DeleteTopic(Arc<str>),
-    /// `UpdateFeatures`: sets `transaction.version`.
-    TransactionVersion(u8),
+    /// `UpdateFeatures`.
+    UpdateFeatures(super::FeatureUpdate),
     /// `CreatePartitions`.
     CreatePartitions {
         /// The topic's name.
@@ -214,8 +207,6 @@ pub enum AdminRequest {
     },
     /// `UnregisterBroker`: removes a broker that will not return.
     UnregisterBroker(BrokerId),
-    /// `UpdateFeatures`: sets `eligible.leader.replicas.version` to 1 or 0.
-    EligibleLeaderReplicas(bool),
     /// `IncrementalAlterConfigs` of a share group.
     ShareGroupConfig {
         /// The share group.

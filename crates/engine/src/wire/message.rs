@@ -21,7 +21,7 @@ use super::transaction::{
     TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
 };
 use super::{
-    AdminRefusal, Envelope, Features, GroupDescription, Login, MetadataImage, ProducedPartition, SignInFailure,
+    AdminRefusal, Envelope, FeatureLevels, GroupDescription, Login, MetadataImage, ProducedPartition, SignInFailure,
     SocketId, WorkMessage,
 };
 use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId};
@@ -127,7 +127,7 @@ apis! {
     SaslAuthenticate => SignInFailure;
     /// Deletes a group's offsets of these partitions (KIP-496).
     OffsetDelete(Box<(GroupId, Vec<PartitionId>)>) => ErrorCode;
-    ApiVersions => Features;
+    ApiVersions => (crate::base::Offset, FeatureLevels);
     /// Metadata that allows the broker to create these topics.
     TopicMetadata(Arc<[Arc<str>]>) => Arc<MetadataImage>;
     OffsetForLeaderEpoch(Vec<EpochQuery>) => Vec<EpochAnswer>;

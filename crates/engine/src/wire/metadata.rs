@@ -1,6 +1,6 @@
 //! Cluster metadata: the records of the metadata log, and the image that nodes build from them (KIP-500).
 
-use super::{Acl, ConfigEntry, Configs, QuotaType};
+use super::{Acl, ConfigEntry, Configs, FeatureLevels, KafkaVersion, QuotaType};
 use crate::base::{
     BrokerEpoch, BrokerId, EventId, GroupId, LeaderEpoch, Offset, PartitionId, ProducerId, QuorumEpoch, ShortMap,
     TopicId,
@@ -20,6 +20,8 @@ pub enum MetadataRecord {
         rack: Option<Arc<str>>,
         /// Number of the broker's process.
         incarnation: u32,
+        /// Stands for the levels of features that it supports.
+        version: KafkaVersion,
     },
     /// `BrokerRegistrationChangeRecord`: changes whether a broker is fenced or shutting down.
     BrokerRegistrationChange {
@@ -35,10 +37,8 @@ pub enum MetadataRecord {
         /// The broker's `node.id`.
         broker: BrokerId,
     },
-    /// `FeatureLevelRecord` of `eligible.leader.replicas.version`.
-    EligibleLeaderReplicas(bool),
-    /// `FeatureLevelRecord` of `transaction.version`.
-    TransactionVersion(u8),
+    /// The `FeatureLevelRecord`s of one update: the new levels of all features.
+    FeatureLevels(FeatureLevels),
     /// `RemoveTopicRecord`.
     RemoveTopic(TopicId),
     /// `TopicRecord`.
@@ -123,6 +123,8 @@ pub struct BrokerState {
     pub epoch: BrokerEpoch,
     /// Number of the broker's process.
     pub incarnation: u32,
+    /// The version of that process.
+    pub version: KafkaVersion,
 }
 
 impl BrokerState {
@@ -234,10 +236,8 @@ pub struct MetadataImage {
     pub partitions: ShortMap<PartitionId, PartitionState>,
     /// The next free producer id.
     pub next_producer_id: ProducerId,
-    /// `eligible.leader.replicas.version`, if it was changed during the run.
-    pub eligible_leader_replicas: Option<bool>,
-    /// `transaction.version`, if it was changed during the run.
-    pub transaction_version: Option<u8>,
+    /// The finalized levels, if they were changed during the run.
+    pub features: Option<FeatureLevels>,
     /// The id of the next topic. Ids of deleted topics are not used again.
     pub next_topic_id: u16,
     /// Changed quotas for every client-id, in bytes per second; 0 for a removed quota.
@@ -265,6 +265,7 @@ impl MetadataImage {
                 broker,
                 rack,
                 incarnation,
+                version,
             } => {
                 let state = BrokerState {
                     rack: rack.clone(),
@@ -272,6 +273,7 @@ impl MetadataImage {
                     in_controlled_shutdown: false,
                     epoch,
                     incarnation: *incarnation,
+                    version: *version,
                 };
                 self.brokers.insert(*broker, state);
             }
@@ -288,8 +290,7 @@ impl MetadataImage {
             MetadataRecord::UnregisterBroker { broker } => {
                 self.brokers.remove(broker);
             }
-            MetadataRecord::EligibleLeaderReplicas(on) => self.eligible_leader_replicas = Some(*on),
-            MetadataRecord::TransactionVersion(version) => self.transaction_version = Some(*version),
+            MetadataRecord::FeatureLevels(levels) => self.features = Some(*levels),
             MetadataRecord::RemoveTopic(topic) => {
                 if let Some(state) = self.topics.remove(topic) {
                     self.configs.forget_topic(&state.name);

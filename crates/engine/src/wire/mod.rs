@@ -9,6 +9,7 @@ mod configs;
 mod consumer_group;
 mod error_response;
 mod external;
+mod features;
 mod group;
 mod group_description;
 mod message;
@@ -32,7 +33,7 @@ pub use cluster::{AdminRequest, AlteredPartition, LogChange, NewTopic, QuorumRol
 pub(crate) use cluster::{
     AllocateProducerIdsRequest, AllocateProducerIdsResponse, AlterPartition, AlterPartitionRequest,
     AlterPartitionResponse, BrokerHeartbeatRequest, BrokerHeartbeatResponse, BrokerRegistrationRequest,
-    BrokerRegistrationResponse, Features, InitProducerIdResponse,
+    BrokerRegistrationResponse, InitProducerIdResponse,
 };
 pub(crate) use config_check::check_configs;
 pub use config_check::{check_topic_config, check_topic_configs_together, is_quota_of};
@@ -41,6 +42,11 @@ pub(crate) use configs::{ALL_BROKERS, ConfigEntry, Configs};
 pub use consumer_group::{ConsumerGroupHeartbeatRequest, JOIN_EPOCH};
 pub(crate) use consumer_group::{ConsumerGroupHeartbeatResponse, LEAVE_EPOCH, STATIC_LEAVE_EPOCH};
 pub use external::{ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, SocketId};
+pub(crate) use features::REMOVED_TIMESTAMP_LIMIT;
+pub use features::{
+    Feature, FeatureLevels, FeatureRefusal, FeatureUpdate, KafkaVersion, METADATA_VERSIONS, UpgradeType,
+    metadata_level, metadata_name,
+};
 pub(crate) use group::{
     FindCoordinatorResponse, JoinGroupResponse, JoinedMember, OffsetCommitResponse, SyncGroupResponse,
 };

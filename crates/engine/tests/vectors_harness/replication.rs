@@ -321,6 +321,7 @@ impl Cluster {
                 in_controlled_shutdown: false,
                 epoch: self.registrations[number],
                 incarnation: 1,
+                version: partitura_engine::wire::KafkaVersion::V4_4,
             };
             (BrokerId(*number), state)
         })

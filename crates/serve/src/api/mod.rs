@@ -38,7 +38,7 @@ use kafka_protocol::ResponseError;
 use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
 use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Encodable, HeaderVersion, Request};
-use partitura_engine::wire::{ExternalRequest, MetadataImage, ResponseBody};
+use partitura_engine::wire::{ExternalRequest, Feature, MetadataImage, ResponseBody};
 use std::ops::RangeInclusive;
 
 /// The broker's responses to the requests of one call, in their order.
@@ -221,12 +221,10 @@ fn versions() -> ApiVersionsResponse {
 
 fn api_versions(_: ApiVersionsRequest, _: &mut Context) -> Call<ApiVersionsResponse> {
     Call::new([ExternalRequest::ApiVersions], |mut responses, cx| {
-        let (features, mut response) = (next!(responses, ApiVersions), versions());
-        response.finalized_features_epoch = features.epoch.cast_signed();
-        for (name, level, most) in [
-            ("group.version", 1, 1),
-            ("transaction.version", features.transaction_version.into(), 2),
-        ] {
+        let ((epoch, features), mut response) = (next!(responses, ApiVersions), versions());
+        response.finalized_features_epoch = epoch.cast_signed();
+        for (feature, most) in [(Feature::Group, 1), (Feature::Transaction, 2)] {
+            let (name, level) = (feature.name(), features.of(feature).into());
             let finalized = FinalizedFeatureKey::default().with_name(name.into());
             response
                 .finalized_features

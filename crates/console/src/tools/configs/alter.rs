@@ -9,7 +9,7 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
-    self, AdminRefusal, ConfigDefinition, check_minimum_with_elr, check_topic_configs_together, is_quota_of,
+    self, AdminRefusal, ConfigDefinition, Feature, check_minimum_with_elr, check_topic_configs_together, is_quota_of,
     rounded_outward,
 };
 use partitura_words::joined;
@@ -196,10 +196,7 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
     }
     listeners::check_level(id, changes)?;
     check_threads(call, id, changes)?;
-    let has_elr = call
-        .image()
-        .eligible_leader_replicas
-        .unwrap_or(call.world().setup().controller.eligible_leader_replicas);
+    let has_elr = call.world().features().has(Feature::EligibleLeaders);
     let minimum = changes
         .iter()
         .find(|(name, _)| *name == Setting::MIN_INSYNC_REPLICAS.name && has_elr);

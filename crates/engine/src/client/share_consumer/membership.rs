@@ -114,12 +114,15 @@ impl ShareConsumer {
                 });
                 self.throw_if_refused(error, ctx);
                 match (error, &mut self.hand) {
-                    // The name belongs to a group of another type, or the user may not read the group. `poll()`
-                    // throws, and no heartbeat follows.
-                    (ErrorCode::GroupIdNotFound | ErrorCode::GroupAuthorizationFailed, Some(hand)) => {
-                        hand.refused = Some(error);
-                    }
-                    (ErrorCode::GroupAuthorizationFailed, None) => {
+                    // The name belongs to a group of another type, the user may not read the group, or the cluster has
+                    // no share groups. `poll()` throws, and no heartbeat follows.
+                    (
+                        ErrorCode::GroupIdNotFound
+                        | ErrorCode::GroupAuthorizationFailed
+                        | ErrorCode::UnsupportedVersion,
+                        Some(hand),
+                    ) => hand.refused = Some(error),
+                    (ErrorCode::GroupAuthorizationFailed | ErrorCode::UnsupportedVersion, None) => {
                         ctx.fatal_error(FatalError::Refused(error));
                         self.close(ctx);
                     }

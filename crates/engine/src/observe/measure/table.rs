@@ -12,6 +12,7 @@ use crate::observe::Drains;
 use crate::sim::{Metric, Rolled, World};
 use crate::trace::RecordFate::{Lost, ProcessedTwice, Refused, StoredTwice};
 use crate::trace::{GroupHistory, Region, SlowestAck};
+use crate::wire::{Feature, KafkaVersion};
 
 macro_rules! measures {
     (|$s:ident| $(
@@ -412,6 +413,10 @@ measures! { |s|
     at_min_isr (Run) "partitions with exactly min.insync.replicas in sync, in all topics: AtMinIsrPartitionCount"
         = s.world.metric(Metric::AtMinIsr);
     disk_percent (Run) "how much of the fullest disk is used, with disk.bytes" = s.world.metric(Metric::Disk);
+    metadata_version (Run) "the finalized level of metadata.version: 21 for Kafka 3.9, 25 for 4.0, and 33 for 4.4"
+        = u64::from(s.world.features().of(Feature::Metadata));
+    old_brokers (Run) "brokers with a version before 4.4, whether they run or not"
+        = s.world.brokers().filter(|broker| broker.version() < KafkaVersion::V4_4).count() as u64;
     restarted_brokers (Run) "brokers that the last rolling restart or upgrade has started again"
         = s.world.rolling().map(|all| all.brokers.iter().filter(|one| **one == Rolled::Started).count() as u64);
 }

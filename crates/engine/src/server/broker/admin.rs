@@ -5,23 +5,13 @@ use super::Broker;
 use crate::base::{ErrorCode, Offset, PartitionId};
 use crate::node::{Ctx, ReplyTo};
 use crate::server::coordinator::{Group, is_internal_topic};
-use crate::wire::{CreatableTopic, Envelope, Features, ForwardedRequest, RequestBody, ResponseBody, check_new_topic};
+use crate::wire::{CreatableTopic, Envelope, ForwardedRequest, RequestBody, ResponseBody, check_new_topic};
 use std::sync::Arc;
 
 /// The most topics that a broker creates by itself at a time. A client asks again for the others.
 const MOST_CREATIONS: usize = 100;
 
 impl Broker {
-    /// Answers ApiVersions with the cluster's features (KIP-584).
-    pub(super) fn api_versions(&mut self, to: ReplyTo, ctx: &mut Ctx) {
-        let at_start = self.config.groups.transactions.version;
-        let features = Features {
-            epoch: self.image.offset,
-            transaction_version: self.image.transaction_version.unwrap_or(at_start),
-        };
-        self.answer(to, ResponseBody::ApiVersions(features), ctx);
-    }
-
     /// Answers Metadata, and has the missing topics created if `auto.create.topics.enable` allows it. The response does
     /// not wait for them (`AutoTopicCreationManager`).
     pub(super) fn metadata_of_topics(&mut self, to: ReplyTo, names: &[Arc<str>], ctx: &mut Ctx) {

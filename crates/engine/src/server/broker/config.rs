@@ -3,8 +3,7 @@
 use crate::base::{Micros, config};
 use crate::log::{MaxMillis, MaxRecords};
 use crate::server::coordinator::GroupCoordinatorConfig;
-use crate::wire::ShareConfig;
-use crate::wire::{Authorizer, MetadataImage};
+use crate::wire::{Authorizer, KafkaVersion, MetadataImage, ShareConfig};
 use std::sync::Arc;
 
 config! {
@@ -156,6 +155,8 @@ config! {
         /// How long the cleaner sleeps when no log is dirty enough.
         #[setting(1490, log.cleaner.backoff.ms, Log, millis(100, HOUR_MS))]
         pub log_cleaner_backoff_us: Micros = 15_000_000,
+        /// The version of its binary. The world sets it.
+        pub version: KafkaVersion = KafkaVersion::V4_4,
         /// The group coordinator's settings.
         pub groups: GroupCoordinatorConfig = GroupCoordinatorConfig::default(),
         /// The settings of share groups.

@@ -51,7 +51,7 @@ impl Broker {
                 Arc::make_mut(&mut config).compression = None;
                 config
             }
-            Some(state) => configs.log_config(state, node_id),
+            Some(state) => self.with_own_defaults(configs.log_config(state, node_id), &state.name),
             None => Arc::default(),
         }
     }

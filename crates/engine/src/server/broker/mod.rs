@@ -50,6 +50,7 @@ mod tests;
 mod throttle;
 mod timers;
 mod verification;
+mod version;
 
 pub(crate) use config::{BrokerConfig, broker_settings};
 pub(crate) use disk::Capacity;
@@ -83,6 +84,8 @@ pub struct Broker {
     id: BrokerId,
     config: Arc<BrokerConfig>,
     image: Arc<MetadataImage>,
+    /// The last levels that it has read in the metadata log. They stay on its disk.
+    features: Option<crate::wire::FeatureLevels>,
     replicas: PartitionMap<Replica>,
     connections: Connections,
     purgatory: Purgatory,
@@ -132,6 +135,7 @@ impl Broker {
         Self {
             id,
             image: Arc::default(),
+            features: None,
             replicas: PartitionMap::default(),
             connections: Connections::default(),
             purgatory: Purgatory::default(),
@@ -171,6 +175,7 @@ impl Broker {
     #[inline(never)]
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
+            Input::Start if ctx.ends_as_too_old(self.version(), self.features()) => {}
             Input::Start if self.disk.is_full() => self.fail_log_dir(ctx),
             Input::Start => {
                 self.load_logs(ctx);
@@ -267,7 +272,10 @@ impl Broker {
                 self.answer(to, ResponseBody::Metadata(image), ctx);
             }
             RequestBody::TopicMetadata(names) => self.metadata_of_topics(to, &names, ctx),
-            RequestBody::ApiVersions => self.api_versions(to, ctx),
+            RequestBody::ApiVersions => {
+                let features = (self.image.offset, self.features());
+                self.answer(to, ResponseBody::ApiVersions(features), ctx);
+            }
             RequestBody::OffsetForLeaderEpoch(queries) => self.offsets_for_leader_epochs(to, &queries, ctx),
             RequestBody::DeleteRecords(before) => self.delete_records_for(to, before, ctx),
             RequestBody::ListGroups => self.list_groups(to, ctx),

@@ -6,7 +6,7 @@ use super::partitions::Occasion;
 use crate::base::{BrokerId, ErrorCode, PartitionId, TopicId};
 use crate::node::Ctx;
 use crate::trace::Fact;
-use crate::wire::{AdminRequest, LogChange, MetadataRecord, PartitionState, QuotaType};
+use crate::wire::{AdminRequest, Feature, LogChange, MetadataRecord, PartitionState, QuotaType};
 use std::sync::Arc;
 
 impl Controller {
@@ -29,10 +29,7 @@ impl Controller {
             AdminRequest::DeleteTopic(name) => self.topic_named(name).map(|topic| {
                 self.write(MetadataRecord::RemoveTopic(topic), cause);
             }),
-            AdminRequest::TransactionVersion(version) => {
-                self.write(MetadataRecord::TransactionVersion(*version), cause);
-                Ok(())
-            }
+            AdminRequest::UpdateFeatures(update) => self.update_features(update, ctx),
             AdminRequest::CreatePartitions { topic, count, replicas } => {
                 self.create_partitions(topic, *count, replicas, ctx)
             }
@@ -55,11 +52,6 @@ impl Controller {
             } => self.alter_configs(topic, *unclean, *min_insync_replicas, ctx),
             AdminRequest::AlterLogConfig { topic, change } => self.alter_log_config(topic, change, ctx),
             AdminRequest::UnregisterBroker(broker) => self.unregister(*broker, ctx),
-            AdminRequest::EligibleLeaderReplicas(on) => {
-                ctx.record_as_cause(Fact::EligibleLeadersChanged { on: *on });
-                self.write(MetadataRecord::EligibleLeaderReplicas(*on), ctx.cause());
-                Ok(())
-            }
             AdminRequest::ShareGroupConfig { group, config } => {
                 let (group, config) = (group.clone(), config.clone());
                 self.write(MetadataRecord::ShareGroupConfig { group, config }, ctx.cause());
@@ -215,10 +207,8 @@ impl Controller {
         Ok(())
     }
 
-    /// `eligible.leader.replicas.version`: the last change, or the value at format time.
     pub(super) fn keeps_eligible_leaders(&self) -> bool {
-        let changed = self.image.eligible_leader_replicas;
-        changed.unwrap_or(self.config.eligible_leader_replicas)
+        self.features().has(Feature::EligibleLeaders)
     }
 
     /// Unregisters a broker. It leaves the ISRs; assignments and ELRs keep it (`handleBrokerUnregistered`).

@@ -26,6 +26,9 @@ impl Controller {
     /// has applied the metadata log.
     pub(super) fn register(&mut self, to: ReplyTo, request: BrokerRegistrationRequest, ctx: &mut Ctx) {
         let broker = request.broker;
+        if !request.version.can_run(self.features()) {
+            return self.answer_registration(to, ErrorCode::UnsupportedVersion, 0, ctx);
+        }
         let existing = self.image.brokers.get(&broker).cloned();
         if let Some(existing) = &existing {
             if existing.incarnation == request.incarnation {
@@ -48,6 +51,7 @@ impl Controller {
             broker,
             rack: request.rack,
             incarnation: request.incarnation,
+            version: request.version,
         };
         self.write(record, ctx.cause());
         self.hear(broker, epoch, ctx);

@@ -1,6 +1,7 @@
 //! The controllers' settings, with Kafka's names and defaults.
 
 use crate::base::{Micros, config};
+use crate::wire::{FeatureLevels, KafkaVersion};
 
 config! {
     /// The controllers' settings (`QuorumConfig`, `ReplicationControlManager`, `ServerConfigs`).
@@ -59,5 +60,13 @@ config! {
         pub eligible_leader_replicas: bool = true,
         /// `min.insync.replicas`: decides when the ISR is too small, and members go to the ELR.
         pub min_insync_replicas: u8 = 1,
+        /// min.insync.replicas in the file of a controller that has its own process. An upgrade from 4.0 or earlier
+        /// makes it the value of the cluster when it is finalized. That beats the value in the files of the brokers.
+        #[setting(2210, controller.min.insync.replicas, Systems, number(1, Limits::MAX_BROKERS as u64))]
+        pub own_min_insync_replicas: u8 = 1,
+        /// The version of its binary. The world sets it.
+        pub version: KafkaVersion = KafkaVersion::V4_4,
+        /// The levels of the new cluster. The world sets them.
+        pub formatted: FeatureLevels = FeatureLevels::default(),
     }
 }

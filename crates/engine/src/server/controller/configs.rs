@@ -5,9 +5,9 @@ use crate::base::{ErrorCode, TopicId};
 use crate::log::LogConfig;
 use crate::node::Ctx;
 use crate::trace::Fact;
-use crate::wire::{ALL_BROKERS, ConfigEntry, MetadataRecord, check_configs};
+use crate::wire::{ALL_BROKERS, ConfigEntry, KafkaVersion, MetadataRecord, REMOVED_TIMESTAMP_LIMIT, check_configs};
 
-const MINIMUM: &str = "min.insync.replicas";
+pub(super) const MINIMUM: &str = "min.insync.replicas";
 
 impl Controller {
     /// Sets and deletes configs of one resource: all of them, or none (`incrementalAlterConfigs`).
@@ -16,7 +16,12 @@ impl Controller {
     /// `UNKNOWN_TOPIC_OR_PARTITION`, those of [`check_configs`], or
     /// `POLICY_VIOLATION` beyond [`Configs::MOST`](crate::wire::Configs::MOST).
     pub(super) fn alter_dynamic_configs(&mut self, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
-        let entries = &check_configs(entries)?;
+        let is_of_3_9 =
+            |entry: &&ConfigEntry| self.version() == KafkaVersion::V3_9 && *entry.name == *REMOVED_TIMESTAMP_LIMIT;
+        let (removed, entries): (Vec<&ConfigEntry>, Vec<&ConfigEntry>) = entries.iter().partition(is_of_3_9);
+        let mut entries = check_configs(&Vec::from_iter(entries.into_iter().cloned()))?;
+        entries.extend(removed.into_iter().cloned());
+        let entries = &entries;
         let Some(first) = entries.first() else { return Ok(()) };
         if !self.image.configs.has_room_for(entries) {
             return Err(ErrorCode::PolicyViolation);

@@ -200,12 +200,8 @@ impl Controller {
         if !fixed.is_empty() {
             return Err(AdminRefusal::of_static_configs(&fixed.join(", ")));
         }
-        let has_elr = self
-            .image
-            .eligible_leader_replicas
-            .unwrap_or(self.config.eligible_leader_replicas);
         match entries.iter().find(|entry| &*entry.name == "min.insync.replicas") {
-            Some(entry) if has_elr => check_minimum_with_elr(broker, entry.value.is_none()),
+            Some(entry) if self.keeps_eligible_leaders() => check_minimum_with_elr(broker, entry.value.is_none()),
             _ => Ok(()),
         }
     }

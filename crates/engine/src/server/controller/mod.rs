@@ -10,6 +10,7 @@ mod alter_partition;
 mod brokers;
 mod config;
 mod configs;
+mod features;
 mod forwarded;
 pub mod java_random;
 mod metadata_log;
@@ -88,6 +89,7 @@ impl Controller {
     /// Handles one input.
     pub fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
+            Input::Start if self.ends_as_too_old(ctx) => return,
             Input::Start => self.quorum.start(ctx),
             Input::Message { from, message } => self.on_message(from, message, ctx),
             Input::Timer(Timer::Controller(timer)) => self.on_timer(timer, ctx),
@@ -97,7 +99,7 @@ impl Controller {
         self.quorum.poll(ctx);
         self.follow_quorum(ctx);
         self.quorum.settle(ctx);
-        if self.quorum.may_stop(ctx.now()) {
+        if !self.ends_as_too_old(ctx) && self.quorum.may_stop(ctx.now()) {
             ctx.exit();
         }
     }

@@ -2,6 +2,7 @@
 
 use super::TransactionConfig;
 use crate::base::{Micros, ServerAssignor, config};
+use crate::wire::FeatureLevels;
 
 config! {
     /// The group coordinator's settings.
@@ -55,5 +56,7 @@ config! {
         pub offsets_retention_check_interval_us: Micros = 600_000_000,
         /// The settings of the transaction coordinator, which shares its runtime.
         pub transactions: TransactionConfig = TransactionConfig::default(),
+        /// The levels of the new cluster. The world sets them.
+        pub formatted: FeatureLevels = FeatureLevels::default(),
     }
 }

@@ -12,7 +12,7 @@ use crate::base::{ErrorCode, EventId, Offset, PartitionId, ProducerId, ShortMap}
 use crate::log::{Batch, LogEntry, TransactionMetadata};
 use crate::node::{CoordinatorTimer, Ctx, ReplyTo};
 use crate::server::share::ShareGroup;
-use crate::wire::{MetadataImage, RequestBody, ResponseBody, ShareConfig, TransactionalId};
+use crate::wire::{Feature, MetadataImage, RequestBody, ResponseBody, ShareConfig, TransactionalId};
 use std::rc::Rc;
 
 /// The topic whose leaders coordinate the groups.
@@ -112,8 +112,10 @@ impl Coordinator {
     /// # Panics
     /// On a request that no shard handles.
     pub fn on(&mut self, event: CoordinatorEvent, image: &MetadataImage, ctx: &mut Ctx) -> Vec<CoordinatorEffect> {
-        let wrong_type = match &event {
-            CoordinatorEvent::Request(_, body) => self.wrong_group_type(body),
+        let refusal = match &event {
+            CoordinatorEvent::Request(_, body) => {
+                self.lacks_feature(body, image).or_else(|| self.wrong_group_type(body))
+            }
             _ => None,
         };
         let shards: [&mut dyn Shard; _] = [&mut self.groups, &mut self.share_groups, &mut self.transactions];
@@ -135,7 +137,7 @@ impl Coordinator {
                     panic!("invariant a-shard-for-each-request is broken by {}", body.api().name());
                 };
                 match partition_of(key, shard.topic(), image).filter(|partition| self.loaded.contains(partition)) {
-                    Some(_) if let Some(error) = wrong_type => turn.reply(reply_to, shard.refusal(&body, error)),
+                    Some(_) if let Some(error) = refusal => turn.reply(reply_to, shard.refusal(&body, error)),
                     Some(partition) => shard.on_request(partition, reply_to, body, &mut turn),
                     None => turn.reply(reply_to, shard.refusal(&body, ErrorCode::NotCoordinator)),
                 }
@@ -186,6 +188,25 @@ impl Coordinator {
             }
         }
         turn.effects
+    }
+
+    /// The error for a request that needs a feature which the cluster does not have (`KafkaApis`).
+    fn lacks_feature(&self, body: &RequestBody, image: &MetadataImage) -> Option<ErrorCode> {
+        let (feature, error) = match body {
+            RequestBody::ConsumerGroupHeartbeat(request) if request.is_streams => {
+                (Feature::Streams, ErrorCode::UnsupportedVersion)
+            }
+            RequestBody::ConsumerGroupHeartbeat(_) => (Feature::Group, ErrorCode::UnsupportedVersion),
+            RequestBody::ShareGroupHeartbeat(_) => (Feature::Share, ErrorCode::UnsupportedVersion),
+            // The members of the new protocol have ended. A classic one takes over when their sessions have expired.
+            RequestBody::JoinGroup(request) if image.features.is_some() => {
+                let group = self.group(&request.group)?.consumer_protocol.as_ref();
+                group.filter(|group| !group.is_empty())?;
+                (Feature::Group, ErrorCode::CoordinatorLoadInProgress)
+            }
+            _ => return None,
+        };
+        (!image.features.unwrap_or(self.config.formatted).has(feature)).then_some(error)
     }
 
     /// The error for a member whose `group.id` belongs to a group of another type. Share groups and other groups never

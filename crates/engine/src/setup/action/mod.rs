@@ -11,6 +11,7 @@ use super::{meaning, nearest};
 use crate::apps::application::CallName;
 use crate::base::{BrokerId, NodeId, NodeSet, System};
 use crate::trace::{ActionForm, Argument, Command, Parts, Region};
+use crate::wire::KafkaVersion;
 
 /// Reads an action. [`check_command`](super::check_command) and [`check_nodes`](super::check_nodes) check whether its
 /// numbers are in range and its nodes exist.
@@ -213,10 +214,21 @@ impl Argument for Region {
     }
 }
 
+impl Argument for KafkaVersion {
+    fn read(text: &str, _: &str, _: &str) -> Result<Self, String> {
+        let found = Self::ALL.into_iter().find(|version| version.name() == text);
+        found.ok_or_else(|| format!("{} is none of 3.9, 4.0 and 4.4", shown(text)))
+    }
+
+    fn write(&self, _: &str) -> String {
+        self.name().to_owned()
+    }
+}
+
 /// A process, such as `b3` or `c1`.
 impl Argument for NodeId {
     fn read(text: &str, _: &str, action: &str) -> Result<Self, String> {
-        let is_machine = matches!(action, "lose-disk" | "power-cut");
+        let is_machine = matches!(action, "lose-disk" | "power-cut" | "restart");
         match parse_node(text) {
             Some(NodeId::Worker(_)) if !matches!(action, "crash" | "start") => {
                 Err(format!("{} is a worker: it can be crashed and started", shown(text)))

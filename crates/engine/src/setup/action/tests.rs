@@ -110,7 +110,12 @@ fn texts_only_use_values_of_their_command() {
 fn commands_keep_their_digest() {
     let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
         let mut trace = Trace::new(1);
-        for (_, command) in commands().filter(|(_, command)| is_wanted(command)) {
+        let is_for_versions = |command: &Command| {
+            let call = crate::trace::AdminCall::UpdateFeatures;
+            matches!(command, Command::Restart { .. } | Command::Finalize(_))
+                || matches!(command, Command::Admin { call: own, .. } if *own == call)
+        };
+        for (_, command) in commands().filter(|(_, command)| is_wanted(command) && !is_for_versions(command)) {
             trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
         }
         format!("{:016x}", trace.digest())

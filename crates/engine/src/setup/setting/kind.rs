@@ -14,7 +14,7 @@ use crate::client::defaults::ClientLibrary;
 use crate::log::{Codec, Content};
 use crate::server::share::AcknowledgementMode;
 use crate::setup::decimal;
-use crate::wire::{Acks, AcquireMode, Compatibility, Credentials, IsolationLevel, OffsetSpec, Schema};
+use crate::wire::{Acks, AcquireMode, Compatibility, Credentials, IsolationLevel, KafkaVersion, OffsetSpec, Schema};
 use partitura_words::grouped_ascii;
 use std::sync::Arc;
 
@@ -311,6 +311,7 @@ macro_rules! variants {
     )+};
 }
 variants!(
+    KafkaVersion,
     ClientLibrary,
     Compatibility,
     Credentials,

@@ -6,6 +6,7 @@ use crate::base::{BrokerIds, NodeId, NodeSet, System};
 use crate::setup::setting::{self, Setting};
 use crate::setup::{Limits, Scope, Setup, checked_fields, decimal, write_action, write_action_for};
 use crate::trace::{AdminCall, Command, ProcessFault};
+use crate::wire::UpgradeType;
 use partitura_words::grouped_ascii;
 use std::collections::BTreeSet;
 
@@ -62,6 +63,12 @@ pub fn check_command(command: &Command) -> Result<(), SetupProblem> {
             if *call == AdminCall::ElectLeaders && !["preferred", "unclean"].contains(&resource.0.as_str()) {
                 let kind = decimal::shorten(&resource.0);
                 return wrong(format!("{action}: an election is preferred or unclean, not {kind}"));
+            }
+            if *call == AdminCall::UpdateFeatures && UpgradeType::ALL.iter().all(|kind| kind.name() != resource.0) {
+                let kind = decimal::shorten(&resource.0);
+                return wrong(format!(
+                    "{action}: write upgrade, downgrade or unsafe-downgrade, not {kind}"
+                ));
             }
             if let Err(message) = checked_fields(*call, value) {
                 return wrong(format!("{action}: {message}"));

@@ -122,7 +122,8 @@ impl Focus<'_> {
         let (image, default) = (self.authoritative_image(), self.setup.controller.min_insync_replicas);
         let own = self
             .topic_id()
-            .and_then(|id| image.topics.get(&id)?.min_insync_replicas);
+            .and_then(|id| image.topics.get(&id)?.min_insync_replicas)
+            .or_else(|| image.configs.min_insync_replicas());
         let counted = self.topic_partitions().filter(|(_, state)| {
             let (in_sync, least) = (state.isr.len(), state.replicas.len().min(own.unwrap_or(default).into()));
             match metric {

@@ -5,6 +5,7 @@ use crate::base::{BrokerId, EventId, Micros, NodeId, System};
 use crate::sim::queue::Due;
 use crate::sim::{Command, World};
 use crate::trace::{Fact, ProcessFault};
+use crate::wire::KafkaVersion;
 use std::sync::Arc;
 
 /// How often it looks at the cluster.
@@ -33,7 +34,7 @@ pub struct Rolling {
     pub is_upgrade: bool,
     /// By broker.
     pub brokers: Vec<Rolled>,
-    /// Whether all brokers run again and are in sync. An upgrade has then raised `metadata.version`.
+    /// Whether all brokers run again and are in sync. After an upgrade, the controllers have the new version, too.
     pub is_done: bool,
     /// The event of its last step.
     cause: EventId,
@@ -119,7 +120,14 @@ impl World {
             };
             *state = next;
             let cause = self.trace.record(self.now, OPERATOR, rolling.cause, fact);
-            self.fault(broker.into(), fault, cause);
+            if fault == ProcessFault::Start && rolling.is_upgrade && self.is_old(broker.into()) {
+                self.restart_with(broker.into(), KafkaVersion::V4_4, cause);
+            } else {
+                self.fault(broker.into(), fault, cause);
+            }
+        }
+        if rolling.is_done && rolling.is_upgrade && self.uses_versions() {
+            rolling.is_done = self.upgrade_controllers(rolling.cause);
         }
         if rolling.is_done {
             let fact = Fact::RollingEnded {
@@ -130,6 +138,22 @@ impl World {
             self.queue.push(self.now + ROUND_US, Due::Round(System::Operator));
         }
         self.rolling = Some(rolling);
+    }
+
+    fn is_old(&self, node: NodeId) -> bool {
+        self.version_of(node) != Some(KafkaVersion::V4_4)
+    }
+
+    /// Restarts the next old controller, if the quorum works. Returns whether all have the new version.
+    fn upgrade_controllers(&mut self, cause: EventId) -> bool {
+        if self.active_controller().is_none() || self.queue.any(|due| matches!(due, Due::Restart { .. })) {
+            return false;
+        }
+        let old = (1..=self.setup.controllers)
+            .map(NodeId::Controller)
+            .find(|node| self.is_old(*node));
+        old.inspect(|node| self.restart_with(*node, KafkaVersion::V4_4, cause))
+            .is_none()
     }
 
     /// Whether the controller knows the present process of each broker, and no partition is under-replicated.

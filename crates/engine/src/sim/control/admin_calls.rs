@@ -37,6 +37,7 @@ impl World {
                 let acl = fields.acl(name).map_err(|_| ErrorCode::InvalidRequest);
                 acl.map(|acl| self.acl_request(acl, call == AdminCall::CreateAcl, command))
             }
+            AdminCall::UpdateFeatures => self.features_in(name, fields).map(Some),
             AdminCall::FindCoordinator | AdminCall::CommitOffsets | AdminCall::DeleteOffsets => {
                 self.partitions_in(fields).map(|offsets| {
                     let work = match call {

@@ -29,12 +29,12 @@ impl World {
         let racks = || self.cluster_brokers().filter_map(|broker| self.setup.rack_of(broker));
         let smallest = racks().min_by_key(|name| racks().filter(|other| other == name).count());
         let rack = rack.or(smallest).map(str::to_owned);
+        let newest = self.brokers().map(|broker| broker.version()).max();
         let setup = Arc::make_mut(&mut self.setup);
         setup.brokers += 1;
         setup.racks.extend(rack);
         let id = BrokerId(setup.brokers);
-        let config = Arc::new(setup.broker.clone());
-        let (broker, random) = new_broker(setup, id, config);
+        let (broker, random) = new_broker(setup, id, newest.unwrap_or_default());
         self.nodes.brokers.push((broker.joining_later(), random));
         self.processes.add_broker(self.now);
         self.disks.push(None);

@@ -9,7 +9,7 @@ use crate::setup::{Limits, Scope};
 use crate::sim::network::Impairment;
 use crate::sim::{Command, World};
 use crate::trace::{CommandFact, Fact};
-use crate::wire::{AdminRequest, LogChange};
+use crate::wire::{AdminRequest, Feature, LogChange, UpgradeType};
 use std::sync::Arc;
 
 impl World {
@@ -168,6 +168,13 @@ impl World {
             Command::DeployConsumers(schema) => return self.deploy_consumers(group, *schema),
             Command::Region { .. } | Command::Failover(_) => return self.order_regions(action, cause),
             Command::Roll { is_upgrade } => return self.begin_rolling(*is_upgrade, command, cause),
+            Command::Restart { node, .. } if self.version_of(*node).is_none() => {
+                return self.had_no_effect(command, "there is no such broker or controller");
+            }
+            Command::Restart { node, version } if self.is_there(*node) && self.version_of(*node) == Some(*version) => {
+                return self.had_no_effect(command, "it runs with that version already");
+            }
+            Command::Restart { node, version } => return self.restart_with(*node, *version, cause),
             Command::RestartOrder(order) => return self.set_restart_order(*order),
             Command::DiskSize(bytes) => return self.resize_disks(*bytes),
             Command::FixCredentials => return self.fix_credentials(topic, command, cause),
@@ -228,7 +235,15 @@ impl World {
                 replicas: replicas.clone(),
             },
             Command::Unregister(broker) => AdminRequest::UnregisterBroker(*broker),
-            Command::EligibleLeaderReplicas(on) => AdminRequest::EligibleLeaderReplicas(*on),
+            Command::EligibleLeaderReplicas(on) => {
+                let kind = if *on {
+                    UpgradeType::Upgrade
+                } else {
+                    UpgradeType::Downgrade
+                };
+                AdminRequest::UpdateFeatures(self.feature_update(kind, vec![(Feature::EligibleLeaders, (*on).into())]))
+            }
+            Command::Finalize(version) => self.finalizing(*version),
             Command::Unclean(on) => AdminRequest::AlterConfigs {
                 topic: topic_name,
                 unclean: Some(*on),

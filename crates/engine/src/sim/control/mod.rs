@@ -13,3 +13,4 @@ pub(super) mod not_done;
 mod perf_test;
 pub(super) mod share_by_hand;
 mod stored_configs;
+mod versions;

@@ -135,6 +135,10 @@ fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
                 ..
             },
         ) => "Kafka does not accept a name or a value in it",
+        (E::InvalidUpdateVersion, Command::Finalize(_)) => {
+            "a controller or a registered broker has an older version, or a later one is finalized"
+        }
+        (E::InvalidUpdateVersion, _) => "a node does not know the level, or the cluster cannot go there",
         (E::TopicAlreadyExists, _) => "the topic exists already",
         (E::UnknownTopicOrPartition, Command::Admin { .. }) => "there is no such topic or partition",
         (E::UnknownTopicOrPartition, Command::Reassign { .. } | Command::FallBehind { .. }) => {

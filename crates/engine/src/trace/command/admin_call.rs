@@ -26,6 +26,7 @@ pub enum AdminCall {
     DeleteRecords,
     CreateAcl,
     DeleteAcl,
+    UpdateFeatures,
 }
 
 /// What a call is about: the name of a topic, a group or another resource. It can be any text.

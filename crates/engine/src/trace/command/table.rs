@@ -11,7 +11,7 @@ use crate::base::{
 };
 use crate::log::{CleanupPolicy, MaxMillis};
 use crate::trace::text::{Field, FieldValue};
-use crate::wire::{OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
+use crate::wire::{KafkaVersion, OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
@@ -810,9 +810,27 @@ commands! {
             button "Rolling restart" "Stops and starts all brokers, as restart.order says."
             trace "rolling restart" page "began a rolling restart" mark "rolling restart"
         | { is_upgrade: true } []
-            file "upgrade" "upgrade" "the same, and each broker starts with a new version"
+            file "upgrade" "upgrade" "the same, and each broker starts with Kafka 4.4; then old controllers follow"
             button "Upgrade" "Each broker stops, and starts with a new version."
             trace "upgrade" page "began an upgrade" mark "upgrade";
+
+    /// Stops a broker or a controller if it runs, and starts it with that version.
+    105 Restart { node: NodeId, version: KafkaVersion }
+        | { node, version } [node, version]
+            file "restart:{node}:{version}" "restart:b2:3.9"
+                "stops a broker or a controller cleanly if it runs, and starts it with that version of Kafka"
+            button "Restart with {version}" "It stops cleanly, and starts with that version."
+            trace "restart {node} with {version}"
+            page "restarted {node} with Kafka {version}"
+            mark "{node}: {version}";
+
+    /// Raises all features to the levels of a version (`kafka-features upgrade --release-version`).
+    106 Finalize(version: KafkaVersion)
+        | (version) [version]
+            file "finalize:{version}" "finalize:4.4"
+                "switches on the features of that version; after that, no older version can start"
+            button "Finalize {version}" "Switches the new features on. There is no way back."
+            trace "finalize {version}" page "asked to finalize Kafka {version}" mark "finalize {version}";
 
     /// Sets when a rolling restart stops the next broker, also for the one that is under way.
     77 RestartOrder(order: RestartOrder)
@@ -913,6 +931,14 @@ commands! {
             trace "remove an ACL of {resource}"
             page "asked to remove an ACL of {resource}"
             fault "{resource} loses an ACL"
+        | { call: AdminCall::UpdateFeatures, resource, value } [resource, value]
+            file "update-features:{resource}:{value}"
+                "update-features:downgrade:group.version=0"
+                "sets levels of features, as an `upgrade`, a `downgrade` or an `unsafe-downgrade`"
+        | { call: AdminCall::UpdateFeatures, resource, .. } [resource]
+            trace "{resource} features"
+            page "asked to {resource} features"
+            mark "{resource}"
         | { call: AdminCall::FindCoordinator, resource, value } [resource, value]
             file "find-coordinator:{resource}:{value}"
                 "find-coordinator:billing"

@@ -56,6 +56,17 @@ macro_rules! controllers { ([$next:ident $($later:ident)*] $($before:tt)*) => { 
     107 EligibleLeadersChanged { on: bool } =>
         trace "eligible.leader.replicas.version={on}",
         page if on { "now keeps eligible leader replicas (ELR)" } else { "no longer keeps eligible leader replicas (ELR)" },
+    /// Controller: finalized another level of a feature.
+    245 FeatureChanged { feature: &'static str, level: u8 } is MILESTONE =>
+        trace "{feature}={level}",
+        page "set {feature} to {level} for the whole cluster",
+        event "feature changed" "the cluster has another level of a feature",
+    /// Controller: wrote the `min.insync.replicas` of its own file as the cluster's.
+    246 MinimumTakenOver { minimum: u8 } is MILESTONE =>
+        trace "min.insync.replicas={minimum} for the cluster",
+        page "set min.insync.replicas of the cluster to its own value, {minimum}: that beats the files of the brokers",
+        settings &["controller.min.insync.replicas"],
+        event "minimum taken over" "finalizing makes the controller's min.insync.replicas that of the cluster",
     /// Controller: refused a request of an administrator.
     23 AdminRefused { error: ErrorCode } is MILESTONE =>
         trace "refused the administrator: {error}",

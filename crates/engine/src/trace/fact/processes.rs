@@ -11,6 +11,12 @@ macro_rules! processes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $n
         trace "has no room in its only log directory, and ends",
         page "has no disk space left: the process ended",
         event "crashed",
+    /// Broker or controller: its version does not know the finalized levels, and its process ends.
+    244 VersionTooOld { version: &'static str } is MILESTONE =>
+        trace "cannot read the metadata log with {version}, and ends",
+        page "cannot read the metadata log with Kafka {version}: the process ended",
+        mark Trouble "{node} is too old",
+        event "version too old" "a broker or a controller cannot read the metadata log, and ends",
     /// The process shut down in order.
     6 ProcessStopped is MILESTONE =>
         trace "stopped",

@@ -148,7 +148,7 @@ macro_rules! systems { ([$next:ident $($later:ident)*] $($before:tt)*) => { $nex
     161 RollingEnded { is_upgrade: bool } is MILESTONE =>
         trace "has restarted all brokers",
         page if is_upgrade {
-            "has upgraded all brokers: now metadata.version can be raised"
+            "has upgraded all brokers: now the upgrade can be finalized"
         } else {
             "has restarted all brokers"
         },

@@ -6,7 +6,7 @@ use partitura_engine::base::NodeId;
 use partitura_engine::handover::ProducerCall;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{Fact, FenceProducerWhy, ProcessFault};
-use partitura_engine::wire::{AdminRequest, LogChange};
+use partitura_engine::wire::{AdminRequest, Feature, LogChange, UpgradeType};
 use serde_json::{Value, json};
 
 impl Player<'_> {
@@ -55,7 +55,16 @@ impl Player<'_> {
                 let version = given("--feature")?
                     .strip_prefix("transaction.version=")
                     .and_then(|level| level.parse().ok());
-                self.ask(AdminRequest::TransactionVersion(version.ok_or_else(|| act.to_owned())?))?;
+                let (level, world) = (version.ok_or_else(|| act.to_owned())?, &self.program.world);
+                let is_lower = level < world.features().of(Feature::Transaction);
+                let kind = if is_lower {
+                    UpgradeType::Downgrade
+                } else {
+                    UpgradeType::Upgrade
+                };
+                self.ask(AdminRequest::UpdateFeatures(
+                    world.feature_update(kind, vec![(Feature::Transaction, level)]),
+                ))?;
             }
             ["kafka-get-offsets", ..] => {
                 let lines = self

@@ -80,6 +80,7 @@ impl LittleWorld {
                     in_controlled_shutdown: false,
                     epoch: 0,
                     incarnation: 1,
+                    version: crate::wire::KafkaVersion::V4_4,
                 },
             )
         };

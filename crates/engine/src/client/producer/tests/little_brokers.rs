@@ -134,6 +134,7 @@ impl LittleBrokers {
                 broker,
                 rack: None,
                 incarnation: 1,
+                version: crate::wire::KafkaVersion::V4_4,
             });
             brokers.image.apply(&MetadataRecord::BrokerRegistrationChange {
                 broker,

@@ -50,7 +50,7 @@ pub(super) struct Transactions {
     state: State,
     /// The reason for an error state.
     error: Option<Exception>,
-    /// Whether it speaks `transaction.version` 2. That is decided when it starts.
+    /// Whether it speaks `transaction.version` 2. That is decided when it gets an epoch from InitProducerId.
     bumps_epoch: bool,
     /// The partitions that it may write to, by their index in the producer.
     partitions: Vec<u32>,
@@ -329,6 +329,7 @@ impl Producer {
             ErrorCode::ProducerFenced
                 | ErrorCode::InvalidProducerIdMapping
                 | ErrorCode::TransactionalIdAuthorizationFailed
+                | ErrorCode::UnsupportedVersion
         );
         let is_unclear = error.is_retriable() || error == ErrorCode::InvalidTxnState;
         let error = if is_unclear {

@@ -241,6 +241,8 @@ impl Producer {
                     transactions.needs_new_epoch = false;
                     ctx.record_as_cause(Fact::ProducerIdAssigned { producer_id, epoch });
                 }
+                // The cluster was upgraded. The new protocol begins with a new epoch (`maybeUpdateTransactionV2Enabled`).
+                transactions.needs_new_epoch |= next.bumps_epoch && !transactions.bumps_epoch;
                 self.idempotence.set_identity(Identity { producer_id, epoch });
                 self.complete_transaction(ctx);
             }

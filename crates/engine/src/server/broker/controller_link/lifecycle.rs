@@ -131,6 +131,7 @@ impl Broker {
             rack: self.controller.rack.clone(),
             previous_broker_epoch: self.controller.lifecycle.previous_epoch,
             incarnation: self.controller.lifecycle.lives_before + 1,
+            version: self.version(),
         })
     }
 

@@ -189,6 +189,10 @@ impl Broker {
             let offset = image.offset;
             self.controller.observer.applied = (offset, last.epoch);
             ctx.record_as_cause(Fact::MetadataApplied { offset });
+            self.features = self.image.features.or(self.features);
+            if ctx.ends_as_too_old(self.version(), self.features()) {
+                return;
+            }
             self.apply_metadata(entries, ctx);
             ctx.set_cause(cause);
         }

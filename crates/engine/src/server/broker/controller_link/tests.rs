@@ -127,6 +127,7 @@ impl Harness {
                 broker: BrokerId(1),
                 rack: None,
                 incarnation: 1,
+                version: crate::wire::KafkaVersion::V4_4,
             }),
         ];
         harness.answer_fetch(ErrorCode::None, 1, Some(2), records);

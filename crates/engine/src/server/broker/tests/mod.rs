@@ -42,6 +42,7 @@ fn registered() -> ShortMap<BrokerId, BrokerState> {
             in_controlled_shutdown: false,
             epoch: 0,
             incarnation: 1,
+            version: crate::wire::KafkaVersion::V4_4,
         };
         (broker, state)
     };

@@ -13,7 +13,7 @@ fn cluster() -> Harness {
 
 fn without_elr() -> Harness {
     let config = ControllerConfig {
-        eligible_leader_replicas: false,
+        formatted: crate::wire::FeatureLevels::formatted(25),
         ..ControllerConfig::default()
     };
     Harness::with_cluster(config, 3)
@@ -103,7 +103,7 @@ fn an_unclean_election_by_an_administrator_loses_the_isr() {
 #[test]
 fn the_periodic_check_elects_uncleanly_where_that_is_allowed() {
     let config = ControllerConfig {
-        eligible_leader_replicas: false,
+        formatted: crate::wire::FeatureLevels::formatted(25),
         unclean_leader_election: true,
         ..ControllerConfig::default()
     };

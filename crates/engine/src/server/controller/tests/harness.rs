@@ -137,6 +137,7 @@ impl Harness {
             rack: None,
             previous_broker_epoch: previous,
             incarnation,
+            version: crate::wire::KafkaVersion::V4_4,
         };
         match self.ask(broker, RequestBody::BrokerRegistration(request)) {
             ResponseBody::BrokerRegistration(answer) => answer,

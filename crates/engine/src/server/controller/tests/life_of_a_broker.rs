@@ -212,7 +212,7 @@ fn only_an_unclean_shutdown_ends_eligibility() {
 #[test]
 fn without_elr_an_unclean_shutdown_only_fences() {
     let config = ControllerConfig {
-        eligible_leader_replicas: false,
+        formatted: crate::wire::FeatureLevels::formatted(25),
         ..ControllerConfig::default()
     };
     let mut harness = Harness::with_cluster(config, 1);

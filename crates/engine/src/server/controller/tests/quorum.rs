@@ -101,6 +101,7 @@ impl Harness {
             rack: None,
             previous_broker_epoch: None,
             incarnation: 1,
+            version: crate::wire::KafkaVersion::V4_4,
         });
         self.ask(B1, body)
     }

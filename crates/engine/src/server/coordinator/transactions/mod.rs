@@ -15,7 +15,9 @@ use crate::base::{ErrorCode, EventId, PartitionId, ProducerId};
 use crate::log::{CoordinatorRecord, LogEntry, TransactionMetadata, TransactionState};
 use crate::node::{Alarm, CoordinatorTimer, ReplyTo};
 use crate::trace::{Fact, FenceProducerWhy};
-use crate::wire::{AddPartitionsRequest, Api, RequestBody, ResponseBody, TransactionResponse, TransactionalId};
+use crate::wire::{
+    AddPartitionsRequest, Api, Feature, RequestBody, ResponseBody, TransactionResponse, TransactionalId,
+};
 use std::collections::BTreeMap;
 
 /// `TransactionLogKey` without the id, and `TransactionLogValue` without partitions.
@@ -48,6 +50,9 @@ struct Entry {
     is_writing: bool,
     /// Whether the state is known to be committed. A loaded one may not be.
     is_settled: bool,
+    /// Whether the cluster had `transaction.version` 2 when the last transaction began. A running producer changes to
+    /// that protocol at the end of the first such transaction.
+    began_with_2: bool,
     /// The event of the last change.
     event: EventId,
 }
@@ -83,14 +88,22 @@ impl Shard for TransactionShard {
         let loaded = loaded.and_then(|entry| entry.metadata.clone());
         match self.next_for(id, &body, turn).map(|next| next.or(loaded)) {
             Err(error) => turn.reply(reply_to, ResponseBody::with_error(api, error)),
-            Ok(None) => turn.reply(reply_to, self.success(api, self.describe(id), turn)),
+            Ok(None) => turn.reply(reply_to, self.success(api, id, self.describe(id), turn)),
             Ok(Some(next)) => {
                 // The new producer asks again until the old one's transaction is aborted.
                 let response = if api == Api::InitTransactions && next.decision().is_some() {
                     ResponseBody::with_error(api, ErrorCode::ConcurrentTransactions)
                 } else {
-                    self.success(api, Some(&next), turn)
+                    self.success(api, id, Some(&next), turn)
                 };
+                let is_open = |known: &TransactionMetadata| known.state == TransactionState::Ongoing;
+                if let Some(entry) = self
+                    .ids
+                    .get_mut(id)
+                    .filter(|entry| !entry.metadata.as_ref().is_some_and(is_open))
+                {
+                    entry.began_with_2 = bumps_epoch(turn);
+                }
                 self.write(id, partition, Some(next), Some((reply_to, response)), turn);
             }
         }
@@ -199,6 +212,7 @@ impl Entry {
             metadata: None,
             is_writing: false,
             is_settled: false,
+            began_with_2: false,
             event,
         }
     }
@@ -266,6 +280,12 @@ impl TransactionShard {
         }
         let now = turn.ctx.now();
         match (body, known) {
+            // The level was lowered under a running producer.
+            (RequestBody::AddPartitionsToTxn(request), _)
+                if request.producer.bumps_epoch && turn.image.features.is_some() && !bumps_epoch(turn) =>
+            {
+                Err(ErrorCode::UnsupportedVersion)
+            }
             (RequestBody::InitTransactions(init), Some(known)) if known.state == TransactionState::Ongoing => {
                 if init
                     .current
@@ -298,20 +318,17 @@ impl TransactionShard {
             epoch,
             why,
         });
-        rules::fence(known, self.bumps_epoch(turn))
+        rules::fence(known, bumps_epoch(turn))
     }
 
-    fn bumps_epoch(&self, turn: &Turn) -> bool {
-        turn.image.transaction_version.unwrap_or(self.config.version) >= 2
-    }
-
-    fn success(&self, api: Api, metadata: Option<&TransactionMetadata>, turn: &Turn) -> ResponseBody {
+    fn success(&self, api: Api, id: &str, metadata: Option<&TransactionMetadata>, turn: &Turn) -> ResponseBody {
         let (producer_id, epoch) = metadata.map_or((0, 0), rules::next_identity);
         let response = TransactionResponse {
             error: ErrorCode::None,
             producer_id,
             epoch,
-            bumps_epoch: self.bumps_epoch(turn),
+            bumps_epoch: bumps_epoch(turn)
+                && (api != Api::EndTxn || self.ids.get(id).is_some_and(|entry| entry.began_with_2)),
         };
         match api {
             Api::InitTransactions => ResponseBody::InitTransactions(response),
@@ -384,6 +401,15 @@ impl TransactionShard {
             turn.ctx,
         );
     }
+}
+
+/// Whether the cluster has `transaction.version` 2.
+fn bumps_epoch(turn: &Turn) -> bool {
+    turn.image
+        .features
+        .unwrap_or(turn.config.formatted)
+        .of(Feature::Transaction)
+        >= 2
 }
 
 fn id_of(body: &RequestBody) -> Option<&TransactionalId> {

@@ -1,0 +1,40 @@
+//! The version of a broker's binary: the feature levels that it can run with, and the defaults that come with it.
+
+use super::Broker;
+use crate::log::{LogConfig, MaxMillis};
+use crate::wire::{FeatureLevels, KafkaVersion, REMOVED_TIMESTAMP_LIMIT};
+use std::sync::Arc;
+
+impl Broker {
+    /// The version of its process, or of its last one.
+    pub fn version(&self) -> KafkaVersion {
+        self.config.version
+    }
+
+    /// Replaces the binary. The process must not run.
+    pub(crate) fn install(&mut self, version: KafkaVersion) {
+        Arc::make_mut(&mut self.config).version = version;
+    }
+
+    /// The finalized levels in its copy of the metadata log, which outlives the process.
+    pub fn features(&self) -> FeatureLevels {
+        self.features.unwrap_or(self.config.groups.formatted)
+    }
+
+    /// The settings of a topic's logs as this version has them. 3.9 takes any timestamp from the future by default, and
+    /// follows a limit for both directions that 4.0 has removed (KIP-937, KIP-1030).
+    pub(super) fn with_own_defaults(&self, mut config: Arc<LogConfig>, topic: &str) -> Arc<LogConfig> {
+        if self.version() == KafkaVersion::V3_9 {
+            let own = |name| self.image.configs.get(&format!("topics/{topic}"), name);
+            let both = own(REMOVED_TIMESTAMP_LIMIT).and_then(|ms| ms.parse::<u64>().ok()?.checked_mul(1_000));
+            let config = Arc::make_mut(&mut config);
+            if config.timestamp_after_max == LogConfig::default().timestamp_after_max
+                && own("message.timestamp.after.max.ms").is_none()
+            {
+                config.timestamp_after_max = MaxMillis(both);
+            }
+            config.timestamp_before_max = MaxMillis(config.timestamp_before_max.0.or(both));
+        }
+        config
+    }
+}

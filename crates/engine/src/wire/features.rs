@@ -1,0 +1,226 @@
+//! The versions of Kafka that a node can have, and the feature levels of a cluster (KIP-584, KIP-778, KIP-1022).
+//!
+//! The numbers are those of `kafka-features` of Kafka 4.4.0: see `tests/stories/recorded/upgrades.json`.
+
+use crate::base::named;
+use std::ops::RangeInclusive;
+
+named! {
+    /// The binary that a broker or a controller runs.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+    #[allow(missing_docs)]
+    pub enum KafkaVersion {
+        V3_9 = "3.9",
+        V4_0 = "4.0",
+        #[default]
+        V4_4 = "4.4",
+    }
+}
+
+named! {
+    /// What has a level. Kafka's controller checks an update in this order, which is that of a `HashMap`.
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    pub enum Feature {
+        /// `group.protocol=consumer` (KIP-848).
+        Group = "group.version",
+        /// A quorum whose voters can change (KIP-853). The simulated one stays static.
+        Kraft = "kraft.version",
+        /// The records of the metadata log.
+        Metadata = "metadata.version",
+        /// Share groups (KIP-932).
+        Share = "share.version",
+        /// `group.protocol=streams` (KIP-1071).
+        Streams = "streams.version",
+        /// From level 2 on, each transaction has its own epoch (KIP-890).
+        Transaction = "transaction.version",
+        /// Eligible leader replicas (KIP-966).
+        EligibleLeaders = "eligible.leader.replicas.version",
+    }
+}
+
+/// The names of the levels of `metadata.version`, from [`OLDEST_METADATA`] on. The last one is not released.
+pub const METADATA_VERSIONS: &str = "3.3-IV3, 3.4-IV0, 3.5-IV0, 3.5-IV1, 3.5-IV2, 3.6-IV0, 3.6-IV1, 3.6-IV2, 3.7-IV0, \
+    3.7-IV1, 3.7-IV2, 3.7-IV3, 3.7-IV4, 3.8-IV0, 3.9-IV0, 4.0-IV0, 4.0-IV1, 4.0-IV2, 4.0-IV3, 4.1-IV0, 4.1-IV1, \
+    4.2-IV0, 4.2-IV1, 4.3-IV0, 4.4-IV0, 4.4-IV1, 4.4-IV2, 4.5-IV0";
+const OLDEST_METADATA: u8 = 7;
+
+/// A config of topics that 3.9 has. Later versions ignore it without a word.
+pub(crate) const REMOVED_TIMESTAMP_LIMIT: &str = "message.timestamp.difference.max.ms";
+
+/// The name of a level of `metadata.version`, such as `4.0-IV3`.
+pub fn metadata_name(level: u8) -> Option<&'static str> {
+    let place = level.checked_sub(OLDEST_METADATA)?;
+    METADATA_VERSIONS.split(", ").nth(place.into())
+}
+
+/// The level of `metadata.version` with a name such as `4.0-IV1`, or the last level of a release such as `4.0`.
+pub fn metadata_level(name: &str) -> Option<u8> {
+    let newest = KafkaVersion::V4_4.metadata_level();
+    (OLDEST_METADATA..=newest + 1)
+        .rev()
+        .find(|level| metadata_name(*level).is_some_and(|own| own == name || (own[..3] == *name && *level <= newest)))
+}
+
+impl Feature {
+    /// The feature with that name.
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|feature| feature.name() == name)
+    }
+
+    /// The level that comes with a level of `metadata.version` (`kafka-features version-mapping`).
+    pub const fn level_at(self, metadata: u8) -> u8 {
+        match (self, metadata) {
+            (Self::Metadata, _) => metadata,
+            (Self::Transaction, 24..) | (Self::Share, 31..) => 2,
+            (Self::Kraft, 21..)
+            | (Self::Group, 22..)
+            | (Self::EligibleLeaders, 26..)
+            | (Self::Share, 28..)
+            | (Self::Streams, 29..) => 1,
+            _ => 0,
+        }
+    }
+
+    /// The level of `metadata.version` that a level needs (`kafka-features feature-dependencies`).
+    pub fn needs(self, level: u8) -> Option<u8> {
+        (self == Self::EligibleLeaders && level > 0).then_some(23)
+    }
+}
+
+impl KafkaVersion {
+    /// The highest level of `metadata.version` that it knows.
+    pub const fn metadata_level(self) -> u8 {
+        match self {
+            Self::V3_9 => 21,
+            Self::V4_0 => 25,
+            Self::V4_4 => 33,
+        }
+    }
+
+    /// The levels that it knows. Only 0 for a feature that it does not have.
+    pub fn supported(self, feature: Feature) -> RangeInclusive<u8> {
+        match (feature, self) {
+            (Feature::Metadata, Self::V3_9) => 1..=self.metadata_level(),
+            (Feature::Metadata, _) => OLDEST_METADATA..=self.metadata_level(),
+            // 4.0 has the feature, but does not switch it on.
+            (Feature::EligibleLeaders, Self::V4_0) => 0..=1,
+            _ => 0..=feature.level_at(self.metadata_level()),
+        }
+    }
+
+    /// Whether it can read the metadata log of a cluster with these levels.
+    pub fn can_run(self, levels: FeatureLevels) -> bool {
+        let knows = |feature: &Feature| self.supported(*feature).contains(&levels.of(*feature));
+        self == Self::V4_4 || Feature::ALL.iter().all(knows)
+    }
+}
+
+/// The finalized level of each feature.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct FeatureLevels {
+    levels: [u8; Feature::ALL.len()],
+    /// A controller of 3.9 writes `kraft.version` into the metadata log, where only nodes of 3.9 look for it.
+    kraft_of_3_9: u8,
+}
+
+impl Default for FeatureLevels {
+    fn default() -> Self {
+        Self::formatted(KafkaVersion::V4_4.metadata_level())
+    }
+}
+
+impl FeatureLevels {
+    /// Those of a new cluster with a static quorum, at a level of `metadata.version` (`kafka-storage format`).
+    pub fn formatted(metadata: u8) -> Self {
+        let mut levels = Feature::ALL.map(|feature| feature.level_at(metadata));
+        levels[Feature::Kraft as usize] = 0;
+        Self {
+            levels,
+            kraft_of_3_9: 0,
+        }
+    }
+
+    /// The level of a feature; 0 if it is off.
+    pub fn of(self, feature: Feature) -> u8 {
+        self.levels[feature as usize]
+    }
+
+    /// Whether a feature is on.
+    pub fn has(self, feature: Feature) -> bool {
+        self.of(feature) > 0
+    }
+
+    /// The level as a node with that version describes it.
+    pub fn seen_by(self, version: KafkaVersion, feature: Feature) -> u8 {
+        match (version, feature) {
+            (KafkaVersion::V3_9, Feature::Kraft) => self.kraft_of_3_9,
+            _ => self.of(feature),
+        }
+    }
+
+    /// Sets a level, as a controller with that version does.
+    pub(crate) fn set(&mut self, version: KafkaVersion, feature: Feature, level: u8) {
+        match (version, feature) {
+            (KafkaVersion::V3_9, Feature::Kraft) => self.kraft_of_3_9 = level,
+            _ => self.levels[feature as usize] = level,
+        }
+    }
+
+    /// The same levels, with at most this one for a feature.
+    #[must_use]
+    pub(crate) fn at_most(mut self, feature: Feature, level: u8) -> Self {
+        self.levels[feature as usize] = self.of(feature).min(level);
+        self
+    }
+
+    /// Whether a cluster that was formatted with these levels has had a `min.insync.replicas` of its own from the start.
+    pub fn came_with_minimum(self) -> bool {
+        Feature::EligibleLeaders.level_at(self.of(Feature::Metadata)) > 0
+    }
+
+    /// The release that `metadata.version` belongs to, such as `3.9`.
+    pub fn release(self) -> &'static str {
+        metadata_name(self.of(Feature::Metadata)).map_or("3.2", |name| &name[..3])
+    }
+}
+
+named! {
+    /// Where an update may move the levels (`FeatureUpdate.UpgradeType`).
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum UpgradeType {
+        /// Only up.
+        Upgrade = "upgrade",
+        /// Only down, and only if no metadata is lost.
+        Downgrade = "downgrade",
+        /// Only down. Kafka still refuses to lose metadata.
+        UnsafeDowngrade = "unsafe-downgrade",
+    }
+}
+
+/// UpdateFeatures.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct FeatureUpdate {
+    /// Where it may move the levels.
+    pub kind: UpgradeType,
+    /// The new levels.
+    pub levels: Vec<(Feature, u8)>,
+    /// The version of each controller. In Kafka they register it with the active one (KIP-919).
+    pub controllers: Vec<KafkaVersion>,
+}
+
+/// Why a controller refuses a level.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FeatureRefusal {
+    /// The version of this controller or registered broker does not know it.
+    Unsupported(crate::base::NodeId, KafkaVersion),
+    /// An upgrade names a lower level.
+    IsLower,
+    /// A downgrade names a higher level.
+    IsHigher,
+    /// `kraft.version` cannot be lowered.
+    IsFinal,
+    /// It needs this level of `metadata.version`.
+    Needs(u8),
+    /// The way back from this level of `metadata.version` would lose metadata.
+    LosesMetadata(u8),
+}
