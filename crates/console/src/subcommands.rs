@@ -79,7 +79,8 @@ impl Syntax {
             if takes_value && value.is_none() {
                 return fail(&format!("argument --{name}: expected one argument"));
             }
-            given.0.retain(|(earlier, _)| *earlier != name);
+            // Only `--feature` can be repeated.
+            given.0.retain(|(earlier, _)| *earlier != name || name == "feature");
             given.0.push((name, value));
         }
         let Some((name, usage)) = command else {

@@ -23,7 +23,7 @@ const DONE: [(&str, &str); 4] = [
     ),
 ];
 
-const OTHERS: [(&str, &str); 34] = [
+const OTHERS: [(&str, &str); 33] = [
     (
         "kill pkill killall kafka-server-stop",
         "Here, act crash:b2 kills broker 2. Use stop:b2 for a clean stop, and start:b2 to start it.",
@@ -61,10 +61,6 @@ const OTHERS: [(&str, &str); 34] = [
     (
         "kafka-cluster",
         "kafka-metadata-quorum describe --status prints the cluster's id. act unregister:b3 unregisters broker 3.",
-    ),
-    (
-        "kafka-features",
-        "Feature levels are not simulated. The brokers behave as Kafka 4.4 does.",
     ),
     (
         "kafka-client-metrics kafka-jmx jconsole jmxterm",

@@ -112,7 +112,7 @@ fn run(call: &mut Call) -> Outcome {
 }
 
 /// A controller has the id of its broker if they share a process. Others count on after the brokers.
-fn controller_id(call: &Call, number: u8) -> u32 {
+pub(super) fn controller_id(call: &Call, number: u8) -> u32 {
     let setup = call.world().setup();
     call.id(BrokerId(if setup.combined { number } else { setup.brokers + number }))
 }

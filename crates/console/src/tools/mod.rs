@@ -6,6 +6,7 @@ mod consumer;
 mod consumer_perf;
 mod delete_records;
 mod dump_log;
+mod features;
 mod get_offsets;
 mod groups;
 mod json;
@@ -43,7 +44,7 @@ pub(crate) struct Tool {
     pub(crate) run: fn(&mut Call) -> Outcome,
 }
 
-pub(crate) static TOOLS: [&Tool; 17] = [
+pub(crate) static TOOLS: [&Tool; 18] = [
     &topics::TOOL,
     &producer::TOOL,
     &consumer::TOOL,
@@ -55,6 +56,7 @@ pub(crate) static TOOLS: [&Tool; 17] = [
     &reassign::TOOL,
     &transactions::TOOL,
     &metadata_quorum::TOOL,
+    &features::TOOL,
     &producer_perf::TOOL,
     &consumer_perf::TOOL,
     &delete_records::TOOL,

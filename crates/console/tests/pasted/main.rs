@@ -150,3 +150,15 @@ fn no_part_of_a_command_panics() {
     }
     assert!(typist.paste("echo still here").contains("still here"));
 }
+
+/// The other commands of `kafka-features` are in the engine's stories about upgrades.
+#[test]
+fn kafka_features_maps_releases_as_the_real_one_does() {
+    let mut typist = Typist::new();
+    for recorded in include_str!("version-mapping.txt").split("$ ").skip(1) {
+        let (line, rest) = recorded.split_once('\n').unwrap();
+        let (printed, exit) = rest.trim_end().rsplit_once('\n').unwrap();
+        assert_eq!(typist.paste(line).trim_end(), printed, "{line}");
+        assert_eq!(format!("[exit {}]", typist.terminal.status()), exit, "{line}");
+    }
+}

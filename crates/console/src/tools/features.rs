@@ -1,0 +1,280 @@
+//! `kafka-features` (`FeatureCommand`), with the words of the controller (`FeatureControlManager`).
+
+use super::metadata_quorum::controller_id;
+use super::{Tool, message_and_trace, misread_with_trace};
+use crate::call::Call;
+use crate::subcommands::Syntax;
+use crate::thrown::{Outcome, Stop, Thrown};
+use partitura_engine::base::{BrokerId, NodeId};
+use partitura_engine::server::controller::Controller;
+use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::{
+    Feature, FeatureRefusal, KafkaVersion, METADATA_VERSIONS, UpgradeType, metadata_level, metadata_name,
+};
+use std::collections::BTreeMap;
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-features",
+    about: "shows and changes the feature levels of the cluster",
+    options: "describe                             the levels, and those that a node supports; also with --node-id
+upgrade --release-version 4.4        finalizes an upgrade; also with --feature NAME=LEVEL, or --dry-run
+downgrade --feature NAME=LEVEL       lowers a level, if no metadata is lost
+disable --feature NAME               switches a feature off
+version-mapping --release-version 4.0  the levels of a release",
+    syntax: Some(&SYNTAX),
+    misread: misread_with_trace,
+    report: message_and_trace,
+    run,
+};
+
+static SYNTAX: Syntax = Syntax {
+    program: "kafka-features",
+    usage: "[--bootstrap-server BOOTSTRAP_SERVER]|[--bootstrap-controller BOOTSTRAP_CONTROLLER]|\
+        [--command-config COMMAND_CONFIG]|{describe,upgrade,downgrade,disable,version-mapping,feature-dependencies}|...",
+    before: "",
+    commands: &[
+        ("describe", "[--node-id NODE_ID]"),
+        (
+            "upgrade",
+            "[--metadata METADATA]|[--release-version RELEASE_VERSION]|[--feature FEATURE]|[--dry-run]",
+        ),
+        (
+            "downgrade",
+            "[--metadata METADATA]|[--release-version RELEASE_VERSION]|[--feature FEATURE]|[--unsafe]|[--dry-run]",
+        ),
+        ("disable", "[--feature FEATURE]|[--unsafe]|[--dry-run]"),
+        ("version-mapping", "[--release-version RELEASE_VERSION]"),
+        ("feature-dependencies", "--feature FEATURE"),
+    ],
+};
+
+/// The wanted levels by the names of their features, which need not exist.
+type Levels = BTreeMap<String, u8>;
+
+fn run(call: &mut Call) -> Outcome {
+    match SYNTAX.parse(call)? {
+        "version-mapping" => version_mapping(call),
+        "feature-dependencies" => dependencies(call),
+        _ if call.options.among("bootstrap-server bootstrap-controller").is_empty() => terse(
+            call,
+            "You must specify either --bootstrap-controller or --bootstrap-server.",
+        ),
+        "describe" => call.connect().and_then(|()| describe(call)),
+        command => call.connect().and_then(|()| update(call, command)),
+    }
+}
+
+fn terse<T>(call: &Call, line: &str) -> Outcome<T> {
+    call.err(line);
+    Err(Stop::Exit(1))
+}
+
+fn release_level(call: &Call, name: &str) -> Outcome<u8> {
+    let unknown = format!("Unknown metadata.version '{name}'. Supported metadata.version are: {METADATA_VERSIONS}");
+    metadata_level(name).map_or_else(|| terse(call, &unknown), Ok)
+}
+
+/// The values of `--feature`. With `disable` they have no level.
+fn named_levels(call: &Call, has_level: bool) -> Outcome<Levels> {
+    let mut levels = Levels::new();
+    for text in call.options.values("feature") {
+        let named = match text.split_once('=') {
+            _ if !has_level => Some((&*text, 0)),
+            Some((name, level)) => level.trim().parse().ok().map(|level| (name.trim(), level)),
+            None => None,
+        };
+        let Some((name, level)) = named else {
+            return Err(Stop::Ours(format!(
+                "A feature is a name and a level of 0 to 255, such as group.version=1, and not {text}."
+            )));
+        };
+        levels.insert(name.to_owned(), level);
+    }
+    Ok(levels)
+}
+
+fn version_mapping(call: &Call) -> Outcome {
+    use Feature::{EligibleLeaders, Group, Kraft, Share, Streams, Transaction};
+    let name = call.options.value("release-version")?.unwrap_or("4.4-IV2".to_owned());
+    let metadata = release_level(call, &name)?;
+    call.out(&format!("metadata.version={metadata} ({name})"));
+    for feature in [Kraft, Transaction, Group, EligibleLeaders, Share, Streams] {
+        call.out(&format!("{}={}", feature.name(), feature.level_at(metadata)));
+    }
+    Ok(())
+}
+
+fn dependencies(call: &Call) -> Outcome {
+    for (name, level) in named_levels(call, true)? {
+        let known = Feature::named(&name).filter(|feature| KafkaVersion::V4_4.supported(*feature).contains(&level));
+        call.out(&match known.map(|feature| feature.needs(level)) {
+            None => return Err(Stop::Ours(format!("Kafka 4.4 has no level {level} of {name}."))),
+            Some(None) => format!("{name}={level} has no dependencies."),
+            Some(Some(needed)) => {
+                let release = metadata_name(needed).unwrap_or_default();
+                format!("{name}={level} requires:\n    metadata.version={needed} ({release})")
+            }
+        });
+    }
+    Ok(())
+}
+
+/// Each node names the levels that its own version supports.
+fn describe(call: &Call) -> Outcome {
+    let (world, id) = (call.world(), call.options.number("node-id")?);
+    let (version, levels, epoch) = if call.options.has("bootstrap-controller") {
+        call.need_controller("describeFeatures")?;
+        let is_named = |one: &&Controller| id == Some(controller_id(call, one.number()).into());
+        let controller = world.controllers().find(is_named).or(world.quorum_leader());
+        let controller = controller.ok_or(Stop::Exit(1))?;
+        (controller.version(), controller.features(), controller.image().offset)
+    } else {
+        let broker = id.map_or(Some(call.broker), |id| call.registered(id));
+        let broker = broker
+            .and_then(|broker| world.running_broker(broker))
+            .ok_or(Stop::Wait {
+                why: "No broker with that id runs.".to_owned(),
+                call: "describeFeatures",
+            })?;
+        (broker.version(), broker.features(), broker.image().offset)
+    };
+    let by_name = BTreeMap::from(Feature::ALL.map(|feature| (feature.name(), feature)));
+    for (name, feature) in by_name {
+        let (least, most) = version.supported(feature).into_inner();
+        let [least, most_text, now] = [least, most, levels.seen_by(version, feature)].map(|level| match feature {
+            Feature::Metadata => metadata_name(level).map_or(format!("UNKNOWN {level}"), str::to_owned),
+            _ => level.to_string(),
+        });
+        if most > 0 {
+            call.out(&format!(
+                "Feature: {name:40}  SupportedMinVersion: {least:15}  SupportedMaxVersion: {most_text:15}  \
+                 FinalizedVersionLevel: {now:15}  Epoch: {epoch}"
+            ));
+        }
+    }
+    Ok(())
+}
+
+fn wanted_levels(call: &Call, command: &str) -> Outcome<Levels> {
+    let mut levels = named_levels(call, command != "disable")?;
+    if let Some(name) = call.options.value("metadata")? {
+        call.out(" `metadata` flag is deprecated and may be removed in a future release.");
+        levels.insert(Feature::Metadata.name().to_owned(), release_level(call, &name)?);
+    }
+    match call.options.value("release-version")? {
+        Some(_) if !levels.is_empty() => terse(call, "Can not specify `release-version` with other feature flags."),
+        Some(name) => {
+            let metadata = release_level(call, &name)?;
+            let all = Feature::ALL.map(|feature| (feature.name().to_owned(), feature.level_at(metadata)));
+            let is_named = |(_, level): &(String, u8)| *level > 0 || command != "upgrade";
+            Ok(all.into_iter().filter(is_named).collect())
+        }
+        None if levels.is_empty() => Err(Thrown::illegal("Feature updates can not be null or empty.").into()),
+        None => Ok(levels),
+    }
+}
+
+fn update(call: &mut Call, command: &str) -> Outcome {
+    let wanted = wanted_levels(call, command)?;
+    let kind = match command {
+        "upgrade" => UpgradeType::Upgrade,
+        _ if call.options.has("unsafe") => UpgradeType::UnsafeDowngrade,
+        _ => UpgradeType::Downgrade,
+    };
+    call.need_controller("updateFeatures")?;
+    let (reasons, is_dry) = (refusals(call, kind, &wanted)?, call.options.has("dry-run"));
+    let mut fields = Fields::default();
+    for (name, level) in wanted.iter().filter(|(name, _)| Feature::named(name).is_some()) {
+        fields.set(name, level);
+    }
+    // The action cannot name an unknown feature, so it would not be refused for it.
+    let is_complete = fields.0.len() == wanted.len() || reasons.len() < wanted.len();
+    if !is_dry && is_complete {
+        _ = call.try_admin(AdminCall::UpdateFeatures, kind.name(), fields)?;
+    }
+    for (name, level) in &wanted {
+        let to = if command == "disable" {
+            String::new()
+        } else {
+            format!(" to {level}")
+        };
+        call.out(&match (reasons.get(name), is_dry) {
+            (Some(reason), true) => format!("Can not {command} {name}{to}. {reason}"),
+            (Some(reason), false) => format!("Could not {command} {name}{to}. {reason}"),
+            (None, true) => format!("{name} can be {command}d{to}."),
+            (None, false) => format!("{name} was {command}d{to}."),
+        });
+    }
+    match reasons.len() {
+        0 => Ok(()),
+        failed => terse(call, &format!("{failed} out of {} operation(s) failed.", wanted.len())),
+    }
+}
+
+/// The message for each feature that fails. From 4.0 on, one refusal fails all.
+fn refusals(call: &Call, kind: UpgradeType, wanted: &Levels) -> Outcome<BTreeMap<String, String>> {
+    let controller = call.world().quorum_leader().ok_or(Stop::Exit(1))?;
+    let known = wanted
+        .iter()
+        .filter_map(|(name, level)| Some((Feature::named(name)?, *level)));
+    let refused = controller.refused_features(&call.world().feature_update(kind, known.collect()));
+    let local = NodeId::Controller(controller.number());
+    let unknown = wanted
+        .iter()
+        .filter(|(name, level)| Feature::named(name).is_none() && **level > 0);
+    let unknown = unknown.map(|(name, level)| {
+        (
+            &**name,
+            *level,
+            FeatureRefusal::Unsupported(local, controller.version()),
+        )
+    });
+    let refused = refused
+        .into_iter()
+        .map(|(feature, level, why)| (feature.name(), level, why));
+    let mut reasons = refused
+        .chain(unknown)
+        .map(|(name, level, why)| (name.to_owned(), message(call, kind, (name, level), why)));
+    if controller.version() == KafkaVersion::V3_9 {
+        return Ok(reasons.collect());
+    }
+    let Some((_, first)) = reasons.next() else {
+        return Ok(BTreeMap::new());
+    };
+    let all = format!("The update failed for all features since the following feature had an error: {first}");
+    Ok(wanted.keys().map(|name| (name.clone(), all.clone())).collect())
+}
+
+fn message(call: &Call, kind: UpgradeType, (name, level): (&str, u8), why: FeatureRefusal) -> String {
+    let reason = match why {
+        FeatureRefusal::Unsupported(node, version) => {
+            let who = match node {
+                NodeId::Broker(number) => format!("Broker {}", call.id(BrokerId(number))),
+                _ if call.world().active_controller() == Some(node.number()) => {
+                    format!("Local controller {}", controller_id(call, node.number()))
+                }
+                _ => format!("Controller {}", controller_id(call, node.number())),
+            };
+            match Feature::named(name).map(|feature| version.supported(feature).into_inner()) {
+                Some((least, most @ 1..)) => format!("{who} only supports versions {least}-{most}"),
+                _ => format!("{who} does not support this feature."),
+            }
+        }
+        FeatureRefusal::IsLower => "Can't downgrade the version of this feature without setting the upgrade type to \
+                                    either safe or unsafe downgrade."
+            .to_owned(),
+        FeatureRefusal::IsHigher => "Can't downgrade to a newer version.".to_owned(),
+        FeatureRefusal::IsFinal => "Can't downgrade the version of this feature.".to_owned(),
+        FeatureRefusal::Needs(needed) => {
+            format!("{name} could not be set to {level} because it depends on metadata.version level {needed}")
+        }
+        FeatureRefusal::LosesMetadata(now) => {
+            let reason = match kind {
+                UpgradeType::UnsafeDowngrade => "Unsafe metadata downgrade is not supported in this version.",
+                _ => "Refusing to perform the requested downgrade because it might delete metadata information.",
+            };
+            return format!("Unsupported metadata.version downgrade from {now} to {level}. {reason}");
+        }
+    };
+    format!("Invalid update version {level} for feature {name}. {reason}")
+}
