@@ -4,6 +4,7 @@ use super::Player;
 use super::clients::error;
 use crate::program::{MS, Needs, Program, Refusal, SECOND, Settings, fields, items, text};
 use crate::results::written;
+use partitura_console::Stream;
 use partitura_engine::base::{BrokerId, ErrorCode, NodeId};
 use partitura_engine::handover::Exception;
 use partitura_engine::observe::ConfigSources;
@@ -22,11 +23,8 @@ impl<'a> Player<'a> {
     }
 
     pub(super) fn start_node(&mut self, step: &Value) -> Result<Value, Needs> {
-        if step["version"] != "4.4.0" {
-            return Err("other versions of Kafka".to_owned());
-        }
         let node = self.node(&step["node"])?;
-        self.program.fault(node, ProcessFault::Start);
+        self.start_with_version(node, step)?;
         let is_ready = |program: &mut Program| match node {
             NodeId::Broker(place) => {
                 let state = program.world.metadata().brokers.get(&BrokerId(place));
@@ -100,7 +98,7 @@ impl<'a> Player<'a> {
         Ok(self.ask(request))
     }
 
-    fn ask(&mut self, request: AdminRequest) -> Value {
+    pub(super) fn ask(&mut self, request: AdminRequest) -> Value {
         let done = self.program.world.ask_active_controller(request);
         self.program.wait(20 * MS);
         done.map_or_else(|code| error(Exception::Of(code)), |()| json!("ok"))
@@ -133,17 +131,19 @@ impl<'a> Player<'a> {
     pub(super) fn tool(&mut self, step: &Value) -> Result<(), Needs> {
         let line = text(&step["line"]);
         let (tool, arguments) = line.split_once(' ').unwrap_or((line, ""));
-        if step["to"] == "controller" {
-            return Err("--bootstrap-controller".to_owned());
-        }
-        self.terminal
-            .enter(&format!("{tool} --bootstrap-server $BOOTSTRAP {arguments}"));
+        let to = match text(&step["to"]) {
+            "controller" => "--bootstrap-controller localhost:9093",
+            _ => "--bootstrap-server $BOOTSTRAP",
+        };
+        self.terminal.enter(&format!("{tool} {to} {arguments}"));
         let terminal = &mut self.terminal;
         self.program.until(200 * SECOND, |program| {
             terminal.poll(&mut program.world);
             !terminal.is_busy()
         });
-        let printed: String = terminal.take_output().into_iter().map(|(_, text)| text).collect();
+        let is_of_tool = |(stream, _): &(Stream, String)| matches!(stream, Stream::Out | Stream::Err);
+        let printed = terminal.take_output().into_iter().filter(is_of_tool);
+        let printed: String = printed.map(|(_, text)| text).collect();
         let played = json!({ "exit": terminal.status(), "out": comparable_lines(printed.lines()) });
         let (exit, out) = (&step["result"]["exit"], items(&step["result"]["out"]).map(text));
         self.compare(step, &played, &json!({ "exit": exit, "out": comparable_lines(out) }));
@@ -158,6 +158,8 @@ fn comparable_lines<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
     let values = [
         ("--bootstrap-server ", ' '),
         ("TopicId: ", '\t'),
+        ("Epoch: ", ' '),
+        ("Local controller ", ' '),
         ("\"logDir\":\"", '"'),
     ];
     let without = |line: String, (name, end): (&str, char)| match line.split_once(name) {

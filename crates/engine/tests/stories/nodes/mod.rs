@@ -3,6 +3,7 @@
 
 mod admin;
 mod clients;
+mod upgrades;
 
 use crate::Played;
 use crate::log::play_in_each_phase;
@@ -40,18 +41,17 @@ fn ids_with(story: &Value, role: &str) -> Vec<u32> {
 /// The cluster at the start. All brokers have the settings of the first one.
 fn setup_of(story: &Value) -> Result<Setup, Needs> {
     let nodes = &story["cluster"]["nodes"];
-    if fields(nodes).any(|(_, node)| node["version"] != "4.4.0") {
-        return Err("other versions of Kafka".to_owned());
-    }
     let (brokers, controllers) = (ids_with(story, "broker"), ids_with(story, "controller"));
     let first = brokers.first().ok_or("a broker")?;
     let config: Value = fields(&nodes[first.to_string()]["config"])
         .filter(|(name, _)| !IGNORED_PREFIXES.iter().any(|prefix| name.starts_with(prefix)))
+        .filter(|(name, _)| !upgrades::REMOVED_SETTINGS.contains(&name.as_str()))
         .map(|(name, value)| (name.clone(), value.clone()))
         .collect();
     let mut setup = Settings::of_cluster(brokers.len() as u8, &config)?;
     (setup.controllers, setup.combined) = (controllers.len() as u8, controllers.contains(first));
     setup.broker_ids = BrokerIds(brokers);
+    upgrades::add_versions(story, &mut setup)?;
     Ok(setup)
 }
 
@@ -71,6 +71,7 @@ impl<'a> Player<'a> {
 
     /// Keeps the time between the starts of two steps, unless a step takes longer here.
     fn play(mut self) -> Result<Vec<String>, Needs> {
+        self.reach_start()?;
         let (mut recorded_us, mut played_us) = (0, self.program.now());
         for step in items(&self.story["steps"]) {
             let at_us = step["at_ms"].as_u64().map_or(recorded_us, |ms| ms * MS);
@@ -96,6 +97,9 @@ impl<'a> Player<'a> {
 
     /// Carries out a step. Returns its result, if that is still to be compared.
     fn act(&mut self, step: &'a Value) -> Result<Option<Value>, Needs> {
+        if let Some(played) = self.act_in_upgrade(step)? {
+            return Ok(Some(played));
+        }
         Ok(Some(match text(&step["do"]) {
             // The words of logs are not simulated.
             "note" | "node_log" | "client_log" => return Ok(None),
