@@ -17,7 +17,9 @@ use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::setup::{Scope, Setup};
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{AdminCall, ProcessFault, RackFault};
+use partitura_engine::wire::Feature;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 /// The settings of a storm, and its actions up to now.
 #[derive(Debug, Clone)]
@@ -66,6 +68,23 @@ impl TopicScript {
             deletions: Vec::new(),
         }
     }
+}
+
+/// The lowest and the highest level that a feature can have in a run. Nodes learn of a change at different times, so
+/// the whole run gets the weaker promise.
+pub(super) fn levels_of(feature: Feature, setup: &Setup) -> RangeInclusive<u8> {
+    let asked = setup.commands.iter().filter_map(|(_, command)| match command {
+        Command::Finalize(version) => Some(feature.level_at(version.metadata_level())).filter(|level| *level > 0),
+        Command::EligibleLeaderReplicas(on) if feature == Feature::EligibleLeaders => Some((*on).into()),
+        Command::Admin {
+            call: AdminCall::UpdateFeatures,
+            value,
+            ..
+        } => value.number(feature.name())?.try_into().ok(),
+        _ => None,
+    });
+    let at_start = setup.formatted().of(feature);
+    asked.clone().fold(at_start, u8::min)..=asked.fold(at_start, u8::max)
 }
 
 impl Script {
@@ -178,6 +197,12 @@ impl Script {
             }
             (Command::ResetOffsets { group, .. } | Command::DeleteGroup { group }, _) => {
                 self.moved.insert(group.clone());
+            }
+            (Command::Admin { call, resource, .. }, _)
+                if *call == AdminCall::ElectLeaders && resource.0 == "unclean" =>
+            {
+                let all = self.topics.values_mut().chain([&mut self.compacted, &mut self.plain]);
+                all.for_each(|topic| topic.asks_unclean = true);
             }
             (Command::Unclean(true), Some(topic)) => topic.enables_unclean = true,
             (Command::ElectLeaders { unclean: true }, Some(topic)) => topic.asks_unclean = true,

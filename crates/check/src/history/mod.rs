@@ -12,7 +12,7 @@ pub(crate) mod snapshot;
 pub(crate) mod transactions;
 
 use crate::Waiver;
-use crate::script::Script;
+use crate::script::{Script, levels_of};
 use numbering::Numbering;
 use offsets::GroupOffsets;
 pub(crate) use partition::PartitionHistory;
@@ -22,7 +22,7 @@ use partitura_engine::server::coordinator::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, p
 use partitura_engine::setup::Setup;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Election, Event, Fact};
-use partitura_engine::wire::{Api, MetadataImage};
+use partitura_engine::wire::{Api, Feature, MetadataImage};
 use promise::Promise;
 use snapshot::{Change, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
@@ -59,13 +59,13 @@ impl History {
             emptied: BTreeSet::new(),
             short_restores: BTreeSet::new(),
             changes: Vec::new(),
-            transactions: Transactions::new(setup.broker.groups.transactions.version),
+            transactions: Transactions::new(&levels_of(Feature::Transaction, setup)),
             numbering: Numbering::default(),
             offsets: GroupOffsets::default(),
             image_version: (0, 0),
             image_changed: false,
             has_resumed: false,
-            eligible_leaders: setup.controller.eligible_leader_replicas,
+            eligible_leaders: !levels_of(Feature::EligibleLeaders, setup).contains(&0),
             min_isr: setup.controller.min_insync_replicas.max(1),
         }
     }
@@ -73,6 +73,11 @@ impl History {
     /// What the storm's settings and actions allow.
     pub(super) fn script(&self) -> &Script {
         &self.script
+    }
+
+    /// Whether the cluster has eligible leader replicas for the whole run.
+    pub(super) fn has_eligible_leaders(&self) -> bool {
+        self.eligible_leaders
     }
 
     /// The replicas that the last step has changed.

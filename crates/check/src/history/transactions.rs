@@ -37,6 +37,8 @@ impl Part {
 pub(crate) struct Transactions {
     /// Whether each transaction has an epoch of its own (`transaction.version` 2).
     bumps_epochs: bool,
+    /// Whether some may have one, because the level changes.
+    may_bump_epochs: bool,
     open: BTreeMap<(PartitionId, ProducerId), Part>,
     /// The markers that the coordinators have decided on: partition, producer id, epoch, and whether it commits. Before
     /// `transaction.version` 2, many transactions have one epoch.
@@ -58,16 +60,17 @@ pub(crate) struct Transactions {
 }
 
 impl Transactions {
-    pub(super) fn new(version: u8) -> Self {
+    pub(super) fn new(levels: &std::ops::RangeInclusive<u8>) -> Self {
         Self {
-            bumps_epochs: version >= 2,
+            bumps_epochs: *levels.start() >= 2,
+            may_bump_epochs: *levels.end() >= 2,
             ..Self::default()
         }
     }
 
-    /// Whether each transaction has an epoch of its own (`transaction.version` 2).
+    /// Whether a transaction may have an epoch of its own (`transaction.version` 2).
     pub(crate) fn bumps_epochs(&self) -> bool {
-        self.bumps_epochs
+        self.may_bump_epochs
     }
 
     /// Notes a client that gives up a connection with an unanswered request. The broker may still handle it, and only

@@ -1,13 +1,16 @@
 //! A consumer ends only for a reason that its settings give.
 
+use crate::script::levels_of;
 use crate::{Broken, Moment, Waiver};
 use partitura_engine::base::{ErrorCode, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::trace::{Fact, FatalError};
+use partitura_engine::wire::Feature;
 
 /// **No consumer is turned away for good.** The other checks ask nothing of a group without consumers, so an end
 /// without a reason would switch them off. Holds unless a second process may have the consumer's `group.instance.id`
-/// (KIP-345), `auto.offset.reset` is `none`, its user may lack a right, or its group was deleted or lost.
+/// (KIP-345), `auto.offset.reset` is `none`, its user may lack a right, `group.version` is switched off, or its group
+/// was deleted or lost.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     let is_about_an_end = |fact| matches!(fact, Fact::CoordinatorRefused { .. } | Fact::ConsumerClosed);
     if !moment.events().any(|event| is_about_an_end(event.fact)) {
@@ -32,6 +35,9 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
                     .script()
                     .has_moved(&config.group)
                     .then_some(Waiver::Moved))
+            }
+            FatalError::Refused(ErrorCode::UnsupportedVersion) => {
+                by_settings(levels_of(Feature::Group, moment.world.setup()).contains(&0))
             }
             FatalError::Refused(error) => by_settings(error.is_refusal() && config.login.is_some()),
             FatalError::NoOffset(_) => by_settings(config.auto_offset_reset.is_none()),

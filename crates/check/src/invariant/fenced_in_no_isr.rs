@@ -10,7 +10,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         return Ok(());
     }
     let image = moment.world.authoritative_image();
-    let last_may_stay = !moment.world.setup().controller.eligible_leader_replicas;
+    let last_may_stay = !moment.history.has_eligible_leaders();
     for (id, state) in image.partitions.iter() {
         moment.count();
         let fenced = |broker| image.brokers.get(broker).is_none_or(|state| state.fenced);

@@ -55,6 +55,7 @@ impl Invariant for Rule {
             let topic = image.topics.get(&change.partition.topic);
             let wanted = topic
                 .and_then(|topic| topic.min_insync_replicas)
+                .or(image.configs.min_insync_replicas())
                 .unwrap_or(self.min_isr);
             let effective = usize::from(wanted).min(state.replicas.len());
             moment.count();

@@ -25,6 +25,7 @@ mod shrink;
 mod systems;
 mod timestamps;
 mod topics;
+mod upgrades;
 
 pub use draw::Theme;
 pub use play::{StormOutcome, play};
@@ -92,6 +93,7 @@ impl Storm {
                 .into_iter()
                 .chain(self.lifted())
                 .chain(groups::relief(&self.faults))
+                .chain(upgrades::relief(&self.calm_setup, &self.faults))
                 .chain(systems::relief(&self.calm_setup))
                 .chain(applications::relief(&self.calm_setup, &self.faults));
             setup
@@ -113,6 +115,8 @@ impl Storm {
                 setup.commands.push((self.calm_us + Self::HELPED_AFTER_US, elect));
             }
         }
+        let election = upgrades::election(&setup).map(|elect| (self.calm_us + Self::HELPED_AFTER_US, elect));
+        setup.commands.extend(election);
         setup.commands.sort_by_key(|(at, _)| *at);
         setup
     }

@@ -191,7 +191,7 @@ impl Search<'_> {
             setup.broker.min_insync_replicas = least;
             setup.controller.min_insync_replicas = least;
             storm.faults.retain(|(_, command)| match command {
-                Command::Process { node, .. } => !mentioned(node),
+                Command::Process { node, .. } | Command::Restart { node, .. } => !mentioned(node),
                 Command::SlowDisk { broker, .. } => broker.0 != last,
                 Command::Reassign { replicas, .. } => replicas.iter().all(|broker| broker.0 != last),
                 _ => true,

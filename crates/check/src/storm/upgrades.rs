@@ -1,0 +1,92 @@
+//! Upgrades in a storm: old versions at the start, restarts with any version, finalizing at any time, and features that
+//! are switched off. Drawn from a random stream of its own, so that the rest of the storm does not change.
+
+use super::draw::Draw;
+use super::machines;
+use super::systems::set_for_run;
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::client::consumer::Protocol;
+use partitura_engine::setup::{Setup, parse_action};
+use partitura_engine::sim::Command;
+use partitura_engine::wire::{Feature, KafkaVersion};
+
+/// Percentage of storms with versions.
+const PERCENT: u32 = 25;
+
+/// Adds versions to some storms, and their actions before `calm_us`.
+pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+    let mut draw = Draw::named(setup.seed, "storm upgrades");
+    if !draw.percent(PERCENT) {
+        return;
+    }
+    // Clients whose protocol the cluster lacks would end at once.
+    let has = |protocol| setup.groups.iter().any(|group| group.consumer.protocol == protocol);
+    let releases: &[&str] = match () {
+        () if setup.share_consumer_count() > 0 || has(Protocol::Streams) => &["4.2", "4.4"],
+        () if has(Protocol::Consumer) => &["4.0"],
+        () => &["3.9", "3.9", "4.0"],
+    };
+    let release = draw.one_of(releases);
+    set_for_run(setup, "release.version", &release);
+    if release < "4.1" && draw.percent(50) {
+        set_for_run(setup, "kafka.version", &release);
+    }
+    if draw.percent(50) {
+        setup.controller.own_min_insync_replicas = setup.broker.min_insync_replicas;
+    }
+    if setup.version < KafkaVersion::V4_4 && draw.percent(70) {
+        for node in nodes(setup) {
+            let version = KafkaVersion::V4_4;
+            faults.push((draw.between(2_000_000, calm_us / 2), Command::Restart { node, version }));
+        }
+    }
+    for _ in 0..draw.small(2, 8) {
+        let at = draw.between(3_000_000, calm_us - 3_000_000);
+        let command = match draw.below(10) {
+            0..4 => Command::Restart {
+                node: draw.one_of(&nodes(setup)),
+                version: draw.one_of(&KafkaVersion::ALL),
+            },
+            4..8 => Command::Finalize(draw.one_of(&[KafkaVersion::V4_0, KafkaVersion::V4_4, KafkaVersion::V4_4])),
+            _ => {
+                let feature = draw.one_of(&["group", "transaction", "eligible.leader.replicas"]);
+                let action = parse_action(&format!("update-features:downgrade:{feature}.version=0"));
+                action.expect("invariant storm-has-valid-actions")
+            }
+        };
+        faults.push((at, command));
+    }
+    faults.sort_by_key(|(at, _)| *at);
+}
+
+/// One node of each process.
+fn nodes(setup: &Setup) -> Vec<NodeId> {
+    let controllers = (1..=setup.controllers)
+        .filter(|_| !setup.combined)
+        .map(NodeId::Controller);
+    (1..=setup.brokers).map(NodeId::Broker).chain(controllers).collect()
+}
+
+/// Gives the newest version to each node that may have got another one, because an old one may not start.
+pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> impl Iterator<Item = Command> {
+    let version = KafkaVersion::V4_4;
+    let restarted = faults.iter().filter_map(|(_, fault)| match *fault {
+        Command::Restart { node, version: own } if own < version => Some(node),
+        _ => None,
+    });
+    let mut nodes: Vec<NodeId> = restarted.collect();
+    if setup.version < version || !nodes.is_empty() {
+        let added = machines::brokers(setup, faults).skip(setup.brokers.into());
+        nodes.extend(added.map(NodeId::from));
+    }
+    nodes.into_iter().map(move |node| Command::Restart { node, version })
+}
+
+/// Without eligible leader replicas, the controller no longer elects the last known leader of a partition whose ISR is
+/// empty. If they were switched off, an administrator has to force an election.
+pub(super) fn election(setup: &Setup) -> Option<Command> {
+    let lowers = |(_, command): &(Micros, Command)| matches!(command, Command::Admin { value, .. } if value.get(Feature::EligibleLeaders.name()).is_some());
+    parse_action("elect-leaders:unclean")
+        .ok()
+        .filter(|_| setup.commands.iter().any(lowers))
+}
