@@ -112,7 +112,11 @@ impl ClusterSize {
         } else {
             "in each group, if records take no time"
         };
-        let stored = format!("for {} of records", bytes_rounded(load.stored));
+        let stored = format!(
+            "for {} of records; {} with tiered storage",
+            bytes_rounded(load.stored),
+            bytes_rounded(load.tiered_disk)
+        );
         let incoming = format!("at peak; {} in", speed(load.network_in));
         [
             ("Brokers", grouped(self.brokers), format!("set by the {brokers_by}")),

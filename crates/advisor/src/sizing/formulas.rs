@@ -60,7 +60,10 @@ impl ClusterSize {
             .into_iter()
             .chain(for_partitions)
             .chain(for_brokers);
-        steps.chain(self.count_formulas()).collect()
+        steps
+            .chain(self.count_formulas())
+            .chain(self.tiered_formulas())
+            .collect()
     }
 
     fn load_formulas(&self) -> [SizingFormula; 8] {
@@ -131,6 +134,33 @@ impl ClusterSize {
                     four_digits_rounded(load.disk / 1e9),
                     four_digits_rounded(given.price_per_gb)
                 ),
+            ),
+        ]
+    }
+
+    fn tiered_formulas(&self) -> [SizingFormula; 2] {
+        let (given, load) = (&self.inputs, &self.load);
+        let bytes_of = |days: f64| {
+            let (days, day) = (four_digits_rounded(days), four_digits_rounded(DAY_S));
+            format!("{} × {days} × {day} s", speed(load.writes))
+        };
+        [
+            formula(
+                "Disk with tiered storage",
+                bytes_rounded(load.tiered_disk),
+                "writes × days on disk × copies ÷ (1 − free space)",
+                format!(
+                    "{} × {} ÷ (1 − {} %)",
+                    bytes_of(given.local_days.min(given.retention_days)),
+                    given.copies,
+                    four_digits_rounded(given.free_disk_percent)
+                ),
+            ),
+            formula(
+                "Remote store",
+                bytes_rounded(load.remote),
+                "writes × retention, in one copy",
+                bytes_of(given.retention_days),
             ),
         ]
     }

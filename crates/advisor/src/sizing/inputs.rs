@@ -111,6 +111,7 @@ inputs! {
     peak: Margins, "Peak ÷ average", decimal(1.0, 1000.0) = 2.0, "50 % average use, as at", GOOGLE;
     compression: Margins, "Compression ratio", decimal(1.0, 100.0) = 1.0, "1 is none. 4 leaves a quarter.";
     free_disk_percent: Margins, "Free disk space, %", decimal(0.0, 90.0) = 40.0, "The first alert of", MSK_ALERTS;
+    local_days: Margins, "Days on disk, if tiered", decimal(0.0, 3650.0) = 1.0, "A guess for local.retention.ms.";
     price_per_gb: Margins, "$ per GB and month", decimal(0.0, 10.0) = 0.08, "A gp3 disk of", EBS;
 
     vcpus: Broker, "vCPUs", whole(1.0, 1024.0) = 16.0, "A guess.";

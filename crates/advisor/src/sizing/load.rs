@@ -30,7 +30,11 @@ pub struct ClusterLoad {
     pub stored: f64,
     /// The size of all disks: the stored bytes and the free space.
     pub disk: f64,
-    /// The price of these disks, in dollars a month.
+    /// The size of all disks with tiered storage, which keeps only the local retention on them.
+    pub tiered_disk: f64,
+    /// The bytes in the remote store then. It has one copy of each closed segment, also of those that are still local.
+    pub remote: f64,
+    /// The price of the disks without tiered storage, in dollars a month.
     pub cost: f64,
 }
 
@@ -48,6 +52,7 @@ impl ClusterLoad {
         let daily = round(writes * day_s);
         let stored = round(daily * given.retention_days * given.copies);
         let disk = round(stored * 100.0 / (100.0 - given.free_disk_percent));
+        let local = round(daily * given.local_days.min(given.retention_days) * given.copies);
         Self {
             room,
             peak_rate: round(given.rate * room),
@@ -58,6 +63,8 @@ impl ClusterLoad {
             daily,
             stored,
             disk,
+            tiered_disk: round(local * 100.0 / (100.0 - given.free_disk_percent)),
+            remote: round(daily * given.retention_days),
             cost: round(disk / 1e9 * given.price_per_gb),
         }
     }

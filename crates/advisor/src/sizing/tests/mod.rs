@@ -76,6 +76,17 @@ fn the_handbook_has_the_formulas_and_the_whiteboard_of_the_example() {
 }
 
 #[test]
+fn with_tiered_storage_the_disks_have_all_copies_of_the_local_days_and_the_store_one_of_all_days() {
+    let year = size(|given| (given.retention_days, given.local_days) = (365.0, 7.0)).load;
+    assert_eq!(
+        [year.tiered_disk, year.remote],
+        [size(|_| {}).load.disk, year.stored / 3.0]
+    );
+    let short = size(|given| given.retention_days = 0.5).load;
+    assert_eq!([short.tiered_disk], [short.disk]);
+}
+
+#[test]
 fn each_resource_can_set_the_number_of_brokers() {
     let brokers = |change: fn(&mut SizingInputs)| {
         let size = size(|given| {
