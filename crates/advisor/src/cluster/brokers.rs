@@ -19,6 +19,9 @@ pub struct Brokers {
     pub settings: Settings,
     /// Their version, if a text shows it.
     pub version: Option<KafkaVersion>,
+    /// Whether a `min.insync.replicas` above 1 is only in their own files. `false` if a text shows it in the file of a
+    /// controller, or as the default of the cluster.
+    pub keep_minimum_alone: Option<bool>,
     /// Strimzi's node pools, by name. They add up to `count`, also from several texts.
     pub node_pools: BTreeMap<String, NodePool>,
 }
@@ -72,12 +75,18 @@ impl Default for Brokers {
             is_declared: false,
             settings: Settings::new(Role::Broker, Notation::default()),
             version: None,
+            keep_minimum_alone: None,
             node_pools: BTreeMap::new(),
         }
     }
 }
 
 impl Brokers {
+    /// Notes a place that has a `min.insync.replicas` above 1: the file of a broker, or one that the controllers read.
+    pub(crate) fn note_minimum(&mut self, is_only_for_brokers: bool) {
+        self.keep_minimum_alone = Some(is_only_for_brokers && self.keep_minimum_alone != Some(false));
+    }
+
     pub(super) fn merge(&mut self, later: Self) {
         for (id, broker) in later.named {
             let known = self.named.entry(id).or_default();
@@ -88,6 +97,10 @@ impl Brokers {
         self.is_declared |= later.is_declared;
         self.settings.merge(later.settings);
         self.version = later.version.or(self.version);
+        later
+            .keep_minimum_alone
+            .into_iter()
+            .for_each(|is_alone| self.note_minimum(is_alone));
         self.node_pools.extend(later.node_pools);
     }
 }

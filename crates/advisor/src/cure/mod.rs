@@ -66,6 +66,8 @@ pub enum Step {
     AddBrokers(Vec<NodeNumber>),
     /// Gives the quorum three voters.
     AddControllers,
+    /// Makes this `min.insync.replicas` the default of the cluster, which the controllers know.
+    ShareMinimum(String),
     /// Gives partitions more copies.
     AddCopies {
         /// The topic.
@@ -159,6 +161,7 @@ impl Cure {
             Step::AddCopies { copies, .. } => Some(words::copies(*copies)),
             Step::Set { name, value, .. } if !is_set_again(place, name) => Some(format!("{name}={value}")),
             Step::AddControllers => Some("3 controllers".to_owned()),
+            Step::ShareMinimum(minimum) => Some(format!("min.insync.replicas={minimum} for the cluster")),
             Step::HashLikeJava => Some("partitioner=murmur2_random".to_owned()),
             Step::Set { .. } | Step::Repair { .. } | Step::AddBrokers(_) => None,
         };

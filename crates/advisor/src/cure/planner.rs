@@ -45,6 +45,9 @@ impl<'s> Planner<'s> {
         }
         match subject {
             Subject::Topic(place) => self.cure_topic(&mut cure, place, change, &new_brokers),
+            Subject::Controllers if let Some(minimum) = change.value(MINIMUM) => {
+                cure.steps.push(Step::ShareMinimum(minimum.to_owned()));
+            }
             Subject::Controllers => cure.steps.push(Step::AddControllers),
             Subject::Librdkafka => cure.steps.push(Step::HashLikeJava),
             Subject::Brokers | Subject::Client(_) => {

@@ -18,7 +18,7 @@ impl Cure {
             match step {
                 Step::Repair { .. } => now_ms = repair(now_ms, [&mut *left, &mut *right]),
                 // The stage has all brokers that the copies need.
-                Step::AddBrokers(_) | Step::AddControllers | Step::HashLikeJava => {}
+                Step::AddBrokers(_) | Step::AddControllers | Step::ShareMinimum(_) | Step::HashLikeJava => {}
                 Step::AddCopies {
                     is_reassignment: true, ..
                 } => {

@@ -115,6 +115,17 @@ fn parts(report: &Report, shared: &SharedStep) -> Parts {
             ..Parts::default()
         },
         Step::AddControllers => controllers(report),
+        Step::ShareMinimum(minimum) => {
+            let tool = format!("kafka-configs.sh {SERVER} --entity-type brokers --entity-default");
+            Parts {
+                change: vec![
+                    text("Make it the default of the cluster. Do that before you finalize an upgrade:"),
+                    shell(format!("{tool} --alter --add-config min.insync.replicas={minimum}")),
+                ],
+                check: vec![shell(format!("{tool} --describe"))],
+                undo: vec![text("Set another value. After finalizing, Kafka refuses to delete it.")],
+            }
+        }
         Step::AddCopies {
             copies,
             is_reassignment,

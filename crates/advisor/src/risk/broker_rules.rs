@@ -2,12 +2,42 @@
 
 use super::rule::{Check, Harm, Rule, Sign};
 use crate::cure::Change;
+use crate::state::ClusterState;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::Setting;
 
 pub(super) const OFFSETS_COPIES: &Setting = Setting::OFFSETS_TOPIC_REPLICATION_FACTOR;
 
-pub(super) static RULES: [Rule; 4] = [
+pub(super) static RULES: [Rule; 5] = [
+    Rule {
+        title: "Only the brokers know min.insync.replicas",
+        story: "An upgrade from Kafka 4.0 is finalized, so the controller's own minimum of 1 counts. The followers stop \
+                for a moment. Then the leader loses its disk.",
+        harm: Harm::LOST,
+        check: Check::MinimumOfBrokers,
+        trouble: |moment| {
+            let (leader, followers) = moment.replicas.split_at(1);
+            let (script, at_ms) = (&mut *moment.script, moment.at_ms);
+            script.set(Setting::RELEASE_VERSION, "4.0");
+            script.set(Setting::MIN_INSYNC_REPLICAS, 2);
+            let topic = ClusterState::example().topics.swap_remove(0).name;
+            script.act(
+                at_ms,
+                format!("alter-configs:topics/{}:min.insync.replicas", topic.as_str()),
+            );
+            if moment.is_cured {
+                script.act(at_ms, "alter-configs:brokers/:min.insync.replicas=2");
+            }
+            script.act(at_ms + 200, "finalize:4.4");
+            moment.act(1_000, "stop", followers);
+            moment.act(4_000, "lose-disk", leader);
+            moment.act(5_000, "start", moment.replicas);
+            15
+        },
+        remark: Some(
+            "If 4.1 or later is finalized already, the minimum may be 1 now. A topic with its own value keeps that.",
+        ),
+    },
     Rule {
         title: "Fewer than three controllers",
         story: "One controller is killed, and so is a leader. Without a majority of the controllers, no new leader is \

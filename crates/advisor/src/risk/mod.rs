@@ -74,6 +74,21 @@ impl Risk {
                     let quorum = state.brokers.quorum.iter().filter(|quorum| concerns(quorum));
                     quorum.map(|_| (Subject::Controllers, Change::default())).collect()
                 }
+                Check::MinimumOfBrokers => {
+                    let are_apart = state
+                        .brokers
+                        .quorum
+                        .as_ref()
+                        .is_some_and(|quorum| quorum.combined.is_empty());
+                    let minimum = cluster
+                        .brokers
+                        .settings
+                        .number(Setting::MIN_INSYNC_REPLICAS)
+                        .unwrap_or(2);
+                    let change = Change::default().with(Setting::MIN_INSYNC_REPLICAS, minimum);
+                    let is_suspect = are_apart && minimum > 1 && cluster.brokers.keep_minimum_alone == Some(true);
+                    Vec::from_iter(is_suspect.then_some((Subject::Controllers, change)))
+                }
                 Check::Brokers(check) => check(&brokers)
                     .map(|change| (Subject::Brokers, change))
                     .into_iter()

@@ -33,6 +33,8 @@ pub(crate) enum Check {
     Brokers(fn(&Settings) -> Option<Change>),
     /// The quorum of controllers, if a text names it.
     Controllers(fn(&Quorum) -> bool),
+    /// Whether the brokers have a `min.insync.replicas` that controllers with their own processes do not know.
+    MinimumOfBrokers,
     /// Each client of a role. The settings are those of the brokers.
     Client(Role, fn(&Client, &Settings) -> Option<Change>),
     /// What the person has said about the clients that write a topic. No tool prints that.

@@ -52,6 +52,9 @@ rules! {
         "delivery.timeout.ms=6000\nrequest.timeout.ms=3000", "delivery.timeout.ms=30000\nrequest.timeout.ms=3000";
     two_hashes: "Java and librdkafka hash keys differently", TwoHashes, sound();
     controllers: "Fewer than three controllers", voters(2, "broker,controller"), voters(3, "broker,controller");
+    minimum_of_brokers: "Only the brokers know min.insync.replicas",
+        voters(3, "broker").replace("node.id=1", "node.id=7\nmin.insync.replicas=2"),
+        voters(3, "broker,controller") + "\nmin.insync.replicas=2";
     session_timeout: "A long broker.session.timeout.ms",
         "broker.session.timeout.ms=18000", "broker.session.timeout.ms=9000";
     shutdown: "No controlled shutdown", "controlled.shutdown.enable=false", "controlled.shutdown.enable=true";

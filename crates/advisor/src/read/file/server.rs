@@ -218,6 +218,12 @@ pub(super) fn declare(mut servers: Vec<Server>, reading: &mut Reading) {
     });
     let settings = common_settings(&servers, reading);
     let brokers = &mut reading.cluster.brokers;
+    for server in &servers {
+        if server.settings.number("min.insync.replicas") > Some(1) {
+            // An operator or a chart gives its settings to the controllers, too.
+            brokers.note_minimum(!server.is_controller && server.settings.notation.owner().is_none());
+        }
+    }
     brokers.settings = settings;
     brokers.is_declared = true;
     brokers.count = count(|one| one.is_broker).filter(|count| *count > 0);

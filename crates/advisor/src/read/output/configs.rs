@@ -59,6 +59,12 @@ impl ConfigList {
             (None, _) if self.has_defaults => ValueOrigin::Printed,
             (None, _) => ValueOrigin::Written,
         };
+        if let Some(source @ ("STATIC_BROKER_CONFIG" | "DYNAMIC_DEFAULT_BROKER_CONFIG")) = source
+            && name == "min.insync.replicas"
+            && value != "1"
+        {
+            found.cluster.brokers.note_minimum(source == "STATIC_BROKER_CONFIG");
+        }
         match &mut self.owner {
             Owner::Topic(topic) => _ = found.set(&mut topic.settings, name, value, origin),
             Owner::Brokers(Some(id), _) if name == "broker.rack" => {
