@@ -156,6 +156,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
         Fact::ProcessResumed => (process, HeadlineTone::Good, format!("{} runs again", who())),
         Fact::DiskLost => (7, HeadlineTone::Bad, format!("{} lost its disk", who())),
         Fact::PowerLost => (7, HeadlineTone::Bad, format!("{} lost power", who())),
+        Fact::VersionTooOld { version } => (7, HeadlineTone::Bad, format!("{} cannot start with {version}", who())),
         Fact::LogDirFailed => (
             7,
             HeadlineTone::Bad,

@@ -8,7 +8,7 @@ use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::setup::parse_action;
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::{ProcessFault, RackFault};
-use partitura_engine::wire::PartitionState;
+use partitura_engine::wire::{KafkaVersion, PartitionState};
 
 /// Cuts the power of the machine. In a cluster with racks, also that of its rack, or brings it back.
 pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entry> {
@@ -34,6 +34,19 @@ pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entr
 pub(super) fn rolling_entries(world: &World) -> [Entry; 2] {
     let is_under_way = world.rolling().is_some_and(|rolling| !rolling.is_done);
     [false, true].map(|is_upgrade| act(Command::Roll { is_upgrade }).unless(is_under_way, "One is under way already."))
+}
+
+/// Restarts a process with another version, and finalizes. Only a run with versions has these.
+pub(super) fn version_entries(node: NodeId, world: &World) -> Vec<Entry> {
+    if !world.uses_versions() {
+        return Vec::new();
+    }
+    let is_other = |version: &KafkaVersion| world.version_of(node) != Some(*version);
+    let restarts = KafkaVersion::ALL.into_iter().filter(is_other);
+    let is_done = world.features().release() == KafkaVersion::V4_4.name();
+    let finalize = act(Command::Finalize(KafkaVersion::V4_4)).unless(is_done, "It is finalized already.");
+    let restarts = restarts.map(|version| act(Command::Restart { node, version }));
+    restarts.chain([finalize]).collect()
 }
 
 /// Starts one more broker in the running cluster.

@@ -145,7 +145,7 @@ impl Entry {
 pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu> {
     match target {
         Target::Broker(id) => broker_menu(id, view, world),
-        Target::Controller(number) => controller_menu(number, view),
+        Target::Controller(number) => controller_menu(number, view, world),
         Target::Partition(index) => partition_menu(index, view, world),
         Target::Replica(index, broker) => replica_menu(index, broker, view),
         Target::Consumer(number) => groups::consumer_menu(number, view, world),
@@ -258,6 +258,7 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     entries.extend(brokers::power_entries(broker, view));
     entries.extend(brokers::membership_entries(broker, view, world));
     entries.extend(brokers::rolling_entries(&world));
+    entries.extend(brokers::version_entries(node, &world));
     entries.push(entry(
         "Show the disks",
         "What each broker has in memory and on its disk. Opens the view Disks.",
@@ -274,7 +275,7 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     })
 }
 
-fn controller_menu(number: u8, view: &ClusterView) -> Option<Menu> {
+fn controller_menu(number: u8, view: &ClusterView, world: Focus) -> Option<Menu> {
     let controller = view.controllers.iter().find(|controller| controller.number == number)?;
     let node = NodeId::Controller(number);
     let mut entries = process_entries(
@@ -287,6 +288,7 @@ fn controller_menu(number: u8, view: &ClusterView) -> Option<Menu> {
         .iter()
         .any(|cut| cut.from == NodeSet::only(node) || cut.to == NodeSet::only(node));
     entries.push(cut_entry(node, is_cut));
+    entries.extend(brokers::version_entries(node, &world));
     let events = MenuAction::Events(Target::Controller(number));
     entries.push(entry("Show events", "What happened at this controller.", events));
     Some(Menu {

@@ -10,6 +10,7 @@ use partitura_draw::signs::{self, Badge};
 use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::BrokerView;
+use partitura_engine::wire::KafkaVersion;
 use partitura_lesson::{Detail, Symptom};
 use partitura_run::trouble::{Severity, TroubleKind};
 use partitura_words::{percent_rounded, seconds_down};
@@ -51,15 +52,22 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, broker: &BrokerView) {
     let load = broker
         .heat_permille
         .filter(|_| sheet.shown.details.has(Detail::Load) && status.runs());
+    let version = sheet.world.version_of(broker.id.into());
+    let version = version.filter(|_| sheet.world.uses_versions()).map(KafkaVersion::name);
     if let Some(word) = state {
         let is_fenced = !broker.unfenced && !matches!(status, ProcessStatus::Fenced | ProcessStatus::Removed);
         let short = line(&word).strong().or(line(&status.simple_words()).strong(), space);
-        let whole = if is_fenced {
+        let whole = if let Some(version) = version {
+            let both = |word: &str| line(&format!("{version}, {word}")).strong();
+            both(&word).or(both(&status.simple_words()).or(short, space), space)
+        } else if is_fenced {
             line(&format!("{word}, fenced")).strong().or(short, space)
         } else {
             short
         };
         shapes.push(ink.unwrap_or(Ink::Soft).text(whole));
+    } else if let Some(version) = version {
+        shapes.push(Ink::Text.text(line(&format!("Kafka {version}")).or(line(version), space)));
     } else if let Some(permille) = load {
         shapes.extend(load_gauge(permille, &line(""), space));
     } else if let Some(rack) = &broker.rack {

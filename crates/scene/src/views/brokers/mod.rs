@@ -18,6 +18,7 @@ mod rows;
 #[cfg(test)]
 mod tests;
 mod traffic;
+mod versions;
 mod words;
 
 pub(super) use legend::legend;
@@ -106,6 +107,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     rolling
         .iter()
         .for_each(|facts| rolling::draw(sheet, &cluster, facts, &slots));
+    versions::draw(sheet, &cluster);
     controller::draw_cuts(sheet, &cluster);
     producers::draw_barriers(sheet, &cluster);
     isr::draw_names(sheet, &cluster);

@@ -3,6 +3,7 @@
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::ClusterView;
 use partitura_engine::sim::{Command, Focus, Rolled};
+use partitura_engine::wire::KafkaVersion;
 
 /// The rolling restart that is under way, or the last one, or else the one that the script will begin.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -15,6 +16,8 @@ pub(in crate::views::brokers) struct RollingFacts {
     pub(in crate::views::brokers) brokers: Vec<Rolled>,
     /// `restart.down.ms`.
     pub(in crate::views::brokers) down_us: Micros,
+    /// By broker: whether it has the newest version. Empty in a run without versions.
+    are_new: Vec<bool>,
 }
 
 impl RollingFacts {
@@ -36,6 +39,10 @@ impl RollingFacts {
             is_done: rolling.is_some_and(|rolling| rolling.is_done),
             brokers: rolling.map(|rolling| rolling.brokers.clone()).unwrap_or_default(),
             down_us: world.setup().systems.restart_down_us,
+            are_new: (world.world().brokers())
+                .filter(|_| world.uses_versions())
+                .map(|broker| broker.version() == KafkaVersion::V4_4)
+                .collect(),
         })
     }
 
@@ -43,6 +50,15 @@ impl RollingFacts {
     pub(in crate::views::brokers) fn of(&self, broker: BrokerId) -> Rolled {
         let place = usize::from(broker.0).wrapping_sub(1);
         self.brokers.get(place).copied().unwrap_or(Rolled::Waiting)
+    }
+
+    /// The state whose sign shows the version of a broker. It may have been restarted with another one since its turn.
+    pub(super) fn version_of(&self, broker: BrokerId) -> Rolled {
+        match (self.of(broker), self.are_new.get(usize::from(broker.0).wrapping_sub(1))) {
+            (Rolled::Waiting | Rolled::Started, Some(true)) => Rolled::Started,
+            (Rolled::Waiting | Rolled::Started, Some(false)) => Rolled::Waiting,
+            (state, _) => state,
+        }
     }
 
     /// Whether that broker has got its signal, and has not started again.
@@ -74,7 +90,14 @@ impl RollingFacts {
             Some(_) => "waits until all copies are in sync".to_owned(),
             None => format!("is at broker {}", names(&|id| self.has_turn(id))),
         };
-        match names(&|id| self.of(id) == Rolled::Started) {
+        match names(&|id| {
+            Rolled::Started
+                == if self.is_upgrade {
+                    self.version_of(id)
+                } else {
+                    self.of(id)
+                }
+        }) {
             started if started.is_empty() => format!("{what} {state}."),
             started => format!("{what} {state}. {done}: broker {started}."),
         }

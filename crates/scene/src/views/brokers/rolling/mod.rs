@@ -5,6 +5,7 @@ mod facts;
 mod signs;
 
 pub(super) use facts::RollingFacts;
+pub(super) use signs::new_ink;
 
 use super::Cluster;
 use super::grid::Grid;
@@ -108,7 +109,7 @@ impl Track<'_> {
 
     fn version(&self, broker: BrokerId, centre: Point, radius: f64) -> Vec<Shape> {
         let times = (self.view.now_us, self.facts.down_us);
-        signs::version(centre, radius, self.facts.of(broker), times)
+        signs::version(centre, radius, self.facts.version_of(broker), times)
     }
 
     fn has_version_in_head(&self, column: Rect) -> bool {
@@ -141,7 +142,7 @@ impl Track<'_> {
         labels: &mut Vec<Label>,
         taken: &mut Vec<Rect>,
     ) -> Vec<Shape> {
-        let (state, header) = (self.facts.of(broker), self.grid.header);
+        let (state, header) = (self.facts.version_of(broker), self.grid.header);
         let mut shapes = Vec::new();
         if self.facts.is_upgrade && state == Rolled::Started {
             let head = Rect::new(column.x, column.y, column.w, header);

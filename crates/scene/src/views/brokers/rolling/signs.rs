@@ -20,7 +20,7 @@ pub(super) enum Barrier {
 }
 
 /// The colour of the new version.
-pub(super) fn new_ink() -> Ink {
+pub(in crate::views::brokers) fn new_ink() -> Ink {
     Ink::Key(Colour::from_rank(6))
 }
 

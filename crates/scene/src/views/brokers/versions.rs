@@ -1,0 +1,70 @@
+//! The release whose features the cluster has, and beside it a refusal, the minimum that finalizing has set, or the
+//! versions of the controllers. Only runs with versions have them.
+
+use super::Cluster;
+use super::rolling::new_ink;
+use crate::drawing::Sheet;
+use partitura_draw::signs::{Badge, padlock};
+use partitura_draw::{Ink, Point};
+use partitura_engine::base::Micros;
+use partitura_engine::observe::PartitionView;
+use partitura_engine::server::controller::Controller;
+use partitura_engine::sim::{Command, NotDone};
+use partitura_engine::wire::KafkaVersion;
+use partitura_words::joined;
+
+/// How long a refusal is shown.
+const SHOWN_US: Micros = 3_000_000;
+
+/// Badges in the upper left corner. That of the features is filled and locked when no older version can start any more.
+pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
+    let (world, above) = (sheet.world.world(), cluster.grid.above);
+    if !world.uses_versions() {
+        return;
+    }
+    let (release, is_final) = (
+        world.features().release(),
+        !KafkaVersion::V4_0.can_run(world.features()),
+    );
+    let mut badges = vec![Badge {
+        is_filled: is_final,
+        ..Badge::new(
+            if is_final {
+                format!("finalized: {release}")
+            } else {
+                format!("features of {release}")
+            },
+            if is_final { new_ink() } else { Ink::Soft },
+        )
+    }];
+    // The minimum is shown when an ISR is smaller than the value in the files of the brokers.
+    let is_short = |row: &PartitionView| row.isr.len() < world.setup().broker.min_insync_replicas.into();
+    let may_tell = cluster.view.partitions.iter().any(is_short);
+    let is_refusal =
+        |last: &&NotDone| matches!(last.command, Command::Finalize(_)) && sheet.now < last.at_us + SHOWN_US;
+    if world.last_not_done().filter(is_refusal).is_some() {
+        badges.push(Badge {
+            is_filled: true,
+            ..Badge::new("✕ finalizing refused", Ink::Bad)
+        });
+    } else if let Some(minimum) = world.metadata().configs.min_insync_replicas().filter(|_| may_tell) {
+        let is_lower = minimum < world.setup().broker.min_insync_replicas;
+        let ink = if is_lower { Ink::Warn } else { Ink::Soft };
+        badges.push(Badge::new(format!("min ISR {minimum}"), ink));
+    } else if !world.setup().combined {
+        let versions = world.controllers().map(Controller::version);
+        let versions = joined(versions.map(KafkaVersion::name), ", ");
+        badges.push(Badge::new(format!("controller {versions}"), Ink::Soft));
+    }
+    let (mut shapes, mut at) = (Vec::new(), Point::new(cluster.grid.columns[0].x, above.y + 10.0));
+    if is_final {
+        shapes.extend(padlock(Point::new(at.x + 9.0, at.y + 9.0), 16.0, new_ink()));
+        at.x += 22.0;
+    }
+    for badge in badges {
+        shapes.extend(badge.shapes(at));
+        sheet.keep_clear(badge.frame(at));
+        at.x += badge.width() + 4.0;
+    }
+    sheet.layer("versions", shapes);
+}
