@@ -22,6 +22,7 @@ const OF_THE_STORY: &str = "\
     PowerLost UnflushedLost \
     ControlledShutdownStarted BrokerRegistered BrokerUnfenced BrokerFenced BrokerShuttingDown QuorumChanged \
     TopicConfigured AdminRefused ConnectionLost ProducerIdAssigned ProducerEpochBumped QuotaAltered Throttled \
+    FeatureChanged MinimumTakenOver VersionTooOld \
     SendBlocked SendTimedOut SourceQueued SourceDropped LeaderElected LeaderLost IsrChanged AlterPartitionRefused \
     BecameLeader BecameFollower BecameLeaderless IsrProposed IsrUpdated Diverged Truncated AppendRefused \
     DuplicateDropped BatchRetried RecordsFailed LogTruncationDetected \

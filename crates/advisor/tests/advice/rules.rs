@@ -169,7 +169,7 @@ fn each_rule_has_its_tests() {
     );
     rules.sort_unstable();
     tested.sort_unstable();
-    assert_eq!((rules.len(), rules), (25, tested));
+    assert_eq!((rules.len(), rules), (26, tested));
 }
 
 #[test]

@@ -158,7 +158,14 @@ fn kafka_features_maps_releases_as_the_real_one_does() {
     for recorded in include_str!("version-mapping.txt").split("$ ").skip(1) {
         let (line, rest) = recorded.split_once('\n').unwrap();
         let (printed, exit) = rest.trim_end().rsplit_once('\n').unwrap();
-        assert_eq!(typist.paste(line).trim_end(), printed, "{line}");
-        assert_eq!(format!("[exit {}]", typist.terminal.status()), exit, "{line}");
+        let status = exit.trim_matches(['[', ']']).replace("exit", "status");
+        assert_eq!(
+            typist.paste(line).trim_end(),
+            format!(
+                "{printed}
+{status}"
+            ),
+            "{line}"
+        );
     }
 }

@@ -218,12 +218,6 @@ pub(super) fn declare(mut servers: Vec<Server>, reading: &mut Reading) {
     });
     let settings = common_settings(&servers, reading);
     let brokers = &mut reading.cluster.brokers;
-    for server in &servers {
-        if server.settings.number("min.insync.replicas") > Some(1) {
-            // An operator or a chart gives its settings to the controllers, too.
-            brokers.note_minimum(!server.is_controller && server.settings.notation.owner().is_none());
-        }
-    }
     brokers.settings = settings;
     brokers.is_declared = true;
     brokers.count = count(|one| one.is_broker).filter(|count| *count > 0);
@@ -278,6 +272,13 @@ fn largest_cluster(servers: Vec<Server>, reading: &mut Reading) -> Vec<Server> {
 }
 
 fn common_settings(servers: &[Server], reading: &mut Reading) -> Settings {
+    for server in servers {
+        if server.settings.number("min.insync.replicas") > Some(1) {
+            // Strimzi gives its settings to the controllers, too.
+            let is_shared = server.is_controller || server.settings.notation.syntax == Syntax::StrimziKafka;
+            reading.cluster.brokers.note_minimum(!is_shared);
+        }
+    }
     let has_brokers = servers.iter().any(|server| server.is_broker);
     let (brokers, controllers): (Vec<&Server>, Vec<&Server>) =
         servers.iter().partition(|one| one.is_broker || !has_brokers);

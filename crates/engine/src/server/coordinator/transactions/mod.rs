@@ -280,9 +280,13 @@ impl TransactionShard {
         }
         let now = turn.ctx.now();
         match (body, known) {
-            // The level was lowered under a running producer.
+            // The feature was switched off under a running producer. With level 1, a real one continued.
             (RequestBody::AddPartitionsToTxn(request), _)
-                if request.producer.bumps_epoch && turn.image.features.is_some() && !bumps_epoch(turn) =>
+                if request.producer.bumps_epoch
+                    && turn
+                        .image
+                        .features
+                        .is_some_and(|levels| !levels.has(Feature::Transaction)) =>
             {
                 Err(ErrorCode::UnsupportedVersion)
             }
