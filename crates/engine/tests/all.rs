@@ -34,6 +34,7 @@ mod refused_clients;
 mod retries;
 mod runs;
 mod share_groups;
+mod tiered_storage;
 mod tool_fields;
 mod traces;
 mod truncated_restore;

@@ -16,6 +16,7 @@ pub(super) static TOOL: Tool = Tool {
 --partitions 0,2  only these partitions
 --topic-partitions a:0,b:1-3  topics with partitions or ranges; the end of a range does not count
 --time latest|earliest|max-timestamp  which offset; or a time in ms since 1970
+--time earliest-local|latest-tiered|earliest-pending-upload  the offsets of tiered storage
 --exclude-internal-topics  leaves out Kafka's own topics",
     syntax: None,
     misread: |call, thrown| Stop::Exit(report(call, thrown)),
@@ -49,30 +50,27 @@ fn run(call: &mut Call) -> Outcome {
     }
     // The tool sorts by the text, so partition 10 comes before 2.
     for (_, partition) in sorted(partitions.into_iter().map(|one| (one.to_string(), one)).collect()) {
-        if let Some(offset) = spec
-            .map(|spec| call.list_offset(&partition, spec))
-            .transpose()?
-            .flatten()
-        {
+        if let Some(offset) = call.list_offset(&partition, spec)? {
             call.out(&format!("{}:{}:{offset}", partition.topic, partition.index));
         }
     }
     Ok(())
 }
 
-/// `None` for the offsets of tiered storage, which no topic has here.
-fn spec(time: &str) -> Outcome<Option<OffsetSpec>> {
-    Ok(Some(match time {
+fn spec(time: &str) -> Outcome<OffsetSpec> {
+    Ok(match time {
         "-1" | "latest" => OffsetSpec::Latest,
-        "-2" | "earliest" | "-4" | "earliest-local" => OffsetSpec::Earliest,
+        "-2" | "earliest" => OffsetSpec::Earliest,
         "-3" | "max-timestamp" => OffsetSpec::MaxTimestamp,
-        "-5" | "latest-tiered" | "-6" | "earliest-pending-upload" => return Ok(None),
+        "-4" | "earliest-local" => OffsetSpec::EarliestLocal,
+        "-5" | "latest-tiered" => OffsetSpec::LatestTiered,
+        "-6" | "earliest-pending-upload" => OffsetSpec::EarliestPendingUpload,
         _ => OffsetSpec::Since(clock::timestamp(time.parse().map_err(|_| {
             Thrown::illegal(&format!(
                 "Malformed time argument {time}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or earliest-local / -5 or latest-tiered / -6 or earliest-pending-upload, or a specified long format timestamp"
             ))
         })?)),
-    }))
+    })
 }
 
 /// Patterns of topics, each with a range of partitions.

@@ -110,6 +110,8 @@ errors! {
     StaleBrokerEpoch = 77, "STALE_BROKER_EPOCH", false, false;
     /// The high watermark is not reliable yet, because the new leader's has not reached the start of its epoch.
     OffsetNotAvailable = 78, "OFFSET_NOT_AVAILABLE", true, false;
+    /// A follower has asked for an offset that is only in the remote store (KIP-405).
+    OffsetMovedToTieredStorage = 109, "OFFSET_MOVED_TO_TIERED_STORAGE", false, false;
     /// The member must join again with the member id in this response (KIP-394).
     MemberIdRequired = 79, "MEMBER_ID_REQUIRED", false, false;
     /// The preferred leader is dead or not in sync.

@@ -1,6 +1,6 @@
 //! A topic's settings for its logs, by Kafka's names and with Kafka's defaults (`LogConfig`).
 
-use super::Codec;
+use super::{Codec, Signed};
 use crate::base::{Micros, config};
 
 const DAY_US: Micros = 86_400_000_000;
@@ -21,6 +21,30 @@ config! {
         /// still that large.
         #[setting(1320, retention.bytes, Log, form::<MaxBytes>())]
         pub retention_bytes: MaxBytes = MaxBytes(None),
+        /// Whether the leader copies closed segments to the remote store (tiered storage). local.retention.ms then
+        /// frees the disks, and retention.ms counts for both tiers. Old records are slower to read.
+        #[setting(2110, remote.storage.enable, Log, Switch)]
+        pub is_tiered: bool = false,
+        /// With tiered storage: how long records stay on the brokers' disks; -2 for retention.ms. A segment goes only
+        /// after it was copied.
+        #[setting(2115, local.retention.ms, Log, form::<Signed<-2>>())]
+        pub local_retention_ms: Signed<-2> = Signed(-2),
+        /// With tiered storage: how many bytes of each partition stay on a disk at least; -2 for retention.bytes.
+        #[setting(2120, local.retention.bytes, Log, form::<Signed<-2>>())]
+        pub local_retention_bytes: Signed<-2> = Signed(-2),
+        /// How old a closed segment is before it is copied; -1 for local.retention.ms. With 0 it is copied at once.
+        #[setting(2125, remote.copy.lag.ms, Log, form::<Signed<-1>>())]
+        pub copy_lag_ms: Signed<-1> = Signed(0),
+        /// A segment that waits for remote.copy.lag.ms is copied when this many bytes follow it; -1 for
+        /// local.retention.bytes.
+        #[setting(2130, remote.copy.lag.bytes, Log, form::<Signed<-1>>())]
+        pub copy_lag_bytes: Signed<-1> = Signed(-1),
+        /// Whether the leader stops copying. What is in the store stays readable, and the disks keep all new records.
+        #[setting(2135, remote.log.copy.disable, Log, Switch)]
+        pub is_copy_disabled: bool = false,
+        /// Whether remote.storage.enable may be turned off. That deletes the topic's records in the store.
+        #[setting(2140, remote.log.delete.on.disable, Log, Switch)]
+        pub deletes_on_disable: bool = false,
         /// How long the files of a deleted segment stay on the disk. They take their space until then.
         #[setting(1326, file.delete.delay.ms, Log, millis(0, YEARS_MS))]
         pub file_delete_delay_us: Micros = 60_000_000,

@@ -11,7 +11,7 @@ const CENTURY_MS: u64 = 100 * 365 * 86_400_000;
 impl LogConfig {
     /// Kafka's names of the simulated settings, with their values.
     #[must_use]
-    pub fn texts(&self) -> [(&'static str, String); 20] {
+    pub fn texts(&self) -> [(&'static str, String); 27] {
         let ms = |us: Micros| (us / 1_000).to_string();
         let or = |limit: MaxMillis, none: &str| limit.0.map_or(none.to_owned(), ms);
         let bytes = |limit: MaxBytes| limit.0.map_or("-1".to_owned(), |bytes| bytes.to_string());
@@ -43,6 +43,8 @@ impl LogConfig {
             ),
             ("flush.ms", or(self.flush_interval, LONGEST)),
             ("index.interval.bytes", self.index_interval_bytes.to_string()),
+            ("local.retention.bytes", self.local_retention_bytes.0.to_string()),
+            ("local.retention.ms", self.local_retention_ms.0.to_string()),
             ("max.compaction.lag.ms", or(self.max_compaction_lag, LONGEST)),
             (
                 "max.decompressed.message.bytes",
@@ -60,6 +62,11 @@ impl LogConfig {
                 ratio[..ratio.trim_end_matches('0').len().max(3)].to_owned(),
             ),
             ("min.compaction.lag.ms", ms(self.min_compaction_lag_us)),
+            ("remote.copy.lag.bytes", self.copy_lag_bytes.0.to_string()),
+            ("remote.copy.lag.ms", self.copy_lag_ms.0.to_string()),
+            ("remote.log.copy.disable", self.is_copy_disabled.to_string()),
+            ("remote.log.delete.on.disable", self.deletes_on_disable.to_string()),
+            ("remote.storage.enable", self.is_tiered.to_string()),
             ("retention.bytes", bytes(self.retention_bytes)),
             ("retention.ms", or(self.retention, "-1")),
             ("segment.bytes", self.segment_bytes.to_string()),
@@ -86,6 +93,7 @@ impl LogConfig {
         let limit = MaxMillis(number.filter(|ms| *ms < CENTURY_MS).map(|ms| ms * 1_000));
         let time = limit.0.unwrap_or(CENTURY_MS * 1_000);
         let size = number.map_or(u32::MAX, |bytes| bytes.min(i32::MAX as u64) as u32);
+        let (signed, is_on) = (text.parse().unwrap_or(-1), text.eq_ignore_ascii_case("true"));
         match name {
             "cleanup.policy" => {
                 let (compact, delete) = (text.contains("compact"), text.contains("delete"));
@@ -100,6 +108,8 @@ impl LogConfig {
             "flush.messages" => self.flush_messages = MaxRecords(number.filter(|_| text != LONGEST).map(|n| n.max(1))),
             "flush.ms" => self.flush_interval = limit,
             "index.interval.bytes" => self.index_interval_bytes = size,
+            "local.retention.bytes" => self.local_retention_bytes.0 = signed,
+            "local.retention.ms" => self.local_retention_ms.0 = signed,
             "max.compaction.lag.ms" => self.max_compaction_lag = limit,
             "max.decompressed.message.bytes" => self.max_decompressed_bytes = size.max(1),
             "max.message.bytes" => self.max_message_bytes = MaxBytes(number.map(|_| size.into())),
@@ -108,6 +118,11 @@ impl LogConfig {
             "message.timestamp.type" => self.log_append_time = text == "LogAppendTime",
             "min.cleanable.dirty.ratio" => self.min_dirty_ratio = Ratio(thousandths(text)),
             "min.compaction.lag.ms" => self.min_compaction_lag_us = time,
+            "remote.copy.lag.bytes" => self.copy_lag_bytes.0 = signed,
+            "remote.copy.lag.ms" => self.copy_lag_ms.0 = signed,
+            "remote.log.copy.disable" => self.is_copy_disabled = is_on,
+            "remote.log.delete.on.disable" => self.deletes_on_disable = is_on,
+            "remote.storage.enable" => self.is_tiered = is_on,
             "retention.bytes" => self.retention_bytes = MaxBytes(number),
             "retention.ms" => self.retention = limit,
             "segment.bytes" => self.segment_bytes = size.max(1 << 20),

@@ -29,6 +29,12 @@ impl LeaderEpochs {
         self.starts.last().map(|(epoch, _)| *epoch)
     }
 
+    /// The epoch of the record at an offset; the first one for an offset before the start (`epochForOffset`).
+    pub(crate) fn at(&self, offset: Offset) -> Option<LeaderEpoch> {
+        let after = self.starts.partition_point(|(_, began)| *began <= offset);
+        self.starts.get(after.max(1) - 1).map(|(epoch, _)| *epoch)
+    }
+
     /// Adds an epoch that starts at this offset, unless it has started already. Removes entries with a later epoch or
     /// start offset, because none of their records are left (`LeaderEpochFileCache.assign`).
     pub fn assign(&mut self, epoch: LeaderEpoch, start: Offset) {

@@ -41,10 +41,7 @@ impl Log {
     /// every later one. The active segment can go, too (`UnifiedLog.deletableSegments`).
     pub fn deletable(&self, breach: Breach, high_watermark: Offset, now: Timestamp) -> usize {
         let config = &self.config;
-        let mut spare = config
-            .retention_bytes
-            .0
-            .and_then(|limit| self.bytes().checked_sub(limit));
+        let mut spare = config.disk_limits()[1].and_then(|limit| self.bytes().checked_sub(limit));
         let is_due = |(place, segment): &(usize, &Segment)| {
             let is_active = place + 1 == self.segments.len();
             let end = self.segment_end(*place);
@@ -62,9 +59,9 @@ impl Log {
         self.segments.iter().enumerate().take_while(is_due).count()
     }
 
-    /// The moment after which `retention.ms` lets a segment go.
+    /// The moment after which `retention.ms` lets a segment go, or with tiered storage `local.retention.ms`.
     pub fn expires_at(&self, segment: &Segment) -> Option<Timestamp> {
-        let retention_us = self.config.retention.0.filter(|_| self.config.cleanup.delete)?;
+        let retention_us = self.config.disk_limits()[0].filter(|_| self.config.cleanup.delete)?;
         Some(segment.largest_timestamp().saturating_add_unsigned(retention_us))
     }
 
@@ -119,8 +116,10 @@ impl Log {
         self.bytes() + deleted.sum::<u64>()
     }
 
-    /// Removes the files of deleted segments at once, as a broker does when it loads the log (`LogLoader`).
+    /// Removes the files of deleted segments at once, as a broker does when it loads the log (`LogLoader`). It does not
+    /// know yet what the remote store has.
     pub(crate) fn remove_deleted_files(&mut self) {
         self.deleted.clear();
+        self.tiered_end = 0;
     }
 }

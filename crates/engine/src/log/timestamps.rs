@@ -2,19 +2,23 @@
 
 use super::{Log, Timestamp};
 use crate::base::Offset;
+use std::ops::Range;
 
 impl Log {
     /// The first record with at least that timestamp, and its timestamp. Timestamps come from producers and need not
     /// ascend. Kafka searches only the first segment that has such a record, even if that record is deleted.
     pub fn offset_for_timestamp(&self, from: Timestamp) -> Option<(Offset, Timestamp)> {
-        let place = self
-            .segments
-            .iter()
-            .position(|segment| segment.largest_timestamp() >= from)?;
-        self.search_segment(place, from, self.start)
+        let freed = Some(self.start..self.local_start()).filter(|freed| !freed.is_empty());
+        let in_store = freed.and_then(|freed| self.search(freed, from, self.start));
+        in_store.or_else(|| {
+            let mut segments = self.segments.iter();
+            let place = segments.position(|segment| segment.largest_timestamp() >= from)?;
+            self.search_segment(place, from, self.start)
+        })
     }
 
-    /// The first record with the largest timestamp (KIP-734). It can be before the log start offset.
+    /// The first record with the largest timestamp (KIP-734). It can be before the log start offset. Only the
+    /// disk is searched.
     pub fn offset_of_max_timestamp(&self) -> Option<(Offset, Timestamp)> {
         let largest = self
             .segments
@@ -29,7 +33,15 @@ impl Log {
     }
 
     fn search_segment(&self, place: usize, from: Timestamp, start: Offset) -> Option<(Offset, Timestamp)> {
-        let entries = self.entries_between(self.segments[place].base.max(start), self.segment_end(place));
+        self.search(
+            self.segments[place].base.max(start)..self.segment_end(place),
+            from,
+            start,
+        )
+    }
+
+    fn search(&self, offsets: Range<Offset>, from: Timestamp, start: Offset) -> Option<(Offset, Timestamp)> {
+        let entries = self.entries_between(offsets.start, offsets.end);
         for entry in entries.filter(|entry| entry.batch.max_timestamp() >= from) {
             if entry.batch.marker().is_some() {
                 return Some((entry.base_offset, entry.batch.max_timestamp()));

@@ -2,6 +2,7 @@
 
 use super::{Bug, Ctx, Outbox};
 use crate::base::{Dictionary, Micros, NodeId, Random};
+use crate::log::RemoteStore;
 use crate::server::share::ShareStates;
 use crate::trace::Trace;
 
@@ -14,6 +15,7 @@ pub(crate) struct Bench {
     pub(crate) dictionary: Dictionary,
     pub(crate) bug: Option<Bug>,
     share_states: ShareStates,
+    remote_store: RemoteStore,
 }
 
 impl Bench {
@@ -29,6 +31,7 @@ impl Bench {
             dictionary: Dictionary::default(),
             bug: None,
             share_states: ShareStates::default(),
+            remote_store: RemoteStore::default(),
         }
     }
 
@@ -43,6 +46,7 @@ impl Bench {
             trace: &mut self.trace,
             dictionary: &self.dictionary,
             share_states: &mut self.share_states,
+            remote_store: &mut self.remote_store,
             record_limit: u64::MAX,
             bug: self.bug,
         }

@@ -3,7 +3,7 @@
 use super::{Bug, Timer};
 use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
 use crate::handover::Handover;
-use crate::log::Batch;
+use crate::log::{Batch, RemoteStore};
 use crate::server::share::ShareStates;
 use crate::trace::{Fact, FatalError, Sent, Trace};
 use crate::wire::{AdminRequest, Channel, Message, Request, RequestBody, Response, ResponseBody, WorkMessage};
@@ -52,6 +52,7 @@ pub struct Ctx<'w> {
     pub(crate) trace: &'w mut Trace,
     pub(crate) dictionary: &'w Dictionary,
     pub(crate) share_states: &'w mut ShareStates,
+    pub(crate) remote_store: &'w mut RemoteStore,
     pub(crate) record_limit: u64,
     pub(crate) bug: Option<Bug>,
 }
@@ -171,6 +172,7 @@ impl<'w> Ctx<'w> {
             outbox: &mut Outbox::default(),
             trace: &mut Trace::new(1),
             share_states: &mut ShareStates::default(),
+            remote_store: &mut RemoteStore::default(),
             ..*self
         })
     }

@@ -54,6 +54,10 @@ pub enum BrokerTimer {
     Peers,
     /// Flush the logs whose `flush.ms` is over.
     LogFlusher,
+    /// Copy segments to the remote store, and delete them there.
+    RemoteLogTask,
+    /// A read from the remote store ends.
+    RemoteRead,
 }
 
 impl From<BrokerTimer> for Timer {

@@ -58,6 +58,9 @@ impl ConfigSources<'_> {
             "min.insync.replicas" => fixed = Some(setup.broker.min_insync_replicas.to_string()),
             "unclean.leader.election.enable" => fixed = Some(setup.controller.unclean_leader_election.to_string()),
             "message.max.bytes" => fixed = Some(setup.broker.message_max_bytes.to_string()),
+            "remote.fetch.max.wait.ms" | "follower.fetch.last.tiered.offset.enable" => {
+                fixed = Setting::find(&name).map(|setting| setting.read(setup));
+            }
             "group.share.delivery.count.limit" => fixed = Some(sharing.delivery_count_limit.to_string()),
             "group.share.record.lock.duration.ms" => {
                 fixed = Some((sharing.record_lock_duration_us / 1_000).to_string());

@@ -3,6 +3,7 @@
 use super::World;
 use crate::base::{BrokerId, GroupId, NodeId, NodeSet, Offset, TopicId};
 use crate::client::producer::Producer;
+use crate::log::RemoteStore;
 use crate::server::broker::Broker;
 use crate::trace::FatalErrors;
 use crate::wire::MetadataImage;
@@ -40,6 +41,12 @@ impl World {
     #[must_use]
     pub fn broker_of(&self, id: BrokerId) -> Option<&Broker> {
         self.broker(id)
+    }
+
+    /// The remote store of tiered storage.
+    #[must_use]
+    pub fn remote_store(&self) -> &RemoteStore {
+        &self.remote_store
     }
 
     /// The producer with that number, from 1.

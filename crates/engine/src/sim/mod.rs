@@ -43,6 +43,7 @@ use crate::apps::application::Downstream;
 use crate::apps::workload::Subjects;
 use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, System, TopicId, grown};
 use crate::handover::Handover;
+use crate::log::RemoteStore;
 use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::share::ShareStates;
 use crate::setup::Setup;
@@ -76,6 +77,7 @@ pub struct World {
     /// By topic.
     pub(crate) sources: Vec<Source>,
     pub(crate) share_states: ShareStates,
+    pub(crate) remote_store: RemoteStore,
     /// By group.
     pub(crate) downstreams: Vec<Downstream>,
     not_done: NotDoneSoFar,
@@ -321,6 +323,7 @@ impl World {
             trace: &mut self.trace,
             dictionary: &self.dictionary,
             share_states: &mut self.share_states,
+            remote_store: &mut self.remote_store,
             record_limit: self.setup.limits.records,
             bug: self.setup.bug,
         };

@@ -17,6 +17,7 @@ use crate::client::admin::AdminClient;
 use crate::client::consumer::ConsumerConfig;
 use crate::client::producer::Producer;
 use crate::client::share_consumer::{ShareConsumer, ShareConsumerConfig};
+use crate::log::RemoteStore;
 use crate::node::{Input, NodeCommand, Outbox};
 use crate::server::broker::Broker;
 use crate::server::controller::Controller;
@@ -53,6 +54,7 @@ impl World {
             nodes: nodes(setup),
             sources: sources.collect(),
             share_states: share_states(setup),
+            remote_store: RemoteStore::new(setup.broker.remote_read_us),
             downstreams: Vec::new(),
             not_done: NotDoneSoFar::default(),
             outbox: Outbox::default(),

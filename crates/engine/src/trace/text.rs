@@ -9,7 +9,7 @@ use crate::base::{
     TopicId,
 };
 use crate::handover::Destination;
-use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, TransactionState};
+use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, StoreCall, TransactionState};
 use crate::wire::{Acks, Api, KafkaVersion, QuorumRole, QuotaType, Schema};
 
 /// The value of a field, for texts.
@@ -137,6 +137,7 @@ fields! {
     RestartOrder: |order| FieldValue::Text(order.name());
     CallName: |call| FieldValue::Text(call.name());
     Breach: |breach| FieldValue::Text(breach.name());
+    StoreCall: |call| FieldValue::Text(call.name());
     CleanupPolicy: |policy| FieldValue::Text(policy.as_str());
     MaxMillis: |limit| limit.0.map_or(FieldValue::Text("-1"), |us| FieldValue::Number(us / 1000));
     QuorumRole: |role| FieldValue::Text(role.name());

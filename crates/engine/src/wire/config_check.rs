@@ -37,9 +37,6 @@ pub fn check_topic_configs_together(configs: &[(&str, &str)]) -> Result<(), Stri
         )
     } else if let Some((least, most)) = lags.filter(|(least, most)| least > most) {
         format!("conflict topic config setting min.compaction.lag.ms ({least}) > max.compaction.lag.ms ({most})")
-    } else if value("remote.storage.enable") == Some("true") {
-        "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage."
-            .to_owned()
     } else {
         return Ok(());
     })

@@ -156,7 +156,8 @@ pub struct FetchedPartition {
     /// The leader's log end offset. Kafka's followers and clients ask for it with ListOffsets.
     pub log_end: Offset,
     /// The last epoch end that both logs can share, if the follower's log diverges. Then there are
-    /// no records (KIP-595, `Partition.readRecords`).
+    /// no records (KIP-595, `Partition.readRecords`). With `OFFSET_MOVED_TO_TIERED_STORAGE`: the offset at which the
+    /// follower begins, and the epoch before it. Kafka's followers ask for that with ListOffsets.
     pub diverging: Option<EpochEnd>,
     /// Who serves the partition.
     pub served_by: ServedBy,
@@ -210,6 +211,12 @@ pub enum OffsetSpec {
     ByDuration(Micros),
     /// The record with the largest timestamp (KIP-734).
     MaxTimestamp,
+    /// The first offset on the leader's disk (KIP-405).
+    EarliestLocal,
+    /// The last offset in the remote store (KIP-1005).
+    LatestTiered,
+    /// The first offset that is still to be copied to the remote store (KIP-1023).
+    EarliestPendingUpload,
 }
 
 /// The new offsets of a group (`kafka-consumer-groups --reset-offsets`).

@@ -139,9 +139,11 @@ pub(super) fn list_offsets(request: ListOffsetsRequest, cx: &mut Context) -> Cal
             current_leader_epoch: optional(wanted.current_leader_epoch),
             spec: match wanted.timestamp {
                 -1 => OffsetSpec::Latest,
-                // -4 is the earliest local offset. No record is in tiered storage, so the others find none.
-                -2 | -4 => OffsetSpec::Earliest,
+                -2 => OffsetSpec::Earliest,
                 -3 => OffsetSpec::MaxTimestamp,
+                -4 => OffsetSpec::EarliestLocal,
+                -5 => OffsetSpec::LatestTiered,
+                -6 => OffsetSpec::EarliestPendingUpload,
                 ..0 => OffsetSpec::Since(i64::MAX),
                 millis => OffsetSpec::Since(timestamp_since(cx.world.setup().start_ms, millis)),
             },

@@ -57,7 +57,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
         };
     }
     if entity.kind == "topics" {
-        check_together(&changes).map_err(Thrown::in_future)?;
+        check_together(call, name, &changes).map_err(Thrown::in_future)?;
     }
     call.admin(AdminCall::AlterConfigs, &resource, changes.clone())?;
     call.out(&match name {
@@ -77,13 +77,17 @@ pub(crate) fn check_topic_config(name: &str, value: &str) -> Result<String, Thro
     })
 }
 
-/// What the controller checks in the configs of a topic, beyond their types.
-pub(crate) fn check_together(configs: &Fields) -> Result<(), Thrown> {
+/// What the controller checks in the configs of a topic, beyond their types. The topic need not exist.
+pub(crate) fn check_together(call: &Call, topic: &str, configs: &Fields) -> Result<(), Thrown> {
     let set: Vec<_> = configs
         .iter()
         .filter_map(|(name, value)| Some((name, value?)))
         .collect();
-    check_topic_configs_together(&set).map_err(|message| Thrown::api("InvalidConfiguration", &message))
+    let log = call.image().topic(topic).and_then(|(_, state)| state.log.clone());
+    let has_store = call.world().setup().broker.has_remote_store;
+    check_topic_configs_together(&set)
+        .and_then(|()| log.unwrap_or_default().check_tiers_with(&mut configs.iter(), has_store))
+        .map_err(|message| Thrown::api("InvalidConfiguration", &message))
 }
 
 /// Says which of these configs change nothing in the run.

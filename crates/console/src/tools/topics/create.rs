@@ -41,7 +41,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
     if partitions.is_some_and(|partitions| partitions > 10_000) {
         return Err(Thrown::api("PolicyViolation", "Excessively large number of partitions per request.").into());
     }
-    check_together(&configs)?;
+    check_together(call, "", &configs)?;
     if let Err(refusal) = check_new_topic(&name, call.image()) {
         let exception = match refusal.error {
             ErrorCode::TopicAlreadyExists if call.options.has("if-not-exists") => return Ok(()),

@@ -15,7 +15,7 @@ use std::sync::Arc;
 pub struct Log {
     pub(super) config: Arc<LogConfig>,
     pub(super) entries: Entries,
-    /// Ascending, and never empty. The last one is the active segment.
+    /// Those on the disk. Ascending, and never empty. The last one is the active segment.
     pub(super) segments: Vec<Segment>,
     pub(super) deleted: Vec<DeletedSegment>,
     pub(super) start: Offset,
@@ -25,6 +25,8 @@ pub struct Log {
     /// Offsets before this one may have been compacted, here or at the leader.
     pub(super) gaps_before: Offset,
     pub(super) rewrites: u32,
+    /// The offset up to which the broker has seen the log in the remote store.
+    pub(super) tiered_end: Offset,
     epochs: LeaderEpochs,
     pub(super) producers: ProducerStates,
     /// The producers as they were before the first segment. Kafka has this in a snapshot file.
@@ -67,6 +69,7 @@ impl Log {
             cleaned_to: 0,
             gaps_before: 0,
             rewrites: 0,
+            tiered_end: 0,
             epochs: LeaderEpochs::default(),
             producers: ProducerStates::default(),
             snapshot: ProducerStates::default(),
@@ -112,7 +115,7 @@ impl Log {
         Segment::from_entries(base, &mut entries, is_closed, &self.config)
     }
 
-    /// Size of all segments.
+    /// Size of all segments on the disk.
     pub fn bytes(&self) -> u64 {
         self.segments.iter().map(|segment| u64::from(segment.bytes)).sum()
     }
@@ -327,13 +330,18 @@ impl Log {
         }
         self.entries.truncate(offset);
         if offset < self.segments[0].base {
-            (self.segments, self.snapshot) = (vec![Segment::at(offset)], ProducerStates::default());
+            self.segments = vec![Segment::at(offset)];
+            // With tiered storage the log can begin before its first segment.
+            if offset <= self.start {
+                self.snapshot = ProducerStates::default();
+            }
         }
         let active = self.segment_of(offset);
         self.segments.truncate(active + 1);
         self.segments[active] = self.reread_segment(active).0;
         self.cleaned_to = self.cleaned_to.min(self.segments[active].base);
         self.gaps_before = self.gaps_before.min(offset);
+        self.tiered_end = self.tiered_end.min(offset);
         self.end = offset;
         self.page_cache.truncate(offset);
         self.start = self.start.min(offset);
@@ -358,9 +366,19 @@ impl Log {
     pub fn delete_records_before(&mut self, offset: Offset) {
         let offset = offset.min(self.end);
         if offset > self.start {
+            let had_freed = self.start < self.segments[0].base;
             self.start = offset;
             self.epochs.truncate_from_start(offset);
+            if had_freed {
+                self.forget_freed();
+            }
         }
+    }
+
+    /// Lets the log end at an offset after its last batch. All of it counts as flushed.
+    pub(super) fn continue_at(&mut self, end: Offset) {
+        self.end = end;
+        self.page_cache.flush(end);
     }
 
     fn push(&mut self, entry: LogEntry) {

@@ -178,6 +178,11 @@ impl Readings<'_> {
         self.leader_logs().into_iter().map(value).sum()
     }
 
+    pub(super) fn remote_bytes(&self) -> u64 {
+        let asked = self.world.topic_partitions().filter(|(id, _)| self.is_asked(id.index));
+        asked.map(|(id, _)| self.world.remote_store().bytes(id)).sum()
+    }
+
     fn leader_logs(&self) -> Vec<&Replica> {
         let asked = (0..self.world.partition_count()).filter(|index| self.is_asked(*index));
         asked.filter_map(|index| self.world.leader_of(index)).collect()

@@ -258,7 +258,12 @@ measures! { |s|
     log_start (Partition) "the leader's log start offset" = s.logs(|leader| leader.log().start());
     segments (RunOrPartition) "segments of the leader's log" = s.logs(|leader| leader.log().segments().len() as u64);
     bytes_per_record (RunOrPartition, Bytes) "size of the leader's log, divided by its offsets"
-        = s.logs(|leader| leader.log().bytes()).checked_div(s.logs(|leader| leader.log().end() - leader.log().start()));
+        = s.logs(|leader| leader.log().bytes()).checked_div(s.logs(|leader| leader.log().end() - leader.log().local_start()));
+    local_start (Partition) "the first offset on the leader's disk; earlier ones are only in the remote store"
+        = s.logs(|leader| leader.log().local_start());
+    local_bytes (RunOrPartition, Bytes) "size of the segments on the leader's disk"
+        = s.logs(|leader| leader.log().bytes());
+    remote_bytes (RunOrPartition, Bytes) "size of the segments in the remote store" = s.remote_bytes();
     stored (Any) "records with a value in the leader's log, also aborted ones" = s.stored(false);
     tombstones (Any) "tombstones in the leader's log" = s.stored(true);
     dirty (Partition, Permille) "the share of the closed segments that the cleaner has not compacted yet"

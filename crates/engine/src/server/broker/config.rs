@@ -157,6 +157,27 @@ config! {
         pub log_cleaner_backoff_us: Micros = 15_000_000,
         /// The version of its binary. The world sets it.
         pub version: KafkaVersion = KafkaVersion::V4_4,
+        /// Whether the brokers have a remote store, such as S3. Only then can a topic have remote.storage.enable.
+        #[setting(
+            2100, remote.log.storage.system.enable, Log, Switch,
+            then(|setup| setup.controller.has_remote_store = setup.broker.has_remote_store)
+        )]
+        pub has_remote_store: bool = false,
+        /// How often a leader copies closed segments to the remote store, and deletes expired ones there.
+        #[setting(2145, remote.log.manager.task.interval.ms, Log, millis(100, HOUR_MS))]
+        pub remote_task_interval_us: Micros = 30_000_000,
+        /// How long a broker waits for a read from the remote store. It throws a slower one away, so a consumer of old
+        /// records gets nothing, and no error.
+        #[setting(2150, remote.fetch.max.wait.ms, Log, millis(1, HOUR_MS))]
+        pub remote_fetch_max_wait_us: Micros = 500_000,
+        /// How long the remote store needs for a read. The default is an assumption.
+        #[setting(2155, remote.store.read.ms, Log, millis(1, HOUR_MS), live(us => Command::SlowStore(us)))]
+        pub remote_read_us: Micros = 50_000,
+        /// Whether an empty follower copies only what is not in the remote store yet. It is in sync sooner, but has
+        /// fewer records on its disk.
+        // KIP-1023.
+        #[setting(2160, follower.fetch.last.tiered.offset.enable, Log, Switch)]
+        pub follows_from_last_tiered: bool = false,
         /// The group coordinator's settings.
         pub groups: GroupCoordinatorConfig = GroupCoordinatorConfig::default(),
         /// The settings of share groups.

@@ -2,6 +2,7 @@
 
 use super::Broker;
 use super::purgatory::ParkedFetch;
+use super::remote_read::RemoteResult;
 use super::replica::{Readable, Replica};
 use crate::base::{ErrorCode, Offset, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
@@ -13,6 +14,8 @@ struct Read {
     bytes: u64,
     /// An error, a diverging log or a preferred read replica: answer now instead of waiting.
     has_news: bool,
+    /// Whether a consumer asks for records that are only in the remote store.
+    needs_store: bool,
 }
 
 impl Broker {
@@ -22,28 +25,32 @@ impl Broker {
     pub(super) fn fetch(&mut self, to: ReplyTo, mut request: FetchRequest, ctx: &mut Ctx) {
         request.max_bytes = self.fetch_max_bytes(to, &request);
         request.min_bytes = request.min_bytes.min(request.max_bytes);
-        let mut read = self.read(&request, ctx.bug);
+        let mut read = self.read(&request, &[], ctx.bug);
         self.note_follower(&request, &mut read, ctx);
         let enough = read.bytes >= u64::from(request.min_bytes) && read.bytes > 0;
-        if enough || read.has_news || request.max_wait_us == 0 || request.partitions.is_empty() {
+        let is_ready = enough || read.has_news || request.max_wait_us == 0 || request.partitions.is_empty();
+        if is_ready && !read.needs_store {
             self.answer_fetch(to, request.replica.is_some(), read.response, ctx);
         } else {
             let deadline_us = ctx.now() + request.max_wait_us;
             let cause = ctx.cause();
-            self.purgatory.park_fetch(
-                ParkedFetch {
-                    to,
-                    request,
-                    deadline_us,
-                    cause,
-                },
-                ctx,
-            );
+            let parked = ParkedFetch {
+                to,
+                request,
+                deadline_us,
+                cause,
+            };
+            if read.needs_store {
+                self.park_remote_fetch(parked, ctx);
+            } else {
+                self.purgatory.park_fetch(parked, ctx);
+            }
         }
     }
 
-    /// Reads the partitions, with the high watermark from before this fetch counts.
-    fn read(&self, request: &FetchRequest, bug: Option<Bug>) -> Read {
+    /// Reads the partitions, with the high watermark from before this fetch counts. A partition whose records are only
+    /// in the store stays empty, unless it is in `remote`.
+    fn read(&self, request: &FetchRequest, remote: &[RemoteResult], bug: Option<Bug>) -> Read {
         let follower = request.replica.map(|replica| replica.broker);
         let mut left = u64::from(request.max_bytes);
         let mut read = Read {
@@ -54,6 +61,7 @@ impl Broker {
             },
             bytes: 0,
             has_news: false,
+            needs_store: false,
         };
         for wanted in &request.partitions {
             let replica = self
@@ -83,7 +91,18 @@ impl Broker {
                     }
                     match readable {
                         _ if matches!(fetched.served_by, ServedBy::PreferredReplica(_)) => read.has_news = true,
-                        Readable::UpTo(up_to) if wanted.fetch_offset < up_to => {
+                        Readable::UpTo(_) if follower.is_some() && replica.is_only_remote(wanted.fetch_offset) => {
+                            fetched.error = ErrorCode::OffsetMovedToTieredStorage;
+                            fetched.diverging = self.start_for_follower(replica, wanted);
+                        }
+                        Readable::UpTo(mut up_to) if wanted.fetch_offset < up_to => {
+                            if replica.is_only_remote(wanted.fetch_offset) {
+                                let result = remote.iter().find(|(partition, _)| *partition == wanted.partition);
+                                read.needs_store |= result.is_none();
+                                let end = result.map_or(Ok(0), |(_, end)| *end);
+                                (up_to, fetched.error) =
+                                    (up_to.min(end.unwrap_or(0)), end.err().unwrap_or(ErrorCode::None));
+                            }
                             let limit = u32::try_from(left).unwrap_or(u32::MAX).min(wanted.max_bytes);
                             let up_to = visible(replica, up_to, request.isolation, bug);
                             // Only the first partition with data may exceed the limits (KIP-74).
@@ -178,9 +197,15 @@ impl Broker {
                 .find(|(_, parked)| self.has_enough(parked, ctx.bug));
             let Some((index, _)) = satisfied else { return };
             let parked = self.purgatory.take_fetch(index);
-            let read = self.read(&parked.request, ctx.bug);
-            self.answer_fetch(parked.to, parked.request.replica.is_some(), read.response, ctx);
+            self.answer_parked(&parked, &[], ctx);
         }
+    }
+
+    /// Reads again, and answers with what there is.
+    #[inline]
+    pub(super) fn answer_parked(&mut self, parked: &ParkedFetch, remote: &[RemoteResult], ctx: &mut Ctx) {
+        let read = self.read(&parked.request, remote, ctx.bug);
+        self.answer_fetch(parked.to, parked.request.replica.is_some(), read.response, ctx);
     }
 
     fn has_enough(&self, parked: &ParkedFetch, bug: Option<Bug>) -> bool {
@@ -207,8 +232,7 @@ impl Broker {
     pub(super) fn on_fetch_timeout(&mut self, ctx: &mut Ctx) {
         for parked in self.purgatory.expired_fetches(ctx) {
             ctx.set_cause(parked.cause);
-            let read = self.read(&parked.request, ctx.bug);
-            self.answer_fetch(parked.to, parked.request.replica.is_some(), read.response, ctx);
+            self.answer_parked(&parked, &[], ctx);
         }
         self.drain_held(ctx);
     }

@@ -309,6 +309,11 @@ impl Broker {
             ErrorCode::OffsetOutOfRange if fetched.log_start > fetched.fetch_offset => {
                 self.restart_log(fetched.partition, fetched.log_start, ctx);
             }
+            ErrorCode::OffsetMovedToTieredStorage => {
+                if !self.follow_after_store(&fetched, ctx) {
+                    self.fetchers.or_default(leader).delay(fetched.partition, until);
+                }
+            }
             _ => following.delayed_until = until,
         }
     }

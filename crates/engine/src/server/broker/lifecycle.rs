@@ -83,6 +83,7 @@ impl Broker {
         self.isr_check = Alarm::default();
         self.checkpoint = Alarm::default();
         self.log_tasks = super::log_manager::LogTasks::default();
+        self.remote_reads = super::remote_read::RemoteReads::default();
         self.peers = super::peers::Peers::new(&self.config);
         self.has_caught_up = false;
         self.lives += 1;

@@ -1,7 +1,7 @@
 //! The broker's work on its logs in the background: retention and compaction (`LogManager`, `LogCleaner`). Each replica
 //! does this by itself, so replicas can have different segments.
 
-use super::Broker;
+use super::{Broker, Replica};
 use crate::base::{ErrorCode, Offset, PartitionId, TopicId};
 use crate::log::{Breach, CleanupPolicy, LogConfig};
 use crate::node::{Alarm, BrokerTimer, Bug, CoordinatorTimer, Ctx};
@@ -16,6 +16,7 @@ pub(super) struct LogTasks {
     cleaner: Alarm,
     offsets_retention: Alarm,
     pub(super) flusher: Alarm,
+    pub(super) remote_log: Alarm,
 }
 
 impl Broker {
@@ -90,6 +91,9 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
+        if replica.log.config().copies() && breach != Breach::StartOffset {
+            return self.free_copied_segments(partition, breach, ctx);
+        }
         let now = ctx.now() + u64::from(ctx.has_bug(Bug::RetentionTooEarly)) * 1_000_000;
         let Some(deletion) = replica.log.delete_old_segments(breach, replica.high_watermark, now) else {
             return;
@@ -116,7 +120,7 @@ impl Broker {
         let now = ctx.now();
         let at = now + self.config.log_cleaner_backoff_us;
         self.log_tasks.cleaner.arm(at, BrokerTimer::LogCleaner, ctx);
-        let has_closed_segments = |(partition, replica): (_, &super::Replica)| {
+        let has_closed_segments = |(partition, replica): (_, &Replica)| {
             (self.has_caught_up && replica.log.segments().len() > 1).then_some(partition)
         };
         for partition in self.replicas().filter_map(has_closed_segments).collect::<Vec<_>>() {
@@ -180,15 +184,7 @@ impl Broker {
             } else if !replica.log.config().cleanup.delete && replica.log.config().cleanup.compact {
                 return Err(ErrorCode::PolicyViolation);
             }
-            for entry in replica.log.entries_between(replica.log.start(), before) {
-                let offsets = entry.end_offset().min(before) - entry.base_offset;
-                ctx.deleted(
-                    partition,
-                    &entry.batch,
-                    0..offsets as u32,
-                    replica.log.is_aborted(entry),
-                );
-            }
+            replica.report_deleted(partition, before, ctx);
             replica.log.delete_records_before(before);
             Ok(replica.log.start())
         })?;
@@ -203,5 +199,15 @@ impl Broker {
             ctx.record(Fact::AdminRefused { error });
         }
         self.drain_held(ctx);
+    }
+}
+
+impl Replica {
+    /// Reports that the records before an offset go as the settings or an administrator say, so that they are not lost.
+    pub(super) fn report_deleted(&self, partition: PartitionId, before: Offset, ctx: &mut Ctx) {
+        for entry in self.log.entries_between(self.log.start(), before) {
+            let offsets = entry.end_offset().min(before) - entry.base_offset;
+            ctx.deleted(partition, &entry.batch, 0..offsets as u32, self.log.is_aborted(entry));
+        }
     }
 }

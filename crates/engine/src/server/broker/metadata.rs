@@ -1,6 +1,7 @@
 //! Applies metadata changes to a broker's replicas.
 
 use super::Broker;
+use super::remote_log::delete_remote;
 use super::replica::{Replica, ReplicaChange};
 use crate::base::{BrokerSet, EventId, PartitionId, ShortMap};
 use crate::node::Ctx;
@@ -49,6 +50,9 @@ impl Broker {
             self.configure_logs(); // Logs are opened with the current settings.
         }
         self.apply_partitions(&changed, ctx);
+        if self.config.has_remote_store && (has_new_configs || !changed.is_empty()) {
+            self.wake_remote_log_task(ctx);
+        }
         self.configure_logs();
     }
 
@@ -162,6 +166,10 @@ impl Broker {
     /// Deletes a replica that was reassigned to another broker (`ReplicaManager.stopPartitions`).
     fn drop_replica(&mut self, partition: PartitionId, ctx: &mut Ctx) {
         if let Some(replica) = self.replicas.remove(partition) {
+            // The leader of a deleted topic tries once (`RemoteLogManager.stopPartitions`).
+            if replica.is_leader() && self.image.is_deleted(partition.topic) {
+                delete_remote(partition, &|_| true, ctx);
+            }
             self.disk.delete_log(replica.log.disk_bytes(ctx.now()), ctx.now());
             self.behind.remove(&partition);
             self.unfollow(partition);

@@ -42,6 +42,8 @@ mod producer_ids;
 mod purgatory;
 mod quota;
 mod read_replica;
+mod remote_log;
+mod remote_read;
 mod replica;
 mod security;
 mod share;
@@ -108,6 +110,7 @@ pub struct Broker {
     isr_check: Alarm,
     checkpoint: Alarm,
     log_tasks: log_manager::LogTasks,
+    remote_reads: remote_read::RemoteReads,
     peers: peers::Peers,
     /// Whether this process has applied its own registration and acts on metadata.
     has_caught_up: bool,
@@ -155,6 +158,7 @@ impl Broker {
             isr_check: Alarm::default(),
             checkpoint: Alarm::default(),
             log_tasks: log_manager::LogTasks::default(),
+            remote_reads: remote_read::RemoteReads::default(),
             peers: peers::Peers::new(&config),
             has_caught_up: false,
             lives: 0,

@@ -13,7 +13,7 @@ impl Broker {
     pub(super) fn list_offsets(&mut self, to: ReplyTo, request: &ListOffsetsRequest, ctx: &mut Ctx) {
         let listed = |wanted: &ListOffsetsPartition| {
             self.leader_in_epoch(wanted.partition, wanted.current_leader_epoch)
-                .and_then(|replica| replica.listed(wanted, request.isolation, ctx.now()))
+                .and_then(|replica| replica.listed(wanted, request.isolation, ctx))
                 .unwrap_or_else(|error| ListedOffset::refused(wanted.partition, error))
         };
         let partitions = request.partitions.iter().map(listed).collect();
@@ -45,11 +45,18 @@ impl Replica {
         &self,
         wanted: &ListOffsetsPartition,
         isolation: IsolationLevel,
-        now: Micros,
+        ctx: &mut Ctx,
     ) -> Result<ListedOffset, ErrorCode> {
-        let offset = self.list_offset(wanted.spec, isolation, now)?;
+        let offset = self.list_offset(wanted.spec, isolation, ctx.now())?;
         let entry = self.log.entries_from(offset).next();
-        let by_time = entry.filter(|_| !matches!(wanted.spec, OffsetSpec::Earliest | OffsetSpec::Latest));
+        let is_by_time = matches!(
+            wanted.spec,
+            OffsetSpec::Timestamp(_) | OffsetSpec::Since(_) | OffsetSpec::ByDuration(_) | OffsetSpec::MaxTimestamp
+        );
+        if is_by_time && self.is_only_remote(offset) {
+            self.read_remote(wanted.partition, offset, false, ctx)?;
+        }
+        let by_time = entry.filter(|_| is_by_time);
         Ok(ListedOffset {
             partition: wanted.partition,
             error: ErrorCode::None,
@@ -80,12 +87,15 @@ impl Replica {
         let since = |timestamp| readable(self.log.offset_for_timestamp(timestamp));
         let found = match spec {
             OffsetSpec::Earliest => Some(self.log.start()),
+            OffsetSpec::EarliestLocal => Some(self.log.local_start()),
             _ if !self.knows_latest_offset() => return Err(ErrorCode::OffsetNotAvailable),
             OffsetSpec::Latest => Some(end),
             OffsetSpec::Timestamp(from_us) => since(from_us.cast_signed()).or(Some(end)),
             OffsetSpec::Since(timestamp) => since(timestamp),
             OffsetSpec::ByDuration(us) => since(now.cast_signed().saturating_sub_unsigned(us)),
             OffsetSpec::MaxTimestamp => readable(self.log.offset_of_max_timestamp()),
+            OffsetSpec::LatestTiered => self.log.latest_tiered().filter(|offset| *offset < end),
+            OffsetSpec::EarliestPendingUpload => self.log.earliest_pending_upload().filter(|offset| *offset < end),
         };
         Ok(found.unwrap_or(UNKNOWN_OFFSET))
     }

@@ -76,7 +76,7 @@ impl Replica {
     /// `LogLoader`).
     pub(super) fn restarted(&self) -> Self {
         Self {
-            high_watermark: self.checkpoint.clamp(self.log.start(), self.log.end()),
+            high_watermark: self.checkpoint.clamp(self.log.local_start(), self.log.end()),
             log: self.log.clone(),
             truncation: self.truncation.clone(),
             checkpoint: self.checkpoint,

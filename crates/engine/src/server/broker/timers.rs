@@ -37,6 +37,8 @@ impl Broker {
             BrokerTimer::LogRetention => self.on_retention_timer(ctx),
             BrokerTimer::LogCleaner => self.on_cleaner_timer(ctx),
             BrokerTimer::LogFlusher => self.on_flusher_timer(ctx),
+            BrokerTimer::RemoteLogTask => self.on_remote_log_timer(ctx),
+            BrokerTimer::RemoteRead => self.on_remote_read_timer(ctx),
             BrokerTimer::OffsetsRetention => self.on_offsets_retention_timer(ctx),
             BrokerTimer::ParkedShareFetch => self.on_share_fetch_timeout(ctx),
             BrokerTimer::ShareLocks => self.on_share_locks(ctx),

@@ -194,12 +194,13 @@ impl Controller {
         let topic = self.topic_named(topic)?;
         let known = self.image.topics.get(&topic).and_then(|known| known.log.clone());
         let mut config = known.unwrap_or_default();
+        let was_tiered = config.is_tiered;
         match change {
             LogChange::Retention(time) => Arc::make_mut(&mut config).retention = *time,
             LogChange::Cleanup(policy) => Arc::make_mut(&mut config).cleanup = *policy,
             LogChange::All(all) => config = all.clone(),
         }
-        if config.has_conflicting_lags() {
+        if config.has_conflicting_lags() || config.check_tiers(was_tiered, self.config.has_remote_store).is_err() {
             return Err(ErrorCode::InvalidConfig);
         }
         ctx.record_as_cause(Fact::TopicConfigured { topic });

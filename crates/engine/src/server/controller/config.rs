@@ -68,5 +68,7 @@ config! {
         pub version: KafkaVersion = KafkaVersion::V4_4,
         /// The levels of the new cluster. The world sets them.
         pub formatted: FeatureLevels = FeatureLevels::default(),
+        /// `remote.log.storage.system.enable`.
+        pub has_remote_store: bool = false,
     }
 }

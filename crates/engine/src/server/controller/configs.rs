@@ -54,6 +54,7 @@ impl Controller {
             .ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let (mut unclean, mut min_insync_replicas) = (state.unclean, state.min_insync_replicas);
         let mut log: LogConfig = state.log.as_deref().cloned().unwrap_or_default();
+        let was_tiered = log.is_tiered;
         for entry in entries {
             match &*entry.name {
                 MINIMUM => min_insync_replicas = copies(entry),
@@ -61,7 +62,7 @@ impl Controller {
                 name => log.set_text(name, entry.value.as_deref()),
             }
         }
-        if log.has_conflicting_lags() {
+        if log.has_conflicting_lags() || log.check_tiers(was_tiered, self.config.has_remote_store).is_err() {
             return Err(ErrorCode::InvalidConfig);
         }
         let cause = ctx.record_as_cause(Fact::TopicConfigured { topic });

@@ -185,6 +185,13 @@ impl Controller {
             }
         }
         check_configs(entries)?;
+        if let Some(topic) = entries.first().and_then(|entry| entry.resource.strip_prefix("topics/")) {
+            let log = self.image.topic(topic).and_then(|(_, state)| state.log.clone());
+            let mut changes = entries.iter().map(|entry| (&*entry.name, entry.value.as_deref()));
+            log.unwrap_or_default()
+                .check_tiers_with(&mut changes, self.config.has_remote_store)
+                .map_err(|message| AdminRefusal::new(ErrorCode::InvalidConfig, message))?;
+        }
         if self.image.configs.has_room_for(entries) {
             return Ok(());
         }

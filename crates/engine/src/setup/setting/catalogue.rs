@@ -19,7 +19,7 @@ use crate::client::consumer::consumer_settings;
 use crate::client::defaults::ClientLibrary;
 use crate::client::producer::partitioner_class::PartitionerClass;
 use crate::client::producer::producer_settings;
-use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, MaxRecords, Ratio, log_settings};
+use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, MaxRecords, Ratio, Signed, log_settings};
 use crate::server::broker::broker_settings;
 use crate::server::controller::controller_settings;
 use crate::server::coordinator::{coordinator_settings, transaction_settings};

@@ -4,7 +4,7 @@ use super::forms::{Written, each, list};
 use super::kind::wrong;
 use crate::apps::workload::ProducerClock;
 use crate::base::Micros;
-use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, MaxRecords, Ratio};
+use crate::log::{CleanupPolicy, MaxBytes, MaxMillis, MaxRecords, Ratio, Signed};
 use crate::setup::{Limits, decimal};
 use crate::wire::OffsetSpec;
 
@@ -60,6 +60,19 @@ impl Written for MaxBytes {
 
     fn write(&self) -> String {
         self.0.map_or_else(|| "-1".to_owned(), |bytes| bytes.to_string())
+    }
+}
+
+impl<const LEAST: i64> Written for Signed<LEAST> {
+    const ALLOWED: &'static str = ["a whole number from -1 on", "a whole number from -2 on"][(LEAST < -1) as usize];
+
+    fn read(text: &str) -> Result<Self, String> {
+        let number = text.trim().parse().ok().filter(|number| *number >= LEAST);
+        number.map(Self).ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        self.0.to_string()
     }
 }
 

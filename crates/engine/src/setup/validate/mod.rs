@@ -88,6 +88,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         (Scope::Group, zones::client_rack),
         (Scope::Run, |setup, _| controllers(setup)),
         (Scope::Topic, compaction_lags),
+        (Scope::Topic, tiers),
         (Scope::Topic, flusher),
         (Scope::Topic, delivery),
         (Scope::Topic, idempotence),
@@ -160,6 +161,22 @@ fn copies(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
         return problem(["replication.factor", "brokers"], message);
     }
     Ok(())
+}
+
+fn tiers(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
+    let log = &setup.topics[topic].log;
+    if log.is_tiered && !setup.broker.has_remote_store {
+        return problem(
+            ["remote.log.storage.system.enable", "remote.storage.enable"],
+            "remote.storage.enable needs remote.log.storage.system.enable".to_owned(),
+        );
+    }
+    log.check_tiers(false, true).or_else(|message| {
+        problem(
+            ["remote.storage.enable"],
+            format!("Kafka refuses remote.storage.enable: {message}"),
+        )
+    })
 }
 
 fn compaction_lags(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {

@@ -141,6 +141,17 @@ impl World {
                 return self.had_no_effect(command, "the disk has no limit");
             }
             Command::SlowDisk { broker, bytes_per_s } => return self.set_disk(*broker, *bytes_per_s, cause),
+            Command::StoreFails(_) | Command::StoreWorks | Command::SlowStore(_)
+                if !self.setup.broker.has_remote_store =>
+            {
+                return self.had_no_effect(
+                    command,
+                    "there is no remote store: see remote.log.storage.system.enable",
+                );
+            }
+            Command::StoreFails(call) => return self.remote_store.refuse(*call),
+            Command::StoreWorks => return self.remote_store.recover(),
+            Command::SlowStore(read_us) => return self.remote_store.set_read_time(*read_us),
             Command::Cut { from, to, both_ways } => {
                 self.cut(*from, *to);
                 if *both_ways {

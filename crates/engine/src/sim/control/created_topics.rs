@@ -3,6 +3,7 @@
 
 use crate::apps::workload::Workload;
 use crate::base::{ErrorCode, EventId, NodeId};
+use crate::log::LogConfig;
 use crate::node::NodeCommand;
 use crate::server::coordinator::is_internal_topic;
 use crate::setup::{Limits, Setup};
@@ -55,6 +56,8 @@ impl World {
         check_topic_name(name).map_err(|_| ErrorCode::InvalidRequest)?;
         // Kafka creates no topic whose configs are wrong (`ReplicationControlManager.createTopics`).
         check_configs(&configs_in(name, fields))?;
+        let tiers = LogConfig::default().check_tiers_with(&mut fields.iter(), self.setup.broker.has_remote_store);
+        tiers.map_err(|_| ErrorCode::InvalidConfig)?;
         // -1 asks for the broker's default.
         let is_no_number =
             |field: &str| fields.get(field).is_some_and(|text| text != "-1") && fields.number(field).is_none();

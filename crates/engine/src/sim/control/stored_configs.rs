@@ -49,7 +49,12 @@ fn is_simulated(entry: &ConfigEntry) -> bool {
             | "errors.deadletterqueue.group.enable"
             | "follower.replication.throttled.replicas",
         )
-        | ("brokers", "follower.replication.throttled.rate") => true,
+        | (
+            "brokers",
+            "follower.replication.throttled.rate"
+            | "follower.fetch.last.tiered.offset.enable"
+            | "remote.fetch.max.wait.ms",
+        ) => true,
         ("topics", name) => is_of_log(name) && !is_internal_topic(entity),
         ("brokers", "min.insync.replicas") => entity.is_empty(),
         ("brokers", name) => ConfigDefinition::from_synonym(name).is_some_and(|of_topic| is_of_log(of_topic.name)),

@@ -53,6 +53,7 @@ impl World {
                 Fact::BecameLeader { partition, .. }
                 | Fact::LeaderLost { partition, .. }
                 | Fact::UnflushedLost { partition, .. }
+                | Fact::RemoteSegmentDeleted { partition, .. }
                 | Fact::SegmentsDeleted {
                     partition,
                     as_leader: true,

@@ -37,6 +37,9 @@ impl World {
         if !self.network.is_sound() {
             self.execute(&Command::Heal);
         }
+        if self.remote_store.has_fault() {
+            self.execute(&Command::StoreWorks);
+        }
         if self.has_fallen_behind() {
             self.execute(&Command::CatchUp);
         }

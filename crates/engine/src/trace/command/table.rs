@@ -9,7 +9,7 @@ use crate::apps::workload::{KeyDistribution, KeyRule, SendLimit};
 use crate::base::{
     BrokerId, BrokerList, KeyId, Limits, Micros, NodeId, NodeSet, Offset, RestartOrder, Scope, ServiceWrites,
 };
-use crate::log::{CleanupPolicy, MaxMillis};
+use crate::log::{CleanupPolicy, MaxMillis, StoreCall};
 use crate::trace::text::{Field, FieldValue};
 use crate::wire::{KafkaVersion, OffsetSpec, QuotaType, ResetTo, Schema, SeekTo};
 use std::hash::{Hash, Hasher};
@@ -341,6 +341,37 @@ commands! {
             trace "disk of {broker} takes {bytes_per_s} bytes/s"
             page "slowed the disk of {broker} to {bytes_per_s} bytes/s"
             fault "slow the disk of {broker}";
+
+    /// Lets the remote store of tiered storage refuse such calls, or all, until [`Command::StoreWorks`].
+    100 StoreFails(call: Option<StoreCall>)
+        | (None) []
+            file "store:down" "store:down"
+                "makes the remote store of tiered storage refuse all calls; `store:no-writes`, `store:no-reads` and \
+                 `store:no-deletes` refuse one kind"
+            button "Take the remote store down" "Nothing is copied or freed, and old records cannot be read."
+            trace "store down" page "took the remote store down" fault "store down"
+        | (Some(StoreCall::Write)) [] file "store:no-writes"
+        | (Some(StoreCall::Read)) [] file "store:no-reads"
+        | (Some(StoreCall::Delete)) [] file "store:no-deletes"
+        | (Some(call)) [call]
+            trace "store refuses to {call}" page "made the remote store refuse to {call}" fault "store fails";
+
+    /// Ends the refusals of the remote store.
+    101 StoreWorks
+        | {} []
+            file "store:up"
+            button "Bring the remote store back" "The leaders copy what has piled up."
+            trace "store up" page "brought the remote store back" mark "store up";
+
+    /// Sets how long the remote store needs for a read.
+    102 SlowStore(read_us: Micros)
+        | (read_us) [read_us]
+            file "slow-store:{read_us}" "slow-store:700" "makes each read from the remote store take 700 ms"
+            limit read_us 1_000..=3_600_000_000, "slow-store must be {} ms for a read"
+            button "Remote store: {read_us} ms per read" "A broker waits only for remote.fetch.max.wait.ms."
+            trace "store reads in {read_us} µs"
+            page "set a read from the remote store to {read_us:ms} ms"
+            mark "store changes speed";
 
     /// Holds all messages between these nodes until the network is healed. The nodes are not told.
     7 Cut { from: NodeSet, to: NodeSet, both_ways: bool }
@@ -690,7 +721,7 @@ commands! {
             trace "reset offsets of {group} to what came from {since_us} µs on"
             page "asked to reset the offsets of {group} to the time {since_us:ms} ms"
             mark "reset offsets"
-        | { group, to: ResetTo::All(OffsetSpec::Since(_) | OffsetSpec::ByDuration(_) | OffsetSpec::MaxTimestamp) } [group]
+        | { group, to: ResetTo::All(_) } [group]
             trace "reset offsets of {group} by timestamp"
             page "asked to reset the offsets of {group} by the timestamps of records"
             mark "reset offsets"

@@ -28,6 +28,45 @@ macro_rules! logs { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! 
         trace "dropped {partition}, which ended at {from}; starts at {to}",
         page "dropped its copy of {partition}, which ended at {from}: the leader's log starts only at {to}",
         settings &["retention.ms", "retention.bytes"],
+    /// Broker as leader: it copied a closed segment to the remote store.
+    236 SegmentCopied { partition: PartitionId, first: Offset, last: Offset } =>
+        trace "copied {partition}@{first} to {last} to the store",
+        page "copied offsets {first} to {last} of {partition} to the remote store",
+        settings &["remote.storage.enable", "remote.log.manager.task.interval.ms"],
+        event "segment copied" "the leader copies a segment to the remote store",
+    /// Broker: local retention removed copied segments from its disk.
+    237 SegmentsFreed { partition: PartitionId, segments: u32, local_start: Offset, as_leader: bool } is MILESTONE =>
+        trace "freed {segments} segments of {partition}: the disk starts at {local_start}",
+        page "freed {segments:segment} of {partition}: offsets before {local_start} are only in the remote store",
+        settings &["local.retention.ms", "local.retention.bytes"],
+        event "segments freed" "local retention frees copied segments at the leader" if as_leader,
+    /// Broker: it read from a remote segment for a client. A read that `is_late` is thrown away.
+    238 RemoteRead { partition: PartitionId, first: Offset, last: Offset, is_late: bool } =>
+        trace if is_late { "gave up on {partition}@{first} to {last} in the store" } else { "read {partition}@{first} to {last} in the store" },
+        page if is_late {
+            "threw a read of {partition} away: the remote store needs longer than remote.fetch.max.wait.ms"
+        } else {
+            "read the segment with offsets {first} to {last} of {partition} from the remote store"
+        },
+        settings &["local.retention.ms", "remote.fetch.max.wait.ms"],
+        event "remote read" "a broker reads from the remote store" if !is_late,
+        event "remote read too slow" "a broker throws a slow read from the remote store away" if is_late,
+    /// Broker as leader: it deleted a segment in the remote store.
+    239 RemoteSegmentDeleted { partition: PartitionId, first: Offset, last: Offset } is MILESTONE =>
+        trace "deleted {partition}@{first} to {last} in the store",
+        page "deleted offsets {first} to {last} of {partition} in the remote store: they are not part of its log",
+        settings &["retention.ms", "retention.bytes"],
+        event "remote segment deleted" "the leader deletes a segment in the remote store",
+    /// Broker: the remote store refused a call about a segment.
+    240 StoreRefused { partition: PartitionId, first: Offset, last: Offset, call: StoreCall } =>
+        trace "could not {call} {partition}@{first} to {last} in the store",
+        page "could not {call} offsets {first} to {last} of {partition}: the remote store refuses",
+        event "store refused" "the remote store refuses a call",
+    /// Broker as follower: it took leader epochs and producers from a remote segment, and copies only later records.
+    241 FollowsAfterStore { partition: PartitionId, first: Offset, last: Offset } is MILESTONE =>
+        trace "took the state of {partition}@{first} to {last} from the store",
+        page "does not copy the old records of {partition}: the remote store has them up to offset {last}",
+        settings &["local.retention.ms", "follower.fetch.last.tiered.offset.enable"],
     /// Consumer: the leader has named a follower in its rack, its preferred read replica (KIP-392).
     167 ReadsFromFollower { partition: PartitionId, broker: BrokerId } is MILESTONE =>
         trace "reads {partition} from follower {broker}",

@@ -41,7 +41,7 @@ use crate::base::{
     ProducerId, QuorumEpoch, TopicId,
 };
 use crate::handover::Destination;
-use crate::log::{Breach, FailureWhy, TransactionState};
+use crate::log::{Breach, FailureWhy, StoreCall, TransactionState};
 use crate::wire::{Api, QuorumRole, QuotaType};
 use std::hash::{Hash, Hasher};
 

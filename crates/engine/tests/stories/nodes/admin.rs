@@ -151,10 +151,15 @@ impl<'a> Player<'a> {
     }
 }
 
-/// The lines without stack traces and log lines, and without the addresses, ids and folders of one cluster.
+/// The lines without stack traces and log lines, and without the addresses, ids and folders of one cluster. The
+/// console does not list internal configs.
 fn comparable_lines<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
-    let is_noise =
-        |line: &str| line.is_empty() || ["\tat ", "\t...", "[20"].iter().any(|start| line.starts_with(start));
+    let is_noise = |line: &str| {
+        line.is_empty()
+            || ["\tat ", "\t...", "[20", " (org."]
+                .iter()
+                .any(|start| line.starts_with(start))
+    };
     let values = [
         ("--bootstrap-server ", ' '),
         ("TopicId: ", '\t'),
@@ -169,5 +174,6 @@ fn comparable_lines<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
     lines
         .filter(|line| !is_noise(line))
         .map(|line| values.into_iter().fold(line.to_owned(), without))
+        .map(|line| line.replace("internal.segment.bytes=1000,", ""))
         .collect()
 }

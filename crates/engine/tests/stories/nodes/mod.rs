@@ -3,6 +3,7 @@
 
 mod admin;
 mod clients;
+mod tiered;
 mod upgrades;
 
 use crate::Played;
@@ -27,6 +28,7 @@ struct Player<'a> {
     terminal: Terminal,
     /// The topic of the steps that name none.
     topic: &'a str,
+    seen: tiered::Seen,
     differences: Vec<String>,
 }
 
@@ -57,6 +59,7 @@ fn setup_of(story: &Value) -> Result<Setup, Needs> {
 
 impl<'a> Player<'a> {
     fn new(story: &'a Value, phase_us: Micros) -> Result<Self, Needs> {
+        tiered::check_not_off_and_on(story)?;
         let world = World::new(&setup_of(story)?);
         let mut program = Program::from_world(world, crate::log::topics_of(story));
         program.wait(5 * SECOND + phase_us);
@@ -65,6 +68,7 @@ impl<'a> Player<'a> {
             program,
             terminal: Terminal::default(),
             topic: text(&story["id"]),
+            seen: tiered::Seen::default(),
             differences: Vec::new(),
         })
     }
@@ -120,6 +124,8 @@ impl<'a> Player<'a> {
                 self.tool(step)?;
                 return Ok(None);
             }
+            "state" | "store" | "store_calls" | "fetch" | "offsets" | "offsetsForTimes" | "deleteRecords"
+            | "erase_disk" => return self.act_on_tiers(step),
             "producer" | "consumer" => self.open(step)?,
             "send" | "tx" | "subscribe" | "assign" | "poll" | "commit" | "seek" | "position" | "close" => {
                 self.call(step)?
@@ -129,6 +135,9 @@ impl<'a> Player<'a> {
     }
 
     fn wait_until(&mut self, step: &'a Value) -> Result<bool, Needs> {
+        if let Some(is_there) = self.wait_for_offset(step) {
+            return Ok(is_there);
+        }
         let what = text(&step["what"]);
         let count = what.strip_suffix(" replicas are in sync");
         let count: usize = count
@@ -170,6 +179,13 @@ impl<'a> Player<'a> {
     fn id_of(&self, broker: BrokerId) -> u32 {
         self.program.world.setup().broker_ids.of(broker)
     }
+}
+
+/// Fails if a step has an argument that is not among the `known` words, and so would be ignored.
+fn check_arguments(step: &Value, known: &str) -> Result<(), Needs> {
+    let known = || known.split(' ').chain(["do", "at_ms", "took_ms", "topic", "result"]);
+    let unknown = fields(step).find(|(name, _)| known().all(|word| word != *name));
+    unknown.map_or(Ok(()), |(name, _)| Err(format!("{name} in the step {}", step["do"])))
 }
 
 /// A result without the words of its error. Only the first class of an exception is compared.

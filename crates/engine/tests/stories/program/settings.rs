@@ -76,6 +76,7 @@ impl Settings {
     fn check(&self) -> Result<(), Refusal> {
         let mut setup = self.0.clone();
         setup.groups[0].consumer.group = "any".into();
+        setup.broker.has_remote_store = true;
         validate(&setup).map_err(|_| Refusal::Invalid)
     }
 

@@ -299,6 +299,7 @@ impl LittleWorld {
             trace: &mut self.trace,
             dictionary: &self.dictionary,
             share_states: &mut crate::server::share::ShareStates::default(),
+            remote_store: &mut crate::log::RemoteStore::default(),
             record_limit: u64::MAX,
             bug: None,
         };

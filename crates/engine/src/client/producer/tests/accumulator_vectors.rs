@@ -153,6 +153,7 @@ impl Replay {
             trace: &mut self.trace,
             dictionary: &self.dictionary,
             share_states: &mut crate::server::share::ShareStates::default(),
+            remote_store: &mut crate::log::RemoteStore::default(),
             record_limit: u64::MAX,
             bug: None,
         };

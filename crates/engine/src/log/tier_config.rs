@@ -1,0 +1,116 @@
+//! The settings of tiered storage together: the limits that follow from them, and what Kafka refuses.
+
+use super::LogConfig;
+
+/// A number as Kafka writes it, where the values from `LEAST` to -1 have a meaning of their own.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Signed<const LEAST: i64>(pub i64);
+
+/// The value of `local.retention.*` that stands for that of `retention.*`.
+const AS_TOTAL: i64 = -2;
+
+/// The ends of the names of the two kinds of limits, in the order of the arrays here.
+const UNITS: [&str; 2] = ["ms", "bytes"];
+
+impl LogConfig {
+    /// Whether closed segments go to the store. Only then does `local.retention.*` count.
+    #[inline]
+    pub fn copies(&self) -> bool {
+        self.is_tiered && !self.is_copy_disabled
+    }
+
+    /// `retention.ms` and `retention.bytes`; -1 for no limit.
+    fn total_limits(&self) -> [i64; 2] {
+        let limits = [self.retention.0.map(|us| us / 1_000), self.retention_bytes.0];
+        limits.map(|limit| limit.map_or(-1, u64::cast_signed))
+    }
+
+    fn local_limits(&self) -> [i64; 2] {
+        [self.local_retention_ms.0, self.local_retention_bytes.0]
+    }
+
+    /// How long in µs, and how many bytes, a disk keeps. `None` for no limit.
+    pub fn disk_limits(&self) -> [Option<u64>; 2] {
+        let (total, local) = ([self.retention.0, self.retention_bytes.0], self.local_limits());
+        [0, 1].map(|unit| match local[unit] {
+            limit if limit != AS_TOTAL && self.copies() => in_engine_units(limit, unit),
+            _ => total[unit],
+        })
+    }
+
+    /// `remote.copy.lag.ms` in µs, and `remote.copy.lag.bytes`. With -1 they are the limits of the disk.
+    pub(super) fn copy_lags(&self) -> [Option<u64>; 2] {
+        let lags = [self.copy_lag_ms.0, self.copy_lag_bytes.0];
+        [0, 1].map(|unit| in_engine_units(lags[unit], unit).or(self.disk_limits()[unit]))
+    }
+
+    /// Checks the settings of tiered storage (`LogConfig.validateTopicLogConfigValues`). `was_tiered` is about the
+    /// topic before a change, and `has_store` is the brokers' `remote.log.storage.system.enable`.
+    ///
+    /// # Errors
+    /// The message of Kafka's `InvalidConfigurationException`.
+    pub fn check_tiers(&self, was_tiered: bool, has_store: bool) -> Result<(), String> {
+        let refusal = match self.is_tiered {
+            false if was_tiered && !self.deletes_on_disable => {
+                "It is invalid to disable remote storage without deleting remote data. If you want to keep the remote \
+                 data and turn to read only, please set `remote.storage.enable=true,remote.log.copy.disable=true`. If \
+                 you want to disable remote storage and delete all remote data, please set \
+                 `remote.storage.enable=false,remote.log.delete.on.disable=true`."
+            }
+            false => return Ok(()),
+            true if !has_store => {
+                "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log \
+                 storage."
+            }
+            true if self.cleanup.compact => {
+                "Remote log storage only supports topics with cleanup.policy=delete or cleanup.policy being an empty \
+                 list."
+            }
+            true => return self.check_limits(1).and_then(|()| self.check_limits(0)),
+        };
+        Err(refusal.to_owned())
+    }
+
+    fn check_limits(&self, place: usize) -> Result<(), String> {
+        let (unit, total, local) = (UNITS[place], self.total_limits()[place], self.local_limits()[place]);
+        let lag = [self.copy_lag_ms.0, self.copy_lag_bytes.0][place];
+        let effective = if local == AS_TOTAL { total } else { local };
+        let invalid = format!("Invalid value {local} for configuration local.retention.{unit}: Value must not be");
+        Err(if total >= 0 && local == -1 {
+            format!("{invalid} -1 as retention.{unit} value is set as {total}.")
+        } else if total >= 0 && local > total {
+            format!("{invalid} more than retention.{unit} property value: {total}")
+        } else if self.is_copy_disabled && effective != total {
+            format!(
+                "When `remote.log.copy.disable` is set to true, the `local.retention.{unit}` and `retention.{unit}` \
+                 must be set to the identical value because there will be no more logs copied to the remote storage."
+            )
+        } else if effective >= 0 && lag > effective {
+            format!(
+                "Invalid value {lag} for configuration remote.copy.lag.{unit}: Value must not exceed \
+                 local.retention.{unit} (effective value: {effective})"
+            )
+        } else {
+            return Ok(());
+        })
+    }
+
+    /// The same for this topic after these configs are set, or with `None` deleted.
+    ///
+    /// # Errors
+    /// Those of [`LogConfig::check_tiers`].
+    pub fn check_tiers_with(
+        &self,
+        changes: &mut dyn Iterator<Item = (&str, Option<&str>)>,
+        has_store: bool,
+    ) -> Result<(), String> {
+        let mut changed = self.clone();
+        changes.for_each(|(name, value)| changed.set_text(name, value));
+        changed.check_tiers(self.is_tiered, has_store)
+    }
+}
+
+/// A limit in µs or in bytes. `None` for a negative one.
+fn in_engine_units(limit: i64, unit: usize) -> Option<u64> {
+    Some(u64::try_from(limit).ok()?.saturating_mul([1_000, 1][unit]))
+}

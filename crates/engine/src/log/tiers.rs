@@ -1,0 +1,177 @@
+//! A log with two tiers: which segments are copied to the remote store, freed on the disk, and deleted there
+//! (`RemoteLogManager`, `UnifiedLog`).
+//!
+//! A [`Log`] keeps the batches of freed segments, from its start offset on. So whatever only looks at a run finds each
+//! record in one place. A broker serves them only if the store has them and answers.
+
+use super::{Breach, Log, LogEntry, RemoteSegment, Segment, Timestamp};
+use crate::base::{Micros, Offset};
+use std::rc::Rc;
+
+/// The segments of one partition in the store.
+type Stored<'a> = &'a [Rc<RemoteSegment>];
+
+impl Log {
+    /// The first offset on the disk. Offsets from [`Log::start`] to this one are only in the store.
+    #[inline]
+    pub fn local_start(&self) -> Offset {
+        self.start.max(self.segments[0].base)
+    }
+
+    /// The offset up to which the store has this log's records now (`RemoteLogManager.findHighestRemoteOffset`).
+    pub(crate) fn copied_end(&self, stored: Stored) -> Option<Offset> {
+        stored.iter().filter_map(|remote| self.shared_end(remote)).max()
+    }
+
+    fn shared_end(&self, remote: &RemoteSegment) -> Option<Offset> {
+        remote.shared_end(self.epochs(), self.end())
+    }
+
+    /// The last offset that the broker has seen in the store. It stays when that segment is deleted
+    /// (`UnifiedLog.highestOffsetInRemoteStorage`).
+    pub fn latest_tiered(&self) -> Option<Offset> {
+        self.tiered_end.checked_sub(1).filter(|_| self.config.is_tiered)
+    }
+
+    pub(crate) fn note_copied(&mut self, stored: Stored) {
+        let end = self.tiered_end.max(self.copied_end(stored).unwrap_or(0));
+        self.tiered_end = if self.config.is_tiered { end } else { 0 };
+    }
+
+    /// The first offset that is still to be copied, if the broker knows it (KIP-1023).
+    pub(crate) fn earliest_pending_upload(&self) -> Option<Offset> {
+        match self.latest_tiered() {
+            Some(last) => Some(self.start.max(last + 1)),
+            None => Some(self.start).filter(|start| self.config.is_tiered && *start == self.local_start()),
+        }
+    }
+
+    /// A copy for the store of the segment with the offset `from`. It must be closed, and before the last stable offset
+    /// (`RLMCopyTask.candidateLogSegments`).
+    pub(crate) fn next_copy(&self, from: Offset, high_watermark: Offset, now: Timestamp) -> Option<RemoteSegment> {
+        let place = self.segment_of(self.start.max(from));
+        let (segment, end) = (self.segments[place], self.segments.get(place + 1)?.base);
+        let is_due = self.config.copies() && end <= self.last_stable(high_watermark) && !self.delays_copy(place, now);
+        is_due.then(|| RemoteSegment {
+            segment,
+            end,
+            entries: self.entries_between(segment.base, end).cloned().collect(),
+            epochs: self.epochs().clone(),
+        })
+    }
+
+    /// Whether a segment is within all lags that have a limit. A lag of 0 is always over.
+    fn delays_copy(&self, place: usize, now: Timestamp) -> bool {
+        let [time_us, bytes] = self.config.copy_lags();
+        let age_us = u64::try_from(now - self.segments[place].largest_timestamp()).unwrap_or(u64::MAX);
+        let later = self.segments[place + 1..].iter();
+        let later_bytes: u64 = later.map(|segment| u64::from(segment.bytes)).sum();
+        time_us.or(bytes).is_some()
+            && time_us.is_none_or(|lag| age_us < lag)
+            && bytes.is_none_or(|lag| later_bytes < lag)
+    }
+
+    /// Frees the segments that have passed a limit of `local.retention.*` and are copied. Closes the active segment if
+    /// it is the next one to go (`UnifiedLog.deletableSegments`). Returns the number of freed segments.
+    pub(crate) fn free_copied(&mut self, breach: Breach, stored: Stored, high_watermark: Offset, now: Micros) -> usize {
+        let due = self.deletable(breach, high_watermark, now.cast_signed());
+        let copied_end = self.copied_end(stored).unwrap_or(0);
+        let closed = self.segments[1..].iter().take(due);
+        let count = closed.take_while(|next| next.base <= copied_end).count();
+        if due == self.segments.len() && count + 1 == due {
+            self.roll();
+        }
+        if count > 0 {
+            self.free_segments(count, now);
+        }
+        count
+    }
+
+    /// Removes the oldest closed segments from the disk. The log start offset stays.
+    pub fn free_segments(&mut self, count: usize, now: Micros) {
+        self.deleted.retain(|deleted| deleted.until_us > now);
+        self.remove_segments(count, now);
+    }
+
+    /// Drops the batches of freed segments that lie before the log start offset.
+    #[cold]
+    pub(super) fn forget_freed(&mut self) {
+        let limit = self.start.min(self.segments[0].base);
+        let mut end = 0;
+        for entry in self.entries.from(0).take_while(|entry| entry.end_offset() <= limit) {
+            self.snapshot.note(&entry.batch, entry.base_offset);
+            end = entry.end_offset();
+        }
+        if end > 0 {
+            self.entries.replace_before(end, Vec::new());
+            self.snapshot.forget_transactions_before(end);
+            self.producers.forget_transactions_before(end);
+            self.rewrites += 1;
+        }
+    }
+
+    /// The offset from which the store and the disk together have every record (`RemoteLogManager.findLogStartOffset`).
+    pub(crate) fn first_available(&self, stored: Stored) -> Offset {
+        let mut first = self.local_start();
+        for remote in stored.iter().rev() {
+            if remote.segment.base < first && self.shared_end(remote).is_some_and(|end| end >= first) {
+                first = remote.segment.base;
+            }
+        }
+        first.max(self.start)
+    }
+
+    /// The end of the oldest remote segments that have passed `retention.ms` or `retention.bytes`. Each offset counts
+    /// once, also if both tiers have it (`RLMExpirationTask.cleanupExpiredRemoteLogSegments`).
+    pub(crate) fn expired_end(&self, stored: Stored, high_watermark: Offset, now: Timestamp) -> Option<Offset> {
+        let config = &self.config;
+        let has_expired = |remote: &&Rc<RemoteSegment>| {
+            let is_old = |us| now > remote.segment.largest_timestamp().saturating_add_unsigned(us);
+            let is_spare = |bytes| self.bytes_between(remote.end, self.end(), bytes) >= bytes;
+            config.cleanup.delete
+                && remote.end <= high_watermark
+                && (config.retention.0.is_some_and(is_old) || config.retention_bytes.0.is_some_and(is_spare))
+        };
+        let own = stored.iter().filter(|remote| remote.end > self.start);
+        let own = own.filter(|remote| self.shared_end(remote) == Some(remote.end));
+        own.take_while(has_expired).map(|remote| remote.end).max()
+    }
+
+    /// Whether a leader with this log deletes a remote segment: it lies before the start, or all its epochs are older
+    /// than the log's first one (`RemoteLogRetentionHandler.deleteLogSegmentsDueToLeaderEpochCacheTruncation`).
+    pub(crate) fn disowns(&self, remote: &RemoteSegment) -> bool {
+        let first_epoch = self.epochs().starts().first().map(|(epoch, _)| *epoch);
+        remote.end <= self.start || remote.epoch_at(remote.end - 1) < first_epoch
+    }
+
+    /// Drops all records, and continues at `local_start` with an empty disk. The leader epochs and producers come from
+    /// the store, where `last` has the record before that offset (`TierStateMachine.buildRemoteLogAuxState`).
+    pub(crate) fn restart_after(
+        &mut self,
+        last: &RemoteSegment,
+        stored: Stored,
+        [mut start, local_start]: [Offset; 2],
+        now: Micros,
+    ) {
+        let (mut entries, mut next) = (Vec::<LogEntry>::new(), start);
+        for remote in stored {
+            let end = remote.shared_end(&last.epochs, local_start).unwrap_or(0);
+            let end = end.min(local_start);
+            if end <= next {
+                continue;
+            }
+            if remote.segment.base > next {
+                // The segments before this one were deleted after the leader had answered.
+                (entries, start) = (Vec::new(), remote.segment.base);
+            }
+            let is_new = |entry: &&LogEntry| entry.end_offset() > next && entry.end_offset() <= end;
+            entries.extend(remote.entries.iter().filter(is_new).cloned());
+            next = end;
+        }
+        self.restart_at(start, now);
+        self.append_as_follower(entries);
+        self.continue_at(local_start);
+        self.segments = vec![Segment::at(local_start)];
+        self.delete_records_before(start);
+    }
+}

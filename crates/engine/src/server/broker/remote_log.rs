@@ -1,0 +1,130 @@
+//! The broker's work on the remote store in the background: copying, freeing and deleting (KIP-405,
+//! `RemoteLogManager`). Only a leader writes to the store. These calls take no time here.
+
+use super::Broker;
+use crate::base::{Offset, PartitionId};
+use crate::log::{Breach, RemoteSegment, StoreCall};
+use crate::node::{BrokerTimer, Ctx};
+use crate::trace::Fact;
+use std::rc::Rc;
+
+impl Broker {
+    /// Runs the task now. Kafka does that when a leader or a topic's config changes.
+    pub(super) fn wake_remote_log_task(&mut self, ctx: &mut Ctx) {
+        let alarm = &mut self.log_tasks.remote_log;
+        alarm.arm(ctx.now(), BrokerTimer::RemoteLogTask, ctx);
+    }
+
+    pub(super) fn on_remote_log_timer(&mut self, ctx: &mut Ctx) {
+        if !self.log_tasks.remote_log.rang(ctx.now()) {
+            return;
+        }
+        let at = ctx.now() + self.config.remote_task_interval_us;
+        self.log_tasks.remote_log.arm(at, BrokerTimer::RemoteLogTask, ctx);
+        let partitions: Vec<PartitionId> = self.replicas().map(|(partition, _)| partition).collect();
+        for partition in partitions {
+            if self.replicas.or_default(partition).is_leader() {
+                self.copy_segments(partition, ctx);
+                self.expire_remote_segments(partition, ctx);
+            }
+            let log = &mut self.replicas.or_default(partition).log;
+            log.note_copied(ctx.remote_store.segments(partition));
+        }
+        self.drain_held(ctx);
+    }
+
+    /// Copies closed segments in their order, until one fails (`RLMCopyTask.copyLogSegmentsToRemote`).
+    fn copy_segments(&mut self, partition: PartitionId, ctx: &mut Ctx) {
+        let (replica, now) = (self.replicas.or_default(partition), ctx.now().cast_signed());
+        let mut from = replica
+            .log
+            .copied_end(ctx.remote_store.segments(partition))
+            .unwrap_or(0);
+        while let Some(copy) = replica.log.next_copy(from, replica.high_watermark, now) {
+            from = copy.end;
+            let Some([first, last]) = call_store(StoreCall::Write, partition, &copy, ctx) else {
+                break;
+            };
+            ctx.remote_store.add(partition, copy);
+            ctx.record(Fact::SegmentCopied { partition, first, last });
+        }
+        replica.log.note_copied(ctx.remote_store.segments(partition));
+    }
+
+    /// Moves the log start offset past the remote segments that go, and then deletes them. Without
+    /// `remote.storage.enable`, all go.
+    fn expire_remote_segments(&mut self, partition: PartitionId, ctx: &mut Ctx) {
+        let replica = self.replicas.or_default(partition);
+        let (log, stored) = (&replica.log, ctx.remote_store.segments(partition));
+        let (start, available) = (log.start(), log.first_available(stored));
+        let expired_end = if log.config().is_tiered {
+            log.expired_end(stored, replica.high_watermark, ctx.now().cast_signed())
+        } else {
+            Some(log.local_start())
+        };
+        if let Some(end) = expired_end {
+            replica.report_deleted(partition, end, ctx);
+        }
+        // Records that neither tier has are lost, unless an earlier leader has deleted them.
+        let to = available.max(expired_end.unwrap_or(0));
+        let cause = ctx.cause();
+        if to > start {
+            replica.log.delete_records_before(to);
+            ctx.record_as_cause(Fact::LogStartMoved { partition, to });
+            self.complete_fetches(partition, ctx);
+        }
+        let log = &self.replicas.or_default(partition).log;
+        delete_remote(partition, &|remote| !log.config().is_tiered || log.disowns(remote), ctx);
+        ctx.set_cause(cause);
+    }
+
+    /// Applies `local.retention.*`. Each replica frees its own disk.
+    pub(super) fn free_copied_segments(&mut self, partition: PartitionId, breach: Breach, ctx: &mut Ctx) {
+        let replica = self.replicas.or_default(partition);
+        let stored = ctx.remote_store.segments(partition);
+        let segments = replica
+            .log
+            .free_copied(breach, stored, replica.high_watermark, ctx.now());
+        if segments > 0 {
+            ctx.record(Fact::SegmentsFreed {
+                partition,
+                segments: segments as u32,
+                local_start: replica.log.local_start(),
+                as_leader: replica.is_leader(),
+            });
+        }
+    }
+}
+
+/// Deletes the segments that `goes` selects, until one fails.
+pub(super) fn delete_remote(partition: PartitionId, goes: &dyn Fn(&RemoteSegment) -> bool, ctx: &mut Ctx) {
+    let stored = ctx.remote_store.segments(partition).iter();
+    let selected: Vec<Rc<RemoteSegment>> = stored.filter(|remote| goes(remote)).cloned().collect();
+    for remote in selected {
+        let Some([first, last]) = call_store(StoreCall::Delete, partition, &remote, ctx) else {
+            return;
+        };
+        ctx.remote_store.remove(partition, &remote);
+        ctx.record(Fact::RemoteSegmentDeleted { partition, first, last });
+    }
+}
+
+/// Returns the first and the last offset of the segment, or records that the store refuses the call.
+pub(super) fn call_store(
+    call: StoreCall,
+    partition: PartitionId,
+    remote: &RemoteSegment,
+    ctx: &mut Ctx,
+) -> Option<[Offset; 2]> {
+    let (first, last) = (remote.segment.base, remote.end - 1);
+    if !ctx.remote_store.refuses(call) {
+        return Some([first, last]);
+    }
+    ctx.record(Fact::StoreRefused {
+        partition,
+        first,
+        last,
+        call,
+    });
+    None
+}

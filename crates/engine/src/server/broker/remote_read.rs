@@ -1,0 +1,173 @@
+//! Reads from the remote store: records for consumers, and leader epochs and producers for followers (KIP-405).
+
+use super::purgatory::ParkedFetch;
+use super::remote_log::call_store;
+use super::{Broker, Replica};
+use crate::base::{ErrorCode, LeaderEpoch, Micros, Offset, PartitionId};
+use crate::log::{EpochEnd, RemoteSegment, StoreCall};
+use crate::node::{Alarm, BrokerTimer, Ctx};
+use crate::trace::Fact;
+use crate::wire::{ALL_BROKERS, FetchPartition, FetchedPartition};
+use std::rc::Rc;
+
+/// What the store has given for a partition of a fetch: the offset up to which the fetch may read.
+pub(super) type RemoteResult = (PartitionId, Result<Offset, ErrorCode>);
+
+/// The reads that wait for the store. Bounded: one for each connection, and one for each partition and leader epoch.
+#[derive(Debug, Clone, Default)]
+pub(super) struct RemoteReads {
+    waiting: Vec<(Micros, RemoteRead)>,
+    alarm: Alarm,
+}
+
+#[derive(Debug, Clone)]
+enum RemoteRead {
+    /// A consumer's fetch (`DelayedRemoteFetch`), and whether the store needs longer than the broker waits.
+    Fetch(ParkedFetch, bool),
+    /// A follower in that leader epoch, which asks again for the state in a segment.
+    Follower(PartitionId, LeaderEpoch, Rc<RemoteSegment>),
+}
+
+impl RemoteReads {
+    fn add(&mut self, at: Micros, read: RemoteRead, ctx: &mut Ctx) {
+        self.alarm.arm(at, BrokerTimer::RemoteRead, ctx);
+        self.waiting.push((at, read));
+    }
+}
+
+impl Replica {
+    /// Reads the remote segment with this offset. Returns its end, or the offset itself for a read that `is_late`.
+    ///
+    /// # Errors
+    /// `OFFSET_OUT_OF_RANGE` if the store has no such segment, and `UNKNOWN_SERVER_ERROR` if it refuses.
+    pub(super) fn read_remote(
+        &self,
+        partition: PartitionId,
+        offset: Offset,
+        is_late: bool,
+        ctx: &mut Ctx,
+    ) -> Result<Offset, ErrorCode> {
+        let remote = ctx.remote_store.find(partition, offset, self.log.epochs().at(offset));
+        let remote = remote.ok_or(ErrorCode::OffsetOutOfRange)?;
+        let [first, last] =
+            call_store(StoreCall::Read, partition, &remote, ctx).ok_or(ErrorCode::UnknownServerError)?;
+        ctx.record(Fact::RemoteRead {
+            partition,
+            first,
+            last,
+            is_late,
+        });
+        Ok(if is_late { offset } else { remote.end })
+    }
+
+    /// Whether the record at this offset is in the log, but not on the disk.
+    #[inline]
+    pub(super) fn is_only_remote(&self, offset: Offset) -> bool {
+        offset < self.log.local_start() && offset >= self.log.start()
+    }
+}
+
+impl Broker {
+    /// The broker's own value of a dynamic config, or else the cluster's.
+    fn dynamic_config(&self, name: &str) -> Option<&str> {
+        let (configs, own) = (&self.image.configs, format!("{ALL_BROKERS}{}", self.throttle.node_id));
+        configs.get(&own, name).or(configs.get(ALL_BROKERS, name))
+    }
+
+    /// `remote.fetch.max.wait.ms`, in µs.
+    pub fn remote_fetch_max_wait_us(&self) -> Micros {
+        let dynamic_ms = self.dynamic_config("remote.fetch.max.wait.ms");
+        let dynamic_us = dynamic_ms.and_then(|ms| ms.parse::<u64>().ok()?.checked_mul(1_000));
+        dynamic_us.unwrap_or(self.config.remote_fetch_max_wait_us)
+    }
+
+    /// Holds a whole fetch until the store has answered, or for `remote.fetch.max.wait.ms`. The consumer's own
+    /// `fetch.max.wait.ms` and `fetch.min.bytes` do not count (`ReplicaManager.processRemoteFetches`).
+    #[cold]
+    pub(super) fn park_remote_fetch(&mut self, parked: ParkedFetch, ctx: &mut Ctx) {
+        let most_us = self.remote_fetch_max_wait_us();
+        let read_us = ctx.remote_store.read_us();
+        let read = RemoteRead::Fetch(parked, read_us > most_us);
+        self.remote_reads.add(ctx.now() + read_us.min(most_us), read, ctx);
+    }
+
+    pub(super) fn on_remote_read_timer(&mut self, ctx: &mut Ctx) {
+        let RemoteReads { waiting, alarm } = &mut self.remote_reads;
+        for (_, read) in alarm.take_due(waiting, |(at, _)| *at, BrokerTimer::RemoteRead, ctx) {
+            match read {
+                RemoteRead::Fetch(parked, is_late) => self.finish_remote_fetch(&parked, is_late, ctx),
+                RemoteRead::Follower(partition, epoch, remote) => {
+                    let is_same = |replica: &Replica| replica.leader_epoch == epoch && !replica.is_leader();
+                    if self.replicas.get(partition).is_some_and(is_same) && self.read_state(partition, remote, ctx) {
+                        self.start_following(partition, ctx);
+                        self.ask_all(ctx);
+                    }
+                }
+            }
+        }
+        self.drain_held(ctx);
+    }
+
+    fn finish_remote_fetch(&mut self, parked: &ParkedFetch, is_late: bool, ctx: &mut Ctx) {
+        ctx.set_cause(parked.cause);
+        let read = |wanted: &FetchPartition| {
+            let (partition, offset) = (wanted.partition, wanted.fetch_offset);
+            let replica = self.replicas.get(partition)?;
+            let is_remote = replica.is_only_remote(offset);
+            is_remote.then(|| (partition, replica.read_remote(partition, offset, is_late, ctx)))
+        };
+        let results: Vec<RemoteResult> = parked.request.partitions.iter().filter_map(read).collect();
+        self.answer_parked(parked, &results, ctx);
+    }
+
+    /// Where a follower begins whose next record is only in the store: at the start of this disk, or with
+    /// `follower.fetch.last.tiered.offset.enable` after the last copied record, if it is empty (KIP-1023).
+    #[cold]
+    pub(super) fn start_for_follower(&self, replica: &Replica, wanted: &FetchPartition) -> Option<EpochEnd> {
+        let dynamic = self.dynamic_config("follower.fetch.last.tiered.offset.enable");
+        let is_enabled = dynamic.map_or(self.config.follows_from_last_tiered, |value| value == "true");
+        let skips = is_enabled && wanted.fetch_offset == wanted.log_start;
+        let pending = replica.log.earliest_pending_upload().filter(|_| skips).unwrap_or(0);
+        let end_offset = replica.log.local_start().max(pending.min(replica.high_watermark));
+        let epoch = replica.log.epochs().at(end_offset - 1)?;
+        Some(EpochEnd { epoch, end_offset })
+    }
+
+    /// Handles `OFFSET_MOVED_TO_TIERED_STORAGE` as a follower: drops the log, and continues where the leader says
+    /// (`TierStateMachine.start`). Returns whether the store lists the segment before that offset.
+    #[cold]
+    pub(super) fn follow_after_store(&mut self, fetched: &FetchedPartition, ctx: &mut Ctx) -> bool {
+        let partition = fetched.partition;
+        let Some(EpochEnd { epoch, end_offset }) = fetched.diverging else {
+            return false;
+        };
+        let Some(last) = ctx.remote_store.find(partition, end_offset - 1, Some(epoch)) else {
+            return false;
+        };
+        let (replica, stored) = (
+            self.replicas.or_default(partition),
+            ctx.remote_store.segments(partition),
+        );
+        replica
+            .log
+            .restart_after(&last, stored, [fetched.log_start, end_offset], ctx.now());
+        replica.high_watermark = end_offset;
+        if !self.read_state(partition, last, ctx) {
+            self.unfollow(partition);
+        }
+        true
+    }
+
+    /// Reads the leader epochs and producers of a segment. If the store refuses, the follower asks again after
+    /// `replica.fetch.backoff.ms`, and fetches nothing until then.
+    fn read_state(&mut self, partition: PartitionId, remote: Rc<RemoteSegment>, ctx: &mut Ctx) -> bool {
+        if let Some([first, last]) = call_store(StoreCall::Read, partition, &remote, ctx) {
+            ctx.record(Fact::FollowsAfterStore { partition, first, last });
+            return true;
+        }
+        let read = RemoteRead::Follower(partition, self.replicas.or_default(partition).leader_epoch, remote);
+        let at = ctx.now() + self.config.replica_fetch_backoff_us.max(1_000);
+        self.remote_reads.add(at, read, ctx);
+        false
+    }
+}
