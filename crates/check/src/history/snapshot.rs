@@ -15,6 +15,8 @@ pub(crate) struct Snapshot {
     pub(crate) high_watermark: Offset,
     /// The log start offset.
     pub(crate) start: Offset,
+    /// The first offset on the disk.
+    pub(crate) local_start: Offset,
     /// How often retention or compaction has changed the log.
     pub(crate) rewrites: u32,
     /// The log end offset.
@@ -33,6 +35,7 @@ impl Snapshot {
             partition_epoch: replica.partition_epoch(),
             high_watermark: replica.high_watermark,
             start: replica.log.start(),
+            local_start: replica.log.local_start(),
             rewrites: replica.log.rewrites(),
             end: replica.log.end(),
             isr: replica.isr().into_iter().flatten().copied().collect(),

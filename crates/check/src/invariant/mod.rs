@@ -15,6 +15,7 @@ mod effects_once;
 pub(super) mod exactly_once;
 mod fenced_in_no_isr;
 mod fenced_writes_abort;
+mod freed_after_copy;
 mod high_watermark_monotonic;
 mod high_watermark_needs_min_isr;
 mod isr_within_maximal;
@@ -75,6 +76,7 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
         ("isr-within-maximal", Box::new(isr_within_maximal::check)),
         ("lagging-leaves-isr", Box::new(lagging_leaves_isr::Rule::new(setup))),
         ("retention-keeps-records", Box::new(retention_keeps_records::check)),
+        ("freed-after-copy", Box::new(freed_after_copy::check)),
         ("compaction-keeps-latest", Box::new(compaction_keeps_latest::check)),
         ("committed-reads-only", Box::new(committed_reads_only::check)),
         ("stable-before-open", Box::new(stable_before_open::check)),

@@ -146,6 +146,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     let patience_us = Storm::PATIENCE_US + systems::extra_patience_us(&setup);
     removals::add(&mut setup, calm_us, &mut faults);
     super::upgrades::add(&mut setup, calm_us, &mut faults);
+    super::tiers::add(&mut setup, calm_us, &mut faults);
     Storm {
         theme,
         calm_setup: setup,

@@ -23,6 +23,7 @@ mod settled;
 mod sharing;
 mod shrink;
 mod systems;
+mod tiers;
 mod timestamps;
 mod topics;
 mod upgrades;
@@ -132,6 +133,7 @@ impl Storm {
             bytes_per_s: None,
         }));
         relief.extend(self.lifted());
+        relief.extend(tiers::relief(&self.calm_setup));
         relief.extend(groups::relief(&self.faults));
         relief.extend(systems::relief(&self.calm_setup));
         relief.extend(applications::relief(&self.calm_setup, &self.faults));

@@ -1,0 +1,69 @@
+//! A segment leaves a disk only after its copy.
+
+use crate::history::partition::is_same;
+use crate::{Broken, Moment};
+use partitura_engine::log::LogEntry;
+
+/// **No local segment is freed before its copy**: when a replica's disk gives up batches that are still part of the
+/// log, the remote store has each of them (KIP-405). Always holds.
+pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
+    for change in moment.changes() {
+        let Some(before) = change
+            .before
+            .filter(|before| before.local_start < change.now.local_start)
+        else {
+            continue;
+        };
+        let history = moment.history.partition(change.partition);
+        let Some((history, replica)) = history.zip(moment.replica(change.broker, change.partition)) else {
+            continue;
+        };
+        let stored = moment.world.remote_store().segments(change.partition);
+        let is_copied = |entry: &LogEntry| {
+            let around = stored
+                .iter()
+                .filter(|remote| (remote.segment.base..remote.end).contains(&entry.base_offset));
+            around
+                .flat_map(|remote| &remote.entries)
+                .any(|copy| is_same(copy, entry))
+        };
+        // A follower may not know yet that its leader has deleted records.
+        let from = before.local_start.max(change.now.start).max(history.deleted_before());
+        let mut freed = replica.log.entries_between(from, change.now.local_start);
+        if let Some(entry) = freed.find(|entry| from < change.now.local_start && !is_copied(entry)) {
+            return Err(Broken::new(format!(
+                "{} has freed {}@{}, and the remote store has no copy of it",
+                change.broker,
+                moment.name_of(change.partition),
+                entry.base_offset
+            )));
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::log::StoreCall;
+    use partitura_engine::sim::Command;
+
+    /// The invariant that breaks when a follower frees its first segment, with these actions at the start.
+    fn after_freeing(actions: &[Command]) -> Option<&'static str> {
+        let mut patient = Patient::with(|setup| {
+            (setup.broker.has_remote_store, setup.broker.remote_task_interval_us) = (true, 500_000);
+            (setup.topics[0].log.is_tiered, setup.topics[0].log.segment_us) = (true, 500_000);
+            setup.commands.extend(actions.iter().map(|action| (0, action.clone())));
+        });
+        let now = patient.world.now();
+        patient.replica(patient.follower()).log.free_segments(1, now);
+        patient.diagnosis()
+    }
+
+    #[test]
+    fn only_a_copied_segment_may_be_freed() {
+        assert_eq!(after_freeing(&[]), None);
+        let no_copies = Command::StoreFails(Some(StoreCall::Write));
+        assert_eq!(after_freeing(&[no_copies]), Some("freed-after-copy"));
+    }
+}

@@ -1,0 +1,68 @@
+//! Tiered storage in a storm, with a store that refuses or is slow. Drawn from a random stream of its own, so that the
+//! rest of the storm does not change.
+
+use super::draw::Draw;
+use super::topics::set;
+use partitura_engine::base::Micros;
+use partitura_engine::log::{CleanupPolicy, StoreCall};
+use partitura_engine::setup::Setup;
+use partitura_engine::sim::Command;
+
+/// Percentage of storms with a remote store.
+const PERCENT: u32 = 30;
+
+/// Tiers the topics of some storms that are not compacted, and adds faults of the store before `calm_us`.
+pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+    let mut draw = Draw::named(setup.seed, "storm tiers");
+    if !draw.percent(PERCENT) {
+        return;
+    }
+    let broker = &mut setup.broker;
+    (broker.has_remote_store, setup.controller.has_remote_store) = (true, true);
+    broker.remote_task_interval_us = draw.millis(200, 3_000);
+    broker.remote_read_us = draw.millis(1, 50);
+    broker.follows_from_last_tiered = draw.percent(30);
+    broker.log_initial_task_delay_us = broker.log_initial_task_delay_us.min(3_000_000);
+    broker.log_retention_check_interval_us = broker.log_retention_check_interval_us.min(draw.millis(500, 3_000));
+    for topic in 0..setup.topics.len() {
+        if setup.topics[topic].log.cleanup == CleanupPolicy::DELETE && draw.percent(85) {
+            tier(topic, setup, &mut draw);
+        }
+    }
+    for _ in 0..draw.small(1, 4) {
+        let at = draw.between(2_000_000, calm_us - 6_000_000);
+        let (fault, end) = if draw.percent(25) {
+            let slow = Command::SlowStore(draw.millis(100, 900));
+            (slow, Command::SlowStore(setup.broker.remote_read_us))
+        } else {
+            let calls = [
+                None,
+                Some(StoreCall::Write),
+                Some(StoreCall::Read),
+                Some(StoreCall::Delete),
+            ];
+            (Command::StoreFails(draw.one_of(&calls)), Command::StoreWorks)
+        };
+        faults.extend([(at, fault), (at + draw.millis(100, 5_900), end)]);
+    }
+    faults.sort_by_key(|(at, _)| *at);
+}
+
+fn tier(topic: usize, setup: &mut Setup, draw: &mut Draw) {
+    let (name, log) = (setup.topics[topic].name.clone(), &setup.topics[topic].log);
+    let segment_ms = (log.segment_us / 1_000).min(draw.between(300, 4_000));
+    let local_ms = draw
+        .between(200, 5_000)
+        .min(log.retention.0.map_or(u64::MAX, |us| us / 1_000));
+    set(setup, &name, "remote.storage.enable", &true);
+    set(setup, &name, "segment.ms", &segment_ms);
+    set(setup, &name, "local.retention.ms", &local_ms);
+    set(setup, &name, "local.retention.bytes", &draw.one_of(&[-2, -2, 1_000]));
+    set(setup, &name, "remote.copy.lag.ms", &draw.one_of(&[0, 0, 0, -1]));
+}
+
+/// Ends the faults of the store.
+pub(super) fn relief(setup: &Setup) -> impl Iterator<Item = Command> {
+    let ends = [Command::StoreWorks, Command::SlowStore(setup.broker.remote_read_us)];
+    ends.into_iter().filter(|_| setup.broker.has_remote_store)
+}
