@@ -214,6 +214,20 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
                 format!("Retention deletes {records} of {}", of(partition.index)),
             )
         }
+        Fact::RemoteRead {
+            partition,
+            is_late: true,
+            ..
+        } => (
+            5,
+            HeadlineTone::Bad,
+            format!("The remote store is too slow for {}", of(partition.index)),
+        ),
+        Fact::StoreRefused { call, .. } => (
+            5,
+            HeadlineTone::Bad,
+            format!("The remote store refuses to {}", call.name()),
+        ),
         Fact::LogCleaned {
             partition,
             records: records @ 1..,

@@ -91,6 +91,23 @@ pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
     }
 }
 
+/// The faults of the remote store, if the brokers have one.
+pub(super) fn store_entries(world: &Focus) -> Vec<Entry> {
+    /// Longer than a broker waits by default.
+    const SLOW_US: u64 = 700_000;
+    if !world.setup().broker.has_remote_store {
+        return Vec::new();
+    }
+    let store = world.remote_store();
+    let fault = if store.has_fault() {
+        Command::StoreWorks
+    } else {
+        Command::StoreFails(None)
+    };
+    let read_us = if store.read_us() < SLOW_US { SLOW_US } else { 50_000 };
+    vec![act(fault), act(Command::SlowStore(read_us))]
+}
+
 /// Adds a broker, and gives this one its share of the topic. Or empties it, and then removes it.
 pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world: Focus) -> Vec<Entry> {
     let works = |broker: &&BrokerView| ProcessStatus::from_broker(broker, view) == ProcessStatus::Running;

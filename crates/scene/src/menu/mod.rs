@@ -256,6 +256,7 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
     });
     entries.push(destroy.unless(broker.process == ProcessState::DiskLost, "It is gone already."));
     entries.extend(brokers::power_entries(broker, view));
+    entries.extend(brokers::store_entries(&world));
     entries.extend(brokers::membership_entries(broker, view, world));
     entries.extend(brokers::rolling_entries(&world));
     entries.extend(brokers::version_entries(node, &world));

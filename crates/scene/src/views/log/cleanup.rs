@@ -10,6 +10,8 @@ use partitura_words::{bytes_down, counted, grouped, percent_rounded, time_exact,
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(crate) enum SegmentState {
     Deleted,
+    /// It is in the remote store.
+    Remote,
     /// Several segments share the frame.
     Many,
     /// The next check of retention deletes it.
@@ -51,10 +53,26 @@ pub(crate) fn policy(config: &LogConfig) -> String {
         ""
     };
     match (compacts, &limits[..]) {
+        _ if config.copies() => tiered_policy(config),
         ("", []) => "Every record stays for ever.".to_owned(),
         (_, []) => compacts.trim_end().to_owned(),
         _ => format!("{compacts}A segment is deleted {}.", limits.join(", or ")),
     }
+}
+
+/// What each tier keeps. A limit that both have is named only for the store.
+fn tiered_policy(config: &LogConfig) -> String {
+    let kept = |[time, size]: [Option<u64>; 2]| {
+        let limits: Vec<String> = time.map(time_exact).into_iter().chain(size.map(bytes_down)).collect();
+        if limits.is_empty() {
+            "everything".to_owned()
+        } else {
+            limits.join(" or ")
+        }
+    };
+    let (total, local) = ([config.retention.0, config.retention_bytes.0], config.disk_limits());
+    let own = [0, 1].map(|unit| local[unit].filter(|_| local[unit] != total[unit]));
+    format!("The store keeps {}, and the disk {}.", kept(total), kept(own))
 }
 
 impl<'a> Cleanup<'a> {
@@ -81,20 +99,32 @@ impl<'a> Cleanup<'a> {
             .filter(|_| segment.bytes > 0)
             .map(|at| (at - self.now.cast_signed()).max(0).cast_unsigned());
         match frame.segments.len() {
+            0 if frame.is_freed => (SegmentState::Deleted, "freed".to_owned()),
             0 => (SegmentState::Deleted, "deleted".to_owned()),
             2.. => (SegmentState::Many, counted(frame.segments.len() as u64, "segment")),
+            _ if place < self.due && self.waits_for_copy(place) => (SegmentState::Expired, "not copied".to_owned()),
             _ if place < self.due => (SegmentState::Expired, "expired".to_owned()),
             _ if place + 1 == log.segments().len() => (SegmentState::Active, "active".to_owned()),
             _ if compacts && segment.base < self.cleanable.first_dirty => (SegmentState::Clean, "clean".to_owned()),
             _ if compacts => (SegmentState::Dirty, "dirty".to_owned()),
             _ => (
                 SegmentState::Closed(
-                    left.zip(log.config().retention.0)
+                    left.zip(log.config().disk_limits()[0])
                         .map(|(us, all)| us as f64 / all.max(us).max(1) as f64),
                 ),
-                left.map_or("closed".to_owned(), |us| format!("{} left", time_up(us))),
+                match left {
+                    _ if log.config().copies() && !self.waits_for_copy(place) => "copied".to_owned(),
+                    Some(us) if !log.config().copies() => format!("{} left", time_up(us)),
+                    _ => "closed".to_owned(),
+                },
             ),
         }
+    }
+
+    /// Whether the segment at that place must stay on the disk until the remote store has it.
+    fn waits_for_copy(&self, place: usize) -> bool {
+        let (log, end) = (self.replica.log(), self.replica.log().segment_end(place));
+        log.config().copies() && end > log.start() && log.latest_tiered().is_none_or(|last| last + 1 < end)
     }
 
     /// What happens to the log next; empty if nothing does soon.
@@ -103,6 +133,9 @@ impl<'a> Cleanup<'a> {
         let [check, round] = self.tasks.map(|at| at.map(|at| time_up(at.saturating_sub(self.now))));
         let dirty = percent_rounded(cleanable.dirty_permille());
         match (check, round) {
+            _ if self.due > 0 && self.waits_for_copy(0) => "A segment stays until it is copied.".to_owned(),
+            // The frames say which segments leave the disk. No record is deleted.
+            _ if log.config().copies() => String::new(),
             (Some(check), _) if self.due > 0 => {
                 let offset = grouped(log.segment_end(self.due - 1));
                 format!("In {check}, retention deletes everything before offset {offset}.")

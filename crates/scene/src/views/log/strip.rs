@@ -3,11 +3,12 @@
 use crate::palette::Palette;
 use partitura_draw::KeyMark;
 use partitura_engine::base::{KeyId, Offset, ProducerId};
-use partitura_engine::log::{Log, LogEntry};
+use partitura_engine::log::{Log, LogEntry, RemoteSegment};
 use partitura_run::account::traffic::RecordId;
 use partitura_words::shortened;
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The most columns of a strip.
 pub(crate) const COLUMNS: usize = 28;
@@ -65,11 +66,13 @@ pub(crate) enum ColumnContent {
     Nothing,
 }
 
-/// The columns of one or more segments. Without segments, it stands for those that are deleted.
+/// The columns of one or more segments. Without segments, it stands for those that are deleted or freed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct SegmentFrame {
     /// Places in [`Log::segments`].
     pub(crate) segments: Range<usize>,
+    /// Whether its records are only in the remote store.
+    pub(crate) is_freed: bool,
     /// Indexes in [`LogStrip::columns`]; at least three.
     pub(crate) columns: Range<usize>,
 }
@@ -87,40 +90,70 @@ pub(crate) struct LogStrip {
 pub(crate) type Describe<'a> = &'a dyn Fn(&partitura_engine::log::Record) -> ColumnContent;
 
 impl LogStrip {
-    /// The newest segments get the most columns.
+    /// Freed segments share one frame in front of those on the disk.
     pub(crate) fn from_log(log: &Log, describe: Describe) -> Self {
-        let count = log.segments().len();
+        let offsets = |place: usize| log.segments()[place].base..log.segment_end(place);
+        let columns = |offsets: Range<Offset>, _, most| {
+            let entries = &mut log.entries_between(searched_from(&offsets), offsets.end);
+            last_columns(entries, offsets, log.start(), most, describe)
+        };
+        Self::new(log.segments().len(), log.start(), &offsets, &columns)
+    }
+
+    /// The segments of a partition in the remote store.
+    pub(crate) fn from_store(stored: &[Rc<RemoteSegment>], describe: Describe) -> Self {
+        let offsets = |place: usize| stored[place].segment.base..stored[place].end;
+        let columns = |offsets: Range<Offset>, place: usize, most| {
+            let from = searched_from(&offsets);
+            let entries = &mut stored[place].entries.iter().filter(|entry| entry.end_offset() > from);
+            last_columns(entries, offsets, 0, most, describe)
+        };
+        match stored.len() {
+            0 => Self::default(),
+            count => Self::new(count, Offset::MAX, &offsets, &columns),
+        }
+    }
+
+    /// The newest segments get the most columns. `offsets` gives those of the segment at a place, and `columns_of`
+    /// at most that many columns for offsets at a place. Offsets from `start` to the first segment are freed.
+    fn new(
+        count: usize,
+        start: Offset,
+        offsets: &dyn Fn(usize) -> Range<Offset>,
+        columns_of: &dyn Fn(Range<Offset>, usize, usize) -> Vec<StripColumn>,
+    ) -> Self {
         let mut groups: Vec<Range<usize>> = (0..count).map(|place| place..place + 1).collect();
         if count > FRAMES {
             groups.splice(2..count + 3 - FRAMES, Some(2..count + 3 - FRAMES));
         }
-        let first = log.segments()[0].base;
-        if first > 0 {
-            groups.insert(0, 0..0);
-        }
+        let span = |segments: Range<usize>| (offsets(segments.start).start..offsets(segments.end - 1).end, segments);
+        let (first, start) = (offsets(0).start, start.min(offsets(0).start));
+        let gone = [0..start, start..first].into_iter().filter(|gone| !gone.is_empty());
+        let groups: Vec<_> = gone
+            .map(|gone| (gone, 0..0))
+            .chain(groups.into_iter().map(span))
+            .collect();
         // The newest segments get the space first.
         let mut spare = COLUMNS - groups.len() * NARROWEST;
         let mut parts = Vec::new();
-        for segments in groups.into_iter().rev() {
+        for (offsets, segments) in groups.into_iter().rev() {
+            let (end, is_freed) = (offsets.end, segments.is_empty() && offsets.end > start);
             let mut columns = match segments.len() {
-                0 => vec![column(0..first, ColumnContent::Deleted)],
-                1 => last_columns(log, segments.start, NARROWEST + spare, describe),
-                _ => vec![column(
-                    log.segments()[segments.start].base..log.segment_end(segments.end - 1),
-                    ColumnContent::More,
-                )],
+                0 if !is_freed => vec![column(offsets, ColumnContent::Deleted)],
+                0 | 1 => columns_of(offsets, segments.start, NARROWEST + spare),
+                _ => vec![column(offsets, ColumnContent::More)],
             };
-            let end = columns.last().map_or(log.end(), |last| last.offsets.end);
             columns.resize(columns.len().max(NARROWEST), column(end..end, ColumnContent::Nothing));
             spare -= columns.len() - NARROWEST;
-            parts.push((segments, columns));
+            parts.push((segments, is_freed, columns));
         }
         let mut strip = Self::default();
-        for (segments, columns) in parts.into_iter().rev() {
+        for (segments, is_freed, columns) in parts.into_iter().rev() {
             let from = strip.columns.len();
             strip.columns.extend(columns);
             strip.frames.push(SegmentFrame {
                 segments,
+                is_freed,
                 columns: from..strip.columns.len(),
             });
         }
@@ -144,6 +177,13 @@ impl LogStrip {
     pub(crate) fn border(&self, offset: Offset) -> usize {
         let is_before = |column: &StripColumn| !column.offsets.is_empty() && column.offsets.end <= offset;
         self.columns.iter().rposition(is_before).map_or(0, |place| place + 1)
+    }
+
+    /// Whether the record of a column is only in the remote store.
+    pub(crate) fn is_freed(&self, place: usize) -> bool {
+        self.frames
+            .iter()
+            .any(|frame| frame.is_freed && frame.columns.contains(&place))
     }
 
     /// The columns of each batch.
@@ -186,15 +226,24 @@ fn column(offsets: Range<Offset>, content: ColumnContent) -> StripColumn {
     }
 }
 
+fn searched_from(offsets: &Range<Offset>) -> Offset {
+    offsets.start.max(offsets.end.saturating_sub(SEARCHED))
+}
+
 /// The last columns of a segment, at most `most`. The first one stands for all offsets that do not fit.
-fn last_columns(log: &Log, place: usize, most: usize, describe: Describe) -> Vec<StripColumn> {
-    let (base, end) = (log.segments()[place].base, log.segment_end(place));
-    let from = base.max(end.saturating_sub(SEARCHED));
+fn last_columns(
+    entries: &mut dyn Iterator<Item = &LogEntry>,
+    offsets: Range<Offset>,
+    start: Offset,
+    most: usize,
+    describe: Describe,
+) -> Vec<StripColumn> {
+    let (base, from, end) = (offsets.start, searched_from(&offsets), offsets.end);
     let (mut columns, mut next) = (Vec::new(), from);
-    for entry in log.entries_between(from, end) {
+    for entry in entries {
         for (offset, content) in contents(entry, from, describe) {
             add_gap(&mut columns, next..offset);
-            let content = if offset < log.start() {
+            let content = if offset < start {
                 ColumnContent::Deleted
             } else {
                 content

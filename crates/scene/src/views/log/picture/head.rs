@@ -10,10 +10,16 @@ use partitura_words::counted;
 pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     let (topic, copy, (partition, broker), font) = (log.topic, log.copy, log.copy.id, sheet.font);
     let (y, mut shapes) = (log.head.y + log.line / 2.0, Vec::new());
-    let is_first = topic.copies.first().is_some_and(|first| first.id == copy.id);
-    if let Some(rect) = log.policy {
-        shapes.push(Ink::Soft.text(words_at(rect.x, rect.centre().y, font, &topic.policy).fit(rect.w)));
+    let first = topic.copies.iter().find(|copy| copy.store.is_none());
+    let is_first = first.is_some_and(|first| first.id == copy.id);
+    let policy = log
+        .policy
+        .map(|rect| Ink::Soft.text(words_at(rect.x, rect.centre().y, font, &topic.policy).fit(rect.w)));
+    if let Some(store) = &copy.store {
+        sheet.layer(format!("policy-{}", log.id), policy.into_iter().collect());
+        return super::store::draw_head(sheet, log, store.trouble.as_deref());
     }
+    shapes.extend(policy);
     let name = words_at(
         log.head.x,
         y,

@@ -33,6 +33,10 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
             "A segment, with the time until retention deletes it.",
         ),
         (
+            segment(SAMPLE.inset(2.0), SegmentState::Remote, "copy", 11.0),
+            "A segment in the remote store. The disk can free it.",
+        ),
+        (
             last_stable(around(at, 40.0, 30.0)).to_vec(),
             "The last stable offset. A consumer with read_committed stops here.",
         ),

@@ -9,6 +9,7 @@ mod places;
 mod readers;
 mod records;
 mod segments;
+mod store;
 mod transactions;
 mod watermarks;
 

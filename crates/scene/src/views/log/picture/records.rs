@@ -59,6 +59,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
         let rect = log.tile(place);
         let (centre, radius) = (rect.centre(), 0.5 * rect.w.min(rect.h).min(64.0));
         match (&column.content, tile(sheet, log, place, rect)) {
+            _ if copy.strip.is_freed(place) && column.content != ColumnContent::More => {
+                shapes.push(signs::empty_places([rect], Ink::Edge));
+            }
             // The records of a busy log change their places too often to be followed.
             (_, Some(tile)) if is_busy && !tile.is_named() => tiles.push(tile),
             (_, Some(tile)) if copy.is_leader => sheet.record(tile.along([log.inlet().centre()])),
@@ -103,6 +106,7 @@ fn note(sheet: &mut Sheet, log: &PlacedLog, place: usize, rect: Rect) {
         } => {
             let kind = is_tombstone
                 .then_some("tombstone")
+                .or(copy.strip.is_freed(place).then_some("only in the remote store"))
                 .or(copy.outcomes[place].map(Outcome::words));
             // Only the records of real clients have a content to show.
             let click = if sheet.run.is_live() {

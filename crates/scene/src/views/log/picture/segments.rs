@@ -10,7 +10,13 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
     let mut shapes = if copy.is_down {
         signs::card(log.lane, true, None)
     } else {
-        signs::lane(log.lane, None)
+        signs::lane(
+            log.lane,
+            copy.store
+                .as_ref()
+                .and_then(|store| store.trouble.as_ref())
+                .map(|_| Ink::Bad),
+        )
     };
     let rim = (0.5 * (log.tiles.x - log.lane.x)).min(4.0);
     for (frame, (state, words)) in copy.strip.frames.iter().zip(&copy.states).filter(|_| has_segments) {
@@ -24,6 +30,9 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog, has_segments: bool) {
             words,
             sheet.font,
         ));
+    }
+    if let Some(store) = &copy.store {
+        shapes.extend(super::store::signs_in_lane(log, store, sheet.font));
     }
     if log.topic.has_producers && copy.is_leader {
         let inlet = log.inlet();
@@ -41,7 +50,7 @@ pub(super) fn segment(rect: Rect, state: SegmentState, words: &str, font: f64) -
     let (ground, ink) = match state {
         SegmentState::Active => (Ink::Panel.fill(), Ink::Text),
         SegmentState::Expired | SegmentState::Dirty => (Ink::Warn.fill().faded(0.14), Ink::Warn),
-        SegmentState::Clean => (Ink::Ok.fill().faded(0.1), Ink::Ok),
+        SegmentState::Clean | SegmentState::Remote => (Ink::Ok.fill().faded(0.1), Ink::Ok),
         SegmentState::Deleted => (Ink::Paper.fill(), Ink::Soft),
         SegmentState::Many | SegmentState::Closed(_) => (Ink::Lead.fill(), Ink::Soft),
     };

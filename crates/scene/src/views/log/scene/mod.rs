@@ -1,10 +1,14 @@
 //! The data of the view at one moment.
 
+mod store;
+
+pub(crate) use store::StoreRow;
+
 use super::brackets::{self, Bracket, Outcome};
 use super::cleanup::{Cleanup, SegmentState, policy};
 use super::lifetimes::{Lifetime, lifetimes};
 use super::readers::Reader;
-use super::strip::{COLUMNS, LogStrip, describe};
+use super::strip::{COLUMNS, ColumnContent, LogStrip, describe};
 use crate::details::ShownDetails;
 use crate::marks::Pointed;
 use crate::palette::Palette;
@@ -14,8 +18,9 @@ use crate::trouble_marks::TopicMarks;
 use crate::worst_first::{rank, sort_by_cached_key};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::base::{BrokerId, PartitionId};
-use partitura_engine::log::{Codec, Log, LogConfig};
+use partitura_engine::log::{Codec, Log, LogConfig, Record};
 use partitura_engine::observe::{ClusterView, PartitionView};
+use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, Symptoms};
 use partitura_run::trouble::Troubles;
@@ -69,6 +74,8 @@ pub(crate) struct Topic {
 pub(crate) struct LogCopy {
     /// Its partition and its broker.
     pub(crate) id: OpenedCopy,
+    /// Set if it is the remote store, and no broker's copy.
+    pub(crate) store: Option<StoreRow>,
     /// `broker 3`.
     pub(crate) broker: String,
     /// `leader`, `follower`, or the state of its broker.
@@ -277,6 +284,11 @@ impl TopicFacts<'_> {
                 .iter()
                 .copied()
                 .filter(|broker| Some(*broker) == first || is_wanted(broker));
+            if let Some(first) = first.filter(|_| self.is_tiered(id)) {
+                copies.push(store::copy(self.world.world(), id, first, &|record| {
+                    self.describe(record)
+                }));
+            }
             copies.extend(brokers.filter_map(|broker| self.copy((id, broker), Some(broker) == first)));
         }
         let config = self
@@ -297,16 +309,24 @@ impl TopicFacts<'_> {
         }
     }
 
+    fn is_tiered(&self, id: PartitionId) -> bool {
+        let topic = self.world.metadata().topics.get(&id.topic);
+        topic
+            .and_then(|topic| topic.log.as_ref())
+            .is_some_and(|log| log.is_tiered)
+    }
+
+    fn describe(&self, record: &Record) -> ColumnContent {
+        let value = record.value.map(|value| self.world.dictionary().value_text(value));
+        describe(record, self.palette, value)
+    }
+
     fn copy(&self, (id, broker): OpenedCopy, is_read: bool) -> Option<LogCopy> {
-        let (world, replica) = (self.world, self.world.replica_at(broker, id)?);
+        // Below the store, a lost disk is an empty lane.
+        let (world, empty) = (self.world, (is_read && self.is_tiered(id)).then(Replica::default));
+        let replica = world.replica_at(broker, id).or(empty.as_ref())?;
         let (log, committed, tasks) = (replica.log(), replica.high_watermark(), world.next_log_tasks(broker));
-        let strip = LogStrip::from_log(log, &|record| {
-            describe(
-                record,
-                self.palette,
-                record.value.map(|value| world.dictionary().value_text(value)),
-            )
-        });
+        let strip = LogStrip::from_log(log, &|record| self.describe(record));
         let cleanup = Cleanup::from_replica(replica, world.now(), tasks.unwrap_or_default());
         let own = || {
             world
@@ -332,6 +352,7 @@ impl TopicFacts<'_> {
         };
         Some(LogCopy {
             id: (id, broker),
+            store: None,
             broker: format!("broker {}", self.view.broker_ids.of(broker)),
             is_leader: role == "leader",
             role,

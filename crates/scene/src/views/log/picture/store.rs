@@ -1,0 +1,49 @@
+//! What only the remote store's row has: the line above it, and the signs of its trouble.
+
+use super::places::PlacedLog;
+use crate::drawing::{Click, Sheet};
+use crate::views::log::scene::StoreRow;
+use partitura_draw::signs::{self, Badge};
+use partitura_draw::{Ink, Point, Rect, Shape, around, words_at};
+
+pub(super) fn draw_head(sheet: &mut Sheet, log: &PlacedLog, trouble: Option<&str>) {
+    let (head, font, y) = (log.head, sheet.font, log.head.y + log.line / 2.0);
+    let (mut shapes, _) = signs::cylinder(Rect::new(head.x, head.y, log.line, log.line - 1.0), false);
+    let name = words_at(head.x + 1.3 * log.line, y, font + 2.0, "Remote store").strong();
+    let (left, mut right) = (name.bounds().right() + 0.8 * font, head.right());
+    shapes.push(Ink::Text.text(name));
+    if let Some(trouble) = trouble {
+        let badge = Badge::new(trouble, Ink::Bad);
+        right -= badge.width();
+        shapes.extend(badge.shapes(Point::new(right, y)));
+    }
+    let size = words_at(left, y, font, &log.copy.size);
+    shapes.extend((size.bounds().right() < right).then(|| Ink::Soft.text(size)));
+    sheet.layer(format!("head-{}", log.id), shapes);
+    let offsets = log.copy.strip.frames.iter().filter(|frame| !frame.segments.is_empty());
+    let segments = partitura_words::counted(offsets.map(|frame| frame.segments.len() as u64).sum(), "segment");
+    let mut words = format!("The remote store has {segments} of P{}.", log.copy.id.0.index);
+    words.extend(trouble.map(|trouble| format!(" Its trouble: {trouble}.")));
+    sheet.say(words.clone());
+    sheet.thing(format!("log-{}", log.id), head, words, Click::NOTHING);
+}
+
+/// The signs in the store's lane: nothing gets through, or all is deleted.
+pub(super) fn signs_in_lane(log: &PlacedLog, store: &StoreRow, font: f64) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    if let Some((words, is_lost)) = &store.emptied {
+        let (ink, side) = (if *is_lost { Ink::Bad } else { Ink::Soft }, log.tiles.h.min(90.0));
+        let centre = Point::new(log.lane.centre().x, log.lane.centre().y - 0.5 * log.line);
+        shapes.extend(signs::bin(around(centre, 0.8 * side, side), ink));
+        shapes.push(ink.text(words_at(centre.x, centre.y + 0.5 * side + 0.7 * log.line, font, words).middle()));
+    }
+    if store.trouble.is_some() {
+        let room = log.lane.right() - log.border(log.copy.strip.columns.len());
+        let radius = (0.4 * room).min(0.4 * log.tiles.h).min(28.0);
+        shapes.extend(signs::no_entry_sign(
+            Point::new(log.lane.right() - 1.25 * radius, log.tiles.centre().y),
+            radius,
+        ));
+    }
+    shapes
+}

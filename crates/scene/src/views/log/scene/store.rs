@@ -1,0 +1,66 @@
+//! The remote store of a tiered topic, as one more copy of each partition.
+
+use super::LogCopy;
+use crate::views::log::cleanup::SegmentState;
+use crate::views::log::strip::{Describe, LogStrip, SegmentFrame};
+use partitura_engine::base::{BrokerId, PartitionId};
+use partitura_engine::log::StoreCall;
+use partitura_engine::server::broker::Broker;
+use partitura_engine::sim::World;
+use partitura_words::{bytes_down, counted, grouped, time_exact};
+
+/// What only the store's row has.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct StoreRow {
+    /// What is wrong with it, in a few words.
+    pub(crate) trouble: Option<String>,
+    /// If all its segments are deleted: their offsets in words, and whether the log ends before them.
+    pub(crate) emptied: Option<(String, bool)>,
+}
+
+/// `reader` is the broker that would read from the store.
+pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: Describe) -> LogCopy {
+    let store = world.remote_store();
+    let strip = LogStrip::from_store(store.segments(id), describe);
+    let state = |frame: &SegmentFrame| match frame.segments.len() {
+        0 => (SegmentState::Deleted, "deleted".to_owned()),
+        1 => (SegmentState::Remote, "copy".to_owned()),
+        count => (SegmentState::Remote, counted(count as u64, "segment")),
+    };
+    let refused = StoreCall::ALL.into_iter().filter(|call| store.refuses(*call));
+    let refused: Vec<&str> = refused.map(StoreCall::name).collect();
+    let most_us = world
+        .broker_of(reader)
+        .map_or(u64::MAX, Broker::remote_fetch_max_wait_us);
+    let trouble = match refused.len() {
+        0 if store.read_us() > most_us => Some(format!("too slow: {}", time_exact(store.read_us()))),
+        0 => None,
+        3 => Some("down".to_owned()),
+        _ => Some(format!("cannot {}", refused.join(" or "))),
+    };
+    let log_end = world.replica_at(reader, id).map_or(0, |replica| replica.log().end());
+    let emptied = store.deleted_end(id).filter(|_| store.segments(id).is_empty());
+    let emptied = emptied.map(|end| (format!("deleted up to offset {}", grouped(end - 1)), log_end < end));
+    LogCopy {
+        id: (id, BrokerId(0)),
+        store: Some(StoreRow { trouble, emptied }),
+        is_down: store.refuses(StoreCall::Read),
+        states: strip.frames.iter().map(state).collect(),
+        outcomes: vec![None; strip.columns.len()],
+        size: bytes_down(store.bytes(id)),
+        strip,
+        broker: String::new(),
+        role: String::new(),
+        is_read: false,
+        is_leader: false,
+        lifetimes: Vec::new(),
+        brackets: Vec::new(),
+        is_in_transaction: false,
+        lines: [None; 2],
+        readers: Vec::new(),
+        figures: String::new(),
+        widths: Vec::new(),
+        next: String::new(),
+        last_batch: String::new(),
+    }
+}
