@@ -53,6 +53,11 @@ impl Refresh {
         self.not_before = ctx.now() + requests.retry_backoff(failures, ctx);
     }
 
+    /// Ends the backoff at that time, if it lasts longer.
+    pub(crate) fn limit_backoff(&mut self, until: Micros) {
+        self.not_before = self.not_before.min(until);
+    }
+
     /// Restarts the schedule when a response arrives.
     pub(crate) fn updated(&mut self, now: Micros) {
         (self.updated_at, self.not_before, self.is_requested) = (now, now, false);

@@ -160,7 +160,7 @@ impl Consumer {
     pub(super) fn describe_topics_of_others(
         &mut self,
         joined: JoinGroupResponse,
-        ctx: &Ctx,
+        ctx: &mut Ctx,
     ) -> Option<JoinGroupResponse> {
         let own = self.metadata.subscribed(&self.config.topics).unwrap_or_default().0;
         let all = joined.members.iter().flat_map(|member| member.metadata.topics.iter());
@@ -168,6 +168,7 @@ impl Consumer {
         let is_fresh = std::mem::take(&mut self.membership.group_metadata) == GroupMetadata::Fresh;
         if !others.is_empty() && !is_fresh {
             self.metadata.request_update();
+            self.metadata.refresh(&mut self.requests, ctx);
             (self.membership.group_metadata, self.membership.held) = (GroupMetadata::Asked, Some(Held::Joined(joined)));
             return None;
         }
@@ -179,7 +180,8 @@ impl Consumer {
             return Some(joined);
         };
         self.refuse_topic(AclOperation::Describe, topic, ctx);
-        self.membership.member = joined.member;
+        // Its next subscription names this generation, so the group rebalances again.
+        (self.membership.member, self.membership.assigned_in) = (joined.member, Some(joined.generation));
         self.membership.join_failed(ctx.cause());
         None
     }

@@ -2,13 +2,16 @@
 //! `tests/stories/recorded/security.json`.
 
 use super::{Caller, Pending, Producer};
-use crate::base::{BrokerId, ErrorCode, TopicId};
+use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
 use crate::client::defaults::Habit;
 use crate::handover::Exception;
 use crate::node::Ctx;
 use crate::trace::{Fact, Right};
 use crate::wire::{AclOperation, Channel, Login, MetadataImage, SignInFailure};
 use std::sync::Arc;
+
+/// The longest wait for the next attempt. A library with a longer `retry.backoff.max.ms` starts over with each `send()`.
+const LONGEST_BACKOFF_US: Micros = 1_000_000;
 
 /// What refusals have left behind.
 #[derive(Debug, Clone, Default)]
@@ -77,6 +80,9 @@ impl Producer {
             .enumerate()
             .filter_map(|(place, name)| Some((place, image.hidden(name)?)));
         (self.refusals.hidden, self.refusals.is_signed_out) = (hidden.collect(), false);
+        if !self.refusals.hidden.is_empty() {
+            self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
+        }
         let error = ErrorCode::TopicAuthorizationFailed;
         let refusal = |producer: &mut Self, pending: &Pending, ctx: &Ctx| {
             let topic = producer.refusals.refused(producer.topic_of(pending))?;
@@ -102,6 +108,7 @@ impl Producer {
     ) {
         let error = ErrorCode::SaslAuthenticationFailed;
         self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
+        self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
         if !self.config.library.has(Habit::WaitsForSignIn) {
             self.refusals.is_signed_out = true;
             self.refusals.has_given_up_id |= self.idempotence.identity().is_none();
