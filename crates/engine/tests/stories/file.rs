@@ -29,6 +29,8 @@ pub(crate) enum Kind {
     RabbitMq,
     /// Pulsar: calls of its clients, and the deliveries.
     Pulsar,
+    /// Rights and passwords: acts of an operator, and what running clients see.
+    Security,
 }
 
 impl Kind {
@@ -45,6 +47,7 @@ impl Kind {
             Kind::Mirror => "mirror",
             Kind::RabbitMq => "rabbitmq",
             Kind::Pulsar => "pulsar",
+            Kind::Security => "security",
         }
     }
 
@@ -53,6 +56,7 @@ impl Kind {
         let steps = story.get("steps")?.as_array()?;
         let has = |field: &str| steps.iter().any(|step| step.get(field).is_some());
         match (story["part"].as_str(), story["broker"].as_str()) {
+            _ if has("watch_s") && has("sees") => return Some(Kind::Security),
             (Some("streams"), _) => return Some(Kind::Streams),
             (Some("connect"), _) => return Some(Kind::Connect),
             (Some("mirror"), _) => return Some(Kind::Mirror),

@@ -16,6 +16,7 @@ mod other_brokers;
 mod program;
 mod replication;
 mod results;
+mod security;
 mod share;
 mod streams;
 mod transactions;
@@ -90,6 +91,7 @@ fn play(story: &Recorded) -> Played {
 
         Kind::RabbitMq => other_brokers::play::<RabbitMqQueue<_>>(&story.content),
         Kind::Pulsar => other_brokers::play::<PulsarTopic<_>>(&story.content),
+        Kind::Security => security::play(&story.content),
     }
 }
 
