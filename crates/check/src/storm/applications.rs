@@ -278,7 +278,10 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
                 kills |= rules.iter().any(|rule| rule.crash);
                 Command::Poison(Vec::new())
             }
-            _ => continue,
+            _ => {
+                kills |= super::rights::ending(command).is_some();
+                continue;
+            }
         };
         let ends = name.map_or(ends.clone(), |name| ends.given_to(name));
         if !relief.contains(&ends) {
@@ -286,7 +289,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
         }
     }
     if kills {
-        // Consumers that a record has killed are started again.
+        // Consumers that a record has killed, or that a refusal has ended, are started again.
         let sharers = setup.share_consumer_count();
         let killed = (1..=consumers(setup) + LATER).map(NodeId::Consumer);
         let killed = killed.chain((1..=sharers).map(NodeId::ShareConsumer));

@@ -18,6 +18,7 @@ mod removals;
 mod results;
 mod retried;
 mod retries;
+mod rights;
 mod scenario;
 mod settled;
 mod sharing;
@@ -140,11 +141,12 @@ impl Storm {
         relief
     }
 
-    /// Removes client quotas and send limits.
+    /// Removes client quotas and send limits, and gives rights back.
     fn lifted(&self) -> Vec<Command> {
         let setup = &self.calm_setup;
         let mut lifted = Vec::new();
         lifted.extend(clients::quotas_lifted(&self.faults));
+        lifted.extend(rights::relief(&self.faults));
         let limits = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::SendLimits(_));
         for (index, topic) in setup.topics.iter().enumerate() {
             if !topic.workload.limits.is_empty() || self.faults.iter().any(limits) {

@@ -92,4 +92,6 @@ bugs! {
     LastBatchNotLoaded,
     /// With the consumer protocol, a member gets a partition that another member still holds.
     RevocationNotAwaited,
+    /// A user who may describe a topic may also read and write it.
+    DescribeIsEnough,
 }

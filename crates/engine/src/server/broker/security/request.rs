@@ -2,7 +2,7 @@
 
 use super::{Broker, RefusedPartition};
 use crate::base::{ErrorCode, PartitionId};
-use crate::node::{Ctx, ReplyTo};
+use crate::node::{Bug, Ctx, ReplyTo};
 use crate::trace::{Fact, Right};
 use crate::wire::{Acks, AclOperation, Need, RequestBody, ResourceType, ResponseBody};
 
@@ -26,6 +26,11 @@ impl Broker {
             deny(right, ctx)
         });
         let (operation, partitions) = body.partitions().unwrap_or((AclOperation::Describe, Vec::new()));
+        let operation = if ctx.has_bug(Bug::DescribeIsEnough) {
+            AclOperation::Describe
+        } else {
+            operation
+        };
         let mut refused: Vec<RefusedPartition> = Vec::new();
         for (place, &partition) in partitions.iter().enumerate() {
             let of_same_topic = refused.iter().find(|before| before.partition.topic == partition.topic);

@@ -1,0 +1,171 @@
+//! No record is written or read without the right.
+
+use crate::{Broken, Invariant, Moment};
+use partitura_engine::base::{BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId};
+use partitura_engine::sim::World;
+use partitura_engine::trace::{Event, Fact};
+use partitura_engine::wire::{Acl, AclOperation, Api, ResourceType};
+use std::collections::{BTreeMap, VecDeque};
+use std::sync::Arc;
+
+/// **A broker appends a client's records only if its user may write the topic, and hands out records only if it may
+/// read it** (`KafkaApis.handleProduceRequest`, `handleFetchRequest`). A broker authorises a request once, with the ACLs
+/// that it has applied. So the right must have been there at some moment since the request can have been sent.
+#[derive(Default)]
+pub(super) struct Rule {
+    /// The ACLs that each broker has had, each list with the moment of its end.
+    applied: BTreeMap<BrokerId, Vec<(Arc<[Acl]>, Micros)>>,
+    /// When a client sent its fetches to a broker that have no response. A lost one makes later ones seem older.
+    asked: BTreeMap<(NodeId, BrokerId), VecDeque<Micros>>,
+    /// The responses with records, each with its broker and the time of its request.
+    answers: BTreeMap<EventId, (BrokerId, Micros)>,
+}
+
+impl Invariant for Rule {
+    fn check(&mut self, moment: &Moment) -> Result<(), Broken> {
+        if !moment.world.setup().broker.is_secured {
+            return Ok(());
+        }
+        for broker in moment.touched_brokers() {
+            let (lists, acls) = (self.applied.entry(broker.id()).or_default(), &broker.image().acls);
+            if lists.last().is_none_or(|(last, _)| last != acls) {
+                lists
+                    .last_mut()
+                    .into_iter()
+                    .for_each(|last| last.1 = moment.world.now());
+                lists.push((acls.clone(), Micros::MAX));
+            }
+        }
+        for event in moment.events() {
+            if let Some(access) = self.access_in(event, moment)
+                && let Some(user) = user_of(access.client, moment.world)
+                && let Some(history) = moment.history.partition(access.partition)
+            {
+                moment.count();
+                let lists = self.applied.get(&access.broker).into_iter().flatten();
+                let mut lists = lists.filter(|(_, until_us)| *until_us >= access.since_us);
+                let (operation, topic) = (access.operation, history.topic());
+                if !lists.any(|(acls, _)| allows(acls, &user, operation, topic, moment.world)) {
+                    let (broker, client, operation) = (access.broker, access.client, operation.name());
+                    let message = format!("{broker} has served {client}, but {user} may not {operation} {topic}");
+                    return Err(Broken::at(event.id, message));
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Records that a broker has taken from a client, or has given to it.
+struct Access {
+    broker: BrokerId,
+    client: NodeId,
+    operation: AclOperation,
+    partition: PartitionId,
+    /// The request was not sent before this time.
+    since_us: Micros,
+}
+
+impl Rule {
+    fn access_in(&mut self, event: &Event, moment: &Moment) -> Option<Access> {
+        let read = |(broker, since_us), client, partition| Access {
+            broker,
+            client,
+            operation: AclOperation::Read,
+            partition,
+            since_us,
+        };
+        match event.fact {
+            Fact::Appended {
+                partition,
+                base_offset,
+                as_leader: true,
+                ..
+            } => {
+                let broker = BrokerId(event.node.number());
+                let batch = &moment
+                    .replica(broker, partition)?
+                    .log
+                    .entries_from(base_offset)
+                    .next()?
+                    .batch;
+                Some(Access {
+                    operation: AclOperation::Write,
+                    ..read((broker, batch.max_timestamp_us), batch.producer, partition)
+                })
+            }
+            Fact::Sent(sent) if matches!(sent.api, Api::Fetch | Api::ShareFetch) => match (event.node, sent.to) {
+                (NodeId::Broker(_), NodeId::Broker(_)) => None,
+                (NodeId::Broker(broker), client) => {
+                    let answer = (
+                        BrokerId(broker),
+                        self.asked.get_mut(&(client, BrokerId(broker)))?.pop_front()?,
+                    );
+                    let partition = sent.partition.filter(|_| sent.records > 0)?;
+                    self.answers.insert(event.id, answer);
+                    (sent.error == ErrorCode::None).then(|| read(answer, client, partition))
+                }
+                (client, broker) => {
+                    let asked = self.asked.entry((client, BrokerId(broker.number())));
+                    asked.or_default().push_back(event.at);
+                    None
+                }
+            },
+            // The event of a response names only its first partition.
+            Fact::RecordsFetched { partition, .. } => {
+                Some(read(*self.answers.get(&event.cause)?, event.node, partition))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// The user that the setup gives to a client. What the client shows does not count, because it may show nothing.
+fn user_of(client: NodeId, world: &World) -> Option<String> {
+    let setup = world.setup();
+    match client {
+        NodeId::Producer(_) => Some(setup.user_of_producers(world.topic_of(client)?)),
+        NodeId::Consumer(_) | NodeId::Relay(_) => Some(setup.user_of_group(world.application_of(client)?).to_owned()),
+        NodeId::ShareConsumer(number) => {
+            let groups = setup.share_groups().map(|(_, group)| group);
+            let mut members = groups.flat_map(|group| std::iter::repeat_n(&group.name, group.consumers.into()));
+            members.nth(usize::from(number) - 1).cloned()
+        }
+        NodeId::System(system) => setup.user_of_system(system),
+        _ => None,
+    }
+}
+
+/// Reads the ACLs without the engine's authorizer. Only `All` implies Read or Write. Storms name no hosts.
+fn allows(acls: &[Acl], user: &str, operation: AclOperation, topic: &str, world: &World) -> bool {
+    let on_topic = acls.iter().filter(|acl| {
+        let is_named = [topic, "*"].contains(&&*acl.name) || acl.is_prefixed && topic.starts_with(&*acl.name);
+        acl.resource_type == ResourceType::Topic && is_named
+    });
+    let is_open = world.setup().broker.allows_everyone && on_topic.clone().next().is_none();
+    let mut own = on_topic
+        .filter(|acl| [user, "*"].contains(&acl.user()) && [operation, AclOperation::All].contains(&acl.operation));
+    is_open || own.clone().next().is_some() && own.all(|acl| !acl.is_deny)
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::tests::Patient;
+    use partitura_engine::node::Bug;
+    use partitura_engine::setup::{Setup, parse_action};
+
+    #[test]
+    fn a_write_and_a_read_against_a_deny_are_noticed() {
+        for operation in ["Write", "Read"] {
+            let deny = parse_action(&format!("add-acl:*:operation={operation},topic=patient,deny")).unwrap();
+            let with = |bug| {
+                Patient::sick(|setup: &mut Setup| {
+                    (setup.broker.is_secured, setup.bug) = (true, bug);
+                    setup.commands.push((3_000_000, deny.clone()));
+                })
+            };
+            assert_eq!(with(None), None);
+            assert_eq!(with(Some(Bug::DescribeIsEnough)), Some("only-with-the-right"));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! A secured cluster in a storm, with rights and passwords that go and come back. Drawn from a random stream of its
+//! own, so that the rest of the storm does not change.
+
+use super::draw::Draw;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{Setup, parse_action};
+use partitura_engine::sim::Command;
+use partitura_engine::trace::AdminCall;
+use partitura_engine::wire::{Acl, AclOperation, Login};
+
+/// Percentage of storms with a secured cluster.
+const PERCENT: u32 = 25;
+
+/// Secures some storms, and adds their faults before `calm_us`.
+pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, Command)>) {
+    let mut draw = Draw::named(setup.seed, "storm rights");
+    if !draw.percent(PERCENT) {
+        return;
+    }
+    setup.broker.is_secured = true;
+    if draw.percent(50) {
+        setup.broker.max_reauth_us = draw.millis(500, 5_000);
+    }
+    let rights = setup.least_rights();
+    for _ in 0..draw.small(1, 8) {
+        // Some come before a client's first request.
+        let at = draw.between(500_000, calm_us - 1_000_000);
+        let fault = fault(&draw.one_of(&rights), &mut draw);
+        let until = at + draw.millis(50, 8_000);
+        let end = ending(&fault).filter(|_| until < calm_us);
+        faults.push((at, fault));
+        faults.extend(end.map(|end| (until, end)));
+    }
+    faults.sort_by_key(|(at, _)| *at);
+}
+
+/// An action that takes this right away, alone or with others.
+fn fault(right: &Acl, draw: &mut Draw) -> Command {
+    let mut deny = Acl {
+        is_deny: true,
+        ..right.clone()
+    };
+    match draw.below(12) {
+        0..4 => return Command::for_acl(right, false),
+        4 => return password(right.user(), "=changed"),
+        5 => return password(right.user(), ""),
+        6 => deny.operation = draw.one_of(&[AclOperation::All, AclOperation::Describe]),
+        7 => deny.principal = "User:*".into(),
+        8 => (deny.name, deny.is_prefixed) = draw.one_of(&[(right.name[..1].into(), true), ("*".into(), false)]),
+        _ => {}
+    }
+    Command::for_acl(&deny, true)
+}
+
+/// Sets a user's password with `=VALUE`, or deletes it.
+fn password(user: &str, value: &str) -> Command {
+    let action = format!("alter-configs:users/{user}:{}{value}", Login::MECHANISM);
+    parse_action(&action).expect("invariant storm-has-valid-actions")
+}
+
+/// The action that gives back what a fault has taken; `None` if it takes no right.
+pub(super) fn ending(fault: &Command) -> Option<Command> {
+    let Command::Admin { call, resource, value } = fault else {
+        return None;
+    };
+    if let Some(user) = resource.0.strip_prefix("users/") {
+        return Some(password(user, &format!("={}", Login::PASSWORD))).filter(|end| end != fault);
+    }
+    let acl = value.acl(&resource.0).ok()?;
+    (acl.is_deny == (*call == AdminCall::CreateAcl)).then(|| Command::for_acl(&acl, !acl.is_deny))
+}
+
+/// Gives all rights and passwords back.
+pub(super) fn relief(faults: &[(Micros, Command)]) -> impl Iterator<Item = Command> {
+    faults.iter().filter_map(|(_, fault)| ending(fault))
+}
