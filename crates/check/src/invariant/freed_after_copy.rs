@@ -29,8 +29,12 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         };
         // A follower may not know yet that its leader has deleted records.
         let from = before.local_start.max(change.now.start).max(history.deleted_before());
+        if from >= change.now.local_start {
+            continue;
+        }
+        moment.count();
         let mut freed = replica.log.entries_between(from, change.now.local_start);
-        if let Some(entry) = freed.find(|entry| from < change.now.local_start && !is_copied(entry)) {
+        if let Some(entry) = freed.find(|entry| !is_copied(entry)) {
             return Err(Broken::new(format!(
                 "{} has freed {}@{}, and the remote store has no copy of it",
                 change.broker,
