@@ -6,7 +6,7 @@ use crate::setup::{Setup, check_command, check_nodes};
 use crate::trace::{CommandTexts, Fact, Names, ProcessFault, Trace};
 
 /// Actions that the examples of the reference lack, so that the tests cover each text of a command.
-const MORE: [&str; 50] = [
+const MORE: [&str; 54] = [
     "send-to:0:no key",
     "send-to:63:key:text: with colons",
     "crash:ctrl2",
@@ -14,6 +14,10 @@ const MORE: [&str; 50] = [
     "start:c12",
     "slow-disk:b1:off",
     "slow-disk:b1:5000",
+    "store:no-writes",
+    "store:no-reads",
+    "store:no-deletes",
+    "store:up",
     "cut:b3:all",
     "cut-one-way:all:ctrl",
     "impair:b:b:0.5:0",
@@ -115,7 +119,14 @@ fn commands_keep_their_digest() {
             matches!(command, Command::Restart { .. } | Command::Finalize(_))
                 || matches!(command, Command::Admin { call: own, .. } if *own == call)
         };
-        for (_, command) in commands().filter(|(_, command)| is_wanted(command) && !is_for_versions(command)) {
+        let is_for_store = |command: &Command| {
+            matches!(
+                command,
+                Command::StoreFails(_) | Command::StoreWorks | Command::SlowStore(_)
+            )
+        };
+        let is_old = |command: &Command| !is_for_versions(command) && !is_for_store(command);
+        for (_, command) in commands().filter(|(_, command)| is_wanted(command) && is_old(command)) {
             trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
         }
         format!("{:016x}", trace.digest())

@@ -347,7 +347,7 @@ commands! {
         | (None) []
             file "store:down" "store:down"
                 "makes the remote store of tiered storage refuse all calls; `store:no-writes`, `store:no-reads` and \
-                 `store:no-deletes` refuse one kind"
+                 `store:no-deletes` refuse one kind, until `store:up`"
             button "Take the remote store down" "Nothing is copied or freed, and old records cannot be read."
             trace "store down" page "took the remote store down" fault "store down"
         | (Some(StoreCall::Write)) [] file "store:no-writes"
