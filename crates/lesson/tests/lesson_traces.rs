@@ -27,7 +27,7 @@ const OF_THE_STORY: &str = "\
     BecameLeader BecameFollower BecameLeaderless IsrProposed IsrUpdated Diverged Truncated AppendRefused \
     DuplicateDropped BatchRetried RecordsFailed LogTruncationDetected \
     SegmentsDeleted LogCleaned TransactionChanged ProducerFenced MarkerWritten CallThrew KilledAfter \
-    ReadsFromFollower LeftFollower";
+    SegmentsFreed RemoteSegmentDeleted FollowsAfterStore ReadsFromFollower LeftFollower";
 
 /// The lines of a story. For some facts, consecutive events at the same node are counted after the first one. Of
 /// repeated connection failures, only the first one appears until the next command.
