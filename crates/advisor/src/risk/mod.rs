@@ -75,11 +75,10 @@ impl Risk {
                     quorum.map(|_| (Subject::Controllers, Change::default())).collect()
                 }
                 Check::MinimumOfBrokers => {
-                    let are_apart = state
-                        .brokers
-                        .quorum
-                        .as_ref()
-                        .is_some_and(|quorum| quorum.combined.is_empty());
+                    // The ids of brokers that no text names are made up, and may be those of the voters.
+                    let is_real = |id| state.brokers.count.is_some() || cluster.brokers.named.contains_key(id);
+                    let quorum = state.brokers.quorum.as_ref();
+                    let are_apart = quorum.is_some_and(|quorum| !quorum.combined.iter().any(is_real));
                     let minimum = cluster
                         .brokers
                         .settings
