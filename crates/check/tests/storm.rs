@@ -396,5 +396,5 @@ noticed! {
         by "results-once", "commits-go-forward";
     a_coordinator_that_loads_too_little: LastBatchNotLoaded by "coordinator-loads-commits";
     a_revocation_that_is_not_awaited: RevocationNotAwaited by "assignment-is-legal";
-    describe_that_is_enough: DescribeIsEnough by "only-with-the-right";
+    describe_that_is_enough: DescribeIsEnough from 37 by "only-with-the-right";
 }
