@@ -4,6 +4,7 @@
 //! separate because they print a report.
 
 mod admin_client;
+mod admin_rights;
 mod applications;
 mod capacity;
 mod clean_stop;
@@ -29,6 +30,7 @@ mod outcome;
 mod pipelines;
 mod played;
 mod quorum;
+mod quotas;
 mod rebalances;
 mod refused_clients;
 mod retries;

@@ -9,6 +9,7 @@ use crate::wire::ConfigDefinition;
 pub const PRODUCER_PROPERTIES: &str = "acks STRING _ all,-1,0,1
 compression.type STRING _ none,gzip,snappy,lz4,zstd
 client.id STRING
+signed.in.as STRING
 enable.idempotence BOOLEAN
 linger.ms LONG _ 0..
 request.timeout.ms INT _ 0..
@@ -24,6 +25,7 @@ max.request.size INT _ 0..";
 /// The same for a consumer.
 pub const CONSUMER_PROPERTIES: &str = "group.id STRING
 client.id STRING
+signed.in.as STRING
 group.instance.id STRING
 group.protocol STRING _ classic,consumer
 auto.offset.reset STRING _ latest,earliest,none

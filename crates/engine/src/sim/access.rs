@@ -4,7 +4,9 @@ use crate::base::{Dictionary, EventId, Micros, NodeId};
 use crate::node::NodeCommand;
 use crate::setup::Setup;
 use crate::sim::{Command, World};
-use crate::wire::{Acl, AdminRequest, Authorizer, ConfigEntry, Credentials, Login, Message, RequestBody};
+use crate::wire::{
+    Acl, AdminRequest, Authorizer, ConfigEntry, Credentials, ForwardedRequest, Login, Message, RequestBody,
+};
 use std::sync::Arc;
 
 /// How long a new client waits for its rights to reach the brokers.
@@ -117,7 +119,14 @@ impl World {
 
 /// Adds the names that a broker needs to record a refusal of this request. A node cannot add any to the dictionary.
 pub(super) fn learn_names(dictionary: &mut Arc<Dictionary>, user: &str, request: &RequestBody) {
-    for name in request.needs().map(|need| need.name).chain([user]) {
+    let of_acl = match request {
+        RequestBody::Envelope(envelope) if let ForwardedRequest::AlterAcl { acl, .. } = &envelope.request => {
+            Some([acl.user(), &acl.name])
+        }
+        _ => None,
+    };
+    let needed = request.needs().map(|need| need.name);
+    for name in needed.chain([user]).chain(of_acl.into_iter().flatten()) {
         // Keyframes share the dictionary, so a change may copy it.
         if dictionary.find_key(name).is_none() {
             Arc::make_mut(dictionary).key(name);

@@ -1,6 +1,6 @@
 //! Dynamic configs: the texts that `kafka-configs` sets and shows (KIP-226, KIP-339).
 
-use super::{AdminRequest, ConfigDefinition, Login, QuotaType, TopicState};
+use super::{AdminRequest, ConfigDefinition, Login, QuotaEntity, QuotaType, TopicState};
 use crate::log::LogConfig;
 use std::sync::Arc;
 
@@ -28,16 +28,15 @@ impl ConfigEntry {
         }
     }
 
-    /// The type and the `client.id`, if this is a quota of bytes for clients. The id is empty for the default.
-    pub(crate) fn client_quota(&self) -> Option<(QuotaType, String)> {
-        let id = self.resource.strip_prefix("clients/")?;
+    /// The type and the entity, if this is a quota of bytes.
+    pub(crate) fn client_quota(&self) -> Option<(QuotaType, QuotaEntity)> {
         let quota = QuotaType::ALL.into_iter().find(|quota| *quota.name() == *self.name)?;
-        Some((quota, id.replace("%2F", "/")))
+        Some((quota, QuotaEntity::from_resource(&self.resource)?))
     }
 
     /// The request that makes the brokers follow it, if this is the default quota of all clients.
     pub(crate) fn default_quota(&self) -> Option<AdminRequest> {
-        let (quota, _) = self.client_quota().filter(|(_, id)| id.is_empty())?;
+        let (quota, _) = self.client_quota().filter(|(_, entity)| entity.is_default_id())?;
         let bytes_per_s = self.bytes_per_s().unwrap_or(0);
         Some(AdminRequest::AlterClientQuotas { quota, bytes_per_s })
     }
@@ -95,7 +94,14 @@ impl Configs {
 
     /// The password of a user; `None` if there is no such user.
     pub fn password_of(&self, user: &str) -> Option<&str> {
-        self.get(&resource_of_user(user), Login::MECHANISM)
+        self.password_for(user, Login::MECHANISM)
+    }
+
+    /// The same for a SCRAM mechanism. Its config is the password, or `iterations=8192,password=…`.
+    pub fn password_for(&self, user: &str, mechanism: &str) -> Option<&str> {
+        self.get(&resource_of_user(user), mechanism)?
+            .rsplit(",password=")
+            .next()
     }
 
     /// The cluster's `min.insync.replicas`, if it was changed.

@@ -1,6 +1,6 @@
 //! Cluster metadata: the records of the metadata log, and the image that nodes build from them (KIP-500).
 
-use super::{Acl, ConfigEntry, Configs, FeatureLevels, KafkaVersion, QuotaType};
+use super::{Acl, ConfigEntry, Configs, FeatureLevels, KafkaVersion, QuotaEntity, QuotaType};
 use crate::base::{
     BrokerEpoch, BrokerId, EventId, GroupId, LeaderEpoch, Offset, PartitionId, ProducerId, QuorumEpoch, ShortMap,
     TopicId,
@@ -242,8 +242,8 @@ pub struct MetadataImage {
     pub next_topic_id: u16,
     /// Changed quotas for every client-id, in bytes per second; 0 for a removed quota.
     pub client_quotas: ShortMap<QuotaType, u64>,
-    /// The quotas of single client ids, in bytes per second. A type stays when its last quota is removed.
-    pub quotas_by_client_id: ShortMap<QuotaType, ShortMap<Arc<str>, u64>>,
+    /// The quotas of users and of single client ids, in bytes per second. A type stays when its last quota is removed.
+    pub(crate) entity_quotas: ShortMap<QuotaType, ShortMap<QuotaEntity, u64>>,
     /// Share groups with settings of their own.
     pub share_groups: ShortMap<GroupId, Arc<ShareConfig>>,
     /// The configs that were set with `kafka-configs`.
@@ -300,11 +300,11 @@ impl MetadataImage {
             MetadataRecord::LeaderChange { .. } => {}
             MetadataRecord::Config(entry) => {
                 self.configs.apply(entry);
-                if let Some((quota, id)) = entry.client_quota().filter(|(_, id)| !id.is_empty()) {
-                    let by_id = self.quotas_by_client_id.or_default(quota);
+                if let Some((quota, entity)) = entry.client_quota().filter(|(_, entity)| !entity.is_default_id()) {
+                    let quotas = self.entity_quotas.or_default(quota);
                     match entry.bytes_per_s() {
-                        Some(bytes_per_s) => by_id.insert(id.into(), bytes_per_s),
-                        None => by_id.remove(id.as_str()),
+                        Some(bytes_per_s) => quotas.insert(entity, bytes_per_s),
+                        None => quotas.remove(&entity),
                     };
                 }
             }

@@ -17,6 +17,7 @@ mod metadata;
 mod offsets;
 mod produce_fetch;
 mod quorum;
+mod quota_entity;
 mod refusals;
 mod schema;
 mod share;
@@ -27,7 +28,10 @@ mod wire_size;
 mod work;
 
 pub(crate) use access::Need;
-pub use access::{Acl, AclOperation, Authorizer, Credentials, Login, Permissions, Proof, ResourceType, SignInFailure};
+pub use access::{
+    Acl, AclOperation, AdminApi, Authorizer, Credentials, Login, PatternType, Permissions, Proof, ResourceType,
+    SignInFailure,
+};
 pub use admin::{AdminRefusal, ConfigChange, CreatableTopic, Envelope, ForwardedRequest};
 pub use cluster::{AdminRequest, AlteredPartition, LogChange, NewTopic, QuorumRole, QuotaType};
 pub(crate) use cluster::{
@@ -70,6 +74,7 @@ pub use quorum::MetadataEntry;
 pub(crate) use quorum::{
     FetchMetadataRequest, FetchMetadataResponse, QuorumEpochRequest, QuorumEpochResponse, VoteRequest, VoteResponse,
 };
+pub(crate) use quota_entity::QuotaEntity;
 pub use refusals::{check_minimum_with_elr, check_new_partitions, key_is_required, too_few_brokers};
 pub(crate) use schema::Compatibility;
 pub use schema::{Schema, SchemaField};

@@ -70,6 +70,11 @@ impl Connections {
         (state.connection == of.connection).then_some(&mut state.session)
     }
 
+    /// The same, to look at.
+    pub(super) fn session_of(&self, of: ReplyTo) -> Option<&Session> {
+        self.channels.get(&(of.node, of.channel))?.session.as_deref()
+    }
+
     /// Unmutes the connection after a response. Returns `false` if the connection is closed, so that no response can be
     /// sent.
     pub(super) fn release(&mut self, to: ReplyTo) -> bool {

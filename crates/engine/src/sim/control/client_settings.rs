@@ -16,9 +16,12 @@ impl World {
         let set = entries.iter().filter(|entry| entry.value.is_some());
         let quotas: Vec<_> = set.filter_map(ConfigEntry::client_quota).collect();
         if !quotas.is_empty()
-            && quotas
-                .iter()
-                .all(|(of, id)| !id.is_empty() && !self.has_client(*of, id))
+            && quotas.iter().all(|(of, entity)| {
+                entity
+                    .client_id
+                    .as_ref()
+                    .is_some_and(|id| !id.is_empty() && !self.has_client(*of, id))
+            })
         {
             self.had_no_effect(command, Self::NO_CLIENT_WITH_ID);
         }

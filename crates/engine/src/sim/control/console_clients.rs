@@ -13,7 +13,7 @@ use crate::sim::queue::Due;
 use crate::sim::start::bootstrap;
 use crate::sim::{Node, World};
 use crate::trace::Fields;
-use crate::wire::{Acks, Credentials, IsolationLevel, OffsetSpec, SeekTo};
+use crate::wire::{Acks, Credentials, IsolationLevel, Login, OffsetSpec, Proof, SeekTo};
 use std::sync::Arc;
 
 const CONSOLE: NodeId = NodeId::System(System::Console);
@@ -78,6 +78,16 @@ impl World {
         self.nodes.consumers.len()
     }
 
+    /// `sasl.username` signs in with the usual password. The tool has checked that of `signed.in.as`, so that no link
+    /// holds it. Without either, the client is the operator's.
+    pub(super) fn console_login(&self, fields: &Fields) -> Option<Arc<Login>> {
+        let Some(user) = fields.get("signed.in.as") else {
+            return self.setup.login(fields.get("sasl.username")?, Credentials::Valid);
+        };
+        let (user, proof) = (user.into(), Proof::Checked);
+        self.setup.broker.is_secured.then(|| Arc::new(Login { user, proof }))
+    }
+
     /// Starts a producer with the tool's defaults (`ConsoleProducer.ConsoleProducerOptions`) and these properties.
     pub(crate) fn open_console_producer(
         &mut self,
@@ -89,6 +99,7 @@ impl World {
         (config.linger_us, config.request_timeout_us, config.retries) = (1_000_000, 1_500_000, 3);
         config.client_id = "console-producer".into();
         set_producer_properties(&mut config, fields);
+        config.login = self.console_login(fields);
         self.start_console(config, cause);
         Ok(())
     }
@@ -180,9 +191,7 @@ impl World {
     ) -> Result<(), ErrorCode> {
         let number = u8::try_from(self.consumer_count() + 1).map_err(|_| ErrorCode::PolicyViolation)?;
         let mut config = consumer_config(group, fields);
-        // Without a user, it is the operator's.
-        let user = fields.get("sasl.username");
-        config.login = user.and_then(|user| self.setup.login(user, Credentials::Valid));
+        config.login = self.console_login(fields);
         let first = config.topics.first().and_then(|name| self.image().topic(name));
         let (first, _) = first.ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let assigned = fields.number("partition").map(|index| {

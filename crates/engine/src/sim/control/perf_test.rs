@@ -20,6 +20,7 @@ impl World {
         let mut config = ProducerConfig::new(topic);
         config.client_id = "perf-producer-client".into();
         set_producer_properties(&mut config, fields);
+        config.login = self.console_login(fields);
         // The tool's values are random capital letters.
         config.content = Content::Random;
         config.transactional_id = fields.get("transactional.id").unwrap_or_default().into();

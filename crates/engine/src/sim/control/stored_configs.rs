@@ -58,7 +58,7 @@ fn is_simulated(entry: &ConfigEntry) -> bool {
         ("topics", name) => is_of_log(name) && !is_internal_topic(entity),
         ("brokers", "min.insync.replicas") => entity.is_empty(),
         ("brokers", name) => ConfigDefinition::from_synonym(name).is_some_and(|of_topic| is_of_log(of_topic.name)),
-        ("clients", _) => entry.client_quota().is_some(),
+        ("clients" | "users", name) => name.starts_with("SCRAM") || entry.client_quota().is_some(),
         ("groups", name) => ConfigDefinition::of_groups().any(|definition| {
             let value = entry.value.as_deref().unwrap_or(definition.default);
             definition.name == name && ShareConfig::default().set(name, value)

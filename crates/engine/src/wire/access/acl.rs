@@ -54,6 +54,36 @@ impl ResourceType {
         }
     }
 
+    /// The operations on such a resource, without `All` (`AclEntry.supportedOperations`).
+    pub fn operations(self) -> &'static [AclOperation] {
+        use AclOperation as O;
+        match self {
+            Self::Topic => &[
+                O::Read,
+                O::Write,
+                O::Create,
+                O::Delete,
+                O::Alter,
+                O::Describe,
+                O::DescribeConfigs,
+                O::AlterConfigs,
+            ],
+            Self::Group => &[O::Read, O::Delete, O::Describe, O::DescribeConfigs, O::AlterConfigs],
+            Self::Cluster => &[
+                O::Create,
+                O::Alter,
+                O::Describe,
+                O::ClusterAction,
+                O::DescribeConfigs,
+                O::AlterConfigs,
+                O::IdempotentWrite,
+            ],
+            Self::TransactionalId => &[O::Write, O::Describe, O::TwoPhaseCommit],
+            Self::DelegationToken => &[O::Describe],
+            Self::User => &[O::CreateTokens, O::DescribeTokens],
+        }
+    }
+
     /// The error for a request without a right on such a resource.
     pub fn error(self) -> ErrorCode {
         match self {
@@ -61,6 +91,32 @@ impl ResourceType {
             Self::Group => ErrorCode::GroupAuthorizationFailed,
             Self::TransactionalId => ErrorCode::TransactionalIdAuthorizationFailed,
             Self::Cluster | Self::DelegationToken | Self::User => ErrorCode::ClusterAuthorizationFailed,
+        }
+    }
+}
+
+named! {
+    /// Which ACLs a name selects, when they are listed or removed (`PatternType`).
+    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    pub enum PatternType {
+        /// Those with that name, also as a prefix.
+        Any = "ANY",
+        /// All that count for the resource with that name.
+        Match = "MATCH",
+        /// Those with that name that are not prefixed.
+        Literal = "LITERAL",
+        /// Those with that prefix.
+        Prefixed = "PREFIXED",
+    }
+}
+
+impl PatternType {
+    /// Whether the name selects the ACL, whatever its type of resource (`ResourcePatternFilter.matches`).
+    pub fn selects(self, name: &str, acl: &Acl) -> bool {
+        match self {
+            Self::Match => acl.covers(acl.resource_type, name),
+            Self::Any => *acl.name == *name,
+            _ => *acl.name == *name && acl.is_prefixed == (self == Self::Prefixed),
         }
     }
 }

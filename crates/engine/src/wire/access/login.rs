@@ -38,7 +38,7 @@ pub enum Proof {
     NoPassword,
     /// TLS fails before the client comes to its password.
     ExpiredCertificate,
-    /// A real client. The gateway has checked who it is.
+    /// A real client, or a tool. The gateway or the console has checked who it is.
     Checked,
 }
 

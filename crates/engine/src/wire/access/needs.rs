@@ -1,9 +1,9 @@
 //! The rights that each request needs (`KafkaApis`, `ControllerApis`).
 
-use super::{Acl, AclOperation, Permissions, ResourceType};
+use super::{Acl, AclOperation, AdminApi, Permissions, ResourceType};
 use crate::base::PartitionId;
 use crate::wire::{ForwardedRequest, RequestBody};
-use AclOperation::{Alter, AlterConfigs, ClusterAction, Create, Delete, Describe, IdempotentWrite, Read, Write};
+use AclOperation::{ClusterAction, Create, Delete, Describe, IdempotentWrite, Read, Write};
 
 /// A right without which a whole request is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -75,8 +75,8 @@ impl RequestBody {
             Self::ConsumerGroupHeartbeat(request) => group(Read, &request.group),
             Self::ShareGroupHeartbeat(request) => group(Read, &request.group),
             Self::ShareFetch(request) => group(Read, &request.group),
-            Self::DeleteGroups(id) => group(Delete, id),
-            Self::OffsetDelete(request) => group(Delete, &request.0),
+            Self::DeleteGroups(id) => Some(AdminApi::DeleteGroups.need(id)),
+            Self::OffsetDelete(request) => Some(AdminApi::DeleteGroups.need(&request.0)),
             Self::InitProducerId => cluster(IdempotentWrite),
             Self::FindTransactionCoordinator(id) => need(Describe, ResourceType::TransactionalId, id),
             Self::InitTransactions(request) => transaction(&request.id),
@@ -85,7 +85,7 @@ impl RequestBody {
             Self::AddOffsetsToTxn(request) => transaction(&request.producer.id),
             Self::TxnOffsetCommit(request) => transaction(&request.producer.id),
             Self::EndTxn(request) => transaction(&request.producer.id),
-            Self::Envelope(envelope) => envelope.request.need(),
+            Self::Envelope(envelope) => Some(envelope.request.need()),
             // These need rights for their topics and groups only, or none.
             Self::Metadata
             | Self::TopicMetadata(_)
@@ -149,20 +149,21 @@ impl RequestBody {
 }
 
 impl ForwardedRequest {
-    fn need(&self) -> Option<Need<'_>> {
+    fn need(&self) -> Need<'_> {
         match self {
-            Self::CreateTopic(new) => topic(Create, &new.name),
-            Self::DeleteTopic(name) => topic(Delete, name),
-            Self::CreatePartitions { topic: name, .. } => topic(Alter, name),
+            Self::CreateTopic(new) => AdminApi::CreateTopics.need(&new.name),
+            Self::DeleteTopic(name) => AdminApi::DeleteTopics.need(name),
+            Self::CreatePartitions { topic, .. } => AdminApi::CreatePartitions.need(topic),
             Self::AlterConfigs { changes, .. } if changes.iter().any(|(name, _)| name.starts_with("SCRAM")) => {
-                cluster(Alter)
+                AdminApi::AlterUserScramCredentials.need("")
             }
-            Self::AlterConfigs { resource, .. } => match resource.split_once('/') {
-                Some(("topics", name)) => topic(AlterConfigs, name),
-                Some(("groups", name)) => group(AlterConfigs, name),
-                _ => cluster(AlterConfigs),
-            },
-            Self::ElectLeader { .. } | Self::Reassign { .. } | Self::AlterAcl { .. } => cluster(Alter),
+            Self::AlterConfigs { resource, .. } => {
+                let (_, alter, name) = AdminApi::for_configs(resource);
+                alter.need(name)
+            }
+            Self::ElectLeader { .. } => AdminApi::ElectLeaders.need(""),
+            Self::Reassign { .. } => AdminApi::AlterPartitionReassignments.need(""),
+            Self::AlterAcl { .. } => AdminApi::AlterAcls.need(""),
         }
     }
 }

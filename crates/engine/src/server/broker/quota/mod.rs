@@ -1,7 +1,7 @@
 //! Client quotas: how many bytes per second a client may produce or fetch at one broker (KIP-13, KIP-219).
 //!
-//! A quota belongs to a `client.id`: its own, or else the default. Clients with the same id share it. Each broker
-//! measures each id as a rate over `quota.window.num` samples of `quota.window.size.seconds`
+//! A quota belongs to a user, a `client.id` or both, and the one that fits best counts. Clients share it if they agree in
+//! those parts. Each broker measures a rate over `quota.window.num` samples of `quota.window.size.seconds`
 //! (`ClientQuotaManager`, `Rate`, `SampledStat`). A client over its quota is throttled, not rejected: it gets its
 //! response at once with `throttle_time_ms`, and the broker mutes its connection for that time. Followers have no
 //! quota.
@@ -12,7 +12,7 @@ use super::Broker;
 use crate::base::{Micros, NodeId, ShortMap};
 use crate::node::{BrokerTimer, Ctx, ReplyTo};
 use crate::trace::Fact;
-use crate::wire::{Channel, FetchRequest, FetchResponse, ProduceResponse, QuotaType, ResponseBody};
+use crate::wire::{Channel, FetchRequest, FetchResponse, Login, ProduceResponse, QuotaEntity, QuotaType, ResponseBody};
 use rate::{Rate, Window};
 use std::sync::Arc;
 
@@ -21,15 +21,15 @@ use std::sync::Arc;
 pub(super) struct Quotas {
     /// The `client.id` in the last request of each connection that has one.
     client_ids: ShortMap<(NodeId, Channel), Arc<str>>,
-    rates: ShortMap<(QuotaType, QuotaEntity), Rate>,
+    rates: ShortMap<(QuotaType, Sharers), Rate>,
 }
 
 /// Whose bytes are counted together (`ClientQuotaManager.quotaMetricTags`).
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-enum QuotaEntity {
-    ClientId(Arc<str>),
-    /// A simulated client without an id. It stands for a real one whose id no other client has.
-    Node(NodeId),
+struct Sharers {
+    user: Option<Arc<str>>,
+    /// A simulated client without an id has its node. It stands for a real one whose id no other client has.
+    client_id: Option<Result<Arc<str>, NodeId>>,
 }
 
 impl Quotas {
@@ -40,12 +40,6 @@ impl Quotas {
 
     fn client_id(&self, client: ReplyTo) -> Option<&Arc<str>> {
         self.client_ids.get(&(client.node, client.channel))
-    }
-
-    fn rate(&mut self, of: QuotaType, client: ReplyTo) -> &mut Rate {
-        let id = self.client_id(client).cloned();
-        let entity = id.map_or(QuotaEntity::Node(client.node), QuotaEntity::ClientId);
-        self.rates.or_default((of, entity))
     }
 }
 
@@ -58,27 +52,53 @@ impl Broker {
         }
     }
 
-    /// The quota of a `client.id` at this broker, in bytes per second: its own, or else the default
+    /// The quota of a `client.id` at this broker for a client that does not sign in, in bytes per second
     /// (`DefaultQuotaCallback.quotaLimit`). 0 means unlimited. `None` means that no quota of that type was ever set, so
     /// nothing is measured (`ClientQuotaManager.quotasEnabled`).
     pub fn quota_of(&self, of: QuotaType, client_id: &str) -> Option<u64> {
+        let own = self.best_quota(of, Login::ANONYMOUS, client_id);
+        own.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
+    }
+
+    /// The quota of all ids. It is the last that counts.
+    fn default_quota(&self, of: QuotaType) -> Option<u64> {
         let from_start = match of {
             QuotaType::Produce => self.config.producer_byte_rate,
             QuotaType::Fetch => self.config.consumer_byte_rate,
         };
         let altered = self.image.client_quotas.get(&of).copied();
         let default = altered.or(Some(from_start).filter(|quota| *quota > 0));
-        match self.image.quotas_by_client_id.get(&of) {
-            Some(by_id) => Some(by_id.get(client_id).copied().or(default).unwrap_or(0)),
-            None => default,
+        default.or(self.image.entity_quotas.get(&of).map(|_| 0))
+    }
+
+    fn best_quota(&self, of: QuotaType, user: &str, client_id: &str) -> Option<(&QuotaEntity, &u64)> {
+        let all = self.image.entity_quotas.get(&of)?.iter();
+        let fitting = all.filter_map(|(entity, quota)| Some((entity.rank_for(user, client_id)?, (entity, quota))));
+        fitting.min_by_key(|(rank, _)| *rank).map(|(_, best)| best)
+    }
+
+    fn own_quota(&self, of: QuotaType, client: ReplyTo) -> Option<(&QuotaEntity, &u64)> {
+        // Most runs have no such quota, and need not look the client up.
+        if self.image.entity_quotas.is_empty() {
+            return None;
         }
+        let id = self.quotas.client_id(client).map_or("", |id| id);
+        self.best_quota(of, self.user_of(client), id)
     }
 
     fn quota(&self, of: QuotaType, client: ReplyTo) -> Option<u64> {
-        // Most runs have no quota for an id, and need not look the id up.
-        let has_ids = !self.image.quotas_by_client_id.is_empty();
-        let id = has_ids.then(|| self.quotas.client_id(client)).flatten();
-        self.quota_of(of, id.map_or("", |id| id))
+        let own = self.own_quota(of, client);
+        own.map(|(_, quota)| *quota).or_else(|| self.default_quota(of))
+    }
+
+    fn rate(&mut self, of: QuotaType, client: ReplyTo) -> &mut Rate {
+        let parts = |(entity, _): (&QuotaEntity, _)| (entity.user.is_some(), entity.client_id.is_some());
+        let (by_user, by_id) = self.own_quota(of, client).map_or((false, true), parts);
+        let sharers = Sharers {
+            user: by_user.then(|| self.user_of(client).into()),
+            client_id: by_id.then(|| self.quotas.client_id(client).cloned().ok_or(client.node)),
+        };
+        self.quotas.rates.or_default((of, sharers))
     }
 
     /// Counts transferred bytes and returns the throttle time.
@@ -86,7 +106,7 @@ impl Broker {
         let Some(quota) = self.quota(of, client) else { return 0 };
         let window = Window::from_config(&self.config);
         let quota = if quota == 0 { u64::MAX } else { quota };
-        let rate = self.quotas.rate(of, client);
+        let rate = self.rate(of, client);
         rate.record_and_throttle_ms(bytes, quota, window, ctx.now() / 1_000)
     }
 
@@ -121,7 +141,7 @@ impl Broker {
         let throttle_ms = self.record_and_throttle_ms(of, to, bytes, ctx);
         if throttle_ms > 0 {
             let window = Window::from_config(&self.config);
-            let rate = self.quotas.rate(of, to);
+            let rate = self.rate(of, to);
             let bytes = i64::try_from(bytes).unwrap_or(i64::MAX / 2);
             rate.record(-bytes, window, ctx.now() / 1_000);
             response.partitions.clear();

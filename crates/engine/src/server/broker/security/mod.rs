@@ -38,6 +38,12 @@ impl Broker {
         self.config.authorizer(&self.image)
     }
 
+    /// The user of a connection. One without a login is `ANONYMOUS`.
+    pub(super) fn user_of(&self, client: ReplyTo) -> &str {
+        let session = self.connections.session_of(client);
+        session.map_or(Login::ANONYMOUS, |session| &session.login.user)
+    }
+
     /// Returns what may be done of a request. `None` if the request is refused, and so is finished.
     #[cold]
     #[inline(never)]
