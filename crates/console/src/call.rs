@@ -13,8 +13,11 @@ use partitura_engine::base::{BrokerId, ErrorCode, Offset, PartitionId};
 use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Command, World};
 use partitura_engine::trace::{AdminCall, Fields, Resource};
-use partitura_engine::wire::{IsolationLevel, MetadataImage, OffsetSpec, PartitionState, UNKNOWN_OFFSET};
+use partitura_engine::wire::{AdminApi, IsolationLevel, MetadataImage, OffsetSpec, PartitionState, UNKNOWN_OFFSET};
 use partitura_words::joined;
+
+/// The name of an admin client in the log.
+const ADMIN: &str = "AdminClient clientId=adminclient-1";
 
 pub(crate) struct Call<'c> {
     pub(crate) run: &'c mut dyn Run,
@@ -28,6 +31,8 @@ pub(crate) struct Call<'c> {
     pub(crate) options: Options,
     /// The broker that answers, after [`Call::connect`].
     pub(crate) broker: BrokerId,
+    /// The user, after [`Call::sign_in`]; `None` for the operator.
+    pub(crate) user: Option<String>,
     /// Whether the call has changed anything.
     pub(crate) has_acted: bool,
 }
@@ -65,9 +70,19 @@ impl Call<'_> {
         self.err(&format!("[{date}] {level} {message} (org.apache.kafka.{logger})"));
     }
 
+    /// An error in the log of an admin client. `class` is one of its internals.
+    pub(crate) fn log_of_admin(&self, message: &str, class: &str) {
+        self.log(
+            "ERROR",
+            &format!("[{ADMIN}] {message}"),
+            &format!("clients.admin.internals.{class}"),
+        );
+    }
+
     pub(crate) fn read(&self, name: &str) -> Result<String, Thrown> {
         let missing = || Thrown::new("java.nio.file.NoSuchFileException", name);
-        find_file(self.files, name).map(str::to_owned).ok_or_else(missing)
+        let own = find_file(self.files, name).map(str::to_owned);
+        own.or_else(|| self.file_of_user(name)).ok_or_else(missing)
     }
 
     /// `Utils.readFileAsString`.
@@ -81,7 +96,8 @@ impl Call<'_> {
     pub(crate) fn properties_in(&self, option: &str) -> Outcome<Fields> {
         let mut properties = Fields::default();
         let text = self.options.value(option)?.map(|name| self.read(&name)).transpose()?;
-        for line in text.iter().flat_map(|text| text.lines()).map(str::trim) {
+        // A backslash continues a line, as it does in most examples of `sasl.jaas.config`.
+        for line in text.unwrap_or_default().replace("\\\n", "").lines().map(str::trim) {
             if !line.is_empty() && !line.starts_with(['#', '!']) {
                 let (name, value) = line.split_once(['=', ':']).unwrap_or((line, ""));
                 properties.set(name.trim_end(), &value.trim_start());
@@ -115,13 +131,12 @@ impl Call<'_> {
         brokers.map(|(broker, _)| *broker).collect()
     }
 
-    /// Connects an admin client.
+    /// Connects an admin client, and signs it in.
     pub(crate) fn connect(&mut self) -> Outcome {
-        self.properties_in("command-config")?;
-        self.connect_as(
-            "AdminClient clientId=adminclient-1",
-            "Failed to create new KafkaAdminClient",
-        )
+        let option = self.options.among("command-config admin.config").pop();
+        let properties = self.properties_in(option.unwrap_or_default())?;
+        self.connect_as(ADMIN, "Failed to create new KafkaAdminClient")?;
+        Ok(self.sign_in(&properties, ADMIN).map_err(Thrown::in_future)?)
     }
 
     /// Finds the first broker of `--bootstrap-server` that runs. `client` is the name in the log, and `failure` the
@@ -203,12 +218,13 @@ impl Call<'_> {
             .ok_or(Stop::Wait { why, call })
     }
 
-    /// The names of all topics, sorted.
+    /// The names of all topics that the user may describe, sorted.
     pub(crate) fn topics(&self) -> Vec<String> {
         sorted(
             self.image()
                 .topics
                 .values()
+                .filter(|topic| self.may(AdminApi::DescribeTopics, &topic.name))
                 .map(|topic| topic.name.to_string())
                 .collect(),
         )

@@ -50,6 +50,13 @@ fn list(words: &str) -> Vec<String> {
     words.split([' ', '|']).map(str::to_owned).collect()
 }
 
+/// The users with a password or a quota.
+fn users(world: &World) -> impl Iterator<Item = &str> {
+    let entries = world.metadata().configs.all().iter();
+    let names = entries.filter_map(|entry| entry.resource.strip_prefix("users/")?.split('/').next());
+    names.filter(|name| !name.is_empty())
+}
+
 fn candidates(words: &[String], path: &str, world: &World, files: &Files) -> Vec<String> {
     let Some((name, last)) = words.first().zip(words.last()) else {
         return TOOLS
@@ -84,6 +91,17 @@ fn candidates(words: &[String], path: &str, world: &World, files: &Files) -> Vec
         ("--broker" | "--broker-id", _) => brokers
             .map(|broker| world.setup().broker_ids.of(broker).to_string())
             .collect(),
+        ("--allow-principal" | "--deny-principal" | "--principal", _) => {
+            users(world).map(|user| format!("User:{user}")).collect()
+        }
+        ("--command-config", _) => {
+            let of_users = users(world).filter(|_| world.setup().broker.is_secured);
+            of_users
+                .map(|user| format!("{user}.properties"))
+                .chain(files.keys().cloned())
+                .collect()
+        }
+        ("--user", _) => users(world).map(str::to_owned).collect(),
         ("--group", _) => tools::group_names(world),
         ("--entity-name", _) if has("groups") => tools::group_names(world),
         ("--transactional-id" | "--transactionalId", _) => world.transactions().map(|(id, _)| id.to_string()).collect(),

@@ -30,7 +30,7 @@ impl std::fmt::Display for TopicPartition {
 }
 
 /// The bucket of a hash in a map with that many entries, and at least `least` buckets.
-fn bucket(hash: i32, entries: usize, least: usize) -> usize {
+pub(crate) fn bucket(hash: i32, entries: usize, least: usize) -> usize {
     let size = (entries * 4).div_ceil(3).next_power_of_two().max(least);
     let hash = hash.cast_unsigned();
     (hash ^ (hash >> 16)) as usize & (size - 1)

@@ -5,6 +5,7 @@
 //!
 //! Start at [`Terminal`]. Each tool is a `tools::Tool` in a file of its own.
 
+mod access;
 mod broker_names;
 mod call;
 mod clock;

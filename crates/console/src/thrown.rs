@@ -109,9 +109,13 @@ impl Thrown {
                 "Messages are written to the log, but to fewer in-sync replicas than required."
             }
             E::UnknownMemberId => "The coordinator is not aware of this member.",
+            E::TopicAuthorizationFailed => "Topic authorization failed.",
+            E::GroupAuthorizationFailed => "Group authorization failed.",
+            E::ClusterAuthorizationFailed => "Cluster authorization failed.",
+            E::TransactionalIdAuthorizationFailed => "Transactional Id authorization failed.",
             other => other.name(),
         };
-        let words = error.name().split('_');
+        let words = error.name().trim_end_matches("_FAILED").split('_');
         let name: String = words
             .map(|word| word[..1].to_owned() + &word[1..].to_ascii_lowercase())
             .collect();
@@ -131,6 +135,12 @@ impl Thrown {
     #[must_use]
     pub(crate) fn in_future(self) -> Self {
         self.inside("java.util.concurrent.ExecutionException", None)
+    }
+
+    /// The same as the cause of a `RuntimeException`.
+    #[must_use]
+    pub(crate) fn in_runtime(self) -> Self {
+        self.inside("java.lang.RuntimeException", None)
     }
 
     /// The exception inside a `KafkaFuture`'s, or else itself.

@@ -24,6 +24,8 @@ Add --help to a tool to see its options. The first broker is localhost:9092, and
   link             prints the link that plays this run again
   date             prints the time of the run, for --to-datetime
 
+In a secured cluster, --command-config alice.properties runs a tool as the user alice.
+
 Paste a tutorial's commands as they are: with docker exec, kubectl exec, any host name, or a path of Windows.
 docker stop kafka2 stops broker 2. The brokers' files are in /var/lib/kafka/data.
 

@@ -51,8 +51,8 @@ const OTHERS: [(&str, &str); 33] = [
         "Write a file with cat > NAME <<EOF, or drop it on the console. kafka-configs changes the brokers' configs.",
     ),
     (
-        "kafka-acls kafka-delegation-tokens keytool openssl kinit",
-        "Security is not simulated in the console: there are no ACLs, tokens or certificates. Each command is allowed.",
+        "kafka-delegation-tokens keytool openssl kinit",
+        "The console has no tokens or certificates. kafka-configs makes users, and kafka-acls gives them rights.",
     ),
     (
         "kafka-broker-api-versions",

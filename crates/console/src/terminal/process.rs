@@ -29,6 +29,7 @@ pub(super) struct Process {
     has_said_why: bool,
     /// The broker that has answered.
     broker: BrokerId,
+    user: Option<String>,
     /// What the command has printed, and what may be shown of that.
     held: Screen,
     shown: Screen,
@@ -59,6 +60,7 @@ impl Process {
             started_us: None,
             has_said_why: false,
             broker: BrokerId(1),
+            user: None,
             held: Screen::default(),
             shown: Screen::default(),
         }
@@ -130,6 +132,7 @@ impl Process {
             location: &self.location,
             options: Options::default(),
             broker: self.broker,
+            user: self.user.take(),
             has_acted: false,
         };
         let is_start = matches!(self.state, State::Due(_));
@@ -143,7 +146,7 @@ impl Process {
             } => answer(&call, *offset, *refusals).and(Err(Stop::Exit(*status))),
             _ => start(self.tool, &mut call).and(Err(Stop::Exit(0))),
         };
-        self.broker = call.broker;
+        (self.broker, self.user) = (call.broker, call.user.clone());
         let report = |call: &Call, thrown: &Thrown| self.tool.map_or(1, |tool| (tool.report)(call, thrown));
         let status = match outcome {
             Ok(()) => return self.release(),

@@ -1,9 +1,12 @@
-//! What the console producer and the console consumer share: their properties, and topics that do not exist.
+//! What the console producer and the console consumer share: their properties, and topics that they cannot use.
 
+use crate::access::USER;
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::ConfigDefinition;
+use partitura_engine::wire::{AclOperation, AdminApi, ConfigDefinition, ResourceType};
 
 /// The properties of the options `NAME` and `OLD`, each `name=value`, after those of a file. `warning` is the tool's
 /// start of a line about the old option.
@@ -31,8 +34,11 @@ pub(super) fn properties(call: &Call, [name, old, file, old_file]: [&str; 4], wa
 /// action, so a link has no password.
 pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -> Result<Fields, Thrown> {
     let (mut fields, mut others) = (Fields::default(), Vec::new());
+    let user = call.user_in(properties);
+    user.iter().for_each(|user| fields.set(USER, user));
     for (name, value) in properties.iter() {
-        match ConfigDefinition::all(table).find(|definition| definition.name == name) {
+        match ConfigDefinition::all(table).find(|definition| definition.name == name && name != USER) {
+            None if user.is_some() && (name.starts_with("sasl.") || name == "security.protocol") => {}
             Some(definition) => {
                 let checked = definition.check(name, value.unwrap_or_default().trim());
                 fields.set(name, &checked.map_err(|message| Thrown::config(&message))?);
@@ -61,6 +67,59 @@ pub(super) fn warn_of_topic(call: &Call, client: &str, topic: &str, error: &str)
          {{{topic}={error}}}"
     );
     call.log("WARN", &message, "clients.NetworkClient");
+}
+
+/// `TopicAuthorizationException`, as a producer or a consumer throws it.
+pub(super) fn not_authorized(topic: &str) -> Thrown {
+    Thrown::api(
+        "TopicAuthorization",
+        &format!("Not authorized to access topics: [{topic}]"),
+    )
+}
+
+/// Checks that the client gets the metadata of a topic. For one that the brokers would create, it needs that right too.
+pub(super) fn authorize_metadata(call: &Call, client: &str, topic: &str) -> Result<(), Thrown> {
+    let is_created = call.world().setup().broker.auto_create_topics && call.partitions(topic).is_empty();
+    let is_allowed = |api| call.authorize(api, topic).is_ok();
+    if is_allowed(AdminApi::DescribeTopics) && (!is_created || is_allowed(AdminApi::CreateTopics)) {
+        return Ok(());
+    }
+    warn_of_topic(call, client, topic, "TOPIC_AUTHORIZATION_FAILED");
+    let line = format!("[{client}] Topic authorization failed for topics [{topic}]");
+    call.log("ERROR", &line, "clients.Metadata");
+    Err(not_authorized(topic))
+}
+
+/// The error of `send()` for a user who may not write. With `acks=0` there is none, and the record is lost.
+pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties: &Fields) -> Result<(), Thrown> {
+    if let Some(id) = properties.get(Setting::TRANSACTIONAL_ID)
+        && !call.has_right(AclOperation::Write, ResourceType::TransactionalId, id)
+    {
+        return Err(Thrown::from_error(ErrorCode::TransactionalIdAuthorizationFailed));
+    }
+    let may_write = call.has_right(AclOperation::Write, ResourceType::Topic, topic);
+    authorize_metadata(call, client, topic)?;
+    if may_write || properties.get(Setting::ACKS) == Some("0") {
+        return Ok(());
+    }
+    let gets_id = call.permissions().is_none_or(|user| {
+        user.allows_on_cluster(AclOperation::IdempotentWrite)
+            || user.allows_on_any(AclOperation::Write, ResourceType::Topic)
+    });
+    if gets_id || !is_idempotent(properties) || properties.get(Setting::TRANSACTIONAL_ID).is_some() {
+        return Err(not_authorized(topic));
+    }
+    let thrown = Thrown::from_error(ErrorCode::ClusterAuthorizationFailed);
+    let line = format!("[{client}] Aborting producer batches due to fatal error");
+    call.log("ERROR", &line, "clients.producer.internals.Sender");
+    call.err(&thrown.to_string());
+    Err(thrown)
+}
+
+pub(super) fn is_idempotent(properties: &Fields) -> bool {
+    properties.get(Setting::ENABLE_IDEMPOTENCE) != Some("false")
+        && !matches!(properties.get(Setting::ACKS), Some("0" | "1"))
+        && properties.number(Setting::RETRIES) != Some(0)
 }
 
 /// Asks for a topic that does not exist. With `auto.create.topics.enable` that creates it.

@@ -1,7 +1,7 @@
 //! `kafka-consumer-perf-test` (`ConsumerPerformance`). A simulated console consumer does the reading.
 
 use super::client::{properties, simulated};
-use super::consumer::topics;
+use super::consumer::subscribe;
 use super::{Tool, message_and_trace, misread_with_help};
 use crate::call::Call;
 use crate::clock;
@@ -85,9 +85,7 @@ fn run(call: &mut Call) -> Outcome {
             ignored.join(", --")
         ));
     }
-    topics(call, &client)?
-        .iter()
-        .for_each(|topic| fields.set("topic", topic));
+    subscribe(call, (&client, &group), &given, &mut fields)??;
     fields.set(Setting::CLIENT_ID, &"perf-consumer-client");
     fields.set(
         Setting::AUTO_OFFSET_RESET,

@@ -6,6 +6,7 @@ use crate::hash_order::{TopicPartition, partitions_by_hash, twice};
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::{ErrorCode, Offset};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
 use serde_json::Value;
 
@@ -36,7 +37,10 @@ fn run(call: &mut Call) -> Outcome {
     }
     call.connect()?;
     // Nothing is deleted before each partition has a leader, because a tool that waits starts again.
-    for partition in &partitions {
+    for partition in partitions
+        .iter()
+        .filter(|one| call.may(AdminApi::DescribeTopics, &one.topic))
+    {
         if call.state(partition).is_none() {
             let why = format!("There is no partition {partition}.");
             return Err(Stop::Wait {
@@ -53,6 +57,10 @@ fn run(call: &mut Call) -> Outcome {
             .iter()
             .find(|(known, _)| known == partition)
             .map_or(0, |(_, offset)| *offset);
+        if let Err(thrown) = call.authorize_lookup(partition) {
+            call.out(&format!("partition: {partition}\terror: {thrown}"));
+            continue;
+        }
         match delete(call, partition, offset)? {
             Ok(start) => call.out(&format!("partition: {partition}\tlow_watermark: {start}")),
             Err(error) => report(call, partition, error),
@@ -87,6 +95,9 @@ fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<R
     let leader = call.leader(partition)?;
     let cleanup = leader.log().config().cleanup;
     let before = match offset {
+        _ if call.authorize(AdminApi::DeleteRecords, &partition.topic).is_err() => {
+            return Ok(Err(ErrorCode::TopicAuthorizationFailed));
+        }
         // An action takes this error for a limit of the simulation.
         _ if cleanup.compact && !cleanup.delete => return Ok(Err(ErrorCode::PolicyViolation)),
         -1 => leader.high_watermark(),
@@ -101,12 +112,16 @@ fn delete(call: &mut Call, partition: &TopicPartition, offset: i64) -> Outcome<R
 }
 
 fn report(call: &Call, partition: &TopicPartition, error: ErrorCode) {
+    let kind = if error == ErrorCode::TopicAuthorizationFailed {
+        ""
+    } else {
+        " unexpected"
+    };
     let message = format!(
-        "[AdminClient clientId=adminclient-1] DeleteRecords request for topic partition {partition} failed due to an \
-        unexpected error {}",
+        "DeleteRecords request for topic partition {partition} failed due to an{kind} error {}",
         error.name()
     );
-    call.log("ERROR", &message, "clients.admin.internals.DeleteRecordsHandler");
+    call.log_of_admin(&message, "DeleteRecordsHandler");
     call.out(&format!("partition: {partition}\terror: {}", Thrown::from_error(error)));
     call.screen
         .note_once("The exit status is 0, although not all records were deleted.");

@@ -7,7 +7,7 @@ use crate::options::unconverted;
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::PartitionState;
+use partitura_engine::wire::{AdminApi, PartitionState};
 use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
@@ -29,6 +29,11 @@ fn run(call: &mut Call) -> Outcome {
     let (kind, listed) = check(call)?;
     call.connect()?;
     call.need_controller("electLeaders")?;
+    if call.authorize(AdminApi::ElectLeaders, "").is_err() {
+        let message = "Not authorized to perform leader election";
+        call.out(message);
+        return Err(Thrown::failed(message).into());
+    }
     let is_right = |state: &PartitionState| match kind {
         "UNCLEAN" => state.leader.is_some(),
         _ => state.leader.as_ref() == state.replicas.first(),
@@ -124,9 +129,7 @@ fn check(call: &Call) -> Outcome<(&'static str, Option<Vec<TopicPartition>>)> {
         call.out("Option --admin.config has been deprecated and will be removed in a future version. Use --command-config instead.");
     }
     if let Some(file) = options.value("path-to-json-file")? {
-        let text = call
-            .read_text(&file)
-            .map_err(|thrown| thrown.inside("java.lang.RuntimeException", None))?;
+        let text = call.read_text(&file).map_err(Thrown::in_runtime)?;
         let file = json::parse(&text).map_err(|_| json::operation("Replica election data is empty"))?;
         if !file["partitions"].is_array() {
             return Err(json::operation("Replica election data is missing \"partitions\" field").into());

@@ -7,6 +7,7 @@ use crate::options::not_a_number;
 use crate::thrown::{Outcome, Stop};
 use partitura_engine::base::BrokerId;
 use partitura_engine::server::broker::log_dir;
+use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
@@ -43,6 +44,7 @@ fn run(call: &mut Call) -> Outcome {
     let described: Outcome<Vec<String>> = brokers.iter().map(|broker| describe(call, *broker, &topics)).collect();
     let described = described?.join(",");
     call.out("Querying brokers for log directories information");
+    call.need_right(AdminApi::DescribeLogDirs, "")?;
     call.out(&format!(
         "Received log directory information from brokers {}",
         call.ids(&brokers)

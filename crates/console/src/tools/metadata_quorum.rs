@@ -8,6 +8,7 @@ use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
@@ -65,13 +66,12 @@ fn run(call: &mut Call) -> Outcome {
         let message =
             "The request was sent to an endpoint of type BROKER, but we wanted an endpoint of type CONTROLLER";
         let thrown = Thrown::api("MismatchedEndpointType", message);
-        let warning = "[AdminClient clientId=adminclient-1] Fatal error during metadata update";
-        call.log("WARN", warning, "clients.admin.internals.AdminMetadataManager");
-        call.err(&thrown.to_string());
+        call.log_fatal(&thrown);
         call.note(&format!("The first controller is at localhost:{CONTROLLER_PORT}."));
         return Err(thrown.in_future().into());
     }
     call.connect()?;
+    call.need_right(AdminApi::DescribeMetadataQuorum, "")?;
     if command != "describe" {
         call.note("The voters of this cluster are fixed. The setting controllers changes their number.");
     }

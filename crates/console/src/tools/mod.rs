@@ -1,5 +1,6 @@
 //! Kafka's tools. To add one, write its [`Tool`] and list it in [`TOOLS`].
 
+mod acls;
 mod client;
 mod configs;
 mod consumer;
@@ -44,13 +45,14 @@ pub(crate) struct Tool {
     pub(crate) run: fn(&mut Call) -> Outcome,
 }
 
-pub(crate) static TOOLS: [&Tool; 18] = [
+pub(crate) static TOOLS: [&Tool; 19] = [
     &topics::TOOL,
     &producer::TOOL,
     &consumer::TOOL,
     &groups::CONSUMER_GROUPS,
     &groups::SHARE_GROUPS,
     &configs::TOOL,
+    &acls::TOOL,
     &get_offsets::TOOL,
     &leader_election::TOOL,
     &reassign::TOOL,
@@ -78,6 +80,7 @@ pub(crate) fn with_class(class: &str) -> Option<&'static str> {
         "consumer.ConsoleConsumer" => &consumer::TOOL,
         "consumer.group.ConsumerGroupCommand" => &groups::CONSUMER_GROUPS,
         "ConfigCommand" => &configs::TOOL,
+        "AclCommand" => &acls::TOOL,
         "GetOffsetShell" => &get_offsets::TOOL,
         "ProducerPerformance" => &producer_perf::TOOL,
         "ConsumerPerformance" => &consumer_perf::TOOL,

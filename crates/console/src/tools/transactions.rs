@@ -11,6 +11,7 @@ use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::base::ProducerId;
 use partitura_engine::log::{ProducerState, TransactionMetadata, TransactionState};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
 use tiny_sort::stable::sort_by_key;
 
@@ -62,6 +63,12 @@ fn fail<T>(message: &str) -> Outcome<T> {
     Err(Thrown::failed(message).into())
 }
 
+fn fail_to<T>(what: &str, why: &str) -> Outcome<T> {
+    fail(&format!(
+        "Failed to {what}: {why}. Enable debug logging for additional detail."
+    ))
+}
+
 fn run(call: &mut Call) -> Outcome {
     let command = SYNTAX.parse(call)?;
     call.connect()?;
@@ -72,11 +79,12 @@ fn run(call: &mut Call) -> Outcome {
         "abort" => abort(call),
         "find-hanging" => find_hanging(call),
         _ => {
-            call.admin(
-                AdminCall::FenceProducer,
-                &call.options.text("transactionalId")?,
-                Fields::default(),
-            )?;
+            let id = call.options.text("transactionalId")?;
+            for api in [AdminApi::DescribeTransactions, AdminApi::FenceProducers] {
+                let what = format!("force terminate transactionalId `{id}`");
+                call.authorize(api, &id).or_else(|why| fail_to(&what, &why.message))?;
+            }
+            call.admin(AdminCall::FenceProducer, &id, Fields::default())?;
             Err(Stop::Runs(Box::new(Fencing)))
         }
     }
@@ -113,6 +121,7 @@ fn list(call: &Call) -> Outcome {
         call.options.number("duration-filter")?.unwrap_or(-1),
     );
     let mut ids: Vec<String> = call.world().transactions().map(|(id, _)| id.to_string()).collect();
+    ids.retain(|id| call.may(AdminApi::DescribeTransactions, id));
     names_by_hash(&mut ids);
     sort_by_key(&mut ids, |id| call.world().transaction_coordinator(id));
     let line = |id: &String| {
@@ -133,10 +142,13 @@ fn or_none(value: Option<impl ToString>) -> String {
 
 fn describe(call: &Call) -> Outcome {
     let id = call.options.text("transactional-id")?;
+    let what = format!("describe transaction state of transactional-id `{id}`");
+    let allowed = call.authorize(AdminApi::DescribeTransactions, &id);
+    allowed.or_else(|why| fail_to(&what, &why.message))?;
     let Some((coordinator, state)) = find(call, &id) else {
-        return fail(&format!(
-            "Failed to describe transaction state of transactional-id `{id}`: DescribeTransactions request for transactionalId `{id}` failed because the ID could not be found. Enable debug logging for additional detail."
-        ));
+        let why =
+            format!("DescribeTransactions request for transactionalId `{id}` failed because the ID could not be found");
+        return fail_to(&what, &why);
     };
     let started = (state.state != TransactionState::Empty).then(|| millis(state.started_us));
     let (start, lasted) = (
@@ -171,6 +183,22 @@ fn given_partition(call: &Call) -> Outcome<TopicPartition> {
 
 /// The producers that a partition's leader knows, or the broker of `--broker-id`.
 fn producers(call: &Call, partition: &TopicPartition) -> Outcome<Vec<(ProducerId, ProducerState)>> {
+    let (what, topic) = (
+        format!("describe producers for partition {partition} on leader"),
+        &partition.topic,
+    );
+    call.authorize_lookup(partition)
+        .or_else(|why| fail_to(&what, &why.message))?;
+    if let Err(thrown) = call.authorize(AdminApi::DescribeProducers, topic) {
+        let line = format!("Authorization failed in `DescribeProducers` response for partition {partition}");
+        call.log_of_admin(&line, "DescribeProducersHandler");
+        call.err(&thrown.to_string());
+        let why = format!(
+            "Failed to describe active producers for partition {partition} due to authorization failure on topic \
+             `{topic}`"
+        );
+        return fail_to(&what, &why);
+    }
     let broker = call.options.number("broker-id")?.map(|id| call.registered(id));
     let replica = match (call.state(partition), broker) {
         (Some(_), None) => Some(call.leader(partition)?),
@@ -242,6 +270,7 @@ fn abort(call: &mut Call) -> Outcome {
             "Could not find any open transactions starting at offset {from} on partition {partition}"
         ));
     };
+    call.authorize(AdminApi::AbortTransaction, "")?;
     let mut fields = Fields::default();
     fields.set("start.offset", &start);
     call.admin(AdminCall::AbortTransaction, &partition.to_string(), fields)?;
@@ -260,9 +289,7 @@ fn find_hanging(call: &Call) -> Outcome {
         );
     }
     if topic.as_ref().is_some_and(|topic| call.partitions(topic).is_empty()) {
-        return fail(
-            "Failed to describe 1 topics: This server does not host this topic-partition.. Enable debug logging for additional detail.",
-        );
+        return fail_to("describe 1 topics", "This server does not host this topic-partition.");
     }
     let (minutes, only) = (
         call.options.number("max-transaction-timeout")?.unwrap_or(15),

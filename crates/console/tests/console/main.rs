@@ -6,6 +6,7 @@ mod differences;
 mod further;
 mod mask;
 mod recording;
+mod security;
 mod states;
 
 use cluster::Cluster;
@@ -17,6 +18,9 @@ const LEAST_PERCENT: usize = 90;
 
 fn main() -> ExitCode {
     let shown: Vec<u64> = std::env::args().filter_map(|word| word.parse().ok()).collect();
+    if std::env::args().any(|word| word == "security") {
+        return ExitCode::from(u8::from(security::wrong() > 0));
+    }
     let (mut all, mut matched, mut wrong) = (0, 0, 0);
     for (name, recordings) in Recording::by_cluster() {
         let mut cluster = Cluster::new(&name);
@@ -54,6 +58,7 @@ fn main() -> ExitCode {
         }
     }
     wrong += further::wrong("further.json", &shown) + further::wrong("one-node.json", &shown);
+    wrong += security::wrong();
     println!("{matched} of {all} recordings");
     let failed = wrong + usize::from(matched * 100 < all * LEAST_PERCENT);
     let verdict = if failed == 0 { "ok" } else { "FAILED" };

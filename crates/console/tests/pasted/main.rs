@@ -1,6 +1,7 @@
 //! Commands as tutorials have them, typed into a terminal on a cluster of three brokers.
 
 mod perf_tests;
+mod users;
 
 use partitura_console::{Prompt, Stream, Terminal};
 use partitura_engine::setup::{ScopedSetting, Setup, apply_all};
@@ -16,8 +17,17 @@ struct Typist {
 impl Typist {
     /// The topic `orders` has one partition on all brokers, with the records `one` and `two`.
     fn new() -> Self {
+        Self::with_protocol("PLAINTEXT")
+    }
+
+    fn with_protocol(protocol: &str) -> Self {
         let mut setup = Setup::new(1, "events");
-        let settings = [("controllers", "3"), ("consumers", "0"), ("rate", "0")];
+        let settings = [
+            ("controllers", "3"),
+            ("consumers", "0"),
+            ("rate", "0"),
+            ("security.protocol", protocol),
+        ];
         let settings = settings.map(|(name, value)| (ScopedSetting::named(name).unwrap(), value.to_owned()));
         apply_all(&settings, &mut setup).map_err(|(_, why)| why).unwrap();
         let mut typist = Self {

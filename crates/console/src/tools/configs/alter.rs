@@ -1,7 +1,8 @@
 //! `kafka-configs --alter`.
 
+use super::listeners::is_for_security;
 use super::values::broker_configs;
-use super::{Entity, illegal, listeners, resource};
+use super::{Entity, illegal, listeners, quotas, resource};
 use crate::call::Call;
 use crate::hash_order::twice;
 use crate::thrown::{Outcome, Stop, Thrown};
@@ -9,8 +10,7 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
-    self, AdminRefusal, ConfigDefinition, Feature, check_minimum_with_elr, check_topic_configs_together, is_quota_of,
-    rounded_outward,
+    self, AdminApi, AdminRefusal, ConfigDefinition, Feature, check_minimum_with_elr, check_topic_configs_together,
 };
 use partitura_words::joined;
 
@@ -20,6 +20,16 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     call.need_controller("incrementalAlterConfigs")?;
     let (entity, resource) = (&entities[0], resource(entities));
     let name = entity.name.as_deref().unwrap_or_default();
+    if entity.has_quotas() {
+        quotas::check_names(entities, &changes)?;
+    }
+    let has_password = entity.has_quotas() && changes.iter().any(|(name, _)| name.starts_with("SCRAM"));
+    let api = if has_password {
+        AdminApi::AlterUserScramCredentials
+    } else {
+        AdminApi::for_configs(&resource).1
+    };
+    call.need_right(api, name)?;
     match &*entity.kind {
         "topics" if call.partitions(name).is_empty() => {
             return Err(Thrown::api(
@@ -37,7 +47,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
         }
         "client-metrics" => return Err(Stop::Ours("The simulated brokers have no client-metrics.".to_owned())),
         "brokers" => check_broker(call, name, &changes)?,
-        _ if entity.has_quotas() => check_quota_names(call, entities, &changes)?,
+        _ if entity.has_quotas() => quotas::check_deleted(call, &resource, &changes)?,
         _ => {}
     }
     if twice(&changes.iter().map(|(name, _)| name).collect::<Vec<_>>()).is_some() && !entity.has_quotas() {
@@ -53,17 +63,28 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
             "groups" => check_group_config(config, text).map_err(refused)?,
             "brokers" => listeners::kept_value(config, text)
                 .map_err(|thrown| Thrown::api("InvalidRequest", &thrown.message).in_future())?,
-            _ => check_quota(config, text)?,
+            _ if has_password => quotas::kept_password(config, text)?,
+            _ => quotas::kept_quota(config, text)?,
         };
     }
     if entity.kind == "topics" {
         check_together(call, name, &changes).map_err(Thrown::in_future)?;
     }
     call.admin(AdminCall::AlterConfigs, &resource, changes.clone())?;
-    call.out(&match name {
-        "" => format!("Completed updating default config for {} in the cluster.", entity.kind),
-        _ => format!("Completed updating config for {} {name}.", entity.singular()),
+    // Of a user and a client, the tool names the first type. With short options it prefers one with a name.
+    let first = call.options.values("entity-type").into_iter().next();
+    let named = entities.iter().rev().min_by_key(|one| match &first {
+        Some(kind) => one.kind != *kind,
+        None => one.name.as_deref() == Some(""),
     });
+    let named = named.unwrap_or(entity);
+    call.out(&match named.name.as_deref().unwrap_or_default() {
+        "" => format!("Completed updating default config for {} in the cluster.", named.kind),
+        name => format!("Completed updating config for {} {name}.", named.singular()),
+    });
+    if has_password && !call.is_secured() {
+        call.note("This cluster asks for no password. The setting security.protocol=SASL_SSL changes that.");
+    }
     note_if_not_simulated(call, &resource, &changes);
     Ok(())
 }
@@ -92,12 +113,11 @@ pub(crate) fn check_together(call: &Call, topic: &str, configs: &Fields) -> Resu
 
 /// Says which of these configs change nothing in the run.
 pub(crate) fn note_if_not_simulated(call: &Call, resource: &str, changes: &Fields) {
-    let is_for_security = |name: &str| name.starts_with("SCRAM") || listeners::is_for_security(name);
     if changes
         .iter()
         .any(|(name, value)| value.is_some() && is_for_security(name))
     {
-        call.note("Security is not simulated, so this changes nothing. No secret is stored, and none is in the link.");
+        call.note("The security of a listener is fixed here. No secret is stored, and none is in the link.");
     }
     let entries = changes.config_entries(resource);
     let kept =
@@ -233,83 +253,4 @@ fn check_threads(call: &Call, id: &str, changes: &Fields) -> Outcome {
         return Err(Thrown::api("InvalidRequest", &message).in_future().into());
     }
     Ok(())
-}
-
-fn check_quota_names(call: &Call, entities: &[Entity], changes: &Fields) -> Outcome {
-    let kind = &*entities[0].kind;
-    let unknown = joined(
-        changes
-            .iter()
-            .map(|(name, _)| name)
-            .filter(|name| !is_quota_of(kind, name)),
-        ", ",
-    );
-    let is_scram = |(name, _): (&str, _)| name.starts_with("SCRAM");
-    if unknown.is_empty() && changes.iter().any(is_scram) && !changes.iter().all(is_scram) {
-        return illegal(
-            "Cannot alter both quota and SCRAM credential configs simultaneously for 'users' using --bootstrap-server.",
-        );
-    }
-    let what = match kind {
-        "users" => "quota and SCRAM credential",
-        "ips" => "connection quota",
-        _ => "quota",
-    };
-    if !unknown.is_empty() {
-        return illegal(&format!(
-            "Only {what} configs can be added for '{kind}' using --bootstrap-server. Unexpected config names: {unknown}"
-        ));
-    }
-    let (resource, is_of_run) = (resource(entities), |name: &str| {
-        name.ends_with("_byte_rate") && resource(entities) == "clients/"
-    });
-    let missing = changes.iter().filter(|(name, value)| {
-        value.is_none() && !is_of_run(name) && call.image().configs.get(&resource, name).is_none()
-    });
-    match joined(missing.map(|(name, _)| name), ",") {
-        missing if missing.is_empty() => Ok(()),
-        missing if missing.starts_with("SCRAM") => Err(Thrown::api(
-            "ResourceNotFound",
-            "Attempt to delete a user credential that does not exist",
-        )
-        .in_future()
-        .into()),
-        missing => illegal(&format!("Invalid config(s): {missing}")),
-    }
-}
-
-/// Returns the value to keep. Of a credential that is only the number of iterations, so no link has a password.
-fn check_quota(name: &str, value: &str) -> Outcome<String> {
-    if name.starts_with("SCRAM") {
-        let iterations = value
-            .strip_prefix("iterations=")
-            .and_then(|rest| rest.split(',').next()?.parse::<u32>().ok());
-        return match iterations.unwrap_or(4_096) {
-            few @ ..4_096 => illegal(&format!(
-                "Iterations {few} is less than the minimum 4096 required for {name}"
-            )),
-            iterations => Ok(format!("iterations={iterations}")),
-        };
-    }
-    match rounded_outward(value) {
-        None => illegal(&format!("Cannot parse quota configuration value for {name}: {value}")),
-        Some(..=0) => Err(
-            Thrown::api("InvalidRequest", &format!("Quota {name} must be greater than 0"))
-                .in_future()
-                .into(),
-        ),
-        Some(_)
-            if name.ends_with("byte_rate")
-                && value
-                    .split_once('.')
-                    .is_some_and(|(_, rest)| !rest.trim_matches('0').is_empty()) =>
-        {
-            Err(
-                Thrown::api("InvalidRequest", &format!("{name} cannot be a fractional value."))
-                    .in_future()
-                    .into(),
-            )
-        }
-        Some(_) => Ok(value.to_owned()),
-    }
 }

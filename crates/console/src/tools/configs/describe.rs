@@ -1,30 +1,18 @@
 //! `kafka-configs --describe`.
 
 use super::values::{broker_configs, group_configs, topic_configs};
-use super::{Entity, resource};
+use super::{Entity, quotas};
 use crate::call::Call;
 use crate::hash_order::{names_by_hash, sorted};
 use crate::thrown::{Outcome, Stop, Thrown};
 use crate::tools::groups::group_names;
-use partitura_engine::wire::as_double;
+use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
-use tiny_sort::stable::sort_by_key;
-
-/// In the order of the tool's `HashMap`.
-const QUOTAS: [&str; 6] = [
-    "consumer_byte_rate",
-    "controller_mutation_rate",
-    "request_percentage",
-    "producer_byte_rate",
-    "SCRAM-SHA-256",
-    "SCRAM-SHA-512",
-];
 
 pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     let entity = &entities[0];
     if entity.has_quotas() {
-        quotas(call, entities);
-        return Ok(());
+        return quotas::describe(call, entities);
     }
     let is_all = call.options.has("all");
     let configured = call
@@ -55,7 +43,9 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
     }
     let kind = entity.singular();
     if let Some(name) = &entity.name {
-        if !names.contains(name) && !is_all {
+        // A user who may not list the configs of groups does not learn which exist.
+        let is_unsure = kind == "group" && !call.may(AdminApi::DescribeClusterConfigs, "");
+        if !names.contains(name) && !is_all && !is_unsure {
             call.out(&format!(
                 "The {kind} '{name}' doesn't exist and doesn't have dynamic config."
             ));
@@ -69,6 +59,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
             (_, true) => format!("All configs for {kind} {name} are:"),
             _ => format!("Dynamic configs for {kind} {name} are:"),
         });
+        call.need_right(AdminApi::for_configs(&format!("{kind}s/")).0, name)?;
         let mut configs = match kind {
             "topic" if call.partitions(name).is_empty() => {
                 return Err(Thrown::api("UnknownTopicOrPartition", "").in_future().into());
@@ -101,76 +92,4 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         call.note("These are the configs that can be changed while a broker runs. A real one prints about 300 more.");
     }
     Ok(())
-}
-
-/// The entities of a resource with quotas, or `None` if they are not those that were asked for.
-fn matching(resource: &str, wanted: &[Entity]) -> Option<String> {
-    let parts: Vec<&str> = resource.split('/').collect();
-    (parts.len() == 2 * wanted.len()).then_some(())?;
-    let mut titles = Vec::new();
-    for (part, entity) in parts.chunks(2).zip(wanted) {
-        let name = part[1].replace("%2F", "/");
-        (part[0] == entity.kind && entity.name.as_ref().is_none_or(|wanted| *wanted == name)).then_some(())?;
-        let kind = match part[0] {
-            "users" => "user-principal",
-            "clients" => "client-id",
-            _ => "ip",
-        };
-        titles.push(if name.is_empty() {
-            format!("the default {kind}")
-        } else {
-            format!("{kind} '{name}'")
-        });
-    }
-    Some(titles.join(", "))
-}
-
-fn quotas(call: &Call, entities: &[Entity]) {
-    let configs = &call.image().configs;
-    let mut resources = sorted(configs.all().iter().map(|entry| &*entry.resource).collect());
-    // The default comes after the entities with a name.
-    sort_by_key(&mut resources, |resource| resource.ends_with('/'));
-    let setup = &call.world().setup().broker;
-    let of_run = [
-        ("consumer_byte_rate", setup.consumer_byte_rate),
-        ("producer_byte_rate", setup.producer_byte_rate),
-    ];
-    let default = resource(&[Entity {
-        kind: "clients".to_owned(),
-        name: None,
-    }]);
-    if !resources.contains(&&*default) {
-        resources.push(&default);
-    }
-    for (what, is_scram) in [("Quota", false), ("SCRAM credential", true)] {
-        for (resource, title) in resources
-            .iter()
-            .filter_map(|resource| Some((resource, matching(resource, entities)?)))
-        {
-            let own = configs
-                .of(resource)
-                .filter(|(name, _)| name.starts_with("SCRAM") == is_scram);
-            let mut values: Vec<String> = own
-                .map(|(name, value)| format!("{name}={}", if is_scram { value.to_owned() } else { as_double(value) }))
-                .collect();
-            // The scenario's quotas hold for every client, until they are changed.
-            for (name, rate) in of_run.iter().filter(|_| **resource == default && !is_scram) {
-                let changed = call
-                    .image()
-                    .client_quotas
-                    .iter()
-                    .find(|(quota, _)| quota.name() == *name);
-                let rate = changed.map_or(*rate, |(_, rate)| *rate);
-                if rate > 0 && configs.get(resource, name).is_none() {
-                    values.push(format!("{name}={}", as_double(&rate.to_string())));
-                }
-            }
-            if !values.is_empty() {
-                sort_by_key(&mut values, |value| {
-                    QUOTAS.iter().position(|name| value.starts_with(name))
-                });
-                call.out(&format!("{what} configs for {title} are {}", values.join(", ")));
-            }
-        }
-    }
 }

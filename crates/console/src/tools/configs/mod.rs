@@ -3,6 +3,7 @@
 mod alter;
 mod describe;
 mod listeners;
+mod quotas;
 mod values;
 
 pub(super) use alter::{check_together, check_topic_config, note_if_not_simulated};
@@ -25,8 +26,9 @@ pub(crate) fn config_names(of_group: bool) -> impl Iterator<Item = &'static str>
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-configs",
-    about: "shows and changes the configs of topics, brokers, groups and clients",
-    options: "--describe  prints the configs that were set
+    about: "shows and changes configs, quotas and the passwords of users",
+    options: "A password: --alter --user alice --add-config 'SCRAM-SHA-256=[password=secret]'
+--describe  prints the configs that were set
 --all  with --describe: also the defaults
 --alter  changes configs
 --add-config NAME=VALUE,NAME=[A,B]  the configs to set
@@ -41,8 +43,8 @@ pub(super) static TOOL: Tool = Tool {
 --group NAME  the same for a group
 --client ID  the same for the quotas of a client
 --client-defaults  the same for those of all clients
---user NAME  the same for those of a user
---user-defaults
+--user NAME  the same for the quotas and the password of a user
+--user-defaults  the same for the quotas of each user
 --ip ADDRESS
 --ip-defaults
 --broker-logger ID

@@ -3,16 +3,16 @@
 mod format;
 mod reading;
 
-use super::client::{ask_for_topic, properties, simulated};
+use super::client::{ask_for_topic, authorize_metadata, not_authorized, properties, simulated};
 use super::{Tool, is_internal, misread_with_help, whole_match};
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use format::Formatter;
 pub(super) use format::{MADE_UP, Shown};
-use partitura_engine::base::Random;
+use partitura_engine::base::{ErrorCode, Random};
 use partitura_engine::setup::{CONSUMER_PROPERTIES, Setting};
 use partitura_engine::trace::Fields;
-use partitura_engine::wire::check_topic_name;
+use partitura_engine::wire::{AclOperation, AdminApi, ResourceType, check_topic_name};
 use partitura_words::joined;
 use reading::ConsoleReader;
 
@@ -104,12 +104,7 @@ fn run(call: &mut Call) -> Outcome {
         .for_each(|most| fields.set("max.messages", &most));
     fields.0.extend(position.0);
     let timeout_ms = call.options.number("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
-    topics(call, &client)?
-        .iter()
-        .for_each(|topic| fields.set("topic", topic));
-    if let Some(thrown) = refusal(call, &group, &fields) {
-        let line = format!("[{client}] JoinGroup failed due to fatal error: {}", thrown.message);
-        call.log("ERROR", &line, "clients.consumer.internals.ConsumerCoordinator");
+    if let Err(thrown) = subscribe(call, (&client, &group), &given, &mut fields)? {
         reading::log_end(call, &thrown.to_string());
         call.note(reading::STATUS_MISLEADS);
         call.err("Processed a total of 0 messages");
@@ -118,6 +113,48 @@ fn run(call: &mut Call) -> Outcome {
     Err(Stop::Runs(Box::new(ConsoleReader::new(
         call, group, fields, formatter, timeout_ms,
     ))))
+}
+
+/// Signs in, and adds the topics to the fields. The inner error is what the first `poll()` throws.
+pub(super) fn subscribe(
+    call: &mut Call,
+    (client, group): (&str, &str),
+    properties: &Fields,
+    fields: &mut Fields,
+) -> Outcome<Result<(), Thrown>> {
+    let signed_in = call.sign_in(properties, client);
+    let named = call.options.value("topic")?;
+    let seen = signed_in.and_then(|()| named.map_or(Ok(()), |topic| authorize_metadata(call, client, &topic)));
+    if seen.is_err() {
+        return Ok(seen);
+    }
+    let topics = topics(call, client)?;
+    topics.iter().for_each(|topic| fields.set("topic", topic));
+    let log_join = |thrown: &Thrown| {
+        let line = format!("[{client}] JoinGroup failed due to fatal error: {}", thrown.message);
+        call.log("ERROR", &line, "clients.consumer.internals.ConsumerCoordinator");
+    };
+    if fields.get("partition").is_none() && !call.has_right(AclOperation::Read, ResourceType::Group, group) {
+        let thrown = Thrown::from_error(ErrorCode::GroupAuthorizationFailed);
+        // Without Describe, the consumer does not even find its coordinator.
+        if call.may(AdminApi::DescribeGroups, group) && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
+            log_join(&thrown);
+        }
+        let message = format!("Not authorized to access group: {group}");
+        return Ok(Err(Thrown { message, ..thrown }));
+    }
+    if let Some(thrown) = refusal(call, group, fields) {
+        log_join(&thrown);
+        return Ok(Err(thrown));
+    }
+    let unreadable = topics
+        .iter()
+        .find(|topic| !call.has_right(AclOperation::Read, ResourceType::Topic, topic));
+    Ok(unreadable.map_or(Ok(()), |topic| {
+        let line = format!("[{client}] Not authorized to read from partition {topic}-0.");
+        call.log("WARN", &line, "clients.consumer.internals.FetchCollector");
+        Err(not_authorized(topic))
+    }))
 }
 
 /// Why the coordinator would refuse the first JoinGroup.
@@ -250,7 +287,7 @@ fn group(call: &Call, properties: &mut Fields) -> Outcome<String> {
 }
 
 /// The topics to read. A pattern is matched once, at the start.
-pub(super) fn topics(call: &mut Call, client: &str) -> Outcome<Vec<String>> {
+fn topics(call: &mut Call, client: &str) -> Outcome<Vec<String>> {
     if let Some(topic) = call.options.value("topic")? {
         check_topic_name(&topic).map_err(|_| Thrown::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
         if call.partitions(&topic).is_empty() {

@@ -11,6 +11,7 @@ use crate::thrown::{Outcome, Thrown};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
 use tiny_sort::stable::sort_by_key;
 
@@ -18,8 +19,11 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind)
     names_by_hash(&mut names);
     let (mut deleted, mut failures) = (Vec::new(), String::new());
     for name in names {
+        let allowed = call.authorize(AdminApi::DescribeGroups, &name);
+        let allowed = allowed.and_then(|()| call.authorize(AdminApi::DeleteGroups, &name));
         // The tool for consumer groups deletes a share group, too.
         let why = match state(call.world(), &name, kind).or(state(call.world(), &name, Kind::Share)) {
+            _ if allowed.is_err() => allowed.err(),
             Some("Empty") => call
                 .try_act(&Command::DeleteGroup { group: name.clone() })?
                 .err()
@@ -55,12 +59,18 @@ pub(super) fn delete_groups(call: &mut Call, mut names: Vec<String>, kind: Kind)
 }
 
 pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome {
+    let refusal = call.authorize(AdminApi::DeleteGroups, name).err();
     if kind == Kind::Share {
+        refusal.map_or(Ok(()), Err)?;
         return delete_share_offsets(call, name);
     }
     let (mut rows, mut fields, mut has_failed) = (Vec::new(), Fields::default(), false);
     let group = consumer_group(call.world(), name);
     for topic in sorted(call.options.values("topic")) {
+        if let (false, Err(thrown)) = (topic.contains(':'), call.authorize(AdminApi::DescribeTopics, &topic)) {
+            rows.push(row(&[&topic, &"-", &format!("Error: {thrown}")]));
+            continue;
+        }
         let partitions = listed_partitions(call, &topic)?;
         if partitions.is_empty() {
             rows.push(row(&[
@@ -74,6 +84,10 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
         }
         for partition in partitions {
             let why = match (group, call.state(&partition)) {
+                _ if refusal.is_some() => Some(ErrorCode::GroupAuthorizationFailed),
+                _ if call.authorize(AdminApi::AlterOffsetsOfTopic, &partition.topic).is_err() => {
+                    Some(ErrorCode::TopicAuthorizationFailed)
+                }
                 (None, _) => Some(ErrorCode::GroupIdNotFound),
                 (_, None) => Some(ErrorCode::UnknownTopicOrPartition),
                 (Some(group), Some((id, _))) => group
@@ -91,6 +105,7 @@ pub(super) fn delete_offsets(call: &mut Call, name: &str, kind: Kind) -> Outcome
         }
     }
     match group {
+        _ if let Some(thrown) = refusal => error(call, &thrown.message),
         None => error(call, &Thrown::from_error(ErrorCode::GroupIdNotFound).message),
         Some(_) if has_failed => error(
             call,
@@ -128,6 +143,7 @@ fn delete_share_offsets(call: &mut Call, name: &str) -> Outcome {
     }
     let (mut rows, mut fields) = (Vec::new(), Fields::default());
     for topic in sorted(call.options.values("topic")) {
+        call.authorize(AdminApi::AlterOffsetsOfTopic, &topic)?;
         let own: Vec<_> = partitions(call, name)
             .into_iter()
             .filter(|partition| partition.topic == topic)

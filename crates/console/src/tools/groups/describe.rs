@@ -4,10 +4,10 @@ use super::lookup::{Kind, consumer_group, coordinator_cell, not_found};
 use crate::call::Call;
 use crate::hash_order::{TopicPartition, sorted};
 use crate::table::{or_dash, row, spaced};
-use crate::thrown::Outcome;
+use crate::thrown::{Outcome, Thrown};
 use partitura_engine::base::{NodeId, PartitionId};
 use partitura_engine::server::coordinator::Group;
-use partitura_engine::wire::OffsetSpec;
+use partitura_engine::wire::{AdminApi, OffsetSpec};
 use partitura_words::joined;
 use tiny_sort::stable::sort_by_key;
 
@@ -19,6 +19,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
         |name: &String| consumer_group(call.world(), name).ok_or_else(|| not_found(call.world(), name, Kind::Consumer));
     for group in names.iter().map(find).collect::<Outcome<Vec<_>>>()? {
         let (name, is_verbose) = (group.id(), call.options.has("verbose"));
+        check_topics(call, group)?;
         match group.state().name() {
             "Empty" => call.err(&format!("\nConsumer group '{name}' has no active members.")),
             "Stable" => {}
@@ -32,6 +33,20 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
         call.print(&table.map(|table| format!("\n{table}")).unwrap_or_default());
     }
     Ok(())
+}
+
+/// The tool fails if a member has a topic that the user may not describe. Other such topics are only left out.
+fn check_topics(call: &Call, group: &Group) -> Outcome {
+    let mut assigned = group.members().flat_map(|(.., partitions)| named(call, &partitions));
+    let refusal = assigned.find_map(|one| call.authorize(AdminApi::DescribeTopics, &one.topic).err());
+    match refusal {
+        Some(thrown) if group.uses_consumer_protocol() => {
+            let message = "The group has described topic(s) that the client is not authorized to describe.".to_owned();
+            Err(Thrown { message, ..thrown }.in_future().into())
+        }
+        Some(thrown) if call.options.among("members state").is_empty() => Err(thrown.in_future().in_runtime().into()),
+        _ => Ok(()),
+    }
 }
 
 fn client_id<'c>(call: &'c Call, node: NodeId) -> &'c str {
@@ -69,7 +84,8 @@ fn offsets(call: &Call, group: &Group, is_verbose: bool) -> Outcome<Option<Strin
     let mut rows = Vec::new();
     for (partitions, owner) in &owners {
         for partition in named(call, partitions) {
-            let Some((id, state)) = call.state(&partition) else {
+            let is_shown = call.authorize(AdminApi::DescribeTopics, &partition.topic).is_ok();
+            let Some((id, state)) = call.state(&partition).filter(|_| is_shown) else {
                 continue;
             };
             let end = state

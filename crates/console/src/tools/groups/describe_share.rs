@@ -8,7 +8,7 @@ use crate::table::{or_dash, row, spaced};
 use crate::thrown::Outcome;
 use crate::tools::uuid;
 use partitura_engine::server::share::{ShareGroup, ShareOffsets};
-use partitura_engine::wire::OffsetSpec;
+use partitura_engine::wire::{AdminApi, OffsetSpec};
 
 pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     for name in names {
@@ -75,12 +75,11 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
     Ok(())
 }
 
-/// The partitions in which the group has a state.
+/// The partitions in which the group has a state, as far as the user may describe them.
 pub(super) fn partitions(call: &Call, name: &str) -> Vec<TopicPartition> {
-    named(
-        call,
-        &call.world().share_states().partitions_of(name).collect::<Vec<_>>(),
-    )
+    let mut all = named(call, &Vec::from_iter(call.world().share_states().partitions_of(name)));
+    all.retain(|one| call.may(AdminApi::DescribeTopics, &one.topic));
+    all
 }
 
 pub(super) fn progress(call: &Call, name: &str, partition: &TopicPartition) -> Outcome<Option<ShareOffsets>> {

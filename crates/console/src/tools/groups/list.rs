@@ -1,6 +1,6 @@
 //! `--list`.
 
-use super::lookup::{Kind, consumer_group, names_of, state};
+use super::lookup::{Kind, consumer_group, listed, state};
 use crate::call::Call;
 use crate::hash_order::names_by_hash;
 use crate::table::{row, spaced};
@@ -22,7 +22,7 @@ pub(super) fn list(call: &Call, kind: Kind) -> Outcome {
         "Consumer, Classic",
         "Invalid types list '{}'. Valid types are: ",
     )?;
-    let mut names = names_of(call.world(), kind);
+    let mut names = listed(call, kind);
     names_by_hash(&mut names);
     let mut rows = Vec::new();
     for name in &names {

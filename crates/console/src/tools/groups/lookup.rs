@@ -9,6 +9,7 @@ use partitura_engine::server::coordinator::{Group, OFFSETS_TOPIC, partition_of};
 use partitura_engine::server::share::ShareGroup;
 use partitura_engine::sim::World;
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::AdminApi;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
@@ -40,7 +41,7 @@ pub(super) fn share_group<'w>(world: &'w World, name: &str) -> Option<&'w ShareG
 }
 
 /// The groups of one kind, sorted.
-pub(super) fn names_of(world: &World, kind: Kind) -> Vec<String> {
+fn names_of(world: &World, kind: Kind) -> Vec<String> {
     let mut names = Vec::new();
     for coordinator in brokers(world).map(Broker::coordinator) {
         names.extend(coordinator.groups().map(|group| group.id().to_string()));
@@ -49,6 +50,13 @@ pub(super) fn names_of(world: &World, kind: Kind) -> Vec<String> {
     names.extend(world.share_states().groups().map(ToString::to_string));
     names.retain(|name| state(world, name, kind).is_some());
     sorted(names)
+}
+
+/// Those of them that the user may see.
+pub(super) fn listed(call: &Call, kind: Kind) -> Vec<String> {
+    let mut names = names_of(call.world(), kind);
+    names.retain(|name| call.may(AdminApi::ListAllGroups, "") || call.may(AdminApi::DescribeGroups, name));
+    names
 }
 
 /// The groups of both kinds.
@@ -83,12 +91,8 @@ pub(super) fn coordinator(call: &Call, name: &str) -> Option<BrokerId> {
 /// Waits for the coordinator of a group. The first question makes the cluster create `__consumer_offsets`.
 pub(super) fn find_coordinator(call: &mut Call, name: &str, kind: Kind) -> Outcome<BrokerId> {
     if name.is_empty() {
-        let message = "[AdminClient clientId=adminclient-1] `ConsumerGroupDescribe` request for group id  failed due to unexpected error INVALID_GROUP_ID.";
-        call.log(
-            "ERROR",
-            message,
-            "clients.admin.internals.DescribeConsumerGroupsHandler",
-        );
+        let message = "`ConsumerGroupDescribe` request for group id  failed due to unexpected error INVALID_GROUP_ID.";
+        call.log_of_admin(message, "DescribeConsumerGroupsHandler");
         return Err(Thrown::api("InvalidGroupId", "The group id is invalid.")
             .in_future()
             .into());

@@ -16,6 +16,7 @@ use super::{Tool, uncaught};
 use crate::call::Call;
 use crate::thrown::{Outcome, Thrown};
 use lookup::Kind;
+use partitura_engine::wire::AdminApi;
 
 macro_rules! options {
     ($own:literal) => {
@@ -106,12 +107,18 @@ fn run(call: &mut Call, kind: Kind) -> Outcome {
     }
     let mut groups = call.options.values("group");
     if call.options.has("all-groups") {
-        groups = lookup::names_of(call.world(), kind);
+        groups = lookup::listed(call, kind);
     }
     groups = crate::hash_order::sorted(groups);
-    groups
-        .iter()
-        .try_for_each(|group| lookup::find_coordinator(call, group, kind).map(|_| ()))?;
+    for group in &groups {
+        match (call.authorize(AdminApi::DescribeGroups, group), action) {
+            (Ok(()), _) => _ = lookup::find_coordinator(call, group, kind)?,
+            (Err(thrown), "describe") => return Err(thrown.in_future().into()),
+            (Err(thrown), "reset-offsets") => return Err(thrown.in_future().in_runtime().into()),
+            // These report each group by itself.
+            _ => {}
+        }
+    }
     match (action, kind) {
         ("describe", Kind::Consumer) => describe::describe(call, &groups),
         ("describe", Kind::Share) => describe_share::describe(call, &groups),

@@ -12,7 +12,7 @@ use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::base::ErrorCode;
 use partitura_engine::server::coordinator::Group;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::{OffsetSpec, check_topic_name};
+use partitura_engine::wire::{AdminApi, OffsetSpec, check_topic_name};
 use partitura_words::joined;
 
 pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outcome {
@@ -38,12 +38,21 @@ pub(super) fn reset(call: &mut Call, mut names: Vec<String>, kind: Kind) -> Outc
     }
     let mut rows = Vec::new();
     for (name, plan) in plans {
-        let mut fields = Fields::default();
+        let (mut fields, is_executed) = (Fields::default(), call.options.has("execute"));
+        let of_topics = plan.iter().map(|(one, _)| (AdminApi::AlterOffsetsOfTopic, &*one.topic));
+        let needs = [(AdminApi::AlterGroupOffsets, &**name)].into_iter().chain(of_topics);
+        let refusal = needs
+            .filter(|_| is_executed)
+            .find_map(|(api, name)| call.authorize(api, name).err());
         for (partition, offset) in plan {
             fields.set(partition.to_string(), &offset);
             rows.push(row(&[name, &partition.topic, &partition.index, &offset]));
         }
-        if call.options.has("execute") && !fields.0.is_empty() {
+        if is_executed && !fields.0.is_empty() {
+            if let Some(thrown) = refusal {
+                let message = not_altered(&fields);
+                return Err(Thrown { message, ..thrown }.into());
+            }
             refuse_other_kind(call, name, kind, &fields)?;
             let what = if kind == Kind::Share {
                 AdminCall::AlterShareOffsets
@@ -78,9 +87,12 @@ fn refuse_other_kind(call: &Call, name: &str, kind: Kind, offsets: &Fields) -> O
     if state(call.world(), name, other).is_none() {
         return Ok(());
     }
+    Err(Thrown::api("GroupIdNotFound", &(start + &not_altered(offsets))).into())
+}
+
+fn not_altered(offsets: &Fields) -> String {
     let partitions = joined(offsets.iter().map(|(partition, _)| partition), ", ");
-    let message = format!("{start}Failed altering group offsets for the following partitions: [{partitions}]");
-    Err(Thrown::api("GroupIdNotFound", &message).into())
+    format!("Failed altering group offsets for the following partitions: [{partitions}]")
 }
 
 /// The partitions of `orders` or `orders:0,1`. A topic that does not exist has none.
@@ -103,13 +115,11 @@ pub(super) fn listed_partitions(call: &Call, topic: &str) -> Outcome<Vec<TopicPa
     indexes.split(',').map(partition).collect()
 }
 
-fn runtime(cause: Thrown) -> Thrown {
-    cause.inside("java.lang.RuntimeException", None)
-}
-
 /// The lines `topic,partition,offset` of `--from-file` for a single group, or those of this group among `group,topic,partition,offset`.
 fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
-    let text = call.read_text(&call.options.text("from-file")?).map_err(runtime)?;
+    let text = call
+        .read_text(&call.options.text("from-file")?)
+        .map_err(Thrown::in_runtime)?;
     let mut offsets = Vec::new();
     for (line, number) in text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty()) {
         let cells: Vec<&str> = line.split(',').map(|cell| cell.trim().trim_matches('"')).collect();
@@ -123,7 +133,7 @@ fn from_file(call: &Call, group: &str) -> Outcome<Vec<(TopicPartition, i64)>> {
                 offsets.push((TopicPartition::new(topic, index), offset));
             }
             _ => {
-                return Err(runtime(Thrown::illegal(&format!(
+                return Err(Thrown::in_runtime(Thrown::illegal(&format!(
                     "Line {number} is not topic,partition,offset: {line}"
                 )))
                 .into());
@@ -143,6 +153,7 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
         Some(&"all-topics") => {
             let committed = consumer_group(call.world(), group).into_iter().flat_map(Group::offsets);
             partitions = named(call, &committed.map(|(id, _)| id).collect::<Vec<_>>());
+            partitions.retain(|one| call.may(AdminApi::DescribeTopics, &one.topic));
         }
         Some(_) => {
             for topic in call.options.values("topic") {
@@ -150,13 +161,20 @@ fn scope(call: &Call, group: &str, kind: Kind, file: &[(TopicPartition, i64)]) -
                     let message = "The request attempted to perform an operation on an invalid topic.";
                     return Err(Thrown::api("InvalidTopic", message).into());
                 }
+                if !topic.contains(':') {
+                    call.authorize(AdminApi::DescribeTopics, &topic)?;
+                }
                 let listed = Some(listed_partitions(call, &topic)?).filter(|listed| !listed.is_empty());
                 partitions.extend(listed.ok_or_else(|| Thrown::from_error(ErrorCode::UnknownTopicOrPartition))?);
             }
         }
     }
+    for one in &partitions {
+        let allowed = call.authorize(AdminApi::DescribeTopics, &one.topic);
+        allowed.map_err(|thrown| thrown.in_future().in_runtime())?;
+    }
     if partitions.iter().any(|one| call.partitions(&one.topic).is_empty()) {
-        return Err(runtime(Thrown::from_error(ErrorCode::UnknownTopicOrPartition).in_future()).into());
+        return Err(Thrown::in_runtime(Thrown::from_error(ErrorCode::UnknownTopicOrPartition).in_future()).into());
     }
     let missing = joined(
         partitions.iter().filter(|partition| call.state(partition).is_none()),
@@ -269,9 +287,8 @@ fn plan(call: &Call, group: &str, kind: Kind) -> Outcome<Vec<(TopicPartition, i6
 fn since_ms(call: &Call, scenario: &str) -> Outcome<i64> {
     let text = call.options.text(scenario)?;
     if scenario == "to-datetime" {
-        return Ok(
-            clock::parse_date(&text).map_err(|message| runtime(Thrown::new("java.text.ParseException", &message)))?
-        );
+        return Ok(clock::parse_date(&text)
+            .map_err(|message| Thrown::in_runtime(Thrown::new("java.text.ParseException", &message)))?);
     }
     let wrong = || {
         Thrown::new(

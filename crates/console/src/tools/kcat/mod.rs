@@ -3,8 +3,10 @@
 mod metadata;
 mod reading;
 
+use super::client::not_authorized;
 use super::producer::Sending;
 use super::{Tool, message_and_trace, misread_with_trace};
+use crate::access::USER;
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
 use crate::hosts::BROKER_PORT;
@@ -14,7 +16,7 @@ use crate::thrown::{Outcome, Stop, usage};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::Fields;
-use partitura_engine::wire::OffsetSpec;
+use partitura_engine::wire::{AclOperation, AdminApi, OffsetSpec, ResourceType};
 use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
@@ -54,12 +56,20 @@ fn run(call: &mut Call) -> Outcome {
         return usage("Error: -t <topic> missing\n");
     }
     if flags.has('F') || flags.has('X') {
-        call.note("Of the properties, only -X bootstrap.servers and -X partitioner have an effect here.");
+        call.note("Of the properties, only bootstrap.servers, partitioner and the login have an effect here.");
     }
     let with_port = |server: &str| format!("{server}{}", if server.contains(':') { "" } else { ":9092" });
     let servers = joined(servers.split_terminator(',').map(with_port), ",");
     call.connect_to(&servers, BROKER_PORT, "kcat", "Failed to acquire metadata")?;
+    let mut login = Fields::default();
+    for (name, value) in flags.values('X').filter_map(|given| given.split_once('=')) {
+        login.set(name.replace("mechanisms", "mechanism"), &value);
+    }
+    call.sign_in(&login, "kcat")?;
     let name = topic.unwrap_or_default();
+    for topic in flags.values('t').filter_map(|query| query.split(':').next()) {
+        call.authorize(AdminApi::DescribeTopics, topic)?;
+    }
     if flags.has('L') {
         metadata::print(call, topic, flags.has('J'));
         Ok(())
@@ -68,6 +78,9 @@ fn run(call: &mut Call) -> Outcome {
     } else if flags.has('P') || !flags.has('C') && call.input.is_some() {
         produce(call, name, &flags)
     } else {
+        if !call.has_right(AclOperation::Read, ResourceType::Topic, name) {
+            return Err(not_authorized(name).into());
+        }
         reading::start(call, name, &flags)
     }
 }
@@ -106,6 +119,7 @@ fn print_offset(call: &Call, query: &str) -> Outcome {
 fn produce(call: &mut Call, topic: &str, flags: &Flags) -> Outcome {
     let (mut properties, mut reader, mut each) = (Fields::default(), Fields::default(), Fields::default());
     properties.set(Setting::LINGER_MS, &5);
+    call.user.iter().for_each(|user| properties.set(USER, user));
     properties.set(Setting::ENABLE_IDEMPOTENCE, &false);
     flags
         .value('z')

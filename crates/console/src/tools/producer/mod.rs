@@ -3,7 +3,7 @@
 mod line;
 mod sending;
 
-use super::client::{fail, properties, simulated};
+use super::client::{fail, is_idempotent, properties, simulated};
 use super::{Tool, misread_with_help};
 use crate::call::Call;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
@@ -110,7 +110,9 @@ fn run(call: &mut Call) -> Outcome {
     let fields = simulated(call, &given, PRODUCER_PROPERTIES)?;
     check(call, &fields, [1_000, 1_500])?;
     call.connect_as(CLIENT, "Failed to construct kafka producer")?;
-    Err(Stop::Runs(Box::new(Sending::new(call, fields, reader)?)))
+    let mut sending = Sending::new(call, fields, reader)?;
+    sending.refusal = call.sign_in(&given, CLIENT).err();
+    Err(Stop::Runs(Box::new(sending)))
 }
 
 /// What `send()` throws for a value of that size, if it is larger than a request may be.
@@ -134,12 +136,9 @@ pub(super) fn check(call: &Call, fields: &Fields, [linger_ms, timeout_ms]: [u64;
             "Must set acks to all in order to use the idempotent producer. Otherwise we cannot guarantee idempotence.";
         return Err(Thrown::config(message).into());
     }
-    let is_idempotent = fields.get(Setting::ENABLE_IDEMPOTENCE) != Some("false")
-        && !matches!(fields.get(Setting::ACKS), Some("0" | "1"))
-        && fields.number(Setting::RETRIES) != Some(0);
     if let Some(requests @ 6..) = fields
         .number(Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION)
-        .filter(|_| is_idempotent)
+        .filter(|_| is_idempotent(fields))
     {
         let message = format!(
             "To use the idempotent producer, max.in.flight.requests.per.connection must be set to at most 5. Current \

@@ -4,7 +4,7 @@ use super::{CLIENT, line, too_large};
 use crate::call::Call;
 use crate::job::Job;
 use crate::thrown::{Outcome, Stop, Thrown};
-use crate::tools::client::{ask_for_topic, warn_of_topic};
+use crate::tools::client::{ask_for_topic, authorize_send, not_authorized, warn_of_topic};
 use partitura_engine::apps::systems::ConsoleProducer;
 use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, System};
 use partitura_engine::client::producer::partitioner_class::ByKey;
@@ -42,6 +42,8 @@ pub(in crate::tools) struct Sending {
     /// The first requests of a real producer ask for versions, metadata and an id.
     correlation: u32,
     failures: usize,
+    /// Why the producer could not sign in. Each record fails with that.
+    pub(super) refusal: Option<Thrown>,
 }
 
 impl Sending {
@@ -65,6 +67,7 @@ impl Sending {
             last: (String::new(), false),
             correlation: 5,
             failures: 0,
+            refusal: None,
         })
     }
 
@@ -78,7 +81,10 @@ impl Sending {
         (self.lines, self.status) = (lines.into(), Some(0));
     }
 
-    fn send(&mut self, call: &mut Call, record: Fields) -> Outcome {
+    /// Why the producer cannot send to its topic at all.
+    fn check(&self, call: &Call) -> Result<(), Thrown> {
+        self.refusal.clone().map_or(Ok(()), Err)?;
+        authorize_send(call, CLIENT, &self.topic, &self.properties)?;
         if check_topic_name(&self.topic).is_err() {
             warn_of_topic(call, CLIENT, &self.topic, "INVALID_TOPIC_EXCEPTION");
             call.log(
@@ -86,13 +92,18 @@ impl Sending {
                 &format!("[{CLIENT}] Metadata response reported invalid topics [{}]", self.topic),
                 "clients.Metadata",
             );
+            return Err(Thrown::api(
+                "InvalidTopic",
+                &format!("Invalid topics: [{}]", self.topic),
+            ));
+        }
+        Ok(())
+    }
+
+    fn send(&mut self, call: &mut Call, record: Fields) -> Outcome {
+        if let Err(thrown) = self.check(call) {
             let [key, value] = ["key", "value"].map(|field| record.get(field).map(str::len));
-            self.log_failure(
-                call,
-                key,
-                value,
-                &Thrown::api("InvalidTopic", &format!("Invalid topics: [{}]", self.topic)),
-            );
+            self.log_failure(call, key, value, &thrown);
             return Ok(());
         }
         if !std::mem::replace(&mut self.is_open, true) {
@@ -209,6 +220,7 @@ impl Sending {
                 "org.apache.kafka.common.InvalidRecordException",
                 &key_is_required(partition),
             ),
+            ErrorCode::TopicAuthorizationFailed => not_authorized(&self.topic),
             ErrorCode::UnknownServerError => Thrown::kafka(
                 "Failed to append record because it was part of a batch which had one more more invalid records",
             ),

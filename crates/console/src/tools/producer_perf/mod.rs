@@ -3,7 +3,7 @@
 mod arguments;
 mod measuring;
 
-use super::client::{ask_for_topic, simulated};
+use super::client::{ask_for_topic, authorize_send, simulated};
 use super::producer::check;
 use super::{Tool, uncaught};
 use crate::call::Call;
@@ -86,6 +86,8 @@ fn run(call: &mut Call) -> Outcome {
     load(call, &mut fields)?;
     let topic = call.options.text("topic")?;
     check_topic_name(&topic).map_err(|_| Thrown::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
+    call.sign_in(&given, &client)?;
+    authorize_send(call, &client, &topic, &fields)?;
     if call.partitions(&topic).is_empty() {
         ask_for_topic(call, &client, &topic)?;
     }

@@ -8,6 +8,7 @@ use crate::call::Call;
 use crate::hash_order::TopicPartition;
 use crate::thrown::{Outcome, Stop, Thrown, usage};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
 use plan::Plan;
 
@@ -85,6 +86,7 @@ fn run(call: &mut Call) -> Outcome {
         return plan::generate(call);
     }
     call.need_controller("listPartitionReassignments")?;
+    call.need_right(AdminApi::ListPartitionReassignments, "")?;
     match action {
         "list" => list(call),
         "execute" => execute(call, &Plan::read(call)?)?,
@@ -160,6 +162,10 @@ fn execute(call: &mut Call, plan: &Plan) -> Outcome {
     }
     let mut errors = String::new();
     for ((partition, replicas), (_, before)) in plan.0.iter().zip(&current.0) {
+        if let Err(thrown) = call.authorize(AdminApi::AlterPartitionReassignments, "") {
+            errors += &format!("\n{partition}: {}", thrown.message);
+            continue;
+        }
         if call.options.has("disallow-replication-factor-change") && before.len() != replicas.len() {
             errors += &format!(
                 "\n{partition}: The replication factor is changed from {} to {}",
@@ -214,6 +220,7 @@ fn cancel(call: &mut Call, plan: &Plan) -> Outcome {
         .into_iter()
         .partition(|one| plan.partitions().contains(one));
     for partition in &listed {
+        call.need_right(AdminApi::AlterPartitionReassignments, "")?;
         call.admin(AdminCall::MovePartition, &partition.to_string(), Fields::default())?;
     }
     call.out(&match listed.len() {

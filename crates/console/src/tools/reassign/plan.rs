@@ -8,7 +8,7 @@ use crate::tools::json;
 use partitura_engine::server::broker::log_dir;
 use partitura_engine::server::controller::java_random::JavaRandom;
 use partitura_engine::server::controller::striped_replica_placer::{UsableBroker, place};
-use partitura_engine::wire::too_few_brokers;
+use partitura_engine::wire::{AdminApi, too_few_brokers};
 use partitura_words::joined;
 use tiny_sort::stable::sort_by;
 
@@ -76,6 +76,7 @@ impl Plan {
     pub(super) fn current(call: &Call, partitions: Vec<TopicPartition>) -> Outcome<Self> {
         let mut plan = Vec::new();
         for partition in partitions {
+            call.need_right(AdminApi::DescribeTopics, &partition.topic)?;
             let (_, state) = call
                 .state(&partition)
                 .ok_or_else(|| match call.partitions(&partition.topic).len() {

@@ -6,6 +6,7 @@ use crate::call::Call;
 use crate::hash_order::{names_by_hash, sorted};
 use crate::thrown::{Outcome, Thrown};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
 
 const RATES: [&str; 2] = [
@@ -55,12 +56,12 @@ pub(super) fn set(call: &mut Call, plan: &Plan, rate: i64) -> Outcome {
                 own.flat_map(|(partition, sides)| sides[side].iter().map(|id| format!("{}:{id}", partition.index)));
             fields.set(name, &sorted(replicas.collect()).join(","));
         }
-        call.admin(AdminCall::AlterConfigs, &format!("topics/{topic}"), fields)?;
+        alter(call, &format!("topics/{topic}"), fields)?;
     }
     for id in sorted(moves.iter().flat_map(|(_, sides)| sides.concat()).collect()) {
         let mut fields = Fields::default();
         RATES.into_iter().for_each(|name| fields.set(name, &rate));
-        call.admin(AdminCall::AlterConfigs, &format!("brokers/{id}"), fields)?;
+        alter(call, &format!("brokers/{id}"), fields)?;
     }
     Ok(())
 }
@@ -99,9 +100,15 @@ pub(super) fn clear(call: &mut Call, plan: &Plan) -> Outcome {
                 .filter(|name| call.image().configs.get(&resource, name).is_some())
                 .for_each(|name| fields.add(name));
             if !fields.0.is_empty() {
-                call.admin(AdminCall::AlterConfigs, &resource, fields)?;
+                alter(call, &resource, fields)?;
             }
         }
     }
     unknown.map_or(Ok(()), |thrown| Err(thrown.in_future().into()))
+}
+
+fn alter(call: &mut Call, resource: &str, changes: Fields) -> Outcome {
+    let (_, api, name) = AdminApi::for_configs(resource);
+    call.need_right(api, name)?;
+    call.admin(AdminCall::AlterConfigs, resource, changes)
 }

@@ -8,7 +8,7 @@ use crate::tools::json::operation;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::setup::Setting;
 use partitura_engine::trace::{AdminCall, Fields};
-use partitura_engine::wire::{AdminRefusal, check_new_partitions, check_new_topic};
+use partitura_engine::wire::{AdminApi, AdminRefusal, check_new_partitions, check_new_topic};
 use partitura_words::joined;
 
 pub(super) fn create(call: &mut Call) -> Outcome {
@@ -38,6 +38,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         )
         .into());
     }
+    call.authorize(AdminApi::CreateTopics, &name)?;
     if partitions.is_some_and(|partitions| partitions > 10_000) {
         return Err(Thrown::api("PolicyViolation", "Excessively large number of partitions per request.").into());
     }
@@ -83,6 +84,7 @@ pub(super) fn add_partitions(call: &mut Call, topic: &str) -> Outcome {
         call.options.number("partitions")?.unwrap_or(0),
     );
     let all = assignment(call)?;
+    call.authorize(AdminApi::CreatePartitions, topic)?;
     let new = all.get(before as usize..).unwrap_or_default();
     let by_hand: Vec<usize> = new.iter().map(Vec::len).collect();
     check_new_partitions(topic, count, (!all.is_empty()).then_some(&by_hand), call.image())

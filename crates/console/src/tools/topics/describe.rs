@@ -7,7 +7,7 @@ use crate::thrown::{Outcome, Thrown};
 use crate::tools::configs::topic_configs;
 use crate::tools::uuid;
 use partitura_engine::setup::Setting;
-use partitura_engine::wire::PartitionState;
+use partitura_engine::wire::{AdminApi, PartitionState};
 use partitura_words::joined;
 
 pub(super) fn describe(call: &Call) -> Outcome {
@@ -24,6 +24,7 @@ pub(super) fn describe(call: &Call) -> Outcome {
     let (filters, only_overrides) = (call.options.among(FILTERS), call.options.has("topics-with-overrides"));
     let mut dead_leader = None;
     for topic in &topics {
+        call.authorize(AdminApi::DescribeTopicConfigs, topic)?;
         let (configs, partitions) = (topic_configs(call, topic), call.partitions(topic));
         let minimum = configs
             .iter()

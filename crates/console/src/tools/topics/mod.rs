@@ -7,6 +7,7 @@ use super::{Tool, is_internal, misread_with_trace, topic_filter};
 use crate::call::Call;
 use crate::thrown::{Outcome, Thrown, usage};
 use partitura_engine::trace::{AdminCall, Fields};
+use partitura_engine::wire::AdminApi;
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-topics",
@@ -70,7 +71,10 @@ fn run(call: &mut Call) -> Outcome {
             })?;
             topics.iter().try_for_each(|topic| match action {
                 "alter" => create::add_partitions(call, topic),
-                _ => call.admin(AdminCall::DeleteTopic, topic, Fields::default()),
+                _ => {
+                    call.need_right(AdminApi::DeleteTopics, topic)?;
+                    call.admin(AdminCall::DeleteTopic, topic, Fields::default())
+                }
             })
         }
     }
@@ -133,6 +137,8 @@ fn chosen(call: &Call, must_exist: bool) -> Outcome<Vec<String>> {
     topics.retain(|topic| filter.is_match(topic) && !(call.options.has("exclude-internal") && is_internal(topic)));
     match pattern {
         Some(pattern) if topics.is_empty() && must_exist && !call.options.has("if-exists") => {
+            // A missing right looks the same, so it gets its line.
+            _ = call.authorize(AdminApi::DescribeTopics, &pattern);
             Err(Thrown::illegal(&format!("Topic '{pattern}' does not exist as expected")).into())
         }
         _ => Ok(topics),

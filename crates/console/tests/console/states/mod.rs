@@ -21,6 +21,10 @@ pub(crate) fn settings(description: &str) -> String {
             "brokers=1 controllers=1 replication.factor=1 offsets.topic.replication.factor=1
             transaction.state.log.replication.factor=1 transaction.state.log.min.isr=1"
         }
+        _ if let Some(more) = description.strip_prefix("secured") => &format!(
+            "brokers=1 controllers=1 replication.factor=1 offsets.topic.replication.factor=1 security.protocol=SASL_SSL
+            offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0 producers=0 {more}"
+        ),
         _ if description.starts_with("1 node") => {
             "brokers=1 controllers=1 replication.factor=1 offsets.topic.replication.factor=1"
         }

@@ -1,0 +1,180 @@
+//! A tool that runs as a user: it signs in, and the cluster's authorizer decides on each of its calls. A tool without
+//! a user is the operator's, who is a super user.
+
+use crate::call::Call;
+use crate::hash_order::TopicPartition;
+use crate::thrown::{Outcome, Thrown};
+use partitura_engine::trace::Fields;
+use partitura_engine::wire::{Acl, AclOperation, AdminApi, Login, Permissions, ResourceType};
+
+/// The property of a simulated client that names its user.
+pub(crate) const USER: &str = "signed.in.as";
+
+/// The user or the password in a client's properties, as Java or as librdkafka has them.
+fn credential<'f>(properties: &'f Fields, name: &str) -> Option<&'f str> {
+    let of_java = || {
+        let (_, rest) = properties.get("sasl.jaas.config")?.split_once(&format!("{name}="))?;
+        match rest.strip_prefix(['"', '\'']) {
+            Some(quoted) => quoted.split(['"', '\'']).next(),
+            None => rest.split([' ', ';']).next(),
+        }
+    };
+    of_java().or_else(|| properties.get(format!("sasl.{name}")))
+}
+
+/// What the cluster stores for a password. A link holds that, so it is far too short to tell the password.
+pub(crate) fn hidden(password: &str) -> String {
+    match password {
+        Login::PASSWORD => password.to_owned(),
+        _ => format!("{:x}", md5::compute(password))[..4].to_owned(),
+    }
+}
+
+impl Call<'_> {
+    pub(crate) fn is_secured(&self) -> bool {
+        self.world().setup().broker.is_secured
+    }
+
+    /// A secured cluster has a file such as `alice.properties` for each name.
+    pub(crate) fn file_of_user(&self, path: &str) -> Option<String> {
+        let user = path.rsplit('/').next()?.strip_suffix(".properties")?;
+        self.is_secured().then(|| {
+            format!(
+                "security.protocol=SASL_SSL\nsasl.mechanism=SCRAM-SHA-256\nsasl.jaas.config=\
+                 org.apache.kafka.common.security.scram.ScramLoginModule required username=\"{user}\" \
+                 password=\"secret\";\n"
+            )
+        })
+    }
+
+    /// The user in a client's properties, if the cluster asks for one.
+    pub(crate) fn user_in<'f>(&self, properties: &'f Fields) -> Option<&'f str> {
+        credential(properties, "username").filter(|_| self.is_secured())
+    }
+
+    /// Signs in as the user of these properties, or logs the failure. `client` is the client's name in the log.
+    pub(crate) fn sign_in(&mut self, properties: &Fields, client: &str) -> Result<(), Thrown> {
+        let Some(user) = self.user_in(properties) else {
+            return Ok(());
+        };
+        let mechanism = properties.get("sasl.mechanism").unwrap_or(Login::MECHANISM);
+        let configs = &self.world().metadata().configs;
+        let (stored, message) = match mechanism {
+            // The brokers' own file has these passwords, so `kafka-configs` need not know the user.
+            "PLAIN" => (
+                configs.password_of(user).or(Some(Login::PASSWORD)),
+                "Authentication failed: Invalid username or password".to_owned(),
+            ),
+            _ => (
+                configs.password_for(user, mechanism),
+                format!(
+                    "Authentication failed during authentication due to invalid credentials with SASL mechanism \
+                     {mechanism}"
+                ),
+            ),
+        };
+        let shown = credential(properties, "password").unwrap_or_default();
+        if stored.is_some_and(|stored| stored == shown || stored == hidden(shown)) {
+            self.user = Some(user.to_owned());
+            return Ok(());
+        }
+        if stored.is_none() {
+            self.note(&format!(
+                "{user} has no password for {mechanism}. kafka-configs --alter --user {user} --add-config \
+                 'SCRAM-SHA-256=[password=secret]' sets one."
+            ));
+        }
+        let (address, thrown) = (Self::address(self.broker), Thrown::api("SaslAuthentication", &message));
+        let line = format!("[{client}] Connection to node -1 ({address}) failed authentication due to: {message}");
+        self.log("ERROR", &line, "clients.NetworkClient");
+        if client.starts_with("Admin") {
+            self.log_fatal(&thrown);
+        } else {
+            let line =
+                format!("[{client}] Bootstrap broker {address} (id: -1 rack: null isFenced: false) disconnected");
+            self.log("WARN", &line, "clients.NetworkClient");
+        }
+        Err(thrown)
+    }
+
+    /// Logs an error after which an admin client fails each call.
+    pub(crate) fn log_fatal(&self, thrown: &Thrown) {
+        let warning = "[AdminClient clientId=adminclient-1] Fatal error during metadata update";
+        self.log("WARN", warning, "clients.admin.internals.AdminMetadataManager");
+        self.err(&thrown.to_string());
+    }
+
+    /// `None` for the operator.
+    pub(crate) fn permissions(&self) -> Option<Permissions<'_>> {
+        Some(self.world().authorizer().of_user(self.user.as_ref()?))
+    }
+
+    /// Whether the user may make a call. This is for lists, which leave things out in silence.
+    pub(crate) fn may(&self, api: AdminApi, name: &str) -> bool {
+        self.permissions().is_none_or(|user| api.check(&user, name).is_ok())
+    }
+
+    /// Whether the user has a right. If not, a line of our own names it, because Kafka's errors do not.
+    pub(crate) fn has_right(&self, operation: AclOperation, resource_type: ResourceType, name: &str) -> bool {
+        let is_allowed = (self.permissions()).is_none_or(|user| user.allows(operation, resource_type, name));
+        if !is_allowed {
+            self.note_missing((operation, resource_type), name);
+        }
+        is_allowed
+    }
+
+    fn note_missing(&self, (operation, resource_type): (AclOperation, ResourceType), name: &str) {
+        let user = self.user.as_deref().unwrap_or_default();
+        let right = Acl::allow(user, operation, resource_type, name);
+        self.screen.note_once(&format!("{user} lacks the right {right}."));
+    }
+
+    /// Checks a call. The error is the admin client's exception.
+    pub(crate) fn authorize(&self, api: AdminApi, name: &str) -> Result<(), Thrown> {
+        use AdminApi as A;
+        if self.may(api, name) {
+            return Ok(());
+        }
+        self.note_missing(api.right(), name);
+        let finding = |id: &str, kind: &str| {
+            format!(
+                "FindCoordinator request for {id} `CoordinatorKey(idValue='{name}', type={kind})` failed due to \
+                 authorization failure"
+            )
+        };
+        // A real broker prints the whole request there.
+        let needing = |operation: &str| format!("Request Request(...) needs {operation} permission.");
+        let usual = Thrown::from_error(api.right().1.error());
+        let message = match api {
+            A::CreateTopics => "Authorization failed.".to_owned(),
+            A::DescribeGroups => finding("groupId", "GROUP"),
+            A::DescribeTransactions => finding("transactionalId", "TRANSACTION"),
+            A::FenceProducers => format!(
+                "InitProducerId request for transactionalId `{name}` failed due to transactional ID authorization \
+                 failure"
+            ),
+            A::DescribeAcls | A::ListPartitionReassignments => needing("DESCRIBE"),
+            A::AlterAcls | A::AlterPartitionReassignments | A::AlterUserScramCredentials => needing("ALTER"),
+            _ => return Err(usual),
+        };
+        Err(Thrown { message, ..usual })
+    }
+
+    /// The same as the result of a `KafkaFuture`.
+    pub(crate) fn need_right(&self, api: AdminApi, name: &str) -> Outcome {
+        Ok(self.authorize(api, name).map_err(Thrown::in_future)?)
+    }
+
+    /// Checks the search for a partition's leader, with which each call about a partition begins.
+    pub(crate) fn authorize_lookup(&self, partition: &TopicPartition) -> Result<(), Thrown> {
+        let topic = &partition.topic;
+        self.authorize(AdminApi::DescribeTopics, topic).map_err(|thrown| {
+            let line = format!("Received authorization failure for topic {topic} in `Metadata` response");
+            self.log_of_admin(&line, "PartitionLeaderStrategy");
+            self.err(&thrown.to_string());
+            let message =
+                format!("Failed to fetch metadata for partition {partition} due to topic authorization failure");
+            Thrown { message, ..thrown }
+        })
+    }
+}

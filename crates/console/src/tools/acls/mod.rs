@@ -1,0 +1,204 @@
+//! `kafka-acls` (`AclCommand`).
+
+mod selection;
+
+use super::{Tool, misread_with_help};
+use crate::call::Call;
+
+use crate::thrown::{Outcome, Stop, Thrown, usage};
+use partitura_engine::sim::Command;
+use partitura_engine::wire::{Acl, AdminApi};
+use partitura_words::joined;
+use selection::{Pattern, constant, entries, patterns, principals};
+
+pub(super) static TOOL: Tool = Tool {
+    name: "kafka-acls",
+    about: "gives rights to users, lists them, and takes them away",
+    options: "--list  prints the ACLs
+--add  adds ACLs
+--remove  removes exactly these ACLs; without a principal, all of the resource
+--force  with --remove: does not ask
+--allow-principal User:NAME  who gets the right
+--deny-principal User:NAME  who is refused, whatever other ACLs allow
+--principal User:NAME  with --list: only the ACLs of this user
+--operation Read|Write|Create|Delete|Alter|Describe|DescribeConfigs|AlterConfigs|All  the right; All by default
+--producer  Write, Describe and Create on the topic
+--consumer  Read and Describe on the topic, and Read on the group
+--topic NAME  a topic; '*' for all
+--group NAME  a group
+--transactional-id ID  a transactional id
+--cluster  the cluster
+--resource-pattern-type literal|prefixed|match|any  how the names count; match finds all ACLs for a name
+--allow-host ADDRESS  only from this address, or from a range such as 10.0.0.0/24
+--deny-host ADDRESS
+--idempotent
+--delegation-token ID
+--user-principal NAME
+--bootstrap-controller HOST:PORT",
+    syntax: None,
+    misread: misread_with_help,
+    report: |call, thrown| {
+        call.out(&format!(
+            "Error while executing ACL command: {}\n{}\n",
+            thrown.message,
+            thrown.trace()
+        ));
+        1
+    },
+    run,
+};
+
+fn run(call: &mut Call) -> Outcome {
+    let action = check(call)?;
+    let patterns = patterns(call, action)?;
+    let changes = patterns
+        .iter()
+        .filter(|_| action != "list")
+        .map(|pattern| entries(call, pattern));
+    let changes = changes.collect::<Outcome<Vec<_>>>()?;
+    if action == "add" && changes.iter().any(Vec::is_empty) {
+        return usage("You must specify one of: --allow-principal, --deny-principal when trying to add ACLs.");
+    }
+    call.connect()?;
+    if !call.is_secured() {
+        call.note("The setting security.protocol=SASL_SSL gives the cluster users and ACLs.");
+        let thrown = Thrown::api("SecurityDisabled", "No Authorizer is configured on the broker");
+        return Err(thrown.in_future().into());
+    }
+    if action == "list" {
+        return list(call, &patterns);
+    }
+    call.need_controller(if action == "add" { "createAcls" } else { "deleteAcls" })?;
+    for (pattern, acls) in patterns.iter().zip(changes) {
+        if action == "add" {
+            add(call, pattern, acls)?;
+        } else {
+            remove(call, pattern, &acls)?;
+        }
+    }
+    Ok(())
+}
+
+/// `AclCommandOptions.checkArgs`.
+fn check(call: &Call) -> Outcome<&'static str> {
+    let (options, has) = (&call.options, |name| call.options.has(name));
+    match options.among("bootstrap-server bootstrap-controller").len() {
+        0 => return usage("One of --bootstrap-server or --bootstrap-controller must be specified"),
+        2 => return usage("Only one of --bootstrap-server or --bootstrap-controller must be specified"),
+        _ => {}
+    }
+    let action = options.action("list add remove", "--list, --add, --remove. ")?;
+    options.forbid(
+        "list",
+        "producer consumer allow-host allow-principal deny-host deny-principal",
+    )?;
+    for role in ["producer", "consumer"] {
+        options.forbid(role, "operation deny-principal deny-host")?;
+    }
+    let is_for_producer = (has("cluster") || has("transactional-id")) && !has("producer");
+    usage(if has("principal") && action != "list" {
+        "The --principal option is only available if --list is set"
+    } else if has("producer") && !has("topic") {
+        "With --producer you must specify a --topic"
+    } else if has("idempotent") && !has("producer") {
+        "The --idempotent option is only available if --producer is set"
+    } else if has("consumer") && (!has("topic") || !has("group") || is_for_producer) {
+        "With --consumer you must specify a --topic and a --group and no --cluster or --transactional-id option should \
+         be specified."
+    } else {
+        return Ok(action);
+    })
+}
+
+/// `AccessControlEntry.toString`.
+fn entry(acl: &Acl) -> String {
+    format!(
+        "(principal={}, host={}, operation={}, permissionType={})",
+        acl.principal,
+        acl.host,
+        constant(acl.operation.name()),
+        if acl.is_deny { "DENY" } else { "ALLOW" }
+    )
+}
+
+fn lines(acls: &[Acl]) -> String {
+    joined(acls.iter().map(|acl| format!("\t{}\n", entry(acl))), "")
+}
+
+fn list(call: &Call, patterns: &[Pattern]) -> Outcome {
+    let principals = principals(call, "principal")?;
+    call.need_right(AdminApi::DescribeAcls, "")?;
+    let mut acls = call.world().authorizer().acls.to_vec();
+    acls.retain(|acl| patterns.is_empty() || patterns.iter().any(|pattern| pattern.selects(acl)));
+    let print = |mut acls: Vec<Acl>| {
+        while let Some(pattern) = acls.first().map(Pattern::of) {
+            let own: Vec<Acl> = acls.extract_if(.., |acl| pattern.selects(acl)).collect();
+            call.out(&format!("Current ACLs for resource `{pattern}`:\n{}", lines(&own)));
+        }
+    };
+    for principal in &principals {
+        call.out(&format!("ACLs for principal `{principal}`"));
+        print(
+            acls.iter()
+                .filter(|acl| *acl.principal == **principal)
+                .cloned()
+                .collect(),
+        );
+    }
+    if principals.is_empty() {
+        print(acls);
+    }
+    Ok(())
+}
+
+fn add(call: &mut Call, pattern: &Pattern, mut acls: Vec<Acl>) -> Outcome {
+    call.need_right(AdminApi::DescribeAcls, "")?;
+    for acl in acls.extract_if(.., |acl| call.world().authorizer().acls.contains(acl)) {
+        call.out(&format!(
+            "Acl (pattern={pattern}, entry={}) already exists.",
+            entry(&acl)
+        ));
+    }
+    if acls.is_empty() {
+        return Ok(());
+    }
+    call.out(&format!("Adding ACLs for resource `{pattern}`: \n {}", lines(&acls)));
+    if pattern.name.len() > 1 && pattern.name.ends_with('*') {
+        call.note("A * after a name is no pattern. Leave it out, and add --resource-pattern-type prefixed.");
+    }
+    alter(call, &acls, true)
+}
+
+/// Without entries, it removes all ACLs that the pattern selects.
+fn remove(call: &mut Call, pattern: &Pattern, entries: &[Acl]) -> Outcome {
+    if !call.options.has("force") {
+        let what = match entries {
+            [] => "delete all ACLs for".to_owned(),
+            _ => format!("remove ACLs: \n {} from", lines(entries)),
+        };
+        call.out(&format!(
+            "Are you sure you want to {what} resource filter `{pattern}`? (y/n)"
+        ));
+        if !call.input.is_some_and(|answer| answer.starts_with(['y', 'Y'])) {
+            return Err(Stop::Ours("This terminal cannot ask. Add --force.".to_owned()));
+        }
+    }
+    let mut acls = call.world().authorizer().acls.to_vec();
+    acls.retain(|acl| {
+        pattern.selects(acl) && (entries.is_empty() || entries.iter().any(|one| entry(one) == entry(acl)))
+    });
+    alter(call, &acls, false)?;
+    if acls.is_empty() {
+        call.note("Nothing was removed, because no ACL is exactly like this. --list shows them.");
+    }
+    Ok(())
+}
+
+fn alter(call: &mut Call, acls: &[Acl], is_added: bool) -> Outcome {
+    call.need_right(AdminApi::AlterAcls, "")?;
+    for acl in acls {
+        let done = call.try_act(&Command::for_acl(acl, is_added))?;
+        done.map_err(|error| Thrown::from_error(error).in_future())?;
+    }
+    Ok(())
+}

@@ -1,0 +1,211 @@
+//! The quotas and the passwords of users, clients and addresses.
+
+use super::{Entity, illegal};
+use crate::access::hidden;
+use crate::call::Call;
+use crate::hash_order::{bucket, sorted};
+use crate::thrown::{Outcome, Thrown};
+use partitura_engine::server::coordinator::partition_for::java_hash;
+use partitura_engine::trace::Fields;
+use partitura_engine::wire::{AdminApi, as_double, is_quota_of, rounded_outward};
+use partitura_words::joined;
+use tiny_sort::stable::sort_by_key;
+
+/// In the order of the tool's `HashMap`.
+const QUOTAS: [&str; 6] = [
+    "consumer_byte_rate",
+    "controller_mutation_rate",
+    "request_percentage",
+    "producer_byte_rate",
+    "SCRAM-SHA-256",
+    "SCRAM-SHA-512",
+];
+
+/// The resource of the default for all client ids. The scenario's quotas are its own.
+const ALL_IDS: &str = "clients/";
+
+fn refused<T>(exception: &str, message: &str) -> Outcome<T> {
+    Err(Thrown::api(exception, message).in_future().into())
+}
+
+/// Checks that the entities have configs with these names.
+pub(super) fn check_names(entities: &[Entity], changes: &Fields) -> Outcome {
+    let kind = &*entities[entities.len() - 1].kind;
+    let what = match kind {
+        "users" => "quota and SCRAM credential",
+        "ips" => "connection quota",
+        _ => "quota",
+    };
+    for (is_added, verb) in [(true, "added"), (false, "deleted")] {
+        let unknown = changes
+            .iter()
+            .filter(|(name, value)| value.is_some() == is_added && !is_quota_of(kind, name));
+        let unknown = joined(unknown.map(|(name, _)| name), ", ");
+        if !unknown.is_empty() {
+            return illegal(&format!(
+                "Only {what} configs can be {verb} for '{kind}' using --bootstrap-server. Unexpected config names: \
+                 {unknown}"
+            ));
+        }
+    }
+    match changes.iter().filter(|(name, _)| name.starts_with("SCRAM")).count() {
+        0 => Ok(()),
+        some if some < changes.0.len() => illegal(
+            "Cannot alter both quota and SCRAM credential configs simultaneously for 'users' using --bootstrap-server.",
+        ),
+        _ if entities[0].name.as_deref() == Some("") => illegal(
+            "The use of --entity-default or --user-defaults is not allowed with User SCRAM Credentials using \
+             --bootstrap-server.",
+        ),
+        1 => Ok(()),
+        _ => refused(
+            "DuplicateResource",
+            "A user credential cannot be altered twice in the same request",
+        ),
+    }
+}
+
+/// Checks that the configs to delete exist.
+pub(super) fn check_deleted(call: &Call, resource: &str, changes: &Fields) -> Outcome {
+    let is_of_run = |name: &str| name.ends_with("_byte_rate") && resource == ALL_IDS;
+    let missing = changes.iter().filter(|(name, value)| {
+        value.is_none() && !is_of_run(name) && call.image().configs.get(resource, name).is_none()
+    });
+    match joined(missing.map(|(name, _)| name), ",") {
+        missing if missing.is_empty() => Ok(()),
+        missing if missing.starts_with("SCRAM") => refused(
+            "ResourceNotFound",
+            "Attempt to delete a user credential that does not exist",
+        ),
+        missing => illegal(&format!("Invalid config(s): {missing}")),
+    }
+}
+
+/// Reads `iterations=8192,password=…`, and returns it with a [hidden] password.
+pub(super) fn kept_password(mechanism: &str, value: &str) -> Outcome<String> {
+    let parts = value
+        .split_once("password=")
+        .and_then(|(before, password)| match before {
+            "" => Some((4_096, password)),
+            _ => Some((
+                before
+                    .strip_prefix("iterations=")?
+                    .strip_suffix(',')?
+                    .parse::<u32>()
+                    .ok()?,
+                password,
+            )),
+        });
+    match parts {
+        None => illegal(&format!(
+            "Invalid credential property {}={value}",
+            mechanism.replace('-', "_")
+        )),
+        Some((few @ ..4_096, _)) => illegal(&format!(
+            "Iterations {few} is less than the minimum 4096 required for {mechanism}"
+        )),
+        Some((16_385.., _)) => refused("UnacceptableCredential", "Too many iterations"),
+        Some((4_096, password)) => Ok(hidden(password)),
+        Some((iterations, password)) => Ok(format!("iterations={iterations},password={}", hidden(password))),
+    }
+}
+
+pub(super) fn kept_quota(name: &str, value: &str) -> Outcome<String> {
+    let is_fraction = value
+        .split_once('.')
+        .is_some_and(|(_, rest)| !rest.trim_matches('0').is_empty());
+    match rounded_outward(value) {
+        None => illegal(&format!("Cannot parse quota configuration value for {name}: {value}")),
+        Some(..=0) => refused("InvalidRequest", &format!("Quota {name} must be greater than 0")),
+        Some(_) if name.ends_with("byte_rate") && is_fraction => {
+            refused("InvalidRequest", &format!("{name} cannot be a fractional value."))
+        }
+        Some(_) => Ok(value.to_owned()),
+    }
+}
+
+/// The title of a resource and its `ClientQuotaEntity.hashCode`, if it has the entities that were asked for.
+fn matching(resource: &str, wanted: &[Entity]) -> Option<(String, i32)> {
+    let parts: Vec<&str> = resource.split('/').collect();
+    (parts.len() == 2 * wanted.len()).then_some(())?;
+    let (mut titles, mut hash) = (Vec::new(), 31_i32);
+    for (part, entity) in parts.chunks(2).zip(wanted) {
+        let name = part[1].replace("%2F", "/");
+        (part[0] == entity.kind && entity.name.as_ref().is_none_or(|wanted| *wanted == name)).then_some(())?;
+        let kind = match part[0] {
+            "users" => "user-principal",
+            "clients" => "client-id",
+            _ => "ip",
+        };
+        hash = hash.wrapping_add(java_hash(kind.trim_end_matches("-principal")) ^ java_hash(&name));
+        titles.push(if name.is_empty() {
+            format!("the default {kind}")
+        } else {
+            format!("{kind} '{name}'")
+        });
+    }
+    Some((titles.join(", "), hash))
+}
+
+/// The quotas of a resource, or its passwords.
+fn values(call: &Call, resource: &str, is_scram: bool) -> Vec<String> {
+    let (image, setup) = (call.image(), &call.world().setup().broker);
+    let own = image
+        .configs
+        .of(resource)
+        .filter(|(name, _)| name.starts_with("SCRAM") == is_scram);
+    let shown = |(name, value): (&str, &str)| match value.split(',').next() {
+        _ if !is_scram => format!("{name}={}", as_double(value)),
+        Some(iterations) if iterations.starts_with("iterations=") => format!("{name}={iterations}"),
+        _ => format!("{name}=iterations=4096"),
+    };
+    let mut values: Vec<String> = own.map(shown).collect();
+    // The scenario's quotas hold for every client, until they are changed.
+    let of_run = [
+        ("consumer_byte_rate", setup.consumer_byte_rate),
+        ("producer_byte_rate", setup.producer_byte_rate),
+    ];
+    for (name, rate) in of_run.iter().filter(|_| resource == ALL_IDS && !is_scram) {
+        let changed = image.client_quotas.iter().find(|(quota, _)| quota.name() == *name);
+        let rate = changed.map_or(*rate, |(_, rate)| *rate);
+        if rate > 0 && image.configs.get(resource, name).is_none() {
+            values.push(shown((name, &rate.to_string())));
+        }
+    }
+    sort_by_key(&mut values, |value| {
+        QUOTAS.iter().position(|name| value.starts_with(name))
+    });
+    values
+}
+
+pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
+    let all = call.image().configs.all().iter().map(|entry| &*entry.resource);
+    let resources = sorted(all.chain([ALL_IDS]).collect());
+    let print = |what: &str, is_scram: bool| {
+        let line = |resource: &&str| {
+            let (title, hash) = matching(resource, entities)?;
+            let values = Some(values(call, resource, is_scram)).filter(|values| !values.is_empty())?;
+            let hash = if is_scram {
+                java_hash(resource.trim_start_matches("users/"))
+            } else {
+                hash
+            };
+            Some((hash, format!("{what} configs for {title} are {}", values.join(", "))))
+        };
+        let mut lines: Vec<_> = resources.iter().filter_map(line).collect();
+        let count = lines.len();
+        // The tool copies the broker's map of quotas into one that is just large enough.
+        let least = if is_scram { 16 } else { 1 };
+        sort_by_key(&mut lines, |(hash, _)| {
+            [least, 16].map(|least| bucket(*hash, count, least))
+        });
+        lines.iter().for_each(|(_, line)| call.out(line));
+    };
+    call.need_right(AdminApi::DescribeClusterConfigs, "")?;
+    print("Quota", false);
+    if matches!(entities, [user] if user.kind == "users" && user.name.as_deref() != Some("")) {
+        call.need_right(AdminApi::DescribeUserScramCredentials, "")?;
+        print("SCRAM credential", true);
+    }
+    Ok(())
+}
