@@ -15,7 +15,7 @@ use kafka_protocol::messages::{
 };
 use partitura_engine::base::ErrorCode;
 use partitura_engine::observe::{ConfigSources, DescribedConfig};
-use partitura_engine::wire::{ConfigChange, ConfigDefinition, ForwardedRequest, MetadataImage};
+use partitura_engine::wire::{AdminApi, ConfigChange, ConfigDefinition, ForwardedRequest, MetadataImage};
 use std::sync::Arc;
 
 /// The numbers of `ConfigResource.Type`.
@@ -65,7 +65,9 @@ pub(super) fn describe(mut request: DescribeConfigsRequest, _: &mut Context) -> 
                     setup: cx.world.setup(),
                 },
             );
+            let (api, ..) = AdminApi::for_configs(&resource(wanted.resource_type, name));
             let configs = match wanted.resource_type {
+                _ if let Err(error) = cx.authorize(api, name) => Err(error),
                 TOPIC if image.topic(name).is_none() => Err(ErrorCode::UnknownTopicOrPartition),
                 TOPIC => Ok(topic_configs(name, image, cx)),
                 BROKER => Ok([sources.of_broker(name), sources.static_of_broker()].concat()),

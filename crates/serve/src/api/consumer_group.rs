@@ -7,7 +7,7 @@ use kafka_protocol::messages::consumer_group_heartbeat_response::{Assignment, To
 use kafka_protocol::messages::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse};
 use partitura_engine::base::{ErrorCode, ServerAssignor, TopicId};
 use partitura_engine::server::coordinator::is_internal_topic;
-use partitura_engine::wire::{self, ExternalRequest};
+use partitura_engine::wire::{self, AdminApi, ExternalRequest};
 use regex::{Regex, RegexBuilder};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -32,6 +32,7 @@ fn subscription(
     request: &ConsumerGroupHeartbeatRequest,
     cx: &mut Context,
 ) -> Result<Option<Arc<[TopicId]>>, regex::Error> {
+    let user = cx.permissions();
     let (all, member) = (&mut cx.state.subscriptions.0, request.member_id.as_str());
     let is_said = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
     if request.member_epoch < 0 || !(is_said || all.contains_key(member)) {
@@ -53,8 +54,12 @@ fn subscription(
         };
         own.pattern = (!pattern.is_empty()).then(whole).transpose()?;
     }
-    let fits =
-        |name: &str| own.pattern.as_ref().is_some_and(|pattern| pattern.is_match(name)) && !is_internal_topic(name);
+    // A pattern leaves out, in silence, what the client may not describe.
+    let fits = |name: &str| {
+        own.pattern.as_ref().is_some_and(|pattern| pattern.is_match(name))
+            && !is_internal_topic(name)
+            && user.is_none_or(|user| AdminApi::DescribeTopics.check(&user, name).is_ok())
+    };
     let topics = cx
         .world
         .metadata()

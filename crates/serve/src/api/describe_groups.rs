@@ -2,7 +2,6 @@
 
 use super::consumer_protocol::{assignment_bytes, subscription_bytes};
 use super::context::{by_topic, shared, text};
-use super::operations::{ON_GROUP, if_asked};
 use super::{Call, Context};
 use kafka_protocol::messages::delete_groups_response::DeletableGroupResult;
 use kafka_protocol::messages::describe_groups_response::{DescribedGroup, DescribedGroupMember};
@@ -14,7 +13,7 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{ErrorCode, NodeId, PartitionId};
-use partitura_engine::wire::{ExternalRequest, GroupDescription, MemberDescription};
+use partitura_engine::wire::{AdminApi, ExternalRequest, GroupDescription, MemberDescription, ResourceType};
 
 /// The brokers know no addresses of clients.
 const CLIENT_HOST: &str = "/127.0.0.1";
@@ -78,8 +77,11 @@ pub(super) fn describe_classic(request: DescribeGroupsRequest, _: &mut Context) 
             response
                 .groups
                 .push(match of_protocol(next!(responses, DescribeGroups), true) {
-                    Ok(group) => classic(&group, described, cx)
-                        .with_authorized_operations(if_asked(request.include_authorized_operations, ON_GROUP)),
+                    Ok(group) => classic(&group, described, cx).with_authorized_operations(cx.operations(
+                        request.include_authorized_operations,
+                        ResourceType::Group,
+                        &group.group,
+                    )),
                     // The error came with version 6 (KIP-1043).
                     Err(ErrorCode::GroupIdNotFound) if cx.version < 6 => described.with_group_state("Dead".into()),
                     Err(error @ ErrorCode::GroupIdNotFound) => described
@@ -117,6 +119,19 @@ fn classic(group: &GroupDescription, mut described: DescribedGroup, cx: &Context
         .with_protocol_data(text(assignor.unwrap_or_default()))
 }
 
+const HAS_HIDDEN_TOPIC: &str = "The group has described topic(s) that the client is not authorized to describe.";
+
+fn has_hidden_topic(group: &GroupDescription, cx: &Context) -> bool {
+    let mut assigned = group
+        .members
+        .iter()
+        .flat_map(|member| member.assignment.partitions.iter());
+    assigned.any(|id| {
+        cx.authorize(AdminApi::DescribeTopics, &cx.topic_name(id.topic))
+            .is_err()
+    })
+}
+
 pub(super) fn describe_consumer(
     request: ConsumerGroupDescribeRequest,
     _: &mut Context,
@@ -132,8 +147,15 @@ pub(super) fn describe_consumer(
                     Err(error) => described
                         .with_error_code(error as i16)
                         .with_error_message(message.filter(|_| error == ErrorCode::GroupIdNotFound)),
+                    Ok(group) if has_hidden_topic(&group, cx) => described
+                        .with_error_code(ErrorCode::TopicAuthorizationFailed as i16)
+                        .with_error_message(Some(HAS_HIDDEN_TOPIC.into())),
                     Ok(group) => described
-                        .with_authorized_operations(if_asked(request.include_authorized_operations, ON_GROUP))
+                        .with_authorized_operations(cx.operations(
+                            request.include_authorized_operations,
+                            ResourceType::Group,
+                            &group.group,
+                        ))
                         .with_group_state(group.state.into())
                         .with_group_epoch(group.generation.cast_signed())
                         .with_assignment_epoch(group.assignment_epoch.unwrap_or(0))

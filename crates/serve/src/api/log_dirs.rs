@@ -8,10 +8,14 @@ use kafka_protocol::messages::describe_log_dirs_response::{
 use kafka_protocol::messages::{DescribeLogDirsRequest, DescribeLogDirsResponse};
 use partitura_engine::base::TopicId;
 use partitura_engine::server::broker::{Broker, log_dir};
+use partitura_engine::wire::AdminApi;
 use std::collections::BTreeMap;
 
 pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> Call<DescribeLogDirsResponse> {
     Call::new([], move |_, cx| {
+        if let Err(error) = cx.authorize(AdminApi::DescribeLogDirs, "") {
+            return Ok(DescribeLogDirsResponse::default().with_error_code(error as i16));
+        }
         let broker = cx.state.endpoint.broker;
         let wanted = request
             .topics

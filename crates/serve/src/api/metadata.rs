@@ -1,7 +1,6 @@
 //! Metadata, DescribeCluster, DescribeTopicPartitions and FindCoordinator.
 
 use super::context::{shared, text};
-use super::operations::{ON_CLUSTER, ON_TOPIC, if_asked};
 use super::{Call, Context};
 use base64::Engine as _;
 use kafka_protocol::ResponseError;
@@ -22,7 +21,9 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{BrokerId, ErrorCode, TopicId};
 use partitura_engine::server::coordinator::is_internal_topic;
-use partitura_engine::wire::{ExternalRequest, MetadataImage, PartitionState, ResponseBody, check_topic_name};
+use partitura_engine::wire::{
+    Acl, AdminApi, ExternalRequest, MetadataImage, PartitionState, ResourceType, ResponseBody, check_topic_name,
+};
 use std::collections::BTreeSet;
 
 pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<MetadataResponse> {
@@ -53,10 +54,14 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
                 .collect(),
         };
         for topic in topics.iter_mut().filter(|topic| topic.error_code == 0) {
-            topic.topic_authorized_operations = if_asked(request.include_topic_authorized_operations, ON_TOPIC);
+            let (is_asked, name) = (
+                request.include_topic_authorized_operations,
+                topic.name.clone().unwrap_or_default(),
+            );
+            topic.topic_authorized_operations = cx.operations(is_asked, ResourceType::Topic, &name);
         }
         Ok(MetadataResponse::default()
-            .with_cluster_authorized_operations(if_asked(request.include_cluster_authorized_operations, ON_CLUSTER))
+            .with_cluster_authorized_operations(on_cluster(request.include_cluster_authorized_operations, cx))
             .with_brokers(unfenced(&image).map(broker).collect())
             .with_cluster_id(Some(cluster_id(cx)))
             .with_controller_id(controller_id(&image, cx))
@@ -84,7 +89,19 @@ fn cluster_id(cx: &Context) -> StrBytes {
         .into()
 }
 
-fn missing_topic(name: &str) -> i16 {
+/// A client that may not describe the cluster learns of no operation on it.
+fn on_cluster(is_asked: bool, cx: &Context) -> i32 {
+    if is_asked && cx.authorize(AdminApi::DescribeAcls, "").is_err() {
+        return 0;
+    }
+    cx.operations(is_asked, ResourceType::Cluster, Acl::CLUSTER)
+}
+
+/// The error for a topic that is not in the broker's answer. Without the right, a client does not learn if it exists.
+fn missing_topic(name: &str, image: &MetadataImage, cx: &Context) -> i16 {
+    if image.is_unauthorized(name) || cx.authorize(AdminApi::DescribeTopics, name).is_err() {
+        return ErrorCode::TopicAuthorizationFailed as i16;
+    }
     check_topic_name(name).map_or(ErrorCode::InvalidTopicException, |()| {
         ErrorCode::UnknownTopicOrPartition
     }) as i16
@@ -93,21 +110,26 @@ fn missing_topic(name: &str) -> i16 {
 fn wanted_topic(wanted: MetadataRequestTopic, image: &MetadataImage, cx: &Context) -> MetadataResponseTopic {
     let missing = MetadataResponseTopic::default();
     if !wanted.topic_id.is_nil() {
-        return match cx
-            .topic_with(wanted.topic_id)
-            .filter(|id| image.topics.contains_key(id))
-        {
+        let id = cx.topic_with(wanted.topic_id);
+        let error = if id.is_some() && image.unauthorized.iter().any(|(_, hidden)| *hidden == id) {
+            ResponseError::TopicAuthorizationFailed
+        } else {
+            ResponseError::UnknownTopicId
+        };
+        return match id.filter(|id| image.topics.contains_key(id)) {
             Some(id) => known_topic(id, image, cx),
             None => missing
                 .with_topic_id(wanted.topic_id)
                 .with_name((cx.version < 12).then(TopicName::default))
-                .with_error_code(ResponseError::UnknownTopicId.code()),
+                .with_error_code(error.code()),
         };
     }
     let name = wanted.name.unwrap_or_default();
     match image.topic(&name) {
         Some((id, _)) => known_topic(id, image, cx),
-        None => missing.with_error_code(missing_topic(&name)).with_name(Some(name)),
+        None => missing
+            .with_error_code(missing_topic(&name, image, cx))
+            .with_name(Some(name)),
     }
 }
 
@@ -150,11 +172,9 @@ pub(super) fn describe_topic_partitions(
             names.extend(image.topics.values().map(|topic| &*topic.name));
         }
         let topic = |name: &str| {
-            let topic = DescribeTopicPartitionsResponseTopic::default()
-                .with_topic_authorized_operations(ON_TOPIC)
-                .with_name(Some(text(name).into()));
+            let topic = DescribeTopicPartitionsResponseTopic::default().with_name(Some(text(name).into()));
             let Some((id, _)) = image.topic(name) else {
-                return topic.with_error_code(missing_topic(name));
+                return topic.with_error_code(missing_topic(name, image, cx));
             };
             let partitions = image.partitions_of(id).map(|(id, state)| {
                 let plain = partition(id.index, state, image, cx);
@@ -169,6 +189,7 @@ pub(super) fn describe_topic_partitions(
                     .with_last_known_elr(Some(cx.node_ids(state.last_known_leader.as_slice())))
             });
             topic
+                .with_topic_authorized_operations(cx.operations(true, ResourceType::Topic, name))
                 .with_topic_id(cx.uuid(id))
                 .with_is_internal(is_internal_topic(name))
                 .with_partitions(partitions.collect())
@@ -196,7 +217,7 @@ pub(super) fn describe_cluster(request: DescribeClusterRequest, _: &mut Context)
                 .with_is_fenced(state.fenced)
         });
         DescribeClusterResponse::default()
-            .with_cluster_authorized_operations(if_asked(request.include_cluster_authorized_operations, ON_CLUSTER))
+            .with_cluster_authorized_operations(on_cluster(request.include_cluster_authorized_operations, cx))
             .with_cluster_id(cluster_id(cx))
             .with_controller_id(controller_id(image, cx))
             .with_brokers(brokers.collect())

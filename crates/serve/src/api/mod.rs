@@ -13,6 +13,7 @@ macro_rules! next {
     };
 }
 
+mod acls;
 mod classic_group;
 mod configs;
 mod consumer_group;
@@ -128,6 +129,9 @@ apis! {
     AddOffsetsToTxn 0..=4 => transactions::add_offsets,
     EndTxn 0..=5 => transactions::end,
     TxnOffsetCommit 0..=5 => transactions::commit_offsets,
+    DescribeAcls 1..=3 => acls::describe,
+    CreateAcls 1..=3 => acls::create,
+    DeleteAcls 1..=3 => acls::delete,
     DescribeConfigs 1..=4 => configs::describe,
     AlterConfigs 0..=2 => configs::alter,
     DescribeLogDirs 1..=4 => log_dirs::describe,

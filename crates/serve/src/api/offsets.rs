@@ -14,13 +14,42 @@ use kafka_protocol::messages::{
     OffsetFetchResponse, TopicName,
 };
 use partitura_engine::base::{ErrorCode, OffsetAndMetadata, PartitionId};
-use partitura_engine::wire::{self, ExternalRequest};
+use partitura_engine::wire::{self, AdminApi, ExternalRequest};
 
 /// The offsets of a commit that get to the coordinator.
-#[derive(Default)]
-pub(super) struct Committing(pub(super) Vec<(PartitionId, OffsetAndMetadata)>);
+pub(super) struct Committing {
+    /// The offsets of each request. A broker answers with one error for all of them.
+    requests: Vec<Vec<(PartitionId, OffsetAndMetadata)>>,
+    /// With an authorizer each topic is a request of its own, because a client may read one and not the other.
+    is_by_topic: bool,
+}
 
 impl Committing {
+    pub(super) fn new(cx: &Context) -> Self {
+        let is_by_topic = cx.permissions().is_some();
+        let requests = if is_by_topic { Vec::new() } else { vec![Vec::new()] };
+        Self { requests, is_by_topic }
+    }
+
+    /// Comes before the offsets of each topic.
+    pub(super) fn begin_topic(&mut self) {
+        if self.is_by_topic {
+            self.requests.push(Vec::new());
+        }
+    }
+
+    /// The commits, each with the other fields of this one.
+    pub(super) fn into_requests(
+        self,
+        commit: wire::OffsetCommitRequest,
+    ) -> impl Iterator<Item = wire::OffsetCommitRequest> {
+        let requests = self.requests.into_iter();
+        requests.map(move |offsets| wire::OffsetCommitRequest {
+            offsets,
+            ..commit.clone()
+        })
+    }
+
     /// Adds an offset and returns 0, or returns the error of its partition.
     pub(super) fn add(&mut self, partition: PartitionId, offset: i64, epoch: i32, metadata: Option<&str>) -> i16 {
         let committed = OffsetAndMetadata {
@@ -33,15 +62,18 @@ impl Committing {
         } else if committed.is_too_large() {
             return ResponseError::OffsetMetadataTooLarge.code();
         }
-        self.0.push((partition, committed));
+        if let Some(offsets) = self.requests.last_mut() {
+            offsets.push((partition, committed));
+        }
         0
     }
 }
 
 pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<OffsetCommitResponse> {
-    let (mut response, mut offsets) = (OffsetCommitResponse::default(), Committing::default());
+    let (mut response, mut offsets) = (OffsetCommitResponse::default(), Committing::new(cx));
     for topic in request.topics {
         let id = cx.topic(&topic.name);
+        offsets.begin_topic();
         let partitions = topic.partitions.iter().map(|own| {
             let error = offsets.add(
                 cx.partition(id, own.partition_index),
@@ -64,13 +96,18 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<Off
         member: shared(&request.member_id),
         instance: request.group_instance_id.as_deref().map(shared),
         generation: optional(request.generation_id_or_member_epoch),
-        offsets: offsets.0,
+        offsets: Vec::new(),
     };
-    Call::new([ExternalRequest::OffsetCommit(commit)], move |mut responses, _| {
-        let error = next!(responses, OffsetCommit).error as i16;
-        let all = response.topics.iter_mut().flat_map(|topic| &mut topic.partitions);
-        all.filter(|own| own.error_code == 0)
-            .for_each(|own| own.error_code = error);
+    let requests = offsets.into_requests(commit).map(ExternalRequest::OffsetCommit);
+    Call::new(requests, move |mut responses, _| {
+        let mut error = 0;
+        for topic in &mut response.topics {
+            if responses.len() > 0 {
+                error = next!(responses, OffsetCommit).error as i16;
+            }
+            let passed = topic.partitions.iter_mut().filter(|own| own.error_code == 0);
+            passed.for_each(|own| own.error_code = error);
+        }
         Ok(response)
     })
 }
@@ -139,7 +176,7 @@ fn offsets_of(found: &wire::OffsetFetchResponse, wanted: Wanted, cx: &Context) -
             .collect()
     });
     let topic = |(name, indexes): (TopicName, Vec<i32>)| {
-        let topic = cx.topic(&name);
+        let (topic, is_hidden) = (cx.topic(&name), cx.authorize(AdminApi::DescribeTopics, &name).is_err());
         let partitions = indexes.into_iter().map(|index| {
             let (id, result) = (
                 cx.partition(topic, index),
@@ -148,6 +185,9 @@ fn offsets_of(found: &wire::OffsetFetchResponse, wanted: Wanted, cx: &Context) -
                     .with_committed_offset(-1),
             );
             match found.offsets.iter().find(|(own, _)| *own == id) {
+                _ if is_hidden || found.unauthorized.contains(&id) => {
+                    result.with_error_code(ErrorCode::TopicAuthorizationFailed as i16)
+                }
                 _ if found.unstable.contains(&id) => result.with_error_code(ErrorCode::UnstableOffsetCommit as i16),
                 None => result.with_error_code(found.error as i16),
                 Some((_, own)) => result
@@ -198,7 +238,10 @@ pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Call<Off
         let mut response = OffsetDeleteResponse::default();
         for (topic, ids) in request.topics.into_iter().zip(ids) {
             let error = next!(responses, OffsetDelete);
-            if !matches!(error, ErrorCode::None | ErrorCode::GroupSubscribedToTopic) {
+            if !matches!(
+                error,
+                ErrorCode::None | ErrorCode::GroupSubscribedToTopic | ErrorCode::TopicAuthorizationFailed
+            ) {
                 return Ok(OffsetDeleteResponse::default().with_error_code(error as i16));
             }
             let partitions = topic.partitions.iter().zip(ids).map(|(own, id)| {

@@ -1,11 +1,39 @@
-//! What a client may do (KIP-430), as bits by `AclOperation`. There is no authorizer, so it may do all. The numbers are
-//! those that Kafka 4.4.0 sends then.
+//! What a real client may do. It does not sign in, so it is `User:ANONYMOUS`.
 
-pub(super) const ON_GROUP: i32 = 3_400;
-pub(super) const ON_TOPIC: i32 = 3_576;
-pub(super) const ON_CLUSTER: i32 = 8_096;
+use super::Context;
+use partitura_engine::base::ErrorCode;
+use partitura_engine::wire::{AclOperation, AdminApi, Login, Permissions, ResourceType};
 
-/// The field of a response: the operations if the request has asked for them.
-pub(super) fn if_asked(is_asked: bool, operations: i32) -> i32 {
-    if is_asked { operations } else { i32::MIN }
+/// The number of an operation on the wire. The engine has them in Kafka's order, after `UNKNOWN` and `ANY`.
+pub(super) fn operation_code(operation: AclOperation) -> i8 {
+    operation as i8 + 2
+}
+
+impl<'a> Context<'a> {
+    /// `None` if the cluster has no authorizer.
+    pub(super) fn permissions(&self) -> Option<Permissions<'a>> {
+        let is_secured = self.world.setup().broker.is_secured;
+        is_secured.then(|| self.world.authorizer().of_user(Login::ANONYMOUS))
+    }
+
+    /// Checks a call that the gateway answers by itself. A broker checks all others.
+    pub(super) fn authorize(&self, api: AdminApi, name: &str) -> Result<(), ErrorCode> {
+        self.permissions().map_or(Ok(()), |user| api.check(&user, name))
+    }
+
+    /// The allowed operations on a resource as bits (KIP-430), if the request has asked for them.
+    pub(super) fn operations(&self, is_asked: bool, resource_type: ResourceType, name: &str) -> i32 {
+        if !is_asked {
+            return i32::MIN;
+        }
+        let user = self.permissions();
+        let allowed = (resource_type.operations().iter())
+            .filter(|operation| user.is_none_or(|user| user.allows(**operation, resource_type, name)));
+        allowed.map(|operation| 1 << operation_code(*operation)).sum()
+    }
+}
+
+/// The message of some refusals on the cluster. Kafka's has the whole request in it.
+pub(super) fn needing(operation: &str) -> String {
+    format!("Request needs {operation} permission.")
 }

@@ -2,6 +2,7 @@
 
 use super::configs::{source_code, topic_configs};
 use super::context::{by_topic, code, shared, text};
+use super::operations::needing;
 use super::{Call, Context, Responses};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::alter_partition_reassignments_response::{
@@ -24,7 +25,9 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::ErrorCode;
-use partitura_engine::wire::{CreatableTopic, Envelope, ExternalRequest, ForwardedRequest, check_topic_config};
+use partitura_engine::wire::{
+    AdminApi, CreatableTopic, Envelope, ExternalRequest, ForwardedRequest, check_topic_config,
+};
 
 pub(super) fn forwarded(request: ForwardedRequest, validate_only: bool) -> ExternalRequest {
     ExternalRequest::Envelope(Box::new(Envelope { request, validate_only }))
@@ -67,8 +70,14 @@ pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Call
             let mut result = CreatableTopicResult::default()
                 .with_error_code(error)
                 .with_error_message(message);
-            if error == 0 {
-                result = with_details(result, &topic, cx);
+            if error == ErrorCode::TopicAuthorizationFailed as i16 {
+                result.error_message = Some("Authorization failed.".into());
+            } else if error == 0 {
+                result.topic_id = cx.topic(&topic.name).map(|id| cx.uuid(id)).unwrap_or_default();
+                result = match cx.authorize(AdminApi::DescribeTopicConfigs, &topic.name) {
+                    Ok(()) => with_details(result, &topic, cx),
+                    Err(error) => result.with_topic_config_error_code(error as i16),
+                };
             }
             response.topics.push(result.with_name(topic.name));
         }
@@ -110,7 +119,6 @@ fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context
             .with_value(Some(value.into()))
     });
     result
-        .with_topic_id(cx.topic(&wanted.name).map(|id| cx.uuid(id)).unwrap_or_default())
         .with_num_partitions(partitions)
         .with_replication_factor(copies)
         .with_configs(Some(configs.collect()))
@@ -228,8 +236,16 @@ pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> C
     let elections = Vec::from_iter(
         partitions.map(|partition| forwarded(ForwardedRequest::ElectLeader { partition, unclean }, false)),
     );
-    Call::new(elections, move |mut responses, _| {
+    Call::new(elections, move |mut responses, cx| {
         let mut response = ElectLeadersResponse::default();
+        if let Err(error) = cx.authorize(AdminApi::ElectLeaders, "") {
+            // Version 0 has only the errors of partitions.
+            response.error_code = if cx.version > 0 { error as i16 } else { 0 };
+            // The answer must not list the cluster's topics.
+            if is_for_all {
+                return Ok(response);
+            }
+        }
         for (name, indexes) in topics {
             let mut result = ReplicaElectionResult::default().with_topic(name);
             for index in indexes {
@@ -264,8 +280,11 @@ pub(super) fn reassign(
         );
         forwarded(ForwardedRequest::Reassign { partition, replicas }, false)
     });
-    Call::new(Vec::from_iter(moves), move |mut responses, _| {
+    Call::new(Vec::from_iter(moves), move |mut responses, cx| {
         let mut response = AlterPartitionReassignmentsResponse::default().with_error_message(None);
+        if let Err(error) = cx.authorize(AdminApi::AlterPartitionReassignments, "") {
+            (response.error_code, response.error_message) = (error as i16, Some(needing("ALTER").into()));
+        }
         for topic in request.topics {
             let mut result = ReassignableTopicResponse::default().with_name(topic.name);
             for own in topic.partitions {
@@ -288,6 +307,11 @@ pub(super) fn list_reassignments(
     _: &mut Context,
 ) -> Call<ListPartitionReassignmentsResponse> {
     Call::from_image(move |image, cx| {
+        if let Err(error) = cx.authorize(AdminApi::ListPartitionReassignments, "") {
+            return ListPartitionReassignmentsResponse::default()
+                .with_error_code(error as i16)
+                .with_error_message(Some(needing("DESCRIBE").into()));
+        }
         let wanted = request
             .topics
             .map(|topics| cx.partitions(topics.iter().map(|own| (cx.topic(&own.name), &own.partition_indexes))));

@@ -16,7 +16,7 @@ use kafka_protocol::messages::{
     TxnOffsetCommitResponse,
 };
 use partitura_engine::base::ErrorCode;
-use partitura_engine::wire::{self, ExternalRequest, Transactional};
+use partitura_engine::wire::{self, AclOperation, ExternalRequest, ResourceType, Transactional};
 
 /// From this version on, EndTxn and TxnOffsetCommit are those of `transaction.version` 2 (KIP-890).
 const BUMPS_EPOCH: i16 = 5;
@@ -79,7 +79,11 @@ pub(super) fn init_producer_id(request: InitProducerIdRequest, _: &mut Context) 
     })
 }
 
-/// If one partition is unknown, none is added.
+fn may_write(topic: &str, cx: &Context) -> bool {
+    (cx.permissions()).is_none_or(|user| user.allows(AclOperation::Write, ResourceType::Topic, topic))
+}
+
+/// If one partition is unknown or refused, none is added.
 pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Context) -> Call<AddPartitionsToTxnResponse> {
     let topics = request.v3_and_below_topics;
     let partitions = Vec::from_iter(topics.iter().flat_map(|topic| {
@@ -113,6 +117,8 @@ pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Contex
                 let results = topic.partitions.iter().zip(&mut ids).map(|(index, id)| {
                     let error = if id == UNKNOWN {
                         ErrorCode::UnknownTopicOrPartition as i16
+                    } else if error == ErrorCode::TopicAuthorizationFailed as i16 && may_write(&topic.name, cx) {
+                        ResponseError::OperationNotAttempted.code()
                     } else {
                         error
                     };
@@ -151,9 +157,10 @@ pub(super) fn add_offsets(request: AddOffsetsToTxnRequest, _: &mut Context) -> C
 }
 
 pub(super) fn commit_offsets(request: TxnOffsetCommitRequest, cx: &mut Context) -> Call<TxnOffsetCommitResponse> {
-    let (mut response, mut offsets) = (TxnOffsetCommitResponse::default(), Committing::default());
+    let (mut response, mut offsets) = (TxnOffsetCommitResponse::default(), Committing::new(cx));
     for topic in request.topics {
         let id = cx.topic(&topic.name);
+        offsets.begin_topic();
         let partitions = topic.partitions.iter().map(|own| {
             let error = offsets.add(
                 cx.partition(id, own.partition_index),
@@ -171,31 +178,34 @@ pub(super) fn commit_offsets(request: TxnOffsetCommitRequest, cx: &mut Context) 
                 .with_name(topic.name),
         );
     }
-    let commit = wire::TransactionalCommitRequest {
-        producer: producer(
-            &request.transactional_id,
-            request.producer_id,
-            request.producer_epoch,
-            cx.version >= BUMPS_EPOCH,
-        ),
-        commit: wire::OffsetCommitRequest {
-            group: shared(&request.group_id),
-            member: shared(&request.member_id),
-            instance: request.group_instance_id.as_deref().map(shared),
-            generation: optional(request.generation_id),
-            offsets: offsets.0,
-        },
+    let producer = producer(
+        &request.transactional_id,
+        request.producer_id,
+        request.producer_epoch,
+        cx.version >= BUMPS_EPOCH,
+    );
+    let commit = wire::OffsetCommitRequest {
+        group: shared(&request.group_id),
+        member: shared(&request.member_id),
+        instance: request.group_instance_id.as_deref().map(shared),
+        generation: optional(request.generation_id),
+        offsets: Vec::new(),
     };
-    Call::new(
-        [ExternalRequest::TxnOffsetCommit(Box::new(commit))],
-        move |mut responses, cx| {
-            let error = code_in(next!(responses, TxnOffsetCommit), cx.version >= 4, false);
-            let all = response.topics.iter_mut().flat_map(|topic| &mut topic.partitions);
-            all.filter(|own| own.error_code == 0)
-                .for_each(|own| own.error_code = error);
-            Ok(response)
-        },
-    )
+    let requests = offsets.into_requests(commit).map(|commit| {
+        let producer = producer.clone();
+        ExternalRequest::TxnOffsetCommit(Box::new(wire::TransactionalCommitRequest { producer, commit }))
+    });
+    Call::new(requests, move |mut responses, cx| {
+        let mut error = 0;
+        for topic in &mut response.topics {
+            if responses.len() > 0 {
+                error = code_in(next!(responses, TxnOffsetCommit), cx.version >= 4, false);
+            }
+            let passed = topic.partitions.iter_mut().filter(|own| own.error_code == 0);
+            passed.for_each(|own| own.error_code = error);
+        }
+        Ok(response)
+    })
 }
 
 pub(super) fn end(request: EndTxnRequest, cx: &mut Context) -> Call<EndTxnResponse> {

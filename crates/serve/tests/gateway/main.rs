@@ -6,5 +6,6 @@ mod fetch_sessions;
 mod fuzz;
 mod reading;
 mod records;
+mod rights;
 mod samples;
 mod verdict;

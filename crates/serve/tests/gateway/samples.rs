@@ -86,6 +86,9 @@ pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
         ApiKey::ConsumerGroupHeartbeat => or_empty(&with!(m::ConsumerGroupHeartbeatRequest { group_id: StrBytes::from("h"), member_id: "m", member_epoch: generation % 3, rebalance_timeout_ms: 100, subscribed_topic_regex: StrBytes::from("[tu]"), topic_partitions: Some(Vec::new()) }), v),
         ApiKey::ConsumerGroupDescribe => or_empty(&with!(m::ConsumerGroupDescribeRequest { group_ids: [StrBytes::from("h").into(), g.into()] }), v),
         ApiKey::DescribeTopicPartitions => or_empty(&m::DescribeTopicPartitionsRequest::default(), v),
+        ApiKey::DescribeAcls => or_empty(&with!(m::DescribeAclsRequest { resource_type_filter: 2, pattern_type_filter: 2 }), v),
+        ApiKey::CreateAcls => or_empty(&with!(m::CreateAclsRequest { creations: [Default::default()] }), v),
+        ApiKey::DeleteAcls => or_empty(&with!(m::DeleteAclsRequest { filters: [Default::default()] }), v),
         _ => panic!("{key:?} has no sample"),
     }
 }

@@ -1,0 +1,195 @@
+//! DescribeAcls, CreateAcls and DeleteAcls.
+
+use super::context::{shared, text};
+use super::operations::{needing, operation_code};
+use super::topics::{forwarded, outcome};
+use super::{Call, Context};
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::create_acls_request::AclCreation;
+use kafka_protocol::messages::create_acls_response::AclCreationResult;
+use kafka_protocol::messages::delete_acls_request::DeleteAclsFilter;
+use kafka_protocol::messages::delete_acls_response::{DeleteAclsFilterResult, DeleteAclsMatchingAcl};
+use kafka_protocol::messages::describe_acls_response::{AclDescription, DescribeAclsResource};
+use kafka_protocol::messages::{
+    CreateAclsRequest, CreateAclsResponse, DeleteAclsRequest, DeleteAclsResponse, DescribeAclsRequest,
+    DescribeAclsResponse,
+};
+use kafka_protocol::protocol::StrBytes;
+use partitura_engine::wire::{
+    Acl, AclOperation, AdminApi, ExternalRequest, ForwardedRequest, PatternType, ResourceType,
+};
+use std::collections::BTreeMap;
+
+/// In a filter, this number fits each type, operation and permission.
+const ANY: i8 = 1;
+/// The numbers of `PatternType` and `AclPermissionType`.
+const LITERAL: i8 = 3;
+const PREFIXED: i8 = 4;
+const DENY: i8 = 2;
+const ALLOW: i8 = 3;
+/// The longest name, principal or host. Each ACL is in the metadata of each node.
+const LONGEST: usize = 1_000;
+
+/// An error code and its message.
+type Refusal = (i16, Option<StrBytes>);
+
+fn type_code(resource_type: ResourceType) -> i8 {
+    resource_type as i8 + 2
+}
+
+fn pattern_code(acl: &Acl) -> i8 {
+    if acl.is_prefixed { PREFIXED } else { LITERAL }
+}
+
+fn permission_code(acl: &Acl) -> i8 {
+    if acl.is_deny { DENY } else { ALLOW }
+}
+
+fn refusal(error: ResponseError, message: &str) -> Refusal {
+    (error.code(), Some(text(message)))
+}
+
+/// Checks that the cluster has ACLs, and that the client may make this call.
+fn admit(api: AdminApi, cx: &Context) -> Result<(), Refusal> {
+    if cx.permissions().is_none() {
+        return Err(refusal(
+            ResponseError::SecurityDisabled,
+            "No Authorizer is configured on the broker",
+        ));
+    }
+    let operation = api.right().0.name().to_ascii_uppercase();
+    (cx.authorize(api, "")).map_err(|_| refusal(ResponseError::ClusterAuthorizationFailed, &needing(&operation)))
+}
+
+/// `AclBindingFilter.matches`.
+fn fits(filter: &DeleteAclsFilter, acl: &Acl) -> bool {
+    let is = |wanted: i8, own: i8| wanted == ANY || wanted == own;
+    let has = |wanted: &Option<StrBytes>, own: &str| wanted.as_deref().is_none_or(|wanted| wanted == own);
+    let pattern = PatternType::ALL
+        .into_iter()
+        .find(|kind| *kind as i8 + ANY == filter.pattern_type_filter);
+    let name = filter.resource_name_filter.as_deref().unwrap_or(&acl.name);
+    pattern.is_some_and(|pattern| pattern.selects(name, acl))
+        && is(filter.resource_type_filter, type_code(acl.resource_type))
+        && is(filter.operation, operation_code(acl.operation))
+        && is(filter.permission_type, permission_code(acl))
+        && has(&filter.principal_filter, &acl.principal)
+        && has(&filter.host_filter, &acl.host)
+}
+
+fn altering(acl: &Acl, is_added: bool) -> ExternalRequest {
+    let acl = Box::new(acl.clone());
+    forwarded(ForwardedRequest::AlterAcl { acl, is_added }, false)
+}
+
+pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> Call<DescribeAclsResponse> {
+    let filter = DeleteAclsFilter::default()
+        .with_resource_type_filter(request.resource_type_filter)
+        .with_resource_name_filter(request.resource_name_filter)
+        .with_pattern_type_filter(request.pattern_type_filter)
+        .with_principal_filter(request.principal_filter)
+        .with_host_filter(request.host_filter)
+        .with_operation(request.operation)
+        .with_permission_type(request.permission_type);
+    Call::new([], move |_, cx| {
+        let response = DescribeAclsResponse::default();
+        if let Err((error, message)) = admit(AdminApi::DescribeAcls, cx) {
+            return Ok(response.with_error_code(error).with_error_message(message));
+        }
+        let mut resources: BTreeMap<_, Vec<AclDescription>> = BTreeMap::new();
+        for acl in cx.world.authorizer().acls.iter().filter(|acl| fits(&filter, acl)) {
+            let resource = (type_code(acl.resource_type), &acl.name, pattern_code(acl));
+            resources.entry(resource).or_default().push(
+                AclDescription::default()
+                    .with_principal(text(&acl.principal))
+                    .with_host(text(&acl.host))
+                    .with_operation(operation_code(acl.operation))
+                    .with_permission_type(permission_code(acl)),
+            );
+        }
+        let resources = resources.into_iter().map(|((resource_type, name, pattern), acls)| {
+            DescribeAclsResource::default()
+                .with_resource_type(resource_type)
+                .with_resource_name(text(name))
+                .with_pattern_type(pattern)
+                .with_acls(acls)
+        });
+        Ok(response.with_resources(resources.collect()))
+    })
+}
+
+/// `None` for one that Kafka refuses as invalid.
+fn new_acl(wanted: &AclCreation) -> Option<Acl> {
+    let resource_type = ResourceType::ALL
+        .into_iter()
+        .find(|one| type_code(*one) == wanted.resource_type)?;
+    let operation = AclOperation::ALL
+        .into_iter()
+        .find(|one| operation_code(*one) == wanted.operation)?;
+    let acl = Acl {
+        principal: shared(&wanted.principal),
+        is_prefixed: wanted.resource_pattern_type == PREFIXED,
+        is_deny: wanted.permission_type == DENY,
+        host: shared(&wanted.host),
+        ..Acl::allow("", operation, resource_type, &wanted.resource_name)
+    };
+    let is_valid = (pattern_code(&acl), permission_code(&acl))
+        == (wanted.resource_pattern_type, wanted.permission_type)
+        && [&acl.name, &acl.principal, &acl.host]
+            .iter()
+            .all(|text| (1..=LONGEST).contains(&text.len()))
+        && acl.principal.contains(':')
+        && (resource_type != ResourceType::Cluster || *acl.name == *Acl::CLUSTER);
+    is_valid.then_some(acl)
+}
+
+pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Call<CreateAclsResponse> {
+    let admitted = admit(AdminApi::AlterAcls, cx);
+    let invalid = || refusal(ResponseError::InvalidRequest, "The ACL has an invalid field.");
+    let checked = |wanted| admitted.clone().and_then(|()| new_acl(wanted).ok_or_else(invalid));
+    let acls: Vec<_> = request.creations.iter().map(checked).collect();
+    let requests = Vec::from_iter(acls.iter().flatten().map(|acl| altering(acl, true)));
+    Call::new(requests, move |mut responses, _| {
+        let mut response = CreateAclsResponse::default();
+        for acl in acls {
+            let (error, message) = acl.map_or_else(Ok, |_| outcome(&mut responses))?;
+            let result = AclCreationResult::default().with_error_code(error);
+            response.results.push(result.with_error_message(message));
+        }
+        Ok(response)
+    })
+}
+
+pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> Call<DeleteAclsResponse> {
+    let admitted = admit(AdminApi::AlterAcls, cx);
+    // An ACL goes with the first filter that fits, so the answer is never longer than the list of all.
+    let mut left = cx.world.authorizer().acls.to_vec();
+    left.retain(|_| admitted.is_ok());
+    let found = |filter| Vec::from_iter(left.extract_if(.., |acl| fits(filter, acl)));
+    let found: Vec<_> = request.filters.iter().map(found).collect();
+    let requests = Vec::from_iter(found.iter().flatten().map(|acl| altering(acl, false)));
+    Call::new(requests, move |mut responses, _| {
+        let mut response = DeleteAclsResponse::default();
+        for acls in found {
+            let mut result = DeleteAclsFilterResult::default();
+            (result.error_code, result.error_message) = admitted.clone().err().unwrap_or_default();
+            for acl in acls {
+                let (error, message) = outcome(&mut responses)?;
+                result.matching_acls.push(
+                    DeleteAclsMatchingAcl::default()
+                        .with_error_code(error)
+                        .with_error_message(message)
+                        .with_resource_type(type_code(acl.resource_type))
+                        .with_resource_name(text(&acl.name))
+                        .with_pattern_type(pattern_code(&acl))
+                        .with_principal(text(&acl.principal))
+                        .with_host(text(&acl.host))
+                        .with_operation(operation_code(acl.operation))
+                        .with_permission_type(permission_code(&acl)),
+                );
+            }
+            response.filter_results.push(result);
+        }
+        Ok(response)
+    })
+}
