@@ -1,7 +1,7 @@
 //! *Why did this happen?*: shows the event and, below it, its chain of causes.
 
 use partitura_engine::base::Micros;
-use partitura_run::why::{Cause, ChainEnd, ChainLink};
+use partitura_run::why::{Cause, ChainEnd, ChainLink, RightStatus};
 use partitura_scene::panel::events::Explanation;
 use partitura_words::{clock_ms, clock_us, counted};
 use std::rc::Rc;
@@ -88,6 +88,12 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
 fn told(cause: &Cause, first: bool, props: &WhyProps) -> Html {
     let at = cause.at_us;
     let (to_the_milli, micros) = clock_us(at);
+    let cure = props
+        .explanation
+        .right
+        .as_ref()
+        .filter(|_| first)
+        .map(RightStatus::cure);
     let settings = cause.settings.iter().filter_map(|name| {
         let (_, value) = props.explanation.values.iter().find(|(of, _)| of == name)?;
         let name = *name;
@@ -105,6 +111,9 @@ fn told(cause: &Cause, first: bool, props: &WhyProps) -> Html {
     html! {
         <li key={cause.id}>
             if first { <h2>{ &cause.sentence }</h2> } else { <p>{ &cause.sentence }</p> }
+            if let Some((sentence, command)) = cure {
+                <p class="cure" data-testid="why-right">{ sentence }{ " " }<code>{ command }</code></p>
+            }
             <p class="facts">
                 <button
                     type="button"

@@ -366,7 +366,7 @@ fn reasons(refused: &[Refused]) -> String {
             name if name == Setting::MAX_BLOCK_MS.name => "send() blocked for max.block.ms",
             name if name == Setting::MAX_REQUEST_SIZE.name => "larger than max.request.size",
             name if name == Setting::PARTITIONER_CLASS.name => "without a key, which the partitioner needs",
-            name if name == Setting::CREDENTIALS.name => "whose credentials the broker has refused",
+            name if name == Setting::CREDENTIALS.name => "whose producer could not sign in",
             error => error,
         };
         format!("{} {words}", refused.records)

@@ -1,9 +1,9 @@
 //! A right, as a trace keeps it.
 
-use super::Fact;
 use super::text::{Field, FieldValue};
+use super::{Fact, Names};
 use crate::base::{Dictionary, ErrorCode, KeyId, TopicId};
-use crate::wire::{AclOperation, ResourceType};
+use crate::wire::{Acl, AclOperation, ResourceType};
 
 /// A user's right to do one thing with one resource. Texts get the fields `user`, `operation`, `resource_type` and
 /// `resource`.
@@ -40,6 +40,17 @@ impl Right {
             resource_type,
             resource: ResourceName::Text(dictionary.find_key(name)),
         }
+    }
+
+    /// The ACL that allows exactly this.
+    #[must_use]
+    pub fn acl(self, names: Names) -> Acl {
+        let text = |key: Option<KeyId>| key.map_or("", |key| &**names.dictionary.key_text(key));
+        let name = match self.resource {
+            ResourceName::Topic(topic) => names.topic(topic),
+            ResourceName::Text(name) => text(name),
+        };
+        Acl::allow(text(self.user), self.operation, self.resource_type, name)
     }
 
     /// The right on a topic that exists.

@@ -15,6 +15,8 @@ pub mod system;
 pub mod traffic;
 pub(crate) mod watch;
 
+pub use watch::refusals::Refusals;
+
 use crate::RecordName;
 use crate::headline::Headline;
 use crate::history::{History, Mark};

@@ -52,6 +52,8 @@ pub enum TroubleKind {
     RecordsLost,
     /// Partitions have no leader.
     NoLeader,
+    /// A client cannot sign in, or its user lacks a right. It comes before its effects, because they mislead.
+    Refused,
     /// `send()` blocks. The size is the records in front of it.
     SendBlocked,
     /// The application gets errors for its records, or drops them. The size is the records of this spell.
@@ -115,6 +117,7 @@ impl TroubleKind {
             Self::ClusterDown => (Cluster, "cluster down"),
             Self::RecordsLost => (Cluster, "records lost"),
             Self::NoLeader => (Cluster, "no leader"),
+            Self::Refused => (Cluster, "refused"),
             Self::SendsFail => (Writing, "sends fail"),
             Self::SendBlocked => (Writing, "send() blocks"),
             Self::RecordsWait => (Writing, "writes wait"),
@@ -154,7 +157,7 @@ impl TroubleKind {
         match self {
             Self::LagGrows | Self::NoOwner => Some(Symptom::Lag),
             Self::SendBlocked | Self::RecordsWait => Some(Symptom::Backpressure),
-            Self::SendsFail => Some(Symptom::Refused),
+            Self::SendsFail | Self::Refused => Some(Symptom::Refused),
             _ => None,
         }
     }

@@ -12,6 +12,7 @@ mod consumers;
 mod heat;
 mod kind;
 mod producers;
+mod security;
 mod systems;
 
 pub use bottleneck::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad, Cure, capacity_factor};
@@ -116,6 +117,7 @@ impl Troubles {
         let waiting = producers::find(&observed, &mut list);
         cluster::find(&observed, waiting.iter().sum(), &mut list);
         consumers::find(&observed, &mut list);
+        security::find(&observed, &mut list);
         systems::find(&observed, &mut list);
         Self { list, waiting }.sorted()
     }

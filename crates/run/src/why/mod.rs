@@ -4,11 +4,13 @@
 
 mod command;
 mod links;
+mod refusal;
 mod silence;
 mod words;
 
 pub(crate) use command::{command_words, command_words_of};
 pub use links::{Cause, ChainEnd, ChainLink, Why};
+pub use refusal::{RightStatus, right_words};
 pub use silence::chain;
 pub use words::{Words, node};
 

@@ -7,7 +7,7 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
 use partitura_run::Run;
-use partitura_run::why::{ChainLink, Why, Words, chain, sentence, subject};
+use partitura_run::why::{ChainLink, RightStatus, Why, Words, chain, sentence, subject};
 use partitura_words::clock_us;
 use std::rc::Rc;
 
@@ -41,13 +41,17 @@ pub struct Explanation {
     pub why: Why,
     /// Names and values of the settings in the chain.
     pub values: Vec<(&'static str, String)>,
+    /// The right that a refusal in the chain is about.
+    pub right: Option<RightStatus>,
 }
 
 /// The causes of an event, as far as the trace still has them.
 pub fn explain(run: &Run, event: &Event) -> Explanation {
     let world = run.focus();
     let words = words(world);
-    let why = Why::new(&chain(world.trace(), event), &words, |event| is_yours(event, run));
+    let mut chain = chain(world.trace(), event);
+    let right = RightStatus::behind(&mut chain, world.world());
+    let why = Why::new(&chain, &words, |event| is_yours(event, run));
     let causes = why.links.iter().filter_map(|link| match link {
         ChainLink::Cause(cause) => Some(cause),
         ChainLink::Fold { .. } => None,
@@ -56,7 +60,7 @@ pub fn explain(run: &Run, event: &Event) -> Explanation {
         .flat_map(|cause| cause.settings)
         .filter_map(|name| Setting::find(name));
     let values = settings.map(|setting| (setting.name, run.value(setting))).collect();
-    Explanation { why, values }
+    Explanation { why, values, right }
 }
 
 /// The event with that id, unless the run has forgotten it.

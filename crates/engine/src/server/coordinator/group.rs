@@ -149,6 +149,11 @@ impl Group {
             .chain(consumer_protocol.map(|member| (member.node, &member.id, member.partitions())))
     }
 
+    /// The member that assigns the partitions; `None` without one, and with KIP-848.
+    pub fn leading_node(&self) -> Option<NodeId> {
+        self.leader().map(|member| member.node)
+    }
+
     /// From the coordinator's last sign of life of a member to the end of its session; `None` if the node is no member.
     /// A node that has started again can be a member twice, and then the older session counts.
     pub fn session_of(&self, node: NodeId) -> Option<std::ops::Range<Micros>> {

@@ -49,7 +49,7 @@ impl<'a> Authorizer<'a> {
     }
 }
 
-impl Permissions<'_> {
+impl<'a> Permissions<'a> {
     /// Whether the operation on that resource is allowed (`StandardAuthorizerData.authorize`).
     pub fn allows(&self, operation: AclOperation, resource_type: ResourceType, name: &str) -> bool {
         if self.is_super_user() {
@@ -71,6 +71,20 @@ impl Permissions<'_> {
             }
         }
         is_allowed || (!is_found && self.authorizer.allows_everyone)
+    }
+
+    /// Whether the principal may do what that ACL allows.
+    pub fn has(&self, right: &Acl) -> bool {
+        self.allows(right.operation, right.resource_type, &right.name)
+    }
+
+    /// The ACLs that allow or deny the principal what `right` allows.
+    pub fn deciding(self, right: &Acl) -> impl Iterator<Item = &'a Acl> {
+        self.authorizer.acls.iter().filter(move |acl| {
+            acl.covers(right.resource_type, &right.name)
+                && self.is_meant_by(acl)
+                && (is_about(acl, right.operation) || (!acl.is_deny && implies(acl.operation, right.operation)))
+        })
     }
 
     /// Whether the operation on the cluster is allowed.

@@ -3,6 +3,7 @@
 //! It follows the events of all topics and groups. Its clock is that of the events, so a replay gives the same.
 
 mod backlog;
+pub(crate) mod refusals;
 mod sends;
 mod unacknowledged;
 
@@ -14,6 +15,7 @@ use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet, Offset, Partitio
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{CommandFact, Event, Fact};
 use partitura_engine::wire::{IsolationLevel, QuorumRole};
+use refusals::Refusals;
 use sends::Sends;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -45,6 +47,8 @@ pub struct TroubleWatch {
     last_failure_us: Option<Micros>,
     /// Processes other than brokers, controllers and consumers that have ended or were paused at some time.
     failed_processes: BTreeSet<NodeId>,
+    /// How a secured cluster has refused its clients.
+    pub refusals: Refusals,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -79,6 +83,14 @@ impl TroubleWatch {
                 let until_us = event.at + Micros::from(throttle_ms) * 1_000 + THROTTLED_US;
                 self.throttled_until_us.insert(client, until_us);
             }
+            Fact::Denied { .. }
+            | Fact::NotAuthorized { .. }
+            | Fact::CallThrew { .. }
+            | Fact::ClientRefused { .. }
+            | Fact::AclChanged { .. }
+            | Fact::AuthenticationFailed { .. }
+            | Fact::SendTimedOut
+            | Fact::RecordsFailed { .. } => self.refusals.absorb(event),
             Fact::BrokerUnfenced { broker } => self.served.add(broker.into()),
             Fact::QuorumChanged { role, .. } => self.has_had_controller |= role == QuorumRole::Leader,
             Fact::Commanded(CommandFact::Impair { from, to, .. }) => {

@@ -1,0 +1,66 @@
+//! The last refusal of each client, and the last exception that its application has got.
+
+use partitura_engine::base::{ErrorCode, Micros, NodeId, ShortMap};
+use partitura_engine::trace::{Event, Fact, Right};
+use partitura_engine::wire::SignInFailure;
+
+/// A refused client tries again within this time.
+const QUIET_US: Micros = 2_500_000;
+
+/// How a secured cluster has refused its clients.
+#[derive(Debug, Clone, Default)]
+pub struct Refusals {
+    /// When each client could not sign in for the last time.
+    shut_out_us: ShortMap<NodeId, Micros>,
+    denied: ShortMap<NodeId, Right>,
+    /// Since the last change of the ACLs.
+    exceptions: ShortMap<NodeId, (Event, &'static str)>,
+}
+
+impl Refusals {
+    #[cold]
+    pub(super) fn absorb(&mut self, event: &Event) {
+        let mut thrown = |exception| _ = self.exceptions.insert(event.node, (*event, exception));
+        match event.fact {
+            Fact::ClientRefused { client, .. } => _ = self.shut_out_us.insert(client, event.at),
+            Fact::Denied { client, right } => _ = self.denied.insert(client, right),
+            Fact::AclChanged { .. } => self.exceptions.clear(),
+            Fact::AuthenticationFailed { exception } => thrown(exception),
+            Fact::SendTimedOut => thrown("TimeoutException: not present in metadata"),
+            Fact::RecordsFailed {
+                error: ErrorCode::RequestTimedOut,
+                ..
+            } => thrown("TimeoutException: Expiring records"),
+            Fact::CallThrew { exception, .. } if exception == ErrorCode::SaslAuthenticationFailed.name() => {
+                thrown(SignInFailure::Password.exception());
+            }
+            Fact::NotAuthorized { error, right, .. } => {
+                thrown(match error {
+                    ErrorCode::GroupAuthorizationFailed => "GroupAuthorizationException",
+                    ErrorCode::TopicAuthorizationFailed => "TopicAuthorizationException",
+                    ErrorCode::TransactionalIdAuthorizationFailed => "TransactionalIdAuthorizationException",
+                    _ => "ClusterAuthorizationException",
+                });
+                self.denied.insert(event.node, right);
+            }
+            _ => {}
+        }
+    }
+
+    /// The clients that have failed to sign in during the last moments.
+    pub fn shut_out(&self, now_us: Micros) -> impl Iterator<Item = NodeId> {
+        let lately = self.shut_out_us.iter();
+        lately.filter_map(move |(client, at_us)| (now_us < at_us + QUIET_US).then_some(*client))
+    }
+
+    /// Each client that was ever denied a request, with the right of the last one.
+    pub fn denied(&self) -> impl Iterator<Item = (NodeId, Right)> {
+        self.denied.iter().map(|(client, right)| (*client, *right))
+    }
+
+    /// The last exception of a client, with its event. Unless the client is still refused, it counts only for a moment.
+    pub fn exception(&self, client: NodeId, is_refused: bool, now_us: Micros) -> Option<(Event, &'static str)> {
+        let last = self.exceptions.get(&client).copied();
+        last.filter(|(event, _)| is_refused || now_us < event.at + QUIET_US)
+    }
+}

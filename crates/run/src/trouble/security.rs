@@ -1,0 +1,23 @@
+//! Clients that a secured cluster refuses.
+
+use super::{Observed, Severity, Trouble, TroubleKind};
+use crate::why::RightStatus;
+use partitura_engine::base::NodeId;
+
+pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
+    let (world, refusals) = (observed.world, &observed.watch().refusals);
+    let is_shown = |client: &NodeId| world.shows(*client) && world.is_running(*client);
+    let mut add = |client: NodeId, sentence: String| {
+        let trouble = Trouble::new(TroubleKind::Refused, Severity::Fault, &sentence);
+        list.push(trouble.at_nodes([client]));
+    };
+    for client in refusals.shut_out(observed.view.now_us).filter(is_shown) {
+        add(client, format!("{} cannot sign in", observed.name(client)));
+    }
+    for (client, denied) in refusals.denied().filter(|(client, _)| is_shown(client)) {
+        let right = RightStatus::for_denied(denied, world.world());
+        if !right.is_held {
+            add(client, right.sentence());
+        }
+    }
+}
