@@ -21,6 +21,7 @@ mod playing;
 pub mod process;
 mod rates;
 pub mod real_clients;
+mod rights;
 mod sessions;
 pub mod shown;
 pub mod slides;

@@ -39,6 +39,8 @@ pub enum Target {
     Record(RecordId),
     /// A part around Kafka, and the view that shows more of it.
     System(SystemPart, Option<ViewId>),
+    /// A right that a client needs, by its place among those of all clients.
+    Right(u16),
     /// An alert or a rebalance, by the event that began it.
     Cause(EventId),
     /// The steps inside the hash function.
@@ -89,6 +91,7 @@ impl Target {
             | Self::Computation
             | Self::Controller(_)
             | Self::System(..)
+            | Self::Right(_)
             | Self::Cause(_)
             | Self::HashSteps
             | Self::MorePartitions => {

@@ -282,6 +282,7 @@ mod tests {
         "real_clients",
         "trouble_marks",
         "worst_first",
+        "rights",
         "sessions",
         "target",
         "choices",

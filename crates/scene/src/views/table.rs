@@ -125,7 +125,7 @@ pub const DRAWN_VIEWS: &[DrawnView] = &[
     },
     DrawnView {
         id: ViewId::Security,
-        about: "The gates that each producer must pass: TLS, the password and the ACL",
+        about: "The gates that each application must pass: TLS, its password, and an ACL for each right",
         applies: |world| world.setup().broker.is_secured,
         draw: security::draw,
         legend: |_| Vec::new(),

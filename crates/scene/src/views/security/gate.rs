@@ -1,7 +1,6 @@
 //! The three checks, and their signs: a padlock, a key and a list.
 
 use partitura_draw::{Ink, PathData, Point, Shape, around, signs};
-use partitura_engine::wire::Credentials;
 
 /// A check of a broker, in the order in which a client meets them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -12,18 +11,6 @@ pub(super) enum Gate {
 }
 
 impl Gate {
-    pub(super) const ALL: [Self; 3] = [Self::Tls, Self::Password, Self::Acl];
-
-    /// The check that is about this mistake.
-    pub(super) fn about(credentials: Credentials) -> Option<Self> {
-        match credentials {
-            Credentials::Valid => None,
-            Credentials::ExpiredCertificate => Some(Self::Tls),
-            Credentials::NoPassword | Credentials::WrongPassword => Some(Self::Password),
-            Credentials::ReadOnly => Some(Self::Acl),
-        }
-    }
-
     /// From long to short.
     pub(super) fn names(self) -> [&'static str; 2] {
         [["TLS", "TLS"], ["Password", "SASL"], ["ACL", "ACL"]][self as usize]

@@ -1,140 +1,188 @@
-//! What has happened to the records of each topic's producers.
+//! The applications of a run, with their rights and what has become of their records.
 
 use super::gate::Gate;
 use crate::drawing::Sheet;
-use partitura_engine::base::{ErrorCode, KeyId};
+use crate::rights;
+use partitura_engine::base::{EventId, NodeId};
 use partitura_engine::sim::Focus;
-use partitura_engine::wire::{Credentials, Login, Proof, SignInFailure};
+use partitura_engine::trace::GroupStateName;
+use partitura_engine::wire::{Acl, AclOperation, Proof};
 use partitura_lesson::Target;
-use partitura_words::counted;
-use tiny_sort::stable::sort_by_key;
+use partitura_run::why::RightStatus;
+use partitura_words::capitalised;
 
-/// The producers of one topic. They have the same credentials.
-pub(super) struct Client {
-    /// The place of the topic in the setup.
-    pub(super) number: u16,
-    pub(super) topic: String,
-    /// The first subject of its records.
-    pub(super) subject: KeyId,
-    /// What it shows now.
-    pub(super) credentials: Credentials,
-    /// The gate that its first credentials are wrong for. It stays after a fix.
-    pub(super) mistake: Option<Gate>,
-    /// Records that have failed because of that mistake.
-    pub(super) refused: u64,
-    /// Their exception, with its message.
-    pub(super) exception: Option<&'static str>,
-    pub(super) stored: u64,
-    /// While `send()` waits at a gate that gives no answer: the share that is left of `max.block.ms`.
-    pub(super) block_left: Option<f64>,
-    /// Records per second.
-    pub(super) rate: u32,
+/// The producers of one topic, the consumers of one group, a consumer from the console, or other clients of one user.
+pub(super) struct Application<'w> {
+    /// `producers of orders`, `consumers of billing`.
+    pub(super) name: String,
+    pub(super) user: String,
+    pub(super) work: Work<'w>,
+    pub(super) nodes: Vec<NodeId>,
+    /// Each with its place among the rights that the run needs.
+    pub(super) rights: Vec<(u16, RightStatus)>,
+    /// The gate that refuses it now.
+    pub(super) closed: Option<Gate>,
+    /// Why it cannot sign in; empty if it can.
+    pub(super) note: &'static str,
+    /// Whether it leads a group whose members read different topics.
+    pub(super) is_leader: bool,
+    /// Whether it writes or reads, as far as its rights let it.
+    pub(super) is_at_work: bool,
+    /// What it has got lately, with the message.
+    pub(super) exception: Option<(EventId, &'static str)>,
 }
 
-const MOST_CLIENTS: usize = 6;
+/// What an application does with records.
+pub(super) enum Work<'w> {
+    /// It writes to that topic.
+    Writes(Focus<'w>),
+    /// It reads these topics. Each has the records that it has read once, and those that it has read again.
+    Reads(Vec<(Focus<'w>, u64, u64)>),
+    /// The picture has only its rights.
+    Other,
+}
 
-impl Client {
-    /// Those that the open step marks, or else all.
-    pub(super) fn shown(sheet: &Sheet) -> Vec<Self> {
+impl<'w> Application<'w> {
+    /// Those that the open step marks, or else all that have started.
+    pub(super) fn shown(sheet: &Sheet<'w>) -> Vec<Self> {
+        let world = sheet.world.world();
+        let (setup, needed) = (world.setup(), rights::needed(world));
+        let (mut all, mut rest) = (Vec::new(), needed.clone());
+        let mut add = |name: String, work, nodes: Vec<NodeId>, acls: &[Acl]| {
+            all.extend(Self::new(sheet, name, work, nodes, acls, &needed));
+        };
         let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
         let pointers = step.iter().flat_map(|step| &step.highlight);
-        let parts = pointers.filter_map(|pointer| match &pointer.target {
-            Target::Part(name) => Some(name.strip_prefix("producers of ").unwrap_or(name)),
-            _ => None,
-        });
-        let marked: Vec<&str> = parts.collect();
-        let mut all: Vec<Self> = sheet.world.world().topics().filter_map(Self::new).collect();
-        if all.iter().any(|client| marked.contains(&&*client.topic)) {
-            all.retain(|client| marked.contains(&&*client.topic));
+        let is_marked = |name: &str, nodes: &[NodeId]| {
+            pointers.clone().any(|pointer| match &pointer.target {
+                Target::Part(own) => own == name,
+                Target::Consumer(number) => nodes.contains(&NodeId::Consumer(*number)),
+                _ => false,
+            })
+        };
+        for topic in world.topics() {
+            let acls = setup.rights_of_producers(topic.topic);
+            let name = format!("producers of {}", topic.topic().name);
+            rest.retain(|acl| !acls.contains(acl));
+            if topic.topic().producers_start_us <= sheet.now || is_marked(&name, &[]) {
+                let nodes = setup.producers_of(topic.topic).map(NodeId::Producer).collect();
+                add(name, Work::Writes(topic), nodes, &acls);
+            }
         }
-        sort_by_key(&mut all, |client| client.mistake.is_none());
-        all.truncate(MOST_CLIENTS);
-        sort_by_key(&mut all, |client| client.number);
+        // By number: the user of each consumer that signs in and has not ended.
+        let mut consumers: Vec<(u8, &str)> = Vec::new();
+        for number in (1..=world.consumer_count() as u8).filter(|number| world.is_there(NodeId::Consumer(*number))) {
+            let login = world.consumer(number).and_then(|own| own.config().login.as_ref());
+            consumers.extend(login.map(|login| (number, &*login.user)));
+        }
+        for group in 0..setup.groups.len() {
+            let mut acls = setup.rights_of_group(group);
+            let read = |topic: usize| {
+                let (own, effects) = (world.on(topic, group), world.on(topic, group).effects());
+                let again = effects.repeated + effects.ignored;
+                (own, own.reads().processed.saturating_sub(again), again)
+            };
+            let is_own = |(number, user): &mut (u8, &str)| {
+                world.application_of(NodeId::Consumer(*number)) == Some(group) && *user == setup.user_of_group(group)
+            };
+            let members = consumers.extract_if(.., is_own);
+            let nodes: Vec<NodeId> = members.map(|(number, _)| NodeId::Consumer(number)).collect();
+            if let Some(first) = nodes.first() {
+                acls.extend(rights::of_consumer(first.number(), world));
+                let work = Work::Reads(setup.topics_of(group).into_iter().map(read).collect());
+                add(
+                    format!("consumers of {}", setup.groups[group].name()),
+                    work,
+                    nodes,
+                    &acls,
+                );
+            }
+            rest.retain(|acl| !acls.contains(acl));
+        }
+        for (number, _) in consumers {
+            let acls = rights::of_consumer(number, world);
+            rest.retain(|acl| !acls.contains(acl));
+            let read = world.consumer_app(number).and_then(|app| {
+                let topic = setup.find_topic(app.consumer().config().topics.first()?)?;
+                Some((world.on_topic(topic), app.printer().count, 0))
+            });
+            add(
+                format!("consumer {number}"),
+                Work::Reads(read.into_iter().collect()),
+                vec![NodeId::Consumer(number)],
+                &acls,
+            );
+        }
+        for (place, acls) in rest.chunk_by(|a, b| a.principal == b.principal).enumerate() {
+            add(format!("other clients {}", place + 1), Work::Other, Vec::new(), acls);
+        }
+        if all.iter().any(|one| is_marked(&one.name, &one.nodes)) {
+            all.retain(|one| is_marked(&one.name, &one.nodes));
+        }
         all
     }
 
-    fn new(topic: Focus) -> Option<Self> {
-        let (world, config, writes) = (topic.world(), &topic.topic().producer, topic.writes());
-        let producer = world.producer(world.setup().producers_of(topic.topic).next()?)?;
-        let failed = |error| writes.failed_by_error.get(&error).copied().unwrap_or(0);
-        let credentials = match producer.login().map(|login| &login.proof) {
-            Some(Proof::ExpiredCertificate) => Credentials::ExpiredCertificate,
-            Some(Proof::NoPassword) => Credentials::NoPassword,
-            Some(Proof::Password(own)) if **own != *Login::PASSWORD => Credentials::WrongPassword,
-            _ if world
-                .setup()
-                .rights_of_producers(topic.topic)
-                .iter()
-                .all(|acl| world.authorizer().acls.contains(acl)) =>
-            {
-                Credentials::Valid
-            }
-            _ => Credentials::ReadOnly,
+    fn new(
+        sheet: &Sheet,
+        name: String,
+        work: Work<'w>,
+        nodes: Vec<NodeId>,
+        acls: &[Acl],
+        needed: &[Acl],
+    ) -> Option<Self> {
+        let (world, refusals) = (sheet.world.world(), &sheet.run.account().watch.refusals);
+        let mut rights: Vec<(u16, RightStatus)> = Vec::new();
+        for (place, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {
+            rights.push((place, RightStatus::new(acl.clone(), world)));
+        }
+        let shut_out = refusals.shut_out(sheet.now).find(|client| nodes.contains(client));
+        let proof = |node: NodeId| match node {
+            NodeId::Producer(number) => Some(&world.producer(number)?.login()?.proof),
+            _ => None,
         };
-        let failure = match config.credentials {
-            Credentials::ExpiredCertificate => SignInFailure::Certificate,
-            _ => SignInFailure::Password,
+        let mut denied = refusals.denied().filter(|(client, _)| nodes.contains(client));
+        let is_denied = denied.any(|(_, right)| !RightStatus::for_denied(right, world).is_held);
+        let (closed, note) = match shut_out.map(proof) {
+            Some(Some(Proof::ExpiredCertificate)) => (Some(Gate::Tls), "expired"),
+            Some(Some(Proof::NoPassword)) => (Some(Gate::Password), "no password"),
+            Some(_) => (Some(Gate::Password), "wrong password"),
+            None => (is_denied.then_some(Gate::Acl), ""),
         };
-        let is_silent = config.credentials == Credentials::NoPassword;
-        let failures = [
-            (writes.unauthenticated, failure.exception()),
-            (
-                if is_silent { writes.send_timed_out } else { 0 },
-                "TimeoutException: Topic not present in metadata",
-            ),
-            (
-                failed(ErrorCode::ClusterAuthorizationFailed),
-                "ClusterAuthorizationException: Cluster authorization failed",
-            ),
-            (
-                failed(ErrorCode::TopicAuthorizationFailed),
-                "TopicAuthorizationException: Not authorized to access topics",
-            ),
-        ];
-        let most_us = config.max_block_us.max(1);
-        let waits = credentials == Credentials::NoPassword && producer.is_blocked();
+        let group = |node: &NodeId| Some(world.group_named(world.group_of(*node)?)?.1);
+        let leads = |node: &NodeId| group(node).is_some_and(|group| group.leading_node() == Some(*node));
+        let describes = acls.iter().any(|acl| acl.operation == AclOperation::Describe);
+        let is_member = |node: &NodeId| {
+            group(node)
+                .is_some_and(|group| group.state() == GroupStateName::Stable && group.session_of(*node).is_some())
+        };
+        let works = match &work {
+            Work::Writes(topic) => topic.writes().acknowledged > 0 && topic.rate() > 0,
+            _ => nodes.iter().any(is_member),
+        };
+        let exception = |node: &NodeId| refusals.exception(*node, closed.is_some(), sheet.now);
         Some(Self {
-            number: topic.topic as u16,
-            topic: topic.topic().name.clone(),
-            subject: *topic.keys().first()?,
-            credentials,
-            mistake: Gate::about(config.credentials),
-            refused: failures.iter().map(|(records, _)| records).sum(),
-            exception: failures.iter().find(|(records, _)| *records > 0).map(|(_, name)| *name),
-            stored: writes.acknowledged,
-            block_left: waits.then(|| 1.0 - (producer.blocked_us(world.now()) % most_us) as f64 / most_us as f64),
-            rate: topic.rate(),
+            name,
+            user: rights.first()?.1.acl.user().to_owned(),
+            work,
+            exception: nodes.iter().find_map(exception).map(|(event, text)| (event.id, text)),
+            is_leader: describes && nodes.iter().any(leads),
+            nodes,
+            rights,
+            closed,
+            note,
+            is_at_work: works && shut_out.is_none(),
         })
     }
 
-    /// The gate that has refused it, and would do so again.
-    pub(super) fn closed_gate(&self) -> Option<Gate> {
-        Gate::about(self.credentials).filter(|_| self.has_tried())
-    }
-
-    /// Whether it has passed that gate, or would now.
+    /// Whether that gate for signing in, and each before it, lets it pass.
     pub(super) fn passes(&self, gate: Gate) -> bool {
-        self.has_tried() && Gate::about(self.credentials).is_none_or(|closed| gate < closed)
-    }
-
-    fn has_tried(&self) -> bool {
-        self.refused + self.stored > 0 || self.block_left.is_some()
+        self.closed.is_none_or(|closed| gate < closed)
     }
 
     pub(super) fn sentence(&self) -> String {
-        let has = match self.credentials {
-            Credentials::Valid => "valid credentials",
-            Credentials::NoPassword => "no password",
-            Credentials::WrongPassword => "a wrong password",
-            Credentials::ReadOnly => "no ACL to write",
-            Credentials::ExpiredCertificate => "an expired certificate",
-        };
-        let mut text = format!("The producers of {} have {has}.", self.topic);
-        if let Some(gate) = self.closed_gate() {
+        let mut text = format!("{}, as the user {}.", capitalised(&self.name), self.user);
+        if let Some(gate) = self.closed {
             text += &format!(" The gate {} refuses them.", gate.names()[0]);
-        }
-        if let Some(exception) = self.exception {
-            text += &format!(" Failed: {}, with {exception}.", counted(self.refused, "record"));
         }
         text
     }

@@ -1,77 +1,172 @@
-//! Where the parts are: a row for each client, and three walls across all rows.
+//! Where the parts are: the applications on the left, the walls across all rows, and the resources on the right.
 
 use super::gate::Gate;
-use super::model::Client;
+use super::model::Application;
 use crate::drawing::Sheet;
-use partitura_draw::Rect;
+use partitura_draw::{Course, Point, Rect};
+use partitura_engine::wire::Acl;
+use partitura_lesson::Detail;
+use tiny_sort::stable::sort_by_key;
 
-pub(super) struct Places {
+pub(super) struct Places<'a> {
+    /// In the order of the applications.
     pub(super) rows: Vec<Row>,
-    /// In the order of the gates.
-    walls: [Rect; 3],
+    /// Each once, by an ACL that names it.
+    pub(super) resources: Vec<(&'a Acl, Rect)>,
+    pub(super) walls: Vec<(Gate, Rect)>,
     /// The size of the sign on top of a wall.
     pub(super) sign: f64,
     /// The edge of a record.
     pub(super) tile: f64,
-    /// The height of a row.
-    pub(super) pitch: f64,
+    /// The font size of names.
+    pub(super) font: f64,
 }
 
-/// The exception of a client is above its road, and its failed records are below.
+/// The places of one application. Its exception is above its card.
 pub(super) struct Row {
-    pub(super) producer: Rect,
-    pub(super) topic: Rect,
-    /// The y of the road.
-    pub(super) y: f64,
+    pub(super) card: Rect,
+    /// In the order of its rights.
+    pub(super) roads: Vec<Road>,
 }
 
-const HIGHEST_ROW: f64 = 220.0;
+/// The way from an application to a resource.
+pub(super) struct Road {
+    pub(super) start: Point,
+    /// Where the roads of an application part.
+    pub(super) fork: Point,
+    /// The right. It lies in front of its door.
+    pub(super) ticket: Rect,
+    pub(super) door: Point,
+    /// The place of its resource in [`Places::resources`].
+    pub(super) resource: usize,
+    pub(super) end: Point,
+}
 
-impl Places {
-    pub(super) fn new(sheet: &mut Sheet, clients: &[Client]) -> Self {
+impl Road {
+    /// From the application to the ticket, and from there to the resource.
+    pub(super) fn courses(&self) -> [Course; 4] {
+        let ticket = Point::new(self.ticket.x, self.door.y);
+        [
+            Course::Arc(self.start, self.fork, 0.0),
+            Course::Level(self.fork, ticket),
+            Course::Arc(ticket, self.door, 0.0),
+            Course::Level(self.door, self.end),
+        ]
+    }
+
+    /// The points that a record passes on its way to the resource.
+    pub(super) fn route(&self) -> [Point; 5] {
+        let ticket = Point::new(self.ticket.x, self.door.y);
+        [self.start, self.fork, ticket, self.door, self.end]
+    }
+}
+
+/// The least and the greatest height of one right.
+const PITCH: (f64, f64) = (26.0, 130.0);
+
+impl<'a> Places<'a> {
+    pub(super) fn new(sheet: &mut Sheet, applications: &'a [Application]) -> Self {
         let (width, height) = sheet.size;
         let margin = if sheet.is_narrow() { 6.0 } else { 16.0 };
-        let sign = (height * 0.1).min(width * 0.08).clamp(20.0, 52.0);
-        let top = sign + sheet.font + 14.0;
-        let pitch = ((height - top - 6.0) / clients.len() as f64).min(HIGHEST_ROW);
-        let first = top + (height - top - 6.0 - pitch * clients.len() as f64) / 2.0;
-        let pitch_now = sheet.ease(u32::MAX, "pitch", pitch);
-        let (side, card) = ((width - 2.0 * margin) * 0.19, (pitch_now * 0.8).min(130.0));
-        let row = |(place, client): (usize, &Client)| {
-            let y = sheet.ease(client.number, "y", first + pitch * (place as f64 + 0.5));
-            let at = |x: f64| Rect::new(x, y - card / 2.0, side, card);
-            Row {
-                producer: at(margin),
-                topic: at(width - margin - side),
-                y,
+        let sign = (height * 0.08).min(width * 0.07).clamp(18.0, 46.0);
+        let (top, head) = (sign + sheet.font + 10.0, sheet.font + 12.0);
+        // A card needs more room than one right.
+        let units = |application: &Application| (application.rights.len() as f64).max(1.8);
+        let (all, heads) = (
+            applications.iter().map(units).sum::<f64>(),
+            head * applications.len() as f64,
+        );
+        let pitch = ((height - top - heads - 8.0) / all).clamp(PITCH.0, PITCH.1);
+        let needed = top + heads + pitch * all + 8.0;
+        if needed > height + 0.5 {
+            sheet.grow_to(needed);
+        }
+        let bottom = height.max(needed) - 4.0;
+
+        let is_shut_out = |application: &Application| !application.passes(Gate::Password);
+        let signs_in = sheet.shown.details.has(Detail::SignIn) || applications.iter().any(is_shut_out);
+        let [side, fork, acl, right] = match signs_in {
+            true => [0.25, 0.445, 0.7, 0.77],
+            false => [0.29, 0.31, 0.6, 0.705],
+        }
+        .map(|share| share * width);
+        let thickness = (width * 0.02).clamp(9.0, 20.0);
+        let wall = |x: f64| Rect::new(x - thickness / 2.0, top, thickness, bottom - top);
+        let mut walls = vec![(Gate::Acl, wall(acl))];
+        if signs_in {
+            walls.extend([(Gate::Tls, wall(0.3 * width)), (Gate::Password, wall(0.425 * width))]);
+        }
+
+        let font = (width / 52.0).min(pitch * 0.42).clamp(11.0, 18.0);
+        let ticket = (font * if signs_in { 6.4 } else { 7.5 }, (font * 2.1).min(pitch - 4.0));
+        let mut y = top + (height - needed).max(0.0) / 2.0;
+        let (mut rows, mut resources) = (Vec::new(), Vec::<(&Acl, f64, f64)>::new());
+        for application in applications {
+            let card = Rect::new(margin, y + head, side - margin, pitch * units(application));
+            y = card.bottom();
+            let mut roads = Vec::new();
+            for (place, (_, right)) in application.rights.iter().enumerate() {
+                let y = card.y + card.h * (place as f64 + 0.5) / application.rights.len() as f64;
+                let is_same =
+                    |other: &Acl| (other.resource_type, &other.name) == (right.acl.resource_type, &right.acl.name);
+                let resource = resources
+                    .iter()
+                    .position(|(other, ..)| is_same(other))
+                    .unwrap_or_else(|| {
+                        resources.push((&right.acl, 0.0, 0.0));
+                        resources.len() - 1
+                    });
+                resources[resource].1 += y;
+                resources[resource].2 += 1.0;
+                let x = acl - thickness / 2.0 - font * 0.7 - ticket.0;
+                roads.push(Road {
+                    start: Point::new(card.right(), card.centre().y),
+                    fork: Point::new(fork, card.centre().y),
+                    ticket: Rect::new(x, y - ticket.1 / 2.0, ticket.0, ticket.1),
+                    door: Point::new(acl, y),
+                    resource,
+                    end: Point::default(),
+                });
             }
-        };
-        let thickness = (width * 0.022).clamp(9.0, 24.0);
-        let wall = |share: f64| Rect::new(width * share - thickness / 2.0, top, thickness, height - top - 4.0);
+            rows.push(Row { card, roads });
+        }
+
+        // The resources share the height of all cards, in the order in which the roads cross least.
+        let mut order: Vec<usize> = (0..resources.len()).collect();
+        sort_by_key(&mut order, |place| (resources[*place].1 / resources[*place].2) as usize);
+        let (first, gap) = (rows[0].card.y, head.min(pitch * 0.3));
+        let each = (y - first + gap) / resources.len() as f64;
+        let mut resources: Vec<_> = resources.iter().map(|(acl, ..)| (*acl, Rect::default())).collect();
+        for (rank, place) in order.into_iter().enumerate() {
+            resources[place].1 = Rect::new(right, first + each * rank as f64, width - margin - right, each - gap);
+        }
+        for row in &mut rows {
+            // The doors of an application get the order of their resources.
+            let heights: Vec<f64> = row.roads.iter().map(|road| road.door.y).collect();
+            let mut order: Vec<usize> = (0..heights.len()).collect();
+            sort_by_key(&mut order, |place| resources[row.roads[*place].resource].1.y as usize);
+            for (place, y) in order.into_iter().zip(heights) {
+                let road = &mut row.roads[place];
+                let rect = resources[road.resource].1;
+                (road.door.y, road.ticket.y) = (y, y - ticket.1 / 2.0);
+                road.end = Point::new(rect.x, y.clamp(rect.y + 0.2 * rect.h, rect.y + 0.8 * rect.h));
+            }
+        }
         Self {
-            rows: clients.iter().enumerate().map(row).collect(),
-            walls: [0.41, 0.57, 0.73].map(wall),
+            rows,
+            resources,
+            walls,
             sign,
-            pitch,
-            tile: (pitch * 0.27)
-                .min(width * 0.033)
-                .max(if pitch >= 40.0 { 13.0 } else { 9.0 }),
+            tile: (width * 0.04).min(pitch * 0.36).clamp(13.0, 28.0),
+            font,
         }
     }
 
-    pub(super) fn wall(&self, gate: Gate) -> Rect {
-        self.walls[gate as usize]
-    }
-
-    /// The opening of a wall in that row.
-    pub(super) fn door(&self, gate: Gate, row: &Row) -> Rect {
-        let wall = self.wall(gate);
-        Rect::new(wall.x, row.y - self.tile * 0.9, wall.w, self.tile * 1.8)
-    }
-
-    /// The x at which the free space in front of a wall begins.
-    pub(super) fn before(&self, gate: Gate, row: &Row) -> f64 {
-        let earlier = (gate as usize).checked_sub(1);
-        earlier.map_or(row.producer.right(), |place| self.walls[place].right())
+    /// The point at which a gate stops what comes along that road.
+    pub(super) fn stop(&self, gate: Gate, road: &Road) -> Point {
+        match self.walls.iter().find(|(own, _)| *own == gate) {
+            Some((_, wall)) if gate != Gate::Acl => Point::new(wall.x, road.start.y),
+            _ => road.door,
+        }
     }
 }

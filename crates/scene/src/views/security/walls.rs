@@ -1,59 +1,104 @@
-//! The walls, each with a door for each client.
+//! The walls with their doors, and the right in front of each door of the last wall.
 
 use super::gate::Gate;
-use super::model::Client;
-use super::places::{Places, Row};
-use crate::drawing::Sheet;
-use partitura_draw::signs::cross_sign;
-use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
+use super::model::Application;
+use super::places::{Places, Road};
+use crate::drawing::{Click, Sheet};
+use crate::target::Target;
+use partitura_draw::signs::{Badge, cross_sign, no_entry_sign, tick_sign};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
+use partitura_run::why::RightStatus;
+use partitura_words::capitalised;
+use tiny_sort::stable::sort_by_key;
 
-pub(super) fn draw(sheet: &mut Sheet, clients: &[Client], places: &Places) {
-    let distance = places.wall(Gate::Password).x - places.wall(Gate::Tls).x;
-    for gate in Gate::ALL {
-        let (wall, mut top) = (places.wall(gate), places.wall(gate).y);
-        let mut stones = PathData::default();
-        let doors = places.rows.iter().map(|row| places.door(gate, row));
-        for door in doors.chain([Rect {
-            y: wall.bottom(),
-            ..wall
-        }]) {
-            stones.add_box(Rect::new(wall.x, top, wall.w, (door.y - top).max(0.0)), 2.0);
-            top = door.bottom();
+pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {
+    let mut notes = Vec::new();
+    for &(gate, wall) in &places.walls {
+        let (x, mut shapes) = (wall.centre().x, Vec::new());
+        // Each with its y, whether it is open, and whether it refuses.
+        let mut doors: Vec<(f64, bool, bool)> = Vec::new();
+        for (application, row) in applications.iter().zip(&places.rows) {
+            let refuses = application.closed == Some(gate);
+            if gate != Gate::Acl {
+                doors.push((row.card.centre().y, application.passes(gate), refuses));
+                if refuses {
+                    let badge = Badge::new(application.note, Ink::Bad);
+                    let y = row.card.centre().y + places.tile * 0.9 + Badge::HEIGHT * 0.7;
+                    notes.extend(badge.shapes(Point::new((x - badge.width() / 2.0).max(row.card.right() + 6.0), y)));
+                }
+                continue;
+            }
+            for ((place, right), road) in application.rights.iter().zip(&row.roads) {
+                doors.push((road.door.y, right.is_held, refuses && !right.is_held));
+                shapes.extend(ticket(right, refuses, road, places.font));
+                let rect = road.ticket.union(&around(road.door, wall.w + 4.0, road.ticket.h));
+                let (id, words) = (
+                    format!("right-{place}-{}", application.name),
+                    capitalised(&right.sentence()) + ".",
+                );
+                sheet.say(words.clone());
+                sheet.keep_clear(rect);
+                sheet.thing(id, rect, words, Click::on(Target::Right(*place)));
+            }
         }
-        let x = wall.centre().x;
+        sort_by_key(&mut doors, |door| door.0 as usize);
+        let (mut stones, mut top) = (PathData::default(), wall.y);
+        for (place, (y, is_open, refuses)) in doors.into_iter().enumerate() {
+            let rect = around(Point::new(x, y), wall.w + 4.0, places.tile * 1.8);
+            stones.add_box(Rect::new(wall.x, top, wall.w, (rect.y - top).max(0.0)), 2.0);
+            top = rect.bottom();
+            let shut = sheet.ease(place, gate.names()[0], if is_open { 20.0 } else { 100.0 }) / 100.0;
+            shapes.extend(door(rect, shut, is_open, refuses));
+        }
+        stones.add_box(Rect::new(wall.x, top, wall.w, (wall.bottom() - top).max(0.0)), 2.0);
+        shapes.insert(0, Ink::Edge.fill().faded(0.6).path(stones));
         let name = |text: &str| {
-            words_at(x, wall.y - sheet.font * 0.8, sheet.font, text)
+            words_at(x, wall.y - sheet.font * 0.7, sheet.font, text)
                 .strong()
                 .middle()
         };
         let [long, short] = gate.names().map(name);
-        let mut shapes = gate.sign(Point::new(x, 4.0 + places.sign / 2.0), places.sign, Ink::Text);
-        shapes.extend([
-            Ink::Text.text(long.or(short, distance * 1.2)),
-            Ink::Edge.fill().faded(0.6).path(stones),
-        ]);
-        for (client, row) in clients.iter().zip(&places.rows) {
-            shapes.extend(door(sheet, client, gate, row, places));
-        }
+        shapes.extend(gate.sign(Point::new(x, 3.0 + places.sign / 2.0), places.sign, Ink::Text));
+        shapes.push(Ink::Text.text(long.or(short, sheet.size.0 * 0.155)));
         sheet.layer(format!("wall-{}", gate as u8), shapes);
     }
+    sheet.layer("notes", notes);
 }
 
-/// Two leaves that slide into the wall when it opens.
-fn door(sheet: &mut Sheet, client: &Client, gate: Gate, row: &Row, places: &Places) -> Vec<Shape> {
-    let (rect, passes) = (places.door(gate, row), client.passes(gate));
-    let is_refusing = client.closed_gate() == Some(gate);
-    let shut = sheet.ease(client.number, gate.names()[0], if passes { 20.0 } else { 100.0 }) / 100.0;
-    let paint = match (passes, is_refusing) {
+/// Two leaves that slide into the wall. `shut` is the share of the opening that they cover.
+fn door(rect: Rect, shut: f64, is_open: bool, refuses: bool) -> Vec<Shape> {
+    let paint = match (is_open, refuses) {
         (true, _) => Ink::Ok.fill(),
         (_, true) => Ink::Bad.fill(),
         _ => Ink::Cell.fill().edged(Ink::Edge, 1.0),
     };
     let leaf = rect.h / 2.0 * shut;
-    let leaves = [rect.y, rect.bottom() - leaf].map(|y| Rect::new(rect.x - 2.0, y, rect.w + 4.0, leaf));
-    let mut shapes = Vec::from(leaves.map(|leaf| paint.rect(leaf, 1.0)));
-    if is_refusing {
-        shapes.extend(cross_sign(rect.centre(), (places.tile * 0.5).max(6.0), Ink::Bad));
+    let leaves = [rect.y, rect.bottom() - leaf].map(|y| paint.rect(Rect::new(rect.x, y, rect.w, leaf), 1.0));
+    let mut shapes = Vec::from(leaves);
+    if refuses {
+        shapes.extend(cross_sign(rect.centre(), rect.h * 0.36, Ink::Bad));
     }
+    shapes
+}
+
+/// A right that is held has a tick. A missing one leaves a gap, and a Deny has its own sign.
+fn ticket(right: &RightStatus, is_refused: bool, road: &Road, font: f64) -> Vec<Shape> {
+    let (rect, radius) = (road.ticket, font * 0.55);
+    let centre = Point::new(rect.x + font * 0.9, road.door.y);
+    let ink = match (right.is_held, is_refused) {
+        (true, _) => Ink::Ok,
+        (_, true) => Ink::Bad,
+        _ => Ink::Soft,
+    };
+    let frame = Ink::Panel.fill().edged(ink, 1.5).dashed_if(!right.is_held);
+    let mut shapes = vec![frame.rect(rect, 6.0)];
+    match (right.is_held, &right.deny) {
+        (true, _) => shapes.extend(tick_sign(centre, radius)),
+        (_, Some(_)) => shapes.extend(no_entry_sign(centre, radius)),
+        _ => shapes.extend(cross_sign(centre, radius, ink)),
+    }
+    let label = words_at(rect.x + font * 1.7, road.door.y, font, right.acl.operation.name()).strong();
+    let letters = if right.is_held { Ink::Text } else { ink };
+    shapes.push(letters.text(label.fit(rect.w - font * 1.7)));
     shapes
 }

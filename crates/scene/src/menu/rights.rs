@@ -1,0 +1,24 @@
+//! The menu of a right: it gives the right, or removes an ACL that decides about it.
+
+use super::{Menu, MenuAction, entry};
+use partitura_engine::sim::{Command, World};
+use partitura_run::why::right_words;
+
+/// The menu of the right with that place among the needed ones.
+pub(super) fn menu(place: u16, world: &World) -> Option<Menu> {
+    let right = crate::rights::needed(world).into_iter().nth(place.into())?;
+    let mut entries = Vec::new();
+    let mut is_given = false;
+    for acl in world.authorizer().of_user(right.user()).deciding(&right) {
+        is_given |= !acl.is_deny;
+        let label = if acl.is_deny { "Remove the Deny" } else { "Take it away" };
+        let note = format!("Removes the ACL “{acl}” of {}.", acl.principal);
+        entries.push(entry(label, note, MenuAction::Act(Command::for_acl(acl, false))));
+    }
+    if !is_given {
+        let note = format!("Adds the ACL “{right}” of {}.", right.principal);
+        entries.push(entry("Give it", note, MenuAction::Act(Command::for_acl(&right, true))));
+    }
+    let title = format!("{}: {}", right.user(), right_words(&right));
+    Some(Menu { title, entries })
+}

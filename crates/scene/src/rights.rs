@@ -1,0 +1,46 @@
+//! The rights that the clients of a run need now.
+
+use partitura_engine::base::NodeId;
+use partitura_engine::client::consumer::Protocol;
+use partitura_engine::sim::World;
+use partitura_engine::wire::{Acl, AclOperation, ResourceType};
+
+/// The least rights of the setup, and then those that only consumers from the console have brought with them.
+pub(crate) fn needed(world: &World) -> Vec<Acl> {
+    let mut all = world.setup().least_rights();
+    for acl in (1..=world.consumer_count() as u8).flat_map(|number| of_consumer(number, world)) {
+        if !all.contains(&acl) {
+            all.push(acl);
+        }
+    }
+    all
+}
+
+/// The rights of one consumer with a user, without those of its application. Any member of a classic group can become
+/// its leader, and then must describe the topics of all members.
+pub(crate) fn of_consumer(number: u8, world: &World) -> Vec<Acl> {
+    let is_there = |number: u8| world.is_there(NodeId::Consumer(number));
+    let consumer = world.consumer(number).filter(|_| is_there(number));
+    let Some((config, login)) = consumer.and_then(|own| Some((own.config(), own.config().login.as_ref()?))) else {
+        return Vec::new();
+    };
+    let right = |operation, kind, name: &str| Acl::allow(&login.user, operation, kind, name);
+    let mut all = Vec::new();
+    all.extend(
+        config
+            .topics
+            .iter()
+            .map(|name| right(AclOperation::Read, ResourceType::Topic, name)),
+    );
+    all.push(right(AclOperation::Read, ResourceType::Group, &config.group));
+    let members = world.consumers_of(&config.group);
+    for (_, other) in members.filter(|(other, _)| config.protocol == Protocol::Classic && is_there(*other)) {
+        let foreign = other
+            .config()
+            .topics
+            .iter()
+            .filter(|name| !config.topics.contains(name));
+        all.extend(foreign.map(|name| right(AclOperation::Describe, ResourceType::Topic, name)));
+    }
+    all
+}

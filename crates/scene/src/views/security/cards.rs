@@ -1,0 +1,286 @@
+//! The applications and the resources, each with its records.
+
+use super::gate::Gate;
+use super::model::{Application, Work};
+use super::places::{Places, Road, Row};
+use crate::destination::Destination;
+use crate::drawing::{Click, Sheet};
+use crate::palette::tile_id;
+use crate::target::Target;
+use partitura_draw::signs::{self, Badge, Consumer, Heap, Mood, SessionState, card, lane};
+use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, words_at};
+use partitura_engine::base::NodeId;
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::GroupStateName;
+use partitura_engine::wire::{Acl, AclOperation, ResourceType};
+use partitura_lesson::Detail;
+use partitura_words::{capitalised, counted, grouped};
+
+/// About the most tiles of the picture.
+const MOST_TILES: usize = 140;
+
+pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {
+    for (number, (application, row)) in (0..).zip(applications.iter().zip(&places.rows)) {
+        let mut shapes = application_card(sheet, application, 3 * number + 1, row, places);
+        shapes.extend(exception(sheet, application, row, places));
+        sheet.layer(&application.name, shapes);
+    }
+    for (place, &(acl, rect)) in places.resources.iter().enumerate() {
+        // The applications that need a right on it, each with that right and its road.
+        let mut users: Vec<(&Application, &Acl, &Road)> = Vec::new();
+        for (application, row) in applications.iter().zip(&places.rows) {
+            let own = application.rights.iter().zip(&row.roads);
+            let own = own.filter(|(_, road)| road.resource == place);
+            users.extend(own.map(|((_, right), road)| (application, &right.acl, road)));
+        }
+        let shapes = match acl.resource_type {
+            ResourceType::Topic => topic(sheet, &acl.name, rect, &users, places),
+            _ => other_resource(sheet, acl, rect, &users, places),
+        };
+        sheet.layer(format!("resource-{place}"), shapes);
+    }
+}
+
+/// A name at the top of a card, and the room below it.
+fn named(rect: Rect, names: [&str; 2], indent: f64, font: f64) -> (Shape, Rect) {
+    let y = rect.y + (font * 1.05).min(rect.h / 2.0);
+    let [long, short] = names.map(|name| words_at(rect.x + 6.0 + indent, y, font, name).strong());
+    let width = rect.w - 8.0 - indent;
+    let head = font * 2.0;
+    let room = Rect::new(
+        rect.x + 4.0,
+        rect.y + head,
+        rect.w - 8.0,
+        (rect.h - head - 4.0).max(0.0),
+    );
+    (Ink::Text.text(long.or(short.fit(width), width)), room)
+}
+
+/// Records of one kind in a heap.
+struct Records {
+    count: u64,
+    look: RecordLook,
+    route: Vec<Point>,
+}
+
+/// Draws the newest records of two kinds, the second on top. `copy` and the next number tell their tiles from others.
+/// The first `read` records of the first kind look read.
+fn heap(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: [Records; 2], read: u64, room: Rect, places: &Places) {
+    let Some(&subject) = topic.keys().first().filter(|_| room.h >= 8.0) else {
+        return;
+    };
+    // None of these is near to red or green, which are for the doors.
+    let colour = Colour::from_rank([1, 6][topic.topic % 2]);
+    let mark = KeyMark {
+        colour,
+        ..KeyMark::blank()
+    };
+    // At a high rate, the tiles are a sample of the records.
+    let each = u64::from(topic.rate().div_ceil(4)).next_power_of_two();
+    let counts = kinds.each_ref().map(|kind| kind.count.div_ceil(each));
+    let heap = Heap::with_side(room, places.tile * 1.2);
+    let most = heap
+        .capacity()
+        .min((MOST_TILES / (places.rows.len() + places.resources.len())) as u64);
+    let upper = counts[1].min(most - counts[0].min(most / 4));
+    let (shown, mut place) = ([counts[0].min(most - upper), upper], 0);
+    for (kind, records) in kinds.iter().enumerate() {
+        for number in counts[kind] - shown[kind]..counts[kind] {
+            let id = tile_id((subject, number as u32), copy + kind as u16);
+            let look = if number < read / each {
+                RecordLook::Read
+            } else {
+                records.look
+            };
+            let tile = Tile::new(id, mark.clone(), heap.place(place)).looking(look);
+            sheet.record(tile.along(records.route.iter().copied()));
+            place += 1;
+        }
+    }
+}
+
+/// The producers keep the records that have failed or wait, and the consumers those that they have read.
+fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row: &Row, places: &Places) -> Vec<Shape> {
+    let (rect, font) = (row.card, places.font);
+    let mut shapes = card(rect, false, application.exception.map(|_| Ink::Bad));
+    let (name, mut room) = named(rect, [&application.user; 2], font * 1.7, font);
+    let centre = Point::new(rect.x + 4.0 + font * 0.8, rect.y + font * 1.1);
+    let records = |count, look, route: &[Point]| Records {
+        count,
+        look,
+        route: route.to_vec(),
+    };
+    let (road, mut words) = (&row.roads[0], application.sentence());
+    shapes.push(name);
+    let (topic, kinds, names) = match &application.work {
+        &Work::Writes(topic) => {
+            shapes.extend(signs::producer(centre, font * 0.65, Ink::Soft));
+            // A record that is on its way for a moment is not stuck.
+            let stuck = application.nodes.iter().filter(|_| !application.is_at_work);
+            let waiting = stuck
+                .filter_map(|node| Some(topic.producer(node.number())?.waiting()))
+                .sum();
+            let mut bounce = vec![road.start];
+            bounce.extend(application.closed.map(|gate| places.stop(gate, road)));
+            bounce.push(road.start);
+            let failed = topic.writes().failed;
+            let kinds = [
+                records(failed, RecordLook::Failed, &bounce),
+                records(waiting, RecordLook::Plain, &[]),
+            ];
+            (Some(topic), kinds, ["failed", "waiting"])
+        }
+        Work::Reads(topics) => {
+            let mood = if application.is_at_work {
+                Mood::Works
+            } else {
+                Mood::Waits
+            };
+            shapes.extend(Consumer::new(mood).shapes(centre, font * 0.75));
+            let mut route = road.route();
+            route.reverse();
+            let (once, again) = topics.iter().fold((0, 0), |sum, own| (sum.0 + own.1, sum.1 + own.2));
+            let again = if sheet.shown.details.has(Detail::Effects) {
+                again
+            } else {
+                0
+            };
+            let kinds = [
+                records(once, RecordLook::Plain, &route),
+                records(again, RecordLook::Again, &route),
+            ];
+            (topics.first().map(|own| own.0), kinds, ["read", "read again"])
+        }
+        Work::Other => (
+            None,
+            [0, 0].map(|count| records(count, RecordLook::Plain, &[])),
+            [""; 2],
+        ),
+    };
+    let mut lines = Vec::from_iter(application.is_leader.then(|| (Ink::Text, "group leader".to_owned())));
+    for (kind, name) in kinds.iter().zip(names).filter(|(kind, _)| kind.count > 0) {
+        let ink = match kind.look {
+            RecordLook::Failed => Ink::Bad,
+            RecordLook::Again => Ink::Warn,
+            _ => Ink::Soft,
+        };
+        lines.push((ink, format!("{} {name}", grouped(kind.count))));
+    }
+    for (ink, text) in lines {
+        words += &format!(" {}.", capitalised(&text));
+        if room.h >= font * 1.3 {
+            shapes.push(ink.text(words_at(room.x + 2.0, room.y + font * 0.5, font, text).fit(room.w)));
+            room = Rect::new(room.x, room.y + font * 1.3, room.w, room.h - font * 1.3);
+        }
+    }
+    if let Some(topic) = topic {
+        heap(sheet, topic, copy, kinds, 0, room, places);
+    }
+    if let [NodeId::Consumer(number)] = application.nodes[..] {
+        sheet.target(Target::Consumer(number), rect);
+    }
+    sheet.part(&application.name, rect, words, Click::NOTHING);
+    shapes
+}
+
+/// What the application has got. A click asks why.
+fn exception(sheet: &mut Sheet, application: &Application, row: &Row, places: &Places) -> Vec<Shape> {
+    let Some((event, text)) = application.exception else {
+        return Vec::new();
+    };
+    let (left, size) = (row.card.x + 6.0, sheet.font);
+    let y = row.card.y - size * 0.7 - 4.0;
+    let name = words_at(left, y, size, text.split(':').next().unwrap_or(text)).strong();
+    let width = places.resources[0].1.x - left - 10.0;
+    let label = name
+        .clone()
+        .text(text)
+        .strong_if(!text.contains(':'))
+        .or(name.fit(width), width);
+    let frame = Rect::new(left - 6.0, y - size * 0.7, label.width() + 12.0, size * 1.4);
+    let id = format!("exception-{}", application.name);
+    sheet.say(format!("They get {text}."));
+    sheet.thing(id, frame, format!("{text}. Why?"), Click::on(Target::Cause(event)));
+    vec![
+        Ink::Paper.fill().edged(Ink::Bad, 1.0).rect(frame, 5.0),
+        Ink::Bad.text(label),
+    ]
+}
+
+fn topic(
+    sheet: &mut Sheet,
+    name: &str,
+    rect: Rect,
+    users: &[(&Application, &Acl, &Road)],
+    places: &Places,
+) -> Vec<Shape> {
+    let (label, room) = named(rect, [&format!("topic {name}"), name], 0.0, places.font);
+    let world = sheet.world.world();
+    if let Some(topic) = world.setup().find_topic(name).map(|topic| world.on_topic(topic)) {
+        let (mut route, mut read) = (Vec::new(), 0);
+        for (application, acl, road) in users {
+            if acl.operation == AclOperation::Write {
+                route = road.route().to_vec();
+            } else if let Work::Reads(topics) = &application.work {
+                read = topics
+                    .iter()
+                    .find(|own| own.0.topic == topic.topic)
+                    .map_or(read, |own| own.1);
+            }
+        }
+        let stored = topic.writes().acknowledged + topic.writes().relayed;
+        let kinds = [(stored, route), (0, Vec::new())].map(|(count, route)| Records {
+            count,
+            look: RecordLook::Plain,
+            route,
+        });
+        heap(sheet, topic, 3 * topic.topic as u16, kinds, read, room, places);
+        let words = format!("The topic {name} has got {}.", counted(stored, "record"));
+        sheet.part(name, rect, words, Click::to(Destination::flow(topic)));
+    }
+    lane(rect, None).into_iter().chain([label]).collect()
+}
+
+/// A group has the session of a member. That runs down while its heartbeats are refused.
+fn other_resource(
+    sheet: &mut Sheet,
+    acl: &Acl,
+    rect: Rect,
+    users: &[(&Application, &Acl, &Road)],
+    places: &Places,
+) -> Vec<Shape> {
+    let name = format!("{}{}", acl.name, if acl.is_prefixed { "*" } else { "" });
+    let long = format!("{} {name}", acl.resource_type.option());
+    let (label, room) = named(rect, [&long, &name], 0.0, places.font);
+    let mut shapes = card(rect, false, None);
+    shapes.push(label);
+    let group = sheet
+        .world
+        .group_named(&acl.name)
+        .filter(|_| acl.resource_type == ResourceType::Group);
+    let radius = (room.w.min(room.h) / 2.0).min(48.0);
+    if let (Some((_, group)), Some((application, ..)), true) = (group, users.first(), radius >= 9.0) {
+        let mut rights = application.rights.iter();
+        let is_refused = !application.passes(Gate::Password) || rights.any(|(_, own)| own.acl == *acl && !own.is_held);
+        let session = application.nodes.iter().find_map(|node| group.session_of(*node));
+        let (left_us, whole_us) =
+            session.map_or((0, 1), |own| (own.end.saturating_sub(sheet.now), own.end - own.start));
+        let (left, countdown) = (
+            left_us as f64 / whole_us.max(1) as f64,
+            format!("{} s", left_us / 1_000_000),
+        );
+        let state = match (left_us > 0, is_refused) {
+            (_, false) if group.state() != GroupStateName::Stable && group.members().next().is_some() => {
+                let badge = Badge::new("rebalancing", Ink::Warn);
+                shapes.extend(badge.shapes(Point::new(room.centre().x - badge.width() / 2.0, room.centre().y)));
+                return shapes;
+            }
+            (true, false) => SessionState::Alive,
+            (true, true) => SessionState::Expiring,
+            (false, true) => SessionState::Over,
+            (false, false) => return shapes,
+        };
+        shapes.extend(signs::session(room.centre(), radius, left, state, Some(&countdown)));
+    }
+    shapes
+}

@@ -1,0 +1,49 @@
+//! The roads from the applications to their resources. A road is live as far as its application gets.
+
+use super::gate::Gate;
+use super::model::Application;
+use super::places::Places;
+use crate::drawing::Sheet;
+use partitura_draw::{Course, Ink, PathData, Point};
+use partitura_engine::wire::{AclOperation, ResourceType};
+
+pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {
+    let (mut idle, mut live, mut stopped) = (PathData::default(), PathData::default(), PathData::default());
+    let (mut arrows, mut barred) = (PathData::default(), PathData::default());
+    for (application, row) in applications.iter().zip(&places.rows) {
+        for ((_, right), road) in application.rights.iter().zip(&row.roads) {
+            let courses = road.courses();
+            let passes = application.is_at_work && right.is_held && right.acl.operation != AclOperation::Describe;
+            let is_barred = application.closed == Some(Gate::Acl) && !right.is_held;
+            let path = match (passes, is_barred) {
+                (true, _) => &mut live,
+                (_, true) => &mut barred,
+                _ => &mut idle,
+            };
+            courses.iter().for_each(|course| course.add_to(path));
+            match application.closed {
+                Some(Gate::Acl) if right.is_held => {}
+                Some(Gate::Acl) => courses[..3].iter().for_each(|course| course.add_to(&mut stopped)),
+                Some(gate) => Course::Arc(road.start, places.stop(gate, road), 0.0).add_to(&mut stopped),
+                None => {}
+            }
+            if passes && right.acl.resource_type == ResourceType::Topic {
+                let (tip, back) = match right.acl.operation {
+                    AclOperation::Read => (road.start, 1.0),
+                    _ => (road.end, -1.0),
+                };
+                let tip = Point::new(tip.x + 2.0 * back, tip.y);
+                arrows.add_arrow(Point::new(tip.x + back, tip.y), tip, places.tile * 0.6);
+            }
+        }
+    }
+    let width = places.tile * 0.55;
+    let shapes = vec![
+        Ink::Edge.stroke(1.2).dashed().path(idle),
+        Ink::Bad.stroke(1.8).dashed().path(barred),
+        Ink::Bad.stroke(width).faded(0.4).path(stopped),
+        Ink::Ok.stroke(width).faded(0.45).path(live),
+        Ink::Ok.stroke(width * 0.4).path(arrows),
+    ];
+    sheet.layer("roads", shapes);
+}
