@@ -31,13 +31,17 @@ fn left_over(world: &World) -> Vec<String> {
 ///
 /// If the storm has added partitions, each group gets one more consumer. Its leader may have computed the assignment
 /// from older metadata than it has now, because a response was lost, or because it has come back as a static member
-/// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions.
+/// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. For a static
+/// leader, the same goes for a topic that it may describe again.
 pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Command)> {
     let mut commands = Vec::new();
     let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
-    if storm.faults.iter().any(adds) {
-        let groups = storm.calm_setup.groups.iter();
-        commands.extend(groups.map(|group| (now, one_more(group.name(), world))));
+    let hides = |(_, command): &(Micros, Command)| super::rights::may_hide_topic(command);
+    for group in storm.calm_setup.groups.iter() {
+        let is_static = !group.consumer.instance_id.is_empty();
+        if storm.faults.iter().any(adds) || is_static && storm.faults.iter().any(hides) {
+            commands.push((now, one_more(group.name(), world)));
+        }
     }
     for group in left_over(world) {
         let beside = world.consumer_apps_of(&group).find(|(_, app)| app.role() != Role::Main);

@@ -70,6 +70,11 @@ pub(super) fn ending(fault: &Command) -> Option<Command> {
     (acl.is_deny == (*call == AdminCall::CreateAcl)).then(|| Command::for_acl(&acl, !acl.is_deny))
 }
 
+/// Whether the action changes an ACL of a topic.
+pub(super) fn may_hide_topic(action: &Command) -> bool {
+    matches!(action, Command::Admin { call: AdminCall::CreateAcl | AdminCall::DeleteAcl, value, .. } if value.get("topic").is_some())
+}
+
 /// Gives all rights and passwords back.
 pub(super) fn relief(faults: &[(Micros, Command)]) -> impl Iterator<Item = Command> {
     faults.iter().filter_map(|(_, fault)| ending(fault))

@@ -4,6 +4,7 @@
 use super::draw::Draw;
 use super::machines;
 use super::systems::set_for_run;
+use crate::script::levels_of;
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::setup::{Setup, parse_action};
@@ -82,11 +83,11 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> impl Iterat
     nodes.into_iter().map(move |node| Command::Restart { node, version })
 }
 
-/// Without eligible leader replicas, the controller no longer elects the last known leader of a partition whose ISR is
-/// empty. If they were switched off, an administrator has to force an election.
+/// A partition with an empty ISR gets its last known leader only if eligible leader replicas were on when it lost that
+/// leader, and still are (`PartitionChangeBuilder`, `findings/finalizing-keeps-partition-offline.sh`). So if they were
+/// switched, an administrator has to force an election.
 pub(super) fn election(setup: &Setup) -> Option<Command> {
-    let lowers = |(_, command): &(Micros, Command)| matches!(command, Command::Admin { value, .. } if value.get(Feature::EligibleLeaders.name()).is_some());
-    parse_action("elect-leaders:unclean")
-        .ok()
-        .filter(|_| setup.commands.iter().any(lowers))
+    let levels = levels_of(Feature::EligibleLeaders, setup);
+    let election = parse_action("elect-leaders:unclean").expect("invariant storm-has-valid-actions");
+    (levels.start() < levels.end()).then_some(election)
 }

@@ -136,7 +136,7 @@ impl<'a> Player<'a> {
             "share" | "subscribe" | "close" if is_of("share") => Value::Null,
             "poll" if is_of("share") => self.poll_share_group(step)?,
             // The consumer has thrown, and its application has ended. A real one that polls on gets nothing.
-            "poll" if self.has_thrown_before(step) => json!({ "records": 0, "offsets": {} }),
+            "poll" if self.has_thrown_before(step) && self.has_ended(step) => json!({ "records": 0, "offsets": {} }),
             "commit" if self.has_thrown_before(step) => return Err("a commit after a fatal error".to_owned()),
             "tool" if text(&step["line"]).starts_with("kafka-cluster list-endpoints") => self.endpoints(step),
             "isr" if text(&step["topic"]).starts_with("__") => self.isr_of_internal_topic(step)?,
@@ -195,6 +195,11 @@ impl<'a> Player<'a> {
         };
         step["result"].as_object().ok_or("the description of a group")?;
         fields(&step["result"]).map(field).collect()
+    }
+
+    fn has_ended(&self, step: &Value) -> bool {
+        let client = self.program.client(text(&step["name"]));
+        client.is_some_and(|client| !self.program.world.is_running(NodeId::Consumer(client)))
     }
 
     fn has_thrown_before(&self, step: &Value) -> bool {
