@@ -39,6 +39,8 @@ fn cluster() -> World {
         ("partitions", "1"),
         ("producers", "1"),
         ("rate", "2"),
+        ("own.keys", "anna"),
+        ("start.producers.ms", "2000"),
         ("consumers", "0"),
         ("group.initial.rebalance.delay.ms", "0"),
     ] {
@@ -170,7 +172,11 @@ impl Client {
             self.world.call_consumer(self.number, call.clone());
         }
         if matches!(calls.last(), Some(ConsumerCall::Position)) {
-            return self.result(|world, number| world.consumer(number).unwrap().owned().all(|own| own.is_placed));
+            let has_position =
+                |world: &mut World, number| world.consumer(number).unwrap().owned().all(|own| own.is_placed);
+            let result = self.result(has_position);
+            // The consumer then fetches ahead, which is no part of the call.
+            return result.or_else(|thrown| has_position(&mut self.world, self.number).then_some(()).ok_or(thrown));
         }
         self.result(|world, number| !world.client(number).unwrap().is_in_call())
     }
