@@ -154,7 +154,9 @@ impl Call<'_> {
                  failure"
             ),
             A::DescribeAcls | A::ListPartitionReassignments => needing("DESCRIBE"),
-            A::AlterAcls | A::AlterPartitionReassignments | A::AlterUserScramCredentials => needing("ALTER"),
+            A::AlterAcls | A::AlterPartitionReassignments | A::AlterUserScramCredentials | A::UpdateFeatures => {
+                needing("ALTER")
+            }
             _ => return Err(usual),
         };
         Err(Thrown { message, ..usual })

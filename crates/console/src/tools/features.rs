@@ -9,7 +9,7 @@ use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::server::controller::Controller;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
-    Feature, FeatureRefusal, KafkaVersion, METADATA_VERSIONS, UpgradeType, metadata_level, metadata_name,
+    AdminApi, Feature, FeatureRefusal, KafkaVersion, METADATA_VERSIONS, UpgradeType, metadata_level, metadata_name,
 };
 use std::collections::BTreeMap;
 
@@ -60,7 +60,11 @@ fn run(call: &mut Call) -> Outcome {
             "You must specify either --bootstrap-controller or --bootstrap-server.",
         ),
         "describe" => call.connect().and_then(|()| describe(call)),
-        command => call.connect().and_then(|()| update(call, command)),
+        command => {
+            call.connect()?;
+            call.need_right(AdminApi::UpdateFeatures, "")?;
+            update(call, command)
+        }
     }
 }
 

@@ -42,6 +42,7 @@ pub enum AdminApi {
     AlterPartitionReassignments,
     AlterUserScramCredentials,
     ElectLeaders,
+    UpdateFeatures,
     /// Those of brokers, and quotas.
     DescribeClusterConfigs,
     AlterClusterConfigs,
@@ -77,7 +78,8 @@ impl AdminApi {
             | Self::AlterAcls
             | Self::AlterPartitionReassignments
             | Self::AlterUserScramCredentials
-            | Self::ElectLeaders => (Alter, Cluster),
+            | Self::ElectLeaders
+            | Self::UpdateFeatures => (Alter, Cluster),
             Self::DescribeClusterConfigs => (DescribeConfigs, Cluster),
             Self::AlterClusterConfigs => (AlterConfigs, Cluster),
         }
