@@ -45,7 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     if world.last_not_done().filter(is_refusal).is_some() {
         badges.push(Badge {
             is_filled: true,
-            ..Badge::new("✕ finalizing refused", Ink::Bad)
+            ..Badge::new("✕ refused", Ink::Bad)
         });
     } else if let Some(minimum) = world.metadata().configs.min_insync_replicas().filter(|_| may_tell) {
         let is_lower = minimum < world.setup().broker.min_insync_replicas;
