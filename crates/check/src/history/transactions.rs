@@ -69,7 +69,7 @@ impl Transactions {
     }
 
     /// Whether a transaction may have an epoch of its own (`transaction.version` 2).
-    pub(crate) fn bumps_epochs(&self) -> bool {
+    pub(crate) fn may_bump_epochs(&self) -> bool {
         self.may_bump_epochs
     }
 

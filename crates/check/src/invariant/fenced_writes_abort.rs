@@ -7,7 +7,7 @@ use crate::{Broken, Moment};
 /// neither the partition nor the coordinator's log has lost a committed record.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     let transactions = moment.history.transactions();
-    let bump = u16::from(transactions.bumps_epochs());
+    let bump = u16::from(transactions.may_bump_epochs());
     let committed = transactions.ended.iter().filter(|(_, marker)| marker.commit);
     let mut promised = committed.filter(|(part, _)| moment.applies(transactions.coordinator_loss(part.producer_id)));
     match promised.find(|(part, marker)| part.epoch() + bump < marker.epoch) {

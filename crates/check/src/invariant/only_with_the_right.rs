@@ -13,13 +13,15 @@ use std::sync::Arc;
 /// that it has applied. So the right must have been there at some moment since the request can have been sent.
 #[derive(Default)]
 pub(super) struct Rule {
-    /// The ACLs that each broker has had, each list with the moment of its end.
-    applied: BTreeMap<BrokerId, Vec<(Arc<[Acl]>, Micros)>>,
+    applied: BTreeMap<BrokerId, AclHistory>,
     /// When a client sent its fetches to a broker that have no response. A lost one makes later ones seem older.
     asked: BTreeMap<(NodeId, BrokerId), VecDeque<Micros>>,
     /// The responses with records, each with its broker and the time of its request.
     answers: BTreeMap<EventId, (BrokerId, Micros)>,
 }
+
+/// The ACLs that a broker has had, each list with the moment of its end.
+type AclHistory = Vec<(Arc<[Acl]>, Micros)>;
 
 impl Invariant for Rule {
     fn check(&mut self, moment: &Moment) -> Result<(), Broken> {

@@ -27,7 +27,7 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         .iter()
         .filter(|state| matches!(state.state, CompleteCommit | CompleteAbort));
     for state in completed {
-        let last_epoch = state.epoch.saturating_sub(transactions.bumps_epochs().into());
+        let last_epoch = state.epoch.saturating_sub(transactions.may_bump_epochs().into());
         let mut open = transactions.open();
         let open = open.find(|part| part.producer_id == state.producer_id && part.epoch() <= last_epoch);
         if moment.applies(open.map_or(transactions.coordinator_loss(state.producer_id), waiver))

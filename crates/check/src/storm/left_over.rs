@@ -37,7 +37,7 @@ pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Co
     let mut commands = Vec::new();
     let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
     let hides = |(_, command): &(Micros, Command)| super::rights::may_hide_topic(command);
-    for group in storm.calm_setup.groups.iter() {
+    for group in &storm.calm_setup.groups {
         let is_static = !group.consumer.instance_id.is_empty();
         if storm.faults.iter().any(adds) || is_static && storm.faults.iter().any(hides) {
             commands.push((now, one_more(group.name(), world)));
