@@ -97,7 +97,7 @@ pub enum NodeCommand {
     /// Controller: an administrator's request. Ignored by controllers that are not active.
     Admin(AdminRequest),
     /// Controller: create a topic once enough brokers are active, like an administrator who waits for the cluster.
-    CreateTopic(NewTopic),
+    CreateTopic(Box<NewTopic>),
 }
 
 /// A method of a consumer that is driven from outside.

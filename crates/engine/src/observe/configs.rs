@@ -53,7 +53,7 @@ impl ConfigSources<'_> {
         match &*name {
             // With ELR the controller writes the value of its own file as the cluster's (KIP-966).
             "min.insync.replicas" if setup.formatted().came_with_minimum() => {
-                of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string()))
+                of_cluster = of_cluster.or(Some(setup.broker.min_insync_replicas.to_string()));
             }
             "min.insync.replicas" => fixed = Some(setup.broker.min_insync_replicas.to_string()),
             "unclean.leader.election.enable" => fixed = Some(setup.controller.unclean_leader_election.to_string()),

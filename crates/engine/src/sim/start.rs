@@ -98,7 +98,7 @@ impl World {
         for controller in 1..=setup.controllers {
             let node = NodeId::Controller(controller);
             for topic in &topics {
-                self.tell(node, Input::Command(NodeCommand::CreateTopic(topic.clone())), 0);
+                self.tell(node, Input::Command(NodeCommand::CreateTopic(topic.clone().into())), 0);
             }
             self.queue.push(0, Due::Start { node, cause: 0 });
         }

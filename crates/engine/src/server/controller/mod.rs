@@ -131,7 +131,7 @@ impl Controller {
         match command {
             NodeCommand::Admin(request) if self.is_active() => self.admin(&request, ctx),
             NodeCommand::CreateTopic(topic) => {
-                self.wanted.push(topic);
+                self.wanted.push(*topic);
                 if self.is_active() {
                     self.create_wanted(ctx);
                 }

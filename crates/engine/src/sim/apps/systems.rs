@@ -230,7 +230,7 @@ impl World {
             .filter(|topic| !self.topic_names.contains(&topic.name));
         for topic in missing.collect::<Vec<_>>() {
             for controller in (1..=self.setup.controllers).map(NodeId::Controller) {
-                self.order(controller, NodeCommand::CreateTopic(topic.clone()), cause);
+                self.order(controller, NodeCommand::CreateTopic(topic.clone().into()), cause);
             }
         }
     }

@@ -29,7 +29,7 @@ impl World {
         let racks = || self.cluster_brokers().filter_map(|broker| self.setup.rack_of(broker));
         let smallest = racks().min_by_key(|name| racks().filter(|other| other == name).count());
         let rack = rack.or(smallest).map(str::to_owned);
-        let newest = self.brokers().map(|broker| broker.version()).max();
+        let newest = self.brokers().map(crate::server::broker::Broker::version).max();
         let setup = Arc::make_mut(&mut self.setup);
         setup.brokers += 1;
         setup.racks.extend(rack);

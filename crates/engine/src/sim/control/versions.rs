@@ -1,6 +1,7 @@
 //! The two parts of an upgrade: restarts with another version, and updates of the feature levels.
 
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, NodeId};
+use crate::server::controller::Controller;
 use crate::sim::queue::Due;
 use crate::sim::{Node, ProcessState, World};
 use crate::trace::{Fields, ProcessFault};
@@ -38,7 +39,7 @@ impl World {
     /// An update of these levels.
     #[must_use]
     pub fn feature_update(&self, kind: UpgradeType, levels: Vec<(Feature, u8)>) -> FeatureUpdate {
-        let controllers = self.controllers().map(|controller| controller.version()).collect();
+        let controllers = self.controllers().map(Controller::version).collect();
         FeatureUpdate {
             kind,
             levels,

@@ -215,7 +215,7 @@ impl World {
             if matches!(node, NodeId::Controller(_)) {
                 for topic in self.topics_wanted() {
                     if !self.topic_names.contains(&topic.name) {
-                        self.order(node, NodeCommand::CreateTopic(topic), cause);
+                        self.order(node, NodeCommand::CreateTopic(topic.into()), cause);
                     }
                 }
             }

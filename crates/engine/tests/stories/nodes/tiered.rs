@@ -68,7 +68,7 @@ impl<'a> Player<'a> {
             "state" => self.state(step)?,
             "store" => self.set_store(step),
             "store_calls" => {
-                let recorded = fields(&step["result"]).flat_map(|(call, _)| comparable_call(call));
+                let recorded = fields(&step["result"]).filter_map(|(call, _)| comparable_call(call));
                 let played = self.store_calls();
                 self.compare(step, &json!(played), &json!(recorded.collect::<BTreeSet<_>>()));
                 return Ok(None);
@@ -183,7 +183,7 @@ impl<'a> Player<'a> {
             let broker = self.id_of(BrokerId(event.node.number()));
             let index = event.fact.partition().map_or(0, |partition| partition.index);
             let line = |call| format!("broker {broker}, partition {index}, segment {first}-{last}: {call}");
-            calls.iter().flat_map(|call| comparable_call(&line(call))).collect()
+            calls.iter().filter_map(|call| comparable_call(&line(call))).collect()
         };
         let events = self.program.world.trace().since(0);
         events.filter(|event| event.at > since_us).flat_map(calls).collect()

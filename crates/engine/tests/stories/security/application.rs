@@ -153,7 +153,7 @@ impl<'s> Application<'s> {
                 world.call_consumer(client, ConsumerCall::Seek(SeekTo::Earliest, self.partitions[0].topic));
             }
             Role::Consumer if step["assign"] == true => {
-                world.call_consumer(client, ConsumerCall::Assign(topics, partitions))
+                world.call_consumer(client, ConsumerCall::Assign(topics, partitions));
             }
             Role::Consumer => world.call_consumer(client, ConsumerCall::Subscribe(topics)),
             _ => {}
