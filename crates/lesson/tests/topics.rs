@@ -307,6 +307,8 @@ fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
         ("dead.letter.max.message.bytes", "500"),
         ("transaction.id.suffix", "none"),
         ("sink.name", "ledger"),
+        ("sasl.username", "shop"),
+        ("group.sasl.username", "alice"),
         ("created.by", "client"),
     ] {
         Setting::named(name).unwrap().apply(value, &mut setup).unwrap();

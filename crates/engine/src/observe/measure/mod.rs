@@ -214,7 +214,7 @@ mod tests {
         let world = World::new(&setup);
         let mut names = BTreeSet::new();
         // Processes already run before the first event.
-        let is_at_work = |name| ["live_brokers", "active_controller"].contains(&name);
+        let is_at_work = |name| ["live_brokers", "active_controller", "metadata_version"].contains(&name);
         for measure in Measure::all().filter(|measure| !is_at_work(measure.name)) {
             assert!(names.insert(measure.name));
             for (partition, key) in [(None, None), (Some(63), None), (None, Some("nobody"))] {

@@ -109,28 +109,33 @@ fn texts_only_use_values_of_their_command() {
     }
 }
 
+/// Whether the command is about rights, versions or the remote store.
+fn is_newest(command: &Command) -> bool {
+    use crate::trace::AdminCall::{CreateAcl, DeleteAcl, UpdateFeatures};
+    matches!(
+        command,
+        Command::Admin {
+            call: CreateAcl | DeleteAcl | UpdateFeatures,
+            ..
+        } | Command::Restart { .. }
+            | Command::Finalize(_)
+            | Command::StoreFails(_)
+            | Command::StoreWorks
+            | Command::SlowStore(_)
+    )
+}
+
 /// Links replay runs of earlier versions and compare their digests, so the digest of a command must not change.
 #[test]
 fn commands_keep_their_digest() {
-    let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| {
+    let digest_of_any = |is_wanted: &dyn Fn(&Command) -> bool| {
         let mut trace = Trace::new(1);
-        let is_for_versions = |command: &Command| {
-            let call = crate::trace::AdminCall::UpdateFeatures;
-            matches!(command, Command::Restart { .. } | Command::Finalize(_))
-                || matches!(command, Command::Admin { call: own, .. } if *own == call)
-        };
-        let is_for_store = |command: &Command| {
-            matches!(
-                command,
-                Command::StoreFails(_) | Command::StoreWorks | Command::SlowStore(_)
-            )
-        };
-        let is_old = |command: &Command| !is_for_versions(command) && !is_for_store(command);
-        for (_, command) in commands().filter(|(_, command)| is_wanted(command) && is_old(command)) {
+        for (_, command) in commands().filter(|(_, command)| is_wanted(command)) {
             trace.record(0, NodeId::User, 0, Fact::Commanded(command.fact()));
         }
         format!("{:016x}", trace.digest())
     };
+    let digest_of = |is_wanted: &dyn Fn(&Command) -> bool| digest_of_any(&|one| is_wanted(one) && !is_newest(one));
     let came_later = |command: &Command| {
         matches!(
             command,
@@ -192,6 +197,7 @@ fn commands_keep_their_digest() {
     assert_eq!(digest_of(&is_catch_up), "f3675fc93b735a74");
     assert_eq!(digest_of(&is_for_machines_or_client_ids), "902ef8e95b6c2c01");
     assert_eq!(digest_of(&came_later), "0c088569d2e209c2");
+    assert_eq!(digest_of_any(&is_newest), "37cca0cb39f48026");
 }
 
 #[test]

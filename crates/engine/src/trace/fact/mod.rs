@@ -288,8 +288,10 @@ mod tests {
             for field in named.filter(is_name) {
                 let is_part = matches!(*name, "Share" | "Work");
                 let is_exception = field == "exception" && fields.contains(&"why");
+                let is_of_right =
+                    ["user", "operation", "resource_type", "resource"].contains(&field) && fields.contains(&"right");
                 assert!(
-                    is_part || is_exception || fields.contains(&field),
+                    is_part || is_exception || is_of_right || fields.contains(&field),
                     "{name} has no field {field}"
                 );
             }
