@@ -38,7 +38,7 @@ pub(super) fn simulated(call: &Call, properties: &Fields, table: &'static str) -
     user.iter().for_each(|user| fields.set(USER, user));
     for (name, value) in properties.iter() {
         match ConfigDefinition::all(table).find(|definition| definition.name == name && name != USER) {
-            None if user.is_some() && (name.starts_with("sasl.") || name == "security.protocol") => {}
+            None if user.is_some() && (name.starts_with("sasl.") || name == Setting::SECURITY_PROTOCOL.name) => {}
             Some(definition) => {
                 let checked = definition.check(name, value.unwrap_or_default().trim());
                 fields.set(name, &checked.map_err(|message| Thrown::config(&message))?);

@@ -35,11 +35,6 @@ const LOGINS: [[&str; 4]; 6] = [
 fn start(id: &str) -> Cluster {
     let allows_everyone = id.starts_with("everyone");
     let mut cluster = Cluster::new(&format!("secured allow.everyone.if.no.acl.found={allows_everyone}"));
-    for acl in cluster.world.metadata().acls.clone().iter() {
-        cluster.world.command(&Command::for_acl(acl, false));
-        let delete = format!("alter-configs:users/{}:SCRAM-SHA-256", acl.user());
-        cluster.world.command(&parse_action(&delete).expect("an action"));
-    }
     for [file, mechanism, user, password] in LOGINS {
         cluster.must(&format!(
             "cat > {file}.properties <<'EOF'\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism={mechanism}\n\
@@ -67,6 +62,12 @@ fn start(id: &str) -> Cluster {
         let fields =
             format!("topic=orders,topic=payments,client.id=app,enable.auto.commit=false,group.protocol={protocol}");
         cluster.must(&format!("act console-consumer:{group}:{fields}"));
+    }
+    // The producers of the run have got users and rights.
+    for acl in cluster.world.metadata().acls.clone().iter() {
+        cluster.world.command(&Command::for_acl(acl, false));
+        let delete = format!("alter-configs:users/{}:SCRAM-SHA-256", acl.user());
+        cluster.world.command(&parse_action(&delete).expect("an action"));
     }
     cluster.wait(6 * SECOND);
     cluster
