@@ -85,6 +85,8 @@ pub enum TroubleKind {
     BrokerCutOff,
     /// The disk of a broker is full (a fault) or slow (a warning).
     DiskLimited,
+    /// The remote store of tiered storage refuses calls.
+    StoreFails,
     /// Any other cut of the network.
     NetworkCut,
     /// A producer, a member of a share group, a worker or a system around Kafka does not run.
@@ -133,6 +135,7 @@ impl TroubleKind {
             Self::BrokerDown => (Cluster, "broker down"),
             Self::BrokerCutOff => (Cluster, "broker cut off"),
             Self::DiskLimited => (Cluster, "disk limited"),
+            Self::StoreFails => (Cluster, "store fails"),
             Self::NetworkCut => (Cluster, "network cut"),
             Self::ProcessDown => (Systems, "process down"),
             Self::LagStays => (Reading, "lag stays"),

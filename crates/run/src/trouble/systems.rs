@@ -16,6 +16,10 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
             list.push(Trouble::new(TroubleKind::ProcessDown, severity, &sentence).at_nodes([node]));
         }
     }
+    if world.remote_store().has_fault() {
+        let sentence = "the remote store refuses calls";
+        list.push(Trouble::new(TroubleKind::StoreFails, Severity::Warning, sentence));
+    }
     if let Some(west) = world.region(Region::West)
         && !west.brokers().any(|broker| west.is_running(broker.id().into()))
     {

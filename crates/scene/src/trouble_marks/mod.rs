@@ -67,12 +67,18 @@ impl TroubleMark {
         own.map(Self::from).or_else(|| Self::from_worst(troubles))
     }
 
-    /// The worst trouble of what surrounds the brokers and the group: the network, other processes, another region.
+    /// The worst trouble of what surrounds the brokers and the group: the network, other processes, another region,
+    /// the remote store, and rights.
     pub fn from_surroundings(troubles: &Troubles) -> Option<Self> {
-        use TroubleKind::{NetworkCut, NetworkSlow, ProcessDown, RegionDown};
+        use TroubleKind::{NetworkCut, NetworkSlow, ProcessDown, Refused, RegionDown, StoreFails};
         let mut all = troubles.iter();
-        all.find(|trouble| matches!(trouble.kind, NetworkCut | NetworkSlow | ProcessDown | RegionDown))
-            .map(Self::from)
+        all.find(|trouble| {
+            matches!(
+                trouble.kind,
+                NetworkCut | NetworkSlow | ProcessDown | RegionDown | StoreFails | Refused
+            )
+        })
+        .map(Self::from)
     }
 
     fn with_waiting(mut self, records: u64) -> Self {

@@ -64,6 +64,18 @@ const FAULTS: &[(&str, &str, TroubleKind, &str)] = &[
     ),
     ("", "downstream:down", SinkDown, "downstream:up"),
     (
+        "remote.log.storage.system.enable=true;",
+        "store:down",
+        TroubleKind::StoreFails,
+        "store:up",
+    ),
+    (
+        "security.protocol=SASL_SSL;",
+        "remove-acl:app:operation=Read,topic=events",
+        TroubleKind::Refused,
+        "add-acl:app:operation=Read,topic=events",
+    ),
+    (
         TWO_REGIONS,
         "region:east:down",
         ClusterDown,
