@@ -9,7 +9,7 @@ use partitura_draw::{Ink, Point};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::PartitionView;
 use partitura_engine::server::controller::Controller;
-use partitura_engine::sim::{Command, NotDone};
+use partitura_engine::sim::Command;
 use partitura_engine::wire::KafkaVersion;
 use partitura_words::joined;
 
@@ -40,12 +40,12 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     // The minimum is shown when an ISR is smaller than the value in the files of the brokers.
     let is_short = |row: &PartitionView| row.isr.len() < world.setup().broker.min_insync_replicas.into();
     let may_tell = cluster.view.partitions.iter().any(is_short);
-    let is_refusal =
-        |last: &&NotDone| matches!(last.command, Command::Finalize(_)) && sheet.now < last.at_us + SHOWN_US;
-    if world.last_not_done().filter(is_refusal).is_some() {
+    if let Some(last) = world.last_not_done().filter(|last| sheet.now < last.at_us + SHOWN_US)
+        && let Command::Finalize(version) = last.command
+    {
         badges.push(Badge {
             is_filled: true,
-            ..Badge::new("✕ refused", Ink::Bad)
+            ..Badge::new(format!("✕ {} refused", version.name()), Ink::Bad)
         });
     } else if let Some(minimum) = world.metadata().configs.min_insync_replicas().filter(|_| may_tell) {
         let is_lower = minimum < world.setup().broker.min_insync_replicas;

@@ -65,7 +65,7 @@ struct Records {
 
 /// Draws the newest records of two kinds, the second on top. `copy` and the next number tell their tiles from others.
 /// The first `read` records of the first kind look read.
-fn heap(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: [Records; 2], read: u64, room: Rect, places: &Places) {
+fn heap(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read: u64, room: Rect, places: &Places) {
     let Some(&subject) = topic.keys().first().filter(|_| room.h >= 8.0) else {
         return;
     };
@@ -174,7 +174,7 @@ fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row
         }
     }
     if let Some(topic) = topic {
-        heap(sheet, topic, copy, kinds, 0, room, places);
+        heap(sheet, topic, copy, &kinds, 0, room, places);
     }
     if let [NodeId::Consumer(number)] = application.nodes[..] {
         sheet.target(Target::Consumer(number), rect);
@@ -234,7 +234,7 @@ fn topic(
             look: RecordLook::Plain,
             route,
         });
-        heap(sheet, topic, 3 * topic.topic as u16, kinds, read, room, places);
+        heap(sheet, topic, 3 * topic.topic as u16, &kinds, read, room, places);
         let words = format!("The topic {name} has got {}.", counted(stored, "record"));
         sheet.part(name, rect, words, Click::to(Destination::flow(topic)));
     }

@@ -38,12 +38,13 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
         }
     }
     let width = places.tile * 0.55;
-    let shapes = vec![
-        Ink::Edge.stroke(1.2).dashed().path(idle),
-        Ink::Bad.stroke(1.8).dashed().path(barred),
-        Ink::Bad.stroke(width).faded(0.4).path(stopped),
-        Ink::Ok.stroke(width).faded(0.45).path(live),
-        Ink::Ok.stroke(width * 0.4).path(arrows),
+    let paths = [
+        (Ink::Edge.stroke(1.2).dashed(), idle),
+        (Ink::Bad.stroke(1.8).dashed(), barred),
+        (Ink::Bad.stroke(width).faded(0.4), stopped),
+        (Ink::Ok.stroke(width).faded(0.45), live),
+        (Ink::Ok.stroke(width * 0.4), arrows),
     ];
-    sheet.layer("roads", shapes);
+    let drawn = paths.into_iter().filter(|(_, path)| !path.is_empty());
+    sheet.layer("roads", drawn.map(|(paint, path)| paint.path(path)).collect());
 }

@@ -53,7 +53,7 @@ fn runs_of_other_shapes_are_legible() {
 fn why_last(playback: &Playback, is_wanted: fn(&Fact) -> bool) -> Explanation {
     let run = playback.runs().or_left(Side::Left);
     let events = run.world().trace().since(0);
-    explain(run, events.filter(|event| is_wanted(&event.fact)).last().unwrap())
+    explain(run, events.rev().find(|event| is_wanted(&event.fact)).unwrap())
 }
 
 fn is_exception(fact: &Fact) -> bool {
