@@ -2,6 +2,7 @@
 
 use crate::client_ids::{act, world_with};
 use partitura_engine::base::NodeId;
+use partitura_engine::sim::Command;
 use partitura_engine::trace::Fact;
 use serde_json::Value;
 
@@ -22,7 +23,7 @@ fn throttles_ms(quotas: &[Value], writes: &[Value]) -> Vec<u64> {
         .to_owned();
     for (topic, write) in writes.iter().enumerate() {
         let [user, id] = ["user", "client_id"].map(|field| write[field].as_str().unwrap());
-        let own = format!("sasl.username={user} client.id={id} value.bytes=200000");
+        let own = format!("sasl.username={user} client.id={id}");
         settings.extend(own.split(' ').map(|setting| format!(" t{topic}/{setting}")));
     }
     let mut world = world_with("t0", &settings).unwrap();
@@ -31,7 +32,9 @@ fn throttles_ms(quotas: &[Value], writes: &[Value]) -> Vec<u64> {
     }
     world.run_until(4_000_000);
     for topic in 0..writes.len() {
-        act(&mut world, 4, &format!("t{topic}/send:v"));
+        let (key, value, partition) = (None, "v".repeat(200_000), None);
+        let (name, command) = (format!("t{topic}"), Box::new(Command::Send { key, value, partition }));
+        world.command(&Command::For { name, command });
         world.run_until(world.now() + 50_000);
     }
     let throttle_ms = |topic: usize| {
