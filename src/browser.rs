@@ -244,3 +244,10 @@ pub fn bring_into_view(node: &NodeRef) {
         element.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }
+
+/// Gives an element the keyboard focus, and scrolls nothing.
+pub fn focus_in_place(element: &web_sys::HtmlElement) {
+    let options = web_sys::FocusOptions::new();
+    options.set_prevent_scroll(true);
+    _ = element.focus_with_options(&options);
+}

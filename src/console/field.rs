@@ -1,9 +1,10 @@
 //! The line that the person types, and the keys that work in it.
 
 use super::state::ConsoleMsg;
+use crate::browser::focus_in_place;
 use partitura_console::Prompt;
 use wasm_bindgen::JsCast;
-use web_sys::{ClipboardEvent, FocusOptions, HtmlInputElement};
+use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
 /// Reads and writes the field. The browser keeps its text, because completing and pasting depend on its cursor.
@@ -47,10 +48,8 @@ impl FieldHandle {
 
     /// Moves the focus into the field, and leaves the output where the person has scrolled it.
     pub fn focus(&self) {
-        let options = FocusOptions::new();
-        options.set_prevent_scroll(true);
         if let Some(input) = self.input() {
-            let _ = input.focus_with_options(&options);
+            focus_in_place(&input);
         }
     }
 }

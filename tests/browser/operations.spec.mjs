@@ -1,7 +1,19 @@
 // Running a cluster: an upgrade in the grid of brokers, and the lamps of the alerts.
 
 import { layer } from "./flow.mjs";
-import { arrive, expect, expectAccessibleInBothThemes, id, open, playFast, playUntil, test } from "./support.mjs";
+import {
+  arrive,
+  expect,
+  expectAccessibleInBothThemes,
+  frames,
+  id,
+  open,
+  pause,
+  phone,
+  playFast,
+  playUntil,
+  test,
+} from "./support.mjs";
 
 const causes = (page) => page.getByRole("complementary", { name: /^Settings/ });
 
@@ -33,4 +45,29 @@ test("a disk that is nearly full lights its lamp beside the disks", async ({ pag
   await expect(id(page, "stage-summary")).toContainText(/Its disk is \d\d % full/);
   await playFast(page);
   await playUntil(page, (expect) => expect(id(page, "why-disk-used-percent")).toBeVisible());
+});
+
+test("a click takes a right away, and another one gives it back", async ({ page }) => {
+  await open(page, "./#v1;scenario=empty-cluster;security.protocol=SASL_SSL;room=security;at=5.000");
+  const right = id(page, "right-0-producers of events");
+  for (const [entry, action] of [
+    ["Take it away", /=remove-acl/],
+    ["Give it", /=add-acl/],
+  ]) {
+    await right.click();
+    await page.getByRole("menuitem", { name: entry }).click();
+    await expect(page).toHaveURL(action);
+    await playFast(page);
+    await frames(page, 10);
+    await pause(page);
+  }
+});
+
+test("on a phone, an exception leads to the missing right and its command", async ({ page }) => {
+  await page.setViewportSize(phone);
+  await open(page, "./#v1;scenario=rights;room=security;at=78.000");
+  await id(page, "exception-consumers of billing").click();
+  await arrive(page);
+  await expect(id(page, "why-right")).toContainText("--operation Describe");
+  await expect(id(page, "why-right")).toBeInViewport();
 });

@@ -1,5 +1,6 @@
 //! *Why did this happen?*: shows the event and, below it, its chain of causes.
 
+use crate::browser::{bring_into_view, focus_in_place};
 use partitura_engine::base::Micros;
 use partitura_run::why::{Cause, ChainEnd, ChainLink, RightStatus};
 use partitura_scene::panel::events::Explanation;
@@ -44,9 +45,9 @@ pub fn WhyPanel(props: &WhyProps) -> Html {
     // Moves the focus to the explanation, for keyboard users and small screens.
     let section = use_node_ref();
     use_effect_with((props.explanation.clone(), section.clone()), |(_, section)| {
-        if let Some(section) = section.cast::<HtmlElement>() {
-            let _ = section.focus();
-        }
+        // By itself, a browser would show the middle of a long chain. The answer is at its top.
+        section.cast::<HtmlElement>().iter().for_each(focus_in_place);
+        bring_into_view(section);
     });
     let on_key = {
         let on_close = props.on_close.clone();
