@@ -9,14 +9,14 @@ use crate::{Checker, PartitionHistory, Waiver};
 use partitura_engine::apps::application::CopyConfig;
 use partitura_engine::apps::systems::SCHEMAS_TOPIC;
 use partitura_engine::apps::workload::ProducerClock;
-use partitura_engine::base::{EventId, Micros, NodeId, Offset, PartitionId};
+use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::{LogConfig, TransactionMetadata, TransactionState};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView};
 use partitura_engine::server::broker::Broker;
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, is_internal_topic, partition_of};
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::Fact;
-use partitura_engine::wire::{Acks, OffsetSpec, PartitionState};
+use partitura_engine::wire::{Acks, Api, OffsetSpec, PartitionState};
 use std::collections::BTreeMap;
 
 /// The first thing that has not recovered after a storm, when all processes and links work and no producer sends.
@@ -313,8 +313,8 @@ fn unread(world: Focus, view: &ClusterView, reads_count: bool) -> Option<String>
 }
 
 /// Whether the consumer's position counts instead of the committed offset. Without new records a consumer does not
-/// commit again. So the committed offset may stay behind when commits were lost, timed out or were overtaken by an
-/// older one, when a consumer was reset to the end of an empty partition, and when the last offsets have no records.
+/// commit again. So the committed offset may stay behind when commits were lost, refused, timed out or overtaken by
+/// an older one, when a consumer was reset to the end of an empty partition, and when the last offsets have no records.
 fn reads_count(world: Focus, checker: &Checker) -> bool {
     let is_output = world.setup().writers_of(world.topic).next().is_some();
     let has_gaps =
@@ -329,6 +329,21 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
         || skips(world)
         || world.reads().commits_timed_out > 0
         || was_overtaken(world)
+        || lacked_right_to_commit(world)
+}
+
+/// Whether a commit of one of the group's consumers was refused for a missing right.
+fn lacked_right_to_commit(focus: Focus) -> bool {
+    let (world, ids) = (focus.world(), group_ids(focus));
+    world.trace().since(0).any(|event| match event.fact {
+        Fact::CoordinatorRefused {
+            api: Api::OffsetCommit,
+            error: ErrorCode::GroupAuthorizationFailed | ErrorCode::TopicAuthorizationFailed,
+        } => world
+            .group_of(event.node)
+            .is_some_and(|group| ids.iter().any(|id| **id == **group)),
+        _ => false,
+    })
 }
 
 /// The ids of a group, and of those that read its retry topics and its dead letters.

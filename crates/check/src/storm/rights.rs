@@ -2,10 +2,11 @@
 //! own, so that the rest of the storm does not change.
 
 use super::draw::Draw;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{Micros, NodeId};
+use partitura_engine::client::producer::Producer;
 use partitura_engine::setup::{Setup, parse_action};
-use partitura_engine::sim::Command;
-use partitura_engine::trace::AdminCall;
+use partitura_engine::sim::{Command, ProcessState, World};
+use partitura_engine::trace::{AdminCall, ProcessFault};
 use partitura_engine::wire::{Acl, AclOperation, Login};
 
 /// Percentage of storms with a secured cluster.
@@ -73,6 +74,26 @@ pub(super) fn ending(fault: &Command) -> Option<Command> {
 /// Whether the action changes an ACL of a topic.
 pub(super) fn may_hide_topic(action: &Command) -> bool {
     matches!(action, Command::Admin { call: AdminCall::CreateAcl | AdminCall::DeleteAcl, value, .. } if value.get("topic").is_some())
+}
+
+/// Restarts each consumer whose own producer was refused at its first sign-in. Java's never writes after that
+/// (the recorded story `password-comes-late`), so the consumer would wait for its copies for ever.
+pub(super) fn restarts(world: &World) -> Vec<Command> {
+    let is_stuck = |number: &u8| {
+        world
+            .producer_of_consumer(*number)
+            .is_some_and(Producer::has_given_up_id)
+    };
+    let restart = |node| {
+        let faults = match world.process_state(node) {
+            ProcessState::Running => &[ProcessFault::Crash, ProcessFault::Start][..],
+            ProcessState::ShuttingDown => &[ProcessFault::Crash],
+            _ => &[],
+        };
+        faults.iter().map(move |&fault| Command::Process { node, fault })
+    };
+    let stuck = (1..=u8::MAX).filter(is_stuck);
+    stuck.map(NodeId::Consumer).flat_map(restart).collect()
 }
 
 /// Gives all rights and passwords back.

@@ -40,6 +40,11 @@ impl Refusals {
 }
 
 impl Producer {
+    /// Whether it was refused at its first sign-in, and so never writes. Only a new producer helps.
+    pub fn has_given_up_id(&self) -> bool {
+        self.refusals.has_given_up_id
+    }
+
     /// Continues with another login, as a new process would.
     pub(super) fn set_login(&mut self, login: Arc<Login>) {
         self.requests.set_login(login);

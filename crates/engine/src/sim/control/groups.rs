@@ -7,6 +7,7 @@ use crate::apps::application::{Downstream, Role};
 use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{EventId, KeyId, NodeId, Random};
 use crate::client::consumer::Consumer;
+use crate::client::producer::Producer;
 use crate::server::broker::Broker;
 use crate::server::coordinator::Group;
 use crate::setup::Limits;
@@ -157,6 +158,13 @@ impl World {
     pub fn consumer_app(&self, number: u8) -> Option<&ConsumerApp> {
         let place = usize::from(number).checked_sub(1)?;
         self.nodes.consumers.get(place).map(|(app, _)| app)
+    }
+
+    /// The producer in the process of that consumer, for its copies or its results.
+    #[must_use]
+    pub fn producer_of_consumer(&self, number: u8) -> Option<&Producer> {
+        let place = usize::from(number).checked_sub(1)?;
+        self.nodes.relays.get(place)?.as_ref().map(|(producer, _)| producer)
     }
 
     /// The consumers of a group with their numbers, running or not.
