@@ -1,4 +1,4 @@
-//! Kafka's error codes, as far as the simulation uses them.
+//! Kafka's error codes.
 
 use std::fmt;
 
@@ -7,6 +7,7 @@ macro_rules! errors {
         /// The error of a response, with Kafka's code and name (`org.apache.kafka.common.protocol.Errors`).
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[repr(i16)]
+        #[allow(missing_docs)] // Each has Kafka's name.
         pub enum ErrorCode {
             $($(#[$doc])* $name = $code,)*
         }
@@ -184,6 +185,71 @@ errors! {
     InvalidTopicException = 17, "INVALID_TOPIC_EXCEPTION", false, false;
     /// The `group.id` is empty.
     InvalidGroupId = 24, "INVALID_GROUP_ID", false, false;
+
+    // Only real clients get the others. A test can inject each of them.
+    CorruptMessage = 2, "CORRUPT_MESSAGE", true, false;
+    InvalidFetchSize = 4, "INVALID_FETCH_SIZE", false, false;
+    BrokerNotAvailable = 8, "BROKER_NOT_AVAILABLE", false, false;
+    ReplicaNotAvailable = 9, "REPLICA_NOT_AVAILABLE", true, true;
+    StaleControllerEpoch = 11, "STALE_CONTROLLER_EPOCH", false, false;
+    OffsetMetadataTooLarge = 12, "OFFSET_METADATA_TOO_LARGE", false, false;
+    InvalidRequiredAcks = 21, "INVALID_REQUIRED_ACKS", false, false;
+    InvalidCommitOffsetSize = 28, "INVALID_COMMIT_OFFSET_SIZE", false, false;
+    UnsupportedSaslMechanism = 33, "UNSUPPORTED_SASL_MECHANISM", false, false;
+    IllegalSaslState = 34, "ILLEGAL_SASL_STATE", false, false;
+    UnsupportedForMessageFormat = 43, "UNSUPPORTED_FOR_MESSAGE_FORMAT", false, false;
+    SecurityDisabled = 54, "SECURITY_DISABLED", false, false;
+    OperationNotAttempted = 55, "OPERATION_NOT_ATTEMPTED", false, false;
+    KafkaStorageError = 56, "KAFKA_STORAGE_ERROR", true, true;
+    LogDirNotFound = 57, "LOG_DIR_NOT_FOUND", false, false;
+    ReassignmentInProgress = 60, "REASSIGNMENT_IN_PROGRESS", false, false;
+    DelegationTokenAuthDisabled = 61, "DELEGATION_TOKEN_AUTH_DISABLED", false, false;
+    DelegationTokenNotFound = 62, "DELEGATION_TOKEN_NOT_FOUND", false, false;
+    DelegationTokenOwnerMismatch = 63, "DELEGATION_TOKEN_OWNER_MISMATCH", false, false;
+    DelegationTokenRequestNotAllowed = 64, "DELEGATION_TOKEN_REQUEST_NOT_ALLOWED", false, false;
+    DelegationTokenAuthorizationFailed = 65, "DELEGATION_TOKEN_AUTHORIZATION_FAILED", false, false;
+    DelegationTokenExpired = 66, "DELEGATION_TOKEN_EXPIRED", false, false;
+    InvalidPrincipalType = 67, "INVALID_PRINCIPAL_TYPE", false, false;
+    FetchSessionIdNotFound = 70, "FETCH_SESSION_ID_NOT_FOUND", true, false;
+    InvalidFetchSessionEpoch = 71, "INVALID_FETCH_SESSION_EPOCH", true, false;
+    ListenerNotFound = 72, "LISTENER_NOT_FOUND", true, true;
+    TopicDeletionDisabled = 73, "TOPIC_DELETION_DISABLED", false, false;
+    UnsupportedCompressionType = 76, "UNSUPPORTED_COMPRESSION_TYPE", false, false;
+    ThrottlingQuotaExceeded = 89, "THROTTLING_QUOTA_EXCEEDED", true, false;
+    ResourceNotFound = 91, "RESOURCE_NOT_FOUND", false, false;
+    DuplicateResource = 92, "DUPLICATE_RESOURCE", false, false;
+    UnacceptableCredential = 93, "UNACCEPTABLE_CREDENTIAL", false, false;
+    InconsistentVoterSet = 94, "INCONSISTENT_VOTER_SET", false, false;
+    FeatureUpdateFailed = 96, "FEATURE_UPDATE_FAILED", false, false;
+    PrincipalDeserializationFailure = 97, "PRINCIPAL_DESERIALIZATION_FAILURE", false, false;
+    SnapshotNotFound = 98, "SNAPSHOT_NOT_FOUND", false, false;
+    PositionOutOfRange = 99, "POSITION_OUT_OF_RANGE", false, false;
+    UnknownTopicId = 100, "UNKNOWN_TOPIC_ID", true, true;
+    InconsistentTopicId = 103, "INCONSISTENT_TOPIC_ID", true, true;
+    InconsistentClusterId = 104, "INCONSISTENT_CLUSTER_ID", false, false;
+    TransactionalIdNotFound = 105, "TRANSACTIONAL_ID_NOT_FOUND", false, false;
+    FetchSessionTopicIdError = 106, "FETCH_SESSION_TOPIC_ID_ERROR", true, false;
+    MismatchedEndpointType = 114, "MISMATCHED_ENDPOINT_TYPE", false, false;
+    UnsupportedEndpointType = 115, "UNSUPPORTED_ENDPOINT_TYPE", false, false;
+    UnknownControllerId = 116, "UNKNOWN_CONTROLLER_ID", false, false;
+    UnknownSubscriptionId = 117, "UNKNOWN_SUBSCRIPTION_ID", false, false;
+    TelemetryTooLarge = 118, "TELEMETRY_TOO_LARGE", false, false;
+    InvalidRegistration = 119, "INVALID_REGISTRATION", false, false;
+    ShareSessionNotFound = 122, "SHARE_SESSION_NOT_FOUND", true, false;
+    InvalidShareSessionEpoch = 123, "INVALID_SHARE_SESSION_EPOCH", true, false;
+    FencedStateEpoch = 124, "FENCED_STATE_EPOCH", false, false;
+    InvalidVoterKey = 125, "INVALID_VOTER_KEY", false, false;
+    DuplicateVoter = 126, "DUPLICATE_VOTER", false, false;
+    VoterNotFound = 127, "VOTER_NOT_FOUND", false, false;
+    InvalidRegularExpression = 128, "INVALID_REGULAR_EXPRESSION", false, false;
+    RebootstrapRequired = 129, "REBOOTSTRAP_REQUIRED", false, false;
+    StreamsInvalidTopology = 130, "STREAMS_INVALID_TOPOLOGY", false, false;
+    StreamsInvalidTopologyEpoch = 131, "STREAMS_INVALID_TOPOLOGY_EPOCH", false, false;
+    StreamsTopologyFenced = 132, "STREAMS_TOPOLOGY_FENCED", false, false;
+    ShareSessionLimitReached = 133, "SHARE_SESSION_LIMIT_REACHED", true, false;
+    GroupDeletionFailed = 134, "GROUP_DELETION_FAILED", false, false;
+    StreamsTopologyDescriptionUpdateFailed = 135, "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED", false, false;
+    ControllerIdNotRegistered = 136, "CONTROLLER_ID_NOT_REGISTERED", false, false;
 }
 
 impl ErrorCode {
