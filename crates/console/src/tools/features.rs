@@ -1,15 +1,13 @@
-//! `kafka-features` (`FeatureCommand`), with the words of the controller (`FeatureControlManager`).
+//! `kafka-features` (`FeatureCommand`).
 
-use super::metadata_quorum::controller_id;
 use super::{Tool, message_and_trace, misread_with_trace};
 use crate::call::Call;
 use crate::subcommands::Syntax;
 use crate::thrown::{Outcome, Stop, Thrown};
-use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::server::controller::Controller;
 use partitura_engine::trace::{AdminCall, Fields};
 use partitura_engine::wire::{
-    AdminApi, Feature, FeatureRefusal, KafkaVersion, METADATA_VERSIONS, UpgradeType, metadata_level, metadata_name,
+    AdminApi, Feature, KafkaVersion, METADATA_VERSIONS, UpgradeType, metadata_level, metadata_name,
 };
 use std::collections::BTreeMap;
 
@@ -128,7 +126,7 @@ fn describe(call: &Call) -> Outcome {
     let (world, id) = (call.world(), call.options.number("node-id")?);
     let (version, levels, epoch) = if call.options.has("bootstrap-controller") {
         call.need_controller("describeFeatures")?;
-        let is_named = |one: &&Controller| id == Some(controller_id(call, one.number()).into());
+        let is_named = |one: &&Controller| id == Some(world.setup().controller_id(one.number()).into());
         let controller = world.controllers().find(is_named).or(world.quorum_leader());
         let controller = controller.ok_or(Stop::Exit(1))?;
         (controller.version(), controller.features(), controller.image().offset)
@@ -186,7 +184,8 @@ fn update(call: &mut Call, command: &str) -> Outcome {
         _ => UpgradeType::Downgrade,
     };
     call.need_controller("updateFeatures")?;
-    let (reasons, is_dry) = (refusals(call, kind, &wanted)?, call.options.has("dry-run"));
+    let reasons = call.world().refused_features(kind, &wanted).ok_or(Stop::Exit(1))?;
+    let is_dry = call.options.has("dry-run");
     let mut fields = Fields::default();
     for (name, level) in wanted.iter().filter(|(name, _)| Feature::named(name).is_some()) {
         fields.set(name, level);
@@ -213,72 +212,4 @@ fn update(call: &mut Call, command: &str) -> Outcome {
         0 => Ok(()),
         failed => terse(call, &format!("{failed} out of {} operation(s) failed.", wanted.len())),
     }
-}
-
-/// The message for each feature that fails. From 4.0 on, one refusal fails all.
-fn refusals(call: &Call, kind: UpgradeType, wanted: &Levels) -> Outcome<BTreeMap<String, String>> {
-    let controller = call.world().quorum_leader().ok_or(Stop::Exit(1))?;
-    let known = wanted
-        .iter()
-        .filter_map(|(name, level)| Some((Feature::named(name)?, *level)));
-    let refused = controller.refused_features(&call.world().feature_update(kind, known.collect()));
-    let local = NodeId::Controller(controller.number());
-    let unknown = wanted
-        .iter()
-        .filter(|(name, level)| Feature::named(name).is_none() && **level > 0);
-    let unknown = unknown.map(|(name, level)| {
-        (
-            &**name,
-            *level,
-            FeatureRefusal::Unsupported(local, controller.version()),
-        )
-    });
-    let refused = refused
-        .into_iter()
-        .map(|(feature, level, why)| (feature.name(), level, why));
-    let mut reasons = refused
-        .chain(unknown)
-        .map(|(name, level, why)| (name.to_owned(), message(call, kind, (name, level), why)));
-    if controller.version() == KafkaVersion::V3_9 {
-        return Ok(reasons.collect());
-    }
-    let Some((_, first)) = reasons.next() else {
-        return Ok(BTreeMap::new());
-    };
-    let all = format!("The update failed for all features since the following feature had an error: {first}");
-    Ok(wanted.keys().map(|name| (name.clone(), all.clone())).collect())
-}
-
-fn message(call: &Call, kind: UpgradeType, (name, level): (&str, u8), why: FeatureRefusal) -> String {
-    let reason = match why {
-        FeatureRefusal::Unsupported(node, version) => {
-            let who = match node {
-                NodeId::Broker(number) => format!("Broker {}", call.id(BrokerId(number))),
-                _ if call.world().active_controller() == Some(node.number()) => {
-                    format!("Local controller {}", controller_id(call, node.number()))
-                }
-                _ => format!("Controller {}", controller_id(call, node.number())),
-            };
-            match Feature::named(name).map(|feature| version.supported(feature).into_inner()) {
-                Some((least, most @ 1..)) => format!("{who} only supports versions {least}-{most}"),
-                _ => format!("{who} does not support this feature."),
-            }
-        }
-        FeatureRefusal::IsLower => "Can't downgrade the version of this feature without setting the upgrade type to \
-                                    either safe or unsafe downgrade."
-            .to_owned(),
-        FeatureRefusal::IsHigher => "Can't downgrade to a newer version.".to_owned(),
-        FeatureRefusal::IsFinal => "Can't downgrade the version of this feature.".to_owned(),
-        FeatureRefusal::Needs(needed) => {
-            format!("{name} could not be set to {level} because it depends on metadata.version level {needed}")
-        }
-        FeatureRefusal::LosesMetadata(now) => {
-            let reason = match kind {
-                UpgradeType::UnsafeDowngrade => "Unsafe metadata downgrade is not supported in this version.",
-                _ => "Refusing to perform the requested downgrade because it might delete metadata information.",
-            };
-            return format!("Unsupported metadata.version downgrade from {now} to {level}. {reason}");
-        }
-    };
-    format!("Invalid update version {level} for feature {name}. {reason}")
 }

@@ -7,7 +7,7 @@ use crate::hosts::CONTROLLER_PORT;
 use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
 use crate::thrown::{Outcome, Stop, Thrown};
-use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::observe::QuorumReplica;
 use partitura_engine::wire::AdminApi;
 use partitura_words::joined;
 
@@ -38,15 +38,6 @@ static SYNTAX: Syntax = Syntax {
 
 const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 const NO_DIRECTORY: &str = "AAAAAAAAAAAAAAAAAAAAAA";
-
-/// A copy of the metadata log.
-struct Replica {
-    id: u32,
-    /// -1 before its first fetch from this leader.
-    log_end: i64,
-    fetched_us: Option<Micros>,
-    status: &'static str,
-}
 
 fn run(call: &mut Call) -> Outcome {
     let command = SYNTAX.parse(call)?;
@@ -111,43 +102,9 @@ fn run(call: &mut Call) -> Outcome {
     }
 }
 
-/// A controller has the id of its broker if they share a process. Others count on after the brokers.
-pub(super) fn controller_id(call: &Call, number: u8) -> u32 {
-    let setup = call.world().setup();
-    call.id(BrokerId(if setup.combined { number } else { setup.brokers + number }))
-}
-
-/// The leader first, then the followers, then the brokers that only observe.
-fn replicas(call: &Call) -> Outcome<Vec<Replica>> {
+fn replicas(call: &Call) -> Outcome<Vec<QuorumReplica>> {
     call.need_controller("describeMetadataQuorum")?;
-    let world = call.world();
-    let leader = world.quorum_leader().ok_or(Stop::Exit(1))?;
-    let followers = leader.followers();
-    let mut replicas = vec![Replica {
-        id: controller_id(call, leader.number()),
-        log_end: leader.log_end().cast_signed(),
-        fetched_us: Some(world.now()),
-        status: "Leader",
-    }];
-    replicas.extend(followers.into_iter().map(|(number, log_end, heard_us)| Replica {
-        id: controller_id(call, number),
-        log_end: log_end.map_or(-1, u64::cast_signed),
-        fetched_us: log_end.map(|_| heard_us),
-        status: "Follower",
-    }));
-    let setup = world.setup();
-    let observers = (if setup.combined { setup.controllers + 1 } else { 1 }..=setup.brokers).map(BrokerId);
-    replicas.extend(
-        observers
-            .filter_map(|broker| world.running_broker(broker))
-            .map(|broker| Replica {
-                id: call.id(broker.id()),
-                log_end: broker.image().offset.cast_signed(),
-                fetched_us: Some(world.now()),
-                status: "Observer",
-            }),
-    );
-    Ok(replicas)
+    call.world().quorum_replicas().ok_or(Stop::Exit(1))
 }
 
 fn status(call: &Call) -> Outcome {
@@ -164,7 +121,10 @@ fn status(call: &Call) -> Outcome {
         }
     });
     let voter = |number: u8| {
-        let (id, port) = (controller_id(call, number), CONTROLLER_PORT + u32::from(number) - 1);
+        let (id, port) = (
+            call.world().setup().controller_id(number),
+            CONTROLLER_PORT + u32::from(number) - 1,
+        );
         format!("{{\"id\": {id}, \"endpoints\": [\"CONTROLLER://localhost:{port}\"]}}")
     };
     let observers = replicas.iter().filter(|replica| replica.status == "Observer");
@@ -189,7 +149,7 @@ fn status(call: &Call) -> Outcome {
     Ok(())
 }
 
-fn directory(replica: &Replica) -> String {
+fn directory(replica: &QuorumReplica) -> String {
     if replica.status == "Observer" {
         super::uuid(&replica.id.to_string())
     } else {
@@ -199,7 +159,7 @@ fn directory(replica: &Replica) -> String {
 
 fn replication(call: &Call) -> Outcome {
     let replicas = replicas(call)?;
-    let line = |replica: &Replica| {
+    let line = |replica: &QuorumReplica| {
         let time = match replica.fetched_us {
             None => "-1".to_owned(),
             Some(at) if call.options.has("human-readable") => format!("{} ms ago", (call.world().now() - at) / 1_000),

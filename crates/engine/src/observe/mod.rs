@@ -4,6 +4,7 @@
 
 mod configs;
 mod drain;
+mod features;
 mod flights;
 mod group_reads;
 mod group_waits;
@@ -12,6 +13,7 @@ mod heat;
 mod measure;
 mod merge;
 mod never_read;
+mod quorum;
 mod retries;
 mod share_groups;
 mod snapshot;
@@ -25,6 +27,7 @@ pub use group_reads::GroupReads;
 pub use group_waits::GroupWaits;
 pub use measure::{Better, Condition, Measure, MeasureScope, Readings, Unit};
 pub use merge::MergedSubject;
+pub use quorum::QuorumReplica;
 pub use retries::{EffectFigures, FailedView, RetriesView, TierView};
 pub use share_groups::{ShareGroupView, ShareMemberView, SharePartitionView, SharedRecordView};
 pub use system_figures::DatabaseAgreement;

@@ -174,6 +174,13 @@ impl Setup {
             .at_most(Feature::Transaction, self.broker.groups.transactions.version)
     }
 
+    /// The `node.id` of a controller: that of its broker if they share a process. Others count on after the brokers.
+    #[must_use]
+    pub fn controller_id(&self, number: u8) -> u32 {
+        let place = if self.combined { number } else { self.brokers + number };
+        self.broker_ids.of(crate::base::BrokerId(place))
+    }
+
     /// The index of the topic with that name.
     #[must_use]
     pub fn find_topic(&self, name: &str) -> Option<usize> {

@@ -1,0 +1,49 @@
+//! The copies of the metadata log, as DescribeQuorum shows them (KIP-595).
+
+use crate::base::{BrokerId, Micros};
+use crate::sim::World;
+
+/// A node with a copy of the metadata log.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct QuorumReplica {
+    /// Its `node.id`.
+    pub id: u32,
+    /// The end of its copy; -1 before its first fetch from this leader.
+    pub log_end: i64,
+    /// The time of its last fetch.
+    pub fetched_us: Option<Micros>,
+    /// `Leader`, `Follower` or `Observer`.
+    pub status: &'static str,
+}
+
+impl World {
+    /// The leader first, then the followers, then the brokers that only observe. `None` without a leader.
+    #[must_use]
+    pub fn quorum_replicas(&self) -> Option<Vec<QuorumReplica>> {
+        let (leader, setup) = (self.quorum_leader()?, self.setup());
+        let mut replicas = vec![QuorumReplica {
+            id: setup.controller_id(leader.number()),
+            log_end: leader.log_end().cast_signed(),
+            fetched_us: Some(self.now()),
+            status: "Leader",
+        }];
+        for (number, log_end, heard_us) in leader.followers() {
+            replicas.push(QuorumReplica {
+                id: setup.controller_id(number),
+                log_end: log_end.map_or(-1, u64::cast_signed),
+                fetched_us: log_end.map(|_| heard_us),
+                status: "Follower",
+            });
+        }
+        let observers = (if setup.combined { setup.controllers + 1 } else { 1 }..=setup.brokers).map(BrokerId);
+        for broker in observers.filter_map(|broker| self.running_broker(broker)) {
+            replicas.push(QuorumReplica {
+                id: setup.broker_ids.of(broker.id()),
+                log_end: broker.image().offset.cast_signed(),
+                fetched_us: Some(self.now()),
+                status: "Observer",
+            });
+        }
+        Some(replicas)
+    }
+}
