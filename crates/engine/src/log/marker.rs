@@ -1,12 +1,13 @@
 //! Control records: the markers that end a transaction in a partition (KIP-98).
 
 use crate::base::{ProducerEpoch, ProducerId};
+use serde::{Deserialize, Serialize};
 
 /// Counts the leaders of a partition of `__transaction_state`.
 pub(crate) type CoordinatorEpoch = u32;
 
 /// The end of a transaction in one partition (`EndTransactionMarker`). It uses up one offset.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Marker {
     /// The transaction's producer.
     pub producer_id: ProducerId,

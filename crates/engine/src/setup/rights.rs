@@ -106,7 +106,11 @@ impl Setup {
     /// them, too, because it connects, and may get work at any moment.
     #[must_use]
     pub fn least_rights(&self) -> Vec<Acl> {
-        let has_clients = |group: usize| !self.is_spare_group(group) || self.groups[group].application.sends_on();
+        let has_clients = |group: usize| match self.serves_clients {
+            // The first ACL of a topic would lock the real clients out.
+            true => self.groups[group].consumers > 0,
+            false => !self.is_spare_group(group) || self.groups[group].application.sends_on(),
+        };
         without_purposes(self.needs(&|_| true, &has_clients, &|_| true))
     }
 

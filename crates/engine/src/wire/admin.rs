@@ -1,6 +1,6 @@
 //! Requests of an administrator that a broker forwards to the active controller (KIP-590).
 
-use super::{Acl, ConfigEntry};
+use super::{Acl, ConfigEntry, FeatureUpdate};
 use crate::base::{BrokerId, ErrorCode, PartitionId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -46,6 +46,8 @@ pub enum ForwardedRequest {
         /// Whether it is added, or else removed.
         is_added: bool,
     },
+    /// `UpdateFeatures`.
+    UpdateFeatures(FeatureUpdate),
     /// `ElectLeaders`.
     ElectLeader {
         /// The partition.

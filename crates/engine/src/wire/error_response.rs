@@ -1,11 +1,21 @@
-//! The response to a request that fails as a whole (`AbstractRequest.getErrorResponse`).
+//! The response to a request that fails, as a whole or in part (`AbstractRequest.getErrorResponse`).
 
 use super::{
-    Api, ConsumerGroupHeartbeatResponse, FetchResponse, FindCoordinatorResponse, InitProducerIdResponse,
-    JoinGroupResponse, ListOffsetsResponse, OffsetCommitResponse, OffsetFetchResponse, ProduceResponse, ResponseBody,
-    ShareFetchResponse, ShareGroupHeartbeatResponse, SyncGroupResponse, TransactionResponse,
+    Api, ConsumerGroupHeartbeatResponse, FetchResponse, FetchedPartition, FindCoordinatorResponse,
+    InitProducerIdResponse, JoinGroupResponse, ListOffsetsResponse, ListedOffset, OffsetCommitResponse,
+    OffsetFetchResponse, ProduceResponse, ProducedPartition, ResponseBody, ShareFetchResponse,
+    ShareGroupHeartbeatResponse, SharePartitionResponse, SyncGroupResponse, TransactionResponse,
 };
-use crate::base::{Assignment, ErrorCode, MemberId};
+use crate::base::{Assignment, ErrorCode, MemberId, PartitionId};
+
+/// A partition that was taken out of a request.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct RefusedPartition {
+    /// Its place in the request.
+    pub(crate) place: usize,
+    pub(crate) partition: PartitionId,
+    pub(crate) error: ErrorCode,
+}
 
 impl ResponseBody {
     /// A response with nothing but an error. Where each partition has an error of its own, the list is empty.
@@ -56,8 +66,58 @@ impl ResponseBody {
             Api::AddPartitionsToTxn => Self::AddPartitionsToTxn(error),
             Api::AddOffsetsToTxn => Self::AddOffsetsToTxn(error),
             Api::TxnOffsetCommit => Self::TxnOffsetCommit(error),
+            Api::WriteTxnMarkers => Self::WriteTxnMarkers(Vec::new()),
             Api::Envelope => Self::Envelope(Err(error.into())),
             _ => Self::Heartbeat(error),
+        }
+    }
+
+    /// Adds the error of one partition at its place. A response with one error for all gets it, unless it has another.
+    pub(crate) fn add_error(&mut self, refused: RefusedPartition) {
+        fn insert<T>(list: &mut Vec<T>, place: usize, item: T) {
+            list.insert(place.min(list.len()), item);
+        }
+        let RefusedPartition {
+            place,
+            partition,
+            error,
+        } = refused;
+        match self {
+            Self::Produce(response) => {
+                let refused = ProducedPartition {
+                    partition,
+                    error,
+                    base_offset: 0,
+                };
+                insert(&mut response.partitions, place, refused);
+            }
+            // An answer to a throttled client has no partitions.
+            Self::Fetch(response) if response.throttle_ms == 0 => {
+                let refused = FetchedPartition::without_records(partition, error);
+                insert(&mut response.partitions, place, refused);
+            }
+            Self::ShareFetch(response) => {
+                let refused = SharePartitionResponse {
+                    partition,
+                    error,
+                    acknowledge_error: error,
+                    entries: Vec::new(),
+                    acquired: Vec::new(),
+                };
+                insert(&mut response.partitions, place, refused);
+            }
+            Self::ListOffsets(response) => {
+                insert(&mut response.partitions, place, ListedOffset::refused(partition, error));
+            }
+            Self::OffsetForLeaderEpoch(ends) => insert(ends, place, Err(error)),
+            Self::OffsetCommit(OffsetCommitResponse { error: own })
+            | Self::TxnOffsetCommit(own)
+            | Self::OffsetDelete(own)
+                if *own == ErrorCode::None =>
+            {
+                *own = error;
+            }
+            _ => {}
         }
     }
 

@@ -2,9 +2,9 @@
 
 use super::{
     Acks, AddOffsetsRequest, AddPartitionsRequest, ConsumerGroupHeartbeatRequest, EndTransactionRequest, Envelope,
-    EpochQuery, FetchRequest, HeartbeatRequest, InitTransactionsRequest, JoinGroupRequest, LeaveGroupRequest,
-    ListOffsetsRequest, OffsetCommitRequest, ProduceRequest, RequestBody, ResponseBody, SyncGroupRequest,
-    Transactional, TransactionalCommitRequest, TransactionalId,
+    EpochQuery, FetchRequest, HeartbeatRequest, InitTransactionsRequest, InjectedError, JoinGroupRequest,
+    LeaveGroupRequest, ListOffsetsRequest, OffsetCommitRequest, ProduceRequest, RequestBody, ResponseBody,
+    SyncGroupRequest, Transactional, TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
 };
 use crate::base::{BrokerId, GroupId, Micros, Offset, PartitionId};
 use crate::log::ExternalBatch;
@@ -31,6 +31,10 @@ pub enum ExternalInput {
     Request(SocketId, ExternalRequest),
     /// The connection is gone, whichever side has closed it.
     Close(SocketId),
+    /// It has signed in as this user, or has failed to. The gateway has checked its password.
+    SignIn(SocketId, Option<Arc<str>>),
+    /// It sends these requests, which are one on the wire, and a test has ordered an error for that one.
+    Failing(SocketId, Vec<ExternalRequest>, InjectedError),
 }
 
 /// What reaches a real client.
@@ -104,6 +108,7 @@ external_requests! {
     AddOffsetsToTxn(request: AddOffsetsRequest),
     TxnOffsetCommit(request: Box<TransactionalCommitRequest>),
     EndTxn(request: EndTransactionRequest),
+    WriteTxnMarkers(request: WriteMarkersRequest),
     DeleteRecords(before: (PartitionId, Option<Offset>)),
     Envelope(envelope: Box<Envelope>),
 }

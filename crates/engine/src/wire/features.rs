@@ -3,11 +3,12 @@
 //! The numbers are those of `kafka-features` of Kafka 4.4.0: see `tests/stories/recorded/upgrades.json`.
 
 use crate::base::named;
+use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 
 named! {
     /// The binary that a broker or a controller runs.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default, Serialize, Deserialize)]
     #[allow(missing_docs)]
     pub enum KafkaVersion {
         V3_9 = "3.9",
@@ -19,7 +20,7 @@ named! {
 
 named! {
     /// What has a level. Kafka's controller checks an update in this order, which is that of a `HashMap`.
-    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
     pub enum Feature {
         /// `group.protocol=consumer` (KIP-848).
         Group = "group.version",
@@ -186,7 +187,7 @@ impl FeatureLevels {
 
 named! {
     /// Where an update may move the levels (`FeatureUpdate.UpgradeType`).
-    #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+    #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
     pub enum UpgradeType {
         /// Only up.
         Upgrade = "upgrade",
@@ -198,7 +199,7 @@ named! {
 }
 
 /// UpdateFeatures.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FeatureUpdate {
     /// Where it may move the levels.
     pub kind: UpgradeType,

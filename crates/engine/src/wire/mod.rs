@@ -12,6 +12,7 @@ mod external;
 mod features;
 mod group;
 mod group_description;
+mod injected_error;
 mod message;
 mod metadata;
 mod offsets;
@@ -30,7 +31,7 @@ mod work;
 pub(crate) use access::Need;
 pub use access::{
     Acl, AclOperation, AdminApi, Authorizer, Credentials, Login, PatternType, Permissions, Proof, ResourceType,
-    SignInFailure,
+    SignInFailure, SuperUsers,
 };
 pub use admin::{AdminRefusal, ConfigChange, CreatableTopic, Envelope, ForwardedRequest};
 pub use cluster::{AdminRequest, AlteredPartition, LogChange, NewTopic, QuorumRole, QuotaType};
@@ -45,6 +46,7 @@ pub use config_definition::{ConfigDefinition, as_double, rounded_outward};
 pub(crate) use configs::{ALL_BROKERS, ConfigEntry, Configs};
 pub use consumer_group::{ConsumerGroupHeartbeatRequest, JOIN_EPOCH};
 pub(crate) use consumer_group::{ConsumerGroupHeartbeatResponse, LEAVE_EPOCH, STATIC_LEAVE_EPOCH};
+pub(crate) use error_response::RefusedPartition;
 pub use external::{ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, SocketId};
 pub(crate) use features::REMOVED_TIMESTAMP_LIMIT;
 pub use features::{
@@ -59,6 +61,7 @@ pub use group::{
     OffsetFetchResponse, SyncGroupRequest,
 };
 pub use group_description::{GroupDescription, MemberDescription};
+pub use injected_error::InjectedError;
 pub use message::{Api, ResponseBody};
 pub(crate) use message::{CONNECTION_SETUP_TIMEOUT_US, Channel, Message, Request, RequestBody, Response};
 pub(crate) use metadata::TopicState;
@@ -88,8 +91,8 @@ pub(crate) use share_config::{ShareConfig, share_settings};
 pub use topic_name::{check_new_topic, check_topic_name};
 pub use transaction::{
     AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, Transactional,
-    TransactionalCommitRequest,
+    TransactionalCommitRequest, WriteMarkersRequest,
 };
-pub(crate) use transaction::{TransactionResponse, TransactionalId, WriteMarkersRequest};
+pub(crate) use transaction::{TransactionResponse, TransactionalId};
 pub use work::WorkItem;
 pub(crate) use work::{Receipt, WorkMessage};

@@ -100,7 +100,7 @@ pub struct EndTransactionRequest {
 }
 
 /// WriteTxnMarkers, for one transaction.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct WriteMarkersRequest {
     /// The marker.
     pub marker: Marker,

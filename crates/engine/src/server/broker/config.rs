@@ -3,8 +3,7 @@
 use crate::base::{Micros, config};
 use crate::log::{MaxMillis, MaxRecords};
 use crate::server::coordinator::GroupCoordinatorConfig;
-use crate::wire::{Authorizer, KafkaVersion, MetadataImage, ShareConfig};
-use std::sync::Arc;
+use crate::wire::{Authorizer, KafkaVersion, MetadataImage, ShareConfig, SuperUsers};
 
 config! {
     /// A broker's settings.
@@ -109,8 +108,9 @@ config! {
         /// other users.
         #[setting(2260, allow.everyone.if.no.acl.found, Systems, Switch)]
         pub allows_everyone: bool = false,
-        /// `super.users`. Brokers and the operator's actions need no entry.
-        pub super_users: Vec<Arc<str>> = Vec::new(),
+        /// The users that may do everything, whatever the ACLs say. Brokers and your own actions need no entry.
+        #[setting(2262, super.users, Systems, form::<SuperUsers>())]
+        pub super_users: SuperUsers = SuperUsers::default(),
         /// After how long a client must show its password again; 0 for never. With 0, a new password or a deleted user
         /// stops no client that is connected.
         #[setting(2265, connections.max.reauth.ms, Systems, millis(0, HOUR_MS))]
@@ -190,7 +190,7 @@ impl BrokerConfig {
     pub(crate) fn authorizer<'a>(&'a self, image: &'a MetadataImage) -> Authorizer<'a> {
         Authorizer {
             acls: &image.acls,
-            super_users: &self.super_users,
+            super_users: &self.super_users.0,
             allows_everyone: self.allows_everyone,
         }
     }

@@ -51,6 +51,7 @@ impl Controller {
                 changes,
                 replaces_all,
             } => return self.alter_for_client(resource, changes, *replaces_all, ctx),
+            ForwardedRequest::UpdateFeatures(update) => AdminRequest::UpdateFeatures(update.clone()),
             ForwardedRequest::AlterAcl { acl, is_added } => return Ok(self.alter_acl(acl, *is_added, ctx)?),
             ForwardedRequest::ElectLeader { partition, .. } | ForwardedRequest::Reassign { partition, .. }
                 if !self.image.partitions.contains_key(partition) =>

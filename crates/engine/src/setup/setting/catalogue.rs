@@ -28,6 +28,7 @@ use crate::setup::{
     Limits, LinkConfig, LoosePart, Scope, Setup, group_settings, link_settings, setup_settings, topic_settings,
 };
 use crate::trace::Command;
+use crate::wire::SuperUsers;
 use crate::wire::{OffsetSpec, QuotaType, share_settings};
 use std::sync::{Arc, OnceLock};
 use tiny_sort::stable::sort_by_key;

@@ -5,6 +5,7 @@ use super::kind::{Field, SettingValue, is_group_name, is_legal_name, wrong};
 use crate::base::{BrokerIds, Micros, ReplicaAssignment};
 use crate::server::share::ShareGroupSetup;
 use crate::setup::{GroupSetup, Limits, List, LoosePart, PartKind, TopicSetup, decimal};
+use crate::wire::SuperUsers;
 use std::sync::Arc;
 
 /// Maximum processing time: one hour, as for `processing.ms`.
@@ -60,6 +61,25 @@ impl Written for Vec<Arc<str>> {
 
     fn write(&self) -> String {
         list(&mut self.iter().map(|name| String::from(&**name)))
+    }
+}
+
+impl Written for SuperUsers {
+    const ALLOWED: &'static str = "users with semicolons between, as User:admin;User:anna";
+
+    fn read(text: &str) -> Result<Self, String> {
+        let principals = text.split(';').map(str::trim).filter(|one| !one.is_empty());
+        let user = |one: &str| {
+            one.strip_prefix("User:")
+                .filter(|name| is_legal_name(name))
+                .map(|_| one.into())
+        };
+        let users: Option<_> = principals.map(user).collect();
+        users.map(Self).ok_or_else(|| wrong(Self::ALLOWED, text))
+    }
+
+    fn write(&self) -> String {
+        self.0.join(";")
     }
 }
 

@@ -88,6 +88,7 @@ const NEEDS: &[Need] = &[
             "sasl.username",
             "group.sasl.username",
             "allow.everyone.if.no.acl.found",
+            "super.users",
             "connections.max.reauth.ms",
         ],
         "security.protocol",

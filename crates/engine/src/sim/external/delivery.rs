@@ -59,7 +59,13 @@ impl World {
             return;
         };
         let client = socket.client;
-        let output = if let Message::Response(Response { correlation, body, .. }) = message {
+        let output = if let Message::Response(Response {
+            correlation, mut body, ..
+        }) = message
+        {
+            if let Some(failure) = socket.failures.pop_front_if(|own| own.correlation == correlation) {
+                failure.apply(&mut body);
+            }
             match &body {
                 ResponseBody::Produce(response) => {
                     if let Some(write) = socket.writes.pop_front_if(|write| write.correlation == correlation) {

@@ -72,6 +72,12 @@ impl World {
         }
     }
 
+    /// Whether an answer is to be lost, and is not lost yet.
+    #[must_use]
+    pub fn waits_to_lose_answer(&self) -> bool {
+        self.externals.next_loses_answer || self.externals.clients.iter().any(|client| client.loses_answer)
+    }
+
     /// The state of a node's process. A node that cannot fail runs.
     #[must_use]
     pub fn process_state(&self, node: NodeId) -> ProcessState {

@@ -7,6 +7,7 @@ mod accounting;
 mod adoption;
 mod delivery;
 mod faults;
+mod injected;
 mod late_answers;
 mod members;
 mod names;
@@ -17,7 +18,10 @@ mod vacancies;
 
 pub use members::RealMember;
 pub use places::RealRecordPlace;
-pub use report::{ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport};
+pub use report::{
+    ExternalClientReport, ExternalFigures, ExternalRecordReport, ExternalReport, ExternalTopicReport,
+    InjectedErrorReport,
+};
 
 use super::ledger::{PartitionLedger, RecentRecords};
 use super::network::Network;
@@ -28,9 +32,10 @@ use crate::log::{Arrival, Batch};
 use crate::sim::access::learn_names;
 use crate::trace::{Fact, Sent};
 use crate::wire::{
-    Acks, Channel, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, Login, Message, ProduceRequest,
-    Proof, Request, RequestBody, SocketId,
+    Acks, Channel, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, InjectedError, Login, Message,
+    ProduceRequest, Proof, Request, RequestBody, SignInFailure, SocketId,
 };
+use injected::Failure;
 use late_answers::LateAnswer;
 use names::RecordNames;
 use stalls::Stalls;
@@ -62,6 +67,7 @@ pub(crate) struct Externals {
     acks: BTreeMap<TopicId, Acks>,
     /// Whether the next client that gets an acknowledgement loses it.
     next_loses_answer: bool,
+    injected: Vec<InjectedErrorReport>,
     /// `None` until [`World::take_output`] is called, because nothing takes the output of a replay.
     output: Option<Vec<ExternalOutput>>,
 }
@@ -82,7 +88,11 @@ struct Client {
 struct Socket {
     client: u8,
     broker: BrokerId,
+    /// `None` until its client has signed in.
+    user: Option<Arc<str>>,
     correlation: u32,
+    /// The injected errors of its open requests, the oldest first.
+    failures: VecDeque<Failure>,
     /// The broker has closed it. Nothing gets through after that.
     is_closed: bool,
     /// The writes without a response, the oldest first.
@@ -125,7 +135,9 @@ impl World {
                 broker,
                 client_id,
             } => self.open_socket(*socket, *broker, client_id),
-            ExternalInput::Request(socket, request) => self.send_request(*socket, request),
+            ExternalInput::Request(socket, request) => self.send_request(*socket, request, None),
+            ExternalInput::Failing(socket, requests, error) => self.send_failing(*socket, requests, error),
+            ExternalInput::SignIn(socket, user) => self.sign_in(*socket, user.as_ref()),
             ExternalInput::Close(socket) => self.close_socket(*socket),
         }
     }
@@ -149,7 +161,9 @@ impl World {
         let socket = Socket {
             client,
             broker,
+            user: None,
             correlation: 0,
+            failures: VecDeque::new(),
             is_closed: false,
             writes: VecDeque::new(),
             acknowledged_us: ShortMap::new(),
@@ -157,23 +171,41 @@ impl World {
         self.externals.sockets.entry(id).or_insert(socket);
     }
 
-    fn send_request(&mut self, id: SocketId, request: &ExternalRequest) {
+    fn sign_in(&mut self, id: SocketId, user: Option<&Arc<str>>) {
+        let Some(socket) = self.externals.sockets.get_mut(&id) else {
+            return;
+        };
+        socket.user = user.cloned();
+        if user.is_none() {
+            let (client, why) = (NodeId::External(socket.client), SignInFailure::WRONG_PASSWORD);
+            let fact = Fact::ClientRefused { client, why };
+            self.trace.record(self.now, socket.broker.into(), 0, fact);
+        }
+    }
+
+    fn send_request(&mut self, id: SocketId, request: &ExternalRequest, injected: Option<&InjectedError>) {
         let Some(socket) = self.externals.sockets.get_mut(&id) else {
             return;
         };
         socket.correlation = socket.correlation.wrapping_add(1);
         let (client, broker, correlation) = (socket.client, socket.broker, socket.correlation);
+        let user = socket.user.clone();
         if let Some(group) = request.new_group() {
             self.externals.names.learn_group(group, &mut self.dictionary);
         }
         let before = self.trace.count();
-        let body = request.to_body(|produce| self.produce_request(client, produce));
+        let mut body = request.to_body(|produce| self.produce_request(client, produce));
         if let RequestBody::Produce(produce) = &body {
             self.note_write(id, produce);
         }
+        if let Some(failure) = injected.map(|injected| self.fail(&mut body, correlation, injected))
+            && let Some(socket) = self.externals.sockets.get_mut(&id)
+        {
+            socket.failures.push_back(failure);
+        }
         let login = self.setup.broker.is_secured.then(|| {
-            let (user, proof) = (Login::ANONYMOUS.into(), Proof::Checked);
-            learn_names(&mut self.dictionary, Login::ANONYMOUS, &body);
+            let (user, proof) = (user.unwrap_or_else(|| Login::ANONYMOUS.into()), Proof::Checked);
+            learn_names(&mut self.dictionary, &user, &body);
             Arc::new(Login { user, proof })
         });
         let message = Message::Request(Request {

@@ -50,6 +50,8 @@ pub struct ExternalReport {
     pub topics: Vec<ExternalTopicReport>,
     /// The clients that have written or read records, in the order of their first connection.
     pub clients: Vec<ExternalClientReport>,
+    /// The errors that a test has injected, in the order of their first use.
+    pub injected: Vec<InjectedErrorReport>,
     /// The first [`ExternalReport::LISTED`] lost records, by partition and offset.
     pub lost_records: Vec<ExternalRecordReport>,
     /// The same for the records that are stored twice.
@@ -60,6 +62,19 @@ pub struct ExternalReport {
 impl ExternalReport {
     /// The most records in a list.
     pub const LISTED: usize = 100;
+}
+
+/// The requests of one client that have got one injected error.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct InjectedErrorReport {
+    /// Kafka's name of the request.
+    pub request: String,
+    /// Kafka's name of the error.
+    pub error: &'static str,
+    /// The `client.id`.
+    pub client_id: String,
+    /// Number of the requests.
+    pub times: u64,
 }
 
 /// One topic of an [`ExternalReport`].
@@ -140,6 +155,7 @@ impl World {
     pub fn external_report(&self) -> ExternalReport {
         let mut report = ExternalReport {
             clients: self.client_reports(),
+            injected: self.externals.injected.clone(),
             ..ExternalReport::default()
         };
         let mut topics: ShortMap<&str, ExternalFigures> = ShortMap::new();

@@ -22,6 +22,11 @@ macro_rules! run { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! {
     3 Disconnected { from: NodeId } =>
         trace "closes its connection to {from}",
         page "closed its connection to {from}",
+    /// Broker: a request of a real client gets an error that a test has ordered.
+    232 ErrorInjected { client: NodeId, error: ErrorCode } is MILESTONE =>
+        trace "answers {client} with the injected error {error}",
+        page "answered {client} with the injected error {error}",
+        mark Trouble "injected error",
     /// Broker: has stored a write of a real client, but the connection broke before the answer arrived.
     234 AnswerLost { client: NodeId } is MILESTONE =>
         trace "its answer to {client} is lost",

@@ -40,6 +40,7 @@ pub enum AdminApi {
     /// `createAcls` and `deleteAcls`.
     AlterAcls,
     AlterPartitionReassignments,
+    AlterReplicaLogDirs,
     AlterUserScramCredentials,
     ElectLeaders,
     UpdateFeatures,
@@ -77,6 +78,7 @@ impl AdminApi {
             Self::AbortTransaction
             | Self::AlterAcls
             | Self::AlterPartitionReassignments
+            | Self::AlterReplicaLogDirs
             | Self::AlterUserScramCredentials
             | Self::ElectLeaders
             | Self::UpdateFeatures => (Alter, Cluster),

@@ -4,6 +4,10 @@ use super::{Acl, AclOperation, ResourceType};
 use std::net::IpAddr;
 use std::sync::Arc;
 
+/// The value of `super.users`: principals such as `User:admin`.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct SuperUsers(pub Vec<Arc<str>>);
+
 /// The authorizer of one node.
 #[derive(Debug, Clone, Copy)]
 pub struct Authorizer<'a> {

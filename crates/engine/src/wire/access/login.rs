@@ -79,6 +79,9 @@ pub enum SignInFailure {
 }
 
 impl SignInFailure {
+    /// The line in the log of a broker.
+    pub(crate) const WRONG_PASSWORD: &str = "Authentication failed: invalid credentials";
+
     /// The exception, as the Java client 4.4.0 threw it.
     pub fn exception(self) -> &'static str {
         match self {

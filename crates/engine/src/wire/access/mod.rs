@@ -8,6 +8,6 @@ mod needs;
 
 pub use acl::{Acl, AclOperation, PatternType, ResourceType};
 pub use admin_api::AdminApi;
-pub use authorizer::{Authorizer, Permissions};
+pub use authorizer::{Authorizer, Permissions, SuperUsers};
 pub use login::{Credentials, Login, Proof, SignInFailure};
 pub(crate) use needs::Need;

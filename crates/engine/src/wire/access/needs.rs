@@ -85,6 +85,7 @@ impl RequestBody {
             Self::AddOffsetsToTxn(request) => transaction(&request.producer.id),
             Self::TxnOffsetCommit(request) => transaction(&request.producer.id),
             Self::EndTxn(request) => transaction(&request.producer.id),
+            Self::WriteTxnMarkers(_) => Some(AdminApi::AbortTransaction.need("")),
             Self::Envelope(envelope) => Some(envelope.request.need()),
             // These need rights for their topics and groups only, or none.
             Self::Metadata
@@ -96,8 +97,7 @@ impl RequestBody {
             | Self::ApiVersions
             | Self::SaslAuthenticate => None,
             // Only brokers and controllers send these.
-            Self::WriteTxnMarkers(_)
-            | Self::CreateTopics { .. }
+            Self::CreateTopics { .. }
             | Self::BrokerRegistration(_)
             | Self::BrokerHeartbeat(_)
             | Self::FetchMetadataLog(_)
@@ -161,6 +161,7 @@ impl ForwardedRequest {
                 let (_, alter, name) = AdminApi::for_configs(resource);
                 alter.need(name)
             }
+            Self::UpdateFeatures(_) => AdminApi::UpdateFeatures.need(""),
             Self::ElectLeader { .. } => AdminApi::ElectLeaders.need(""),
             Self::Reassign { .. } => AdminApi::AlterPartitionReassignments.need(""),
             Self::AlterAcl { .. } => AdminApi::AlterAcls.need(""),

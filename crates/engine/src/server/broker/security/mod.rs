@@ -7,9 +7,9 @@ mod response;
 mod sign_in;
 
 use super::Broker;
-use crate::base::{ErrorCode, Micros, PartitionId};
+use crate::base::Micros;
 use crate::node::{Ctx, ReplyTo};
-use crate::wire::{Authorizer, Login, RequestBody};
+use crate::wire::{Authorizer, Login, RefusedPartition, RequestBody};
 use std::sync::Arc;
 
 /// A connection whose client has signed in.
@@ -22,14 +22,6 @@ pub(super) struct Session {
     refused: Vec<RefusedPartition>,
     /// The topics that the request in progress names, if it asks for metadata.
     topics: Arc<[Arc<str>]>,
-}
-
-#[derive(Debug, Clone, Copy)]
-struct RefusedPartition {
-    /// Its place in the request.
-    place: usize,
-    partition: PartitionId,
-    error: ErrorCode,
 }
 
 impl Broker {

@@ -1,12 +1,9 @@
 //! Completes a response for a user: it gets the errors of refused partitions, and loses what the user may not see.
 
-use super::{Broker, RefusedPartition};
-use crate::base::{ErrorCode, PartitionId};
+use super::Broker;
+use crate::base::PartitionId;
 use crate::node::ReplyTo;
-use crate::wire::{
-    AclOperation, FetchedPartition, ListedOffset, MetadataImage, OffsetCommitResponse, Permissions, ProducedPartition,
-    ResourceType, ResponseBody, SharePartitionResponse,
-};
+use crate::wire::{AclOperation, MetadataImage, Permissions, ResourceType, ResponseBody};
 use std::sync::Arc;
 
 impl Broker {
@@ -19,7 +16,7 @@ impl Broker {
         };
         let (login, withheld) = (session.login.clone(), std::mem::take(&mut session.topics));
         for refused in std::mem::take(&mut session.refused) {
-            add_error(body, refused);
+            body.add_error(refused);
         }
         let user = self.authorizer().of_user(&login.user);
         match body {
@@ -61,54 +58,5 @@ fn hide_topics(image: &mut Arc<MetadataImage>, user: &Permissions) {
         image.topics.retain(|id, _| is_shown(*id));
         image.partitions.retain(|id, _| is_shown(id.topic));
         image.unauthorized = hidden;
-    }
-}
-
-/// Adds the error of one partition at its place. A response with one error for all gets it, unless it has another.
-fn add_error(body: &mut ResponseBody, refused: RefusedPartition) {
-    fn insert<T>(list: &mut Vec<T>, place: usize, item: T) {
-        list.insert(place.min(list.len()), item);
-    }
-    let RefusedPartition {
-        place,
-        partition,
-        error,
-    } = refused;
-    match body {
-        ResponseBody::Produce(response) => {
-            let refused = ProducedPartition {
-                partition,
-                error,
-                base_offset: 0,
-            };
-            insert(&mut response.partitions, place, refused);
-        }
-        // An answer to a throttled client has no partitions.
-        ResponseBody::Fetch(response) if response.throttle_ms == 0 => {
-            let refused = FetchedPartition::without_records(partition, error);
-            insert(&mut response.partitions, place, refused);
-        }
-        ResponseBody::ShareFetch(response) => {
-            let refused = SharePartitionResponse {
-                partition,
-                error,
-                acknowledge_error: error,
-                entries: Vec::new(),
-                acquired: Vec::new(),
-            };
-            insert(&mut response.partitions, place, refused);
-        }
-        ResponseBody::ListOffsets(response) => {
-            insert(&mut response.partitions, place, ListedOffset::refused(partition, error));
-        }
-        ResponseBody::OffsetForLeaderEpoch(ends) => insert(ends, place, Err(error)),
-        ResponseBody::OffsetCommit(OffsetCommitResponse { error: own })
-        | ResponseBody::TxnOffsetCommit(own)
-        | ResponseBody::OffsetDelete(own)
-            if *own == ErrorCode::None =>
-        {
-            *own = error;
-        }
-        _ => {}
     }
 }

@@ -22,10 +22,9 @@ impl Broker {
         let (why, failure) = match &login.proof {
             Proof::NoPassword => ("Unexpected Kafka request of type METADATA during SASL handshake", None),
             Proof::ExpiredCertificate => ("SSL handshake failed", Some(SignInFailure::Certificate)),
-            Proof::Password(shown) if self.image.configs.password_of(&login.user) != Some(shown) => (
-                "Authentication failed: invalid credentials",
-                Some(SignInFailure::Password),
-            ),
+            Proof::Password(shown) if self.image.configs.password_of(&login.user) != Some(shown) => {
+                (SignInFailure::WRONG_PASSWORD, Some(SignInFailure::Password))
+            }
             Proof::Password(_) | Proof::Checked => {
                 let lasts_us = Some(self.config.max_reauth_us).filter(|us| *us > 0);
                 *session = Some(Box::new(Session {

@@ -1,0 +1,82 @@
+//! The errors that a test injects. The broker does not get what fails, so it changes nothing.
+
+use super::InjectedErrorReport;
+use crate::base::{ErrorCode, NodeId};
+use crate::sim::World;
+use crate::trace::Fact;
+use crate::wire::{Api, ExternalRequest, InjectedError, RefusedPartition, RequestBody, ResponseBody, SocketId};
+
+/// What the response to a request has to say, besides what the broker says.
+#[derive(Debug, Clone)]
+pub(super) struct Failure {
+    pub(super) correlation: u32,
+    /// The kind and the error of a request that fails as a whole.
+    whole: Option<(Api, ErrorCode)>,
+    partitions: Vec<RefusedPartition>,
+}
+
+impl Failure {
+    pub(super) fn apply(self, response: &mut ResponseBody) {
+        if let Some((api, error)) = self.whole {
+            *response = ResponseBody::with_error(api, error);
+        }
+        self.partitions.into_iter().for_each(|one| response.add_error(one));
+    }
+}
+
+impl World {
+    pub(super) fn send_failing(&mut self, id: SocketId, requests: &[ExternalRequest], injected: &InjectedError) {
+        let Some(socket) = self.externals.sockets.get(&id) else {
+            return;
+        };
+        let (client, error) = (NodeId::External(socket.client), injected.error());
+        let fact = Fact::ErrorInjected { client, error };
+        self.trace.record(self.now, socket.broker.into(), 0, fact);
+        let new = InjectedErrorReport {
+            request: injected.request.to_string(),
+            error: error.name(),
+            client_id: self.dictionary.client_id(socket.client).to_string(),
+            times: 1,
+        };
+        let mut before = self.externals.injected.iter_mut();
+        match before.find(|one| (&one.request, one.error, &one.client_id) == (&new.request, new.error, &new.client_id))
+        {
+            Some(same) => same.times += 1,
+            None => self.externals.injected.push(new),
+        }
+        for request in requests {
+            let fails = injected.is_for(request, self.image());
+            self.send_request(id, request, Some(injected).filter(|_| fails));
+        }
+    }
+
+    /// Takes what fails out of a request. One that fails as a whole becomes ApiVersions, so that a silent broker is
+    /// still silent.
+    pub(super) fn fail(&self, body: &mut RequestBody, correlation: u32, injected: &InjectedError) -> Failure {
+        let (api, error) = (body.api(), injected.error());
+        let named = body.partitions().map(|(_, all)| all).unwrap_or_default();
+        // A response to any other request has one error for all partitions.
+        let is_by_partition = matches!(
+            api,
+            Api::Produce | Api::Fetch | Api::ShareFetch | Api::ListOffsets | Api::OffsetForLeaderEpoch
+        );
+        let fails = |partition| !is_by_partition || injected.is_for_partition(partition, self.image());
+        let failing = named.iter().enumerate().filter(|(_, partition)| fails(**partition));
+        let partitions = Vec::from_iter(failing.map(|(place, &partition)| RefusedPartition {
+            place,
+            partition,
+            error,
+        }));
+        let has_rest = partitions.len() < named.len() && body.leave_out(&fails);
+        // The gateway puts the errors of topics into the metadata.
+        let whole = (!has_rest && api != Api::TopicMetadata).then_some((api, error));
+        if whole.is_some() {
+            *body = RequestBody::ApiVersions;
+        }
+        Failure {
+            correlation,
+            whole,
+            partitions,
+        }
+    }
+}
