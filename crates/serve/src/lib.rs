@@ -17,11 +17,20 @@ mod api;
 mod gateway;
 mod limits;
 mod records;
+mod security;
 mod server;
 mod verdict;
 
 pub use api::offered_versions;
-pub use gateway::{ActionError, Endpoint, Gateway, Outgoing};
+pub use gateway::{ActionError, Condition, Endpoint, ErrorOrder, Gateway, Outgoing};
 pub use limits::ServeLimits;
+pub use security::Users;
 pub use server::{Ready, ServeOptions, Served, serve};
 pub use verdict::ServeVerdict;
+
+/// 128 random bits, as hexadecimal digits.
+fn random_text() -> Result<String, String> {
+    let mut bytes = [0; 16];
+    getrandom::fill(&mut bytes).map_err(|error| format!("the system has no random numbers: {error}"))?;
+    Ok(format!("{:032x}", u128::from_le_bytes(bytes)))
+}

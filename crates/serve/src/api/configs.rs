@@ -1,5 +1,6 @@
 //! DescribeConfigs, AlterConfigs and IncrementalAlterConfigs.
 
+use super::config_resources::{BROKER, GROUP, TOPIC};
 use super::context::{shared, text};
 use super::topics::{forwarded, outcome};
 use super::{Call, Context};
@@ -17,11 +18,6 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::observe::{ConfigSources, DescribedConfig};
 use partitura_engine::wire::{AdminApi, ConfigChange, ConfigDefinition, ForwardedRequest, MetadataImage};
 use std::sync::Arc;
-
-/// The numbers of `ConfigResource.Type`.
-const TOPIC: i8 = 2;
-const BROKER: i8 = 4;
-const GROUP: i8 = 32;
 
 /// The controller refuses the resource of any other type.
 fn resource(kind: i8, name: &str) -> Arc<str> {

@@ -27,12 +27,24 @@ struct Subscribed {
     told: Arc<[TopicId]>,
 }
 
+/// A pattern that must fit a whole name; `None` for an empty one.
+pub(super) fn whole_match(pattern: &str) -> Result<Option<Regex>, regex::Error> {
+    let whole = || {
+        RegexBuilder::new(&format!("^(?:{pattern})$"))
+            .size_limit(1 << 20)
+            .build()
+    };
+    (!pattern.is_empty()).then(whole).transpose()
+}
+
 /// The subscribed topics, if the coordinator has to learn them.
 fn subscription(
     request: &ConsumerGroupHeartbeatRequest,
     cx: &mut Context,
 ) -> Result<Option<Arc<[TopicId]>>, regex::Error> {
-    let user = cx.permissions();
+    // A pattern leaves out, in silence, what the client may not describe.
+    let topics = cx.world.metadata().topics.values().map(|topic| &*topic.name);
+    let hidden = BTreeSet::from_iter(topics.filter(|name| cx.authorize(AdminApi::DescribeTopics, name).is_err()));
     let (all, member) = (&mut cx.state.subscriptions.0, request.member_id.as_str());
     let is_said = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
     if request.member_epoch < 0 || !(is_said || all.contains_key(member)) {
@@ -47,18 +59,12 @@ fn subscription(
         own.names = names.iter().map(|name| name.to_string()).collect();
     }
     if let Some(pattern) = &request.subscribed_topic_regex {
-        let whole = || {
-            RegexBuilder::new(&format!("^(?:{pattern})$"))
-                .size_limit(1 << 20)
-                .build()
-        };
-        own.pattern = (!pattern.is_empty()).then(whole).transpose()?;
+        own.pattern = whole_match(pattern)?;
     }
-    // A pattern leaves out, in silence, what the client may not describe.
     let fits = |name: &str| {
         own.pattern.as_ref().is_some_and(|pattern| pattern.is_match(name))
             && !is_internal_topic(name)
-            && user.is_none_or(|user| AdminApi::DescribeTopics.check(&user, name).is_ok())
+            && !hidden.contains(name)
     };
     let topics = cx
         .world

@@ -3,11 +3,13 @@
 use super::consumer_group::Subscriptions;
 use super::fetch_session::FetchSessions;
 use crate::Endpoint;
-use crate::gateway::Storage;
+use crate::gateway::{InjectedErrors, Storage};
+use crate::security::{SignIn, Users};
 use kafka_protocol::messages::{self, TopicName};
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{BrokerId, ErrorCode, Limits, Micros, PartitionId, TopicId};
 use partitura_engine::log::Timestamp;
+use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -18,6 +20,7 @@ use uuid::Uuid;
 pub(crate) struct ConnectionState {
     pub(crate) endpoint: Endpoint,
     pub(crate) client_id: Arc<str>,
+    pub(crate) sign_in: SignIn,
     pub(super) subscriptions: Subscriptions,
     pub(super) fetch_sessions: FetchSessions,
 }
@@ -27,6 +30,7 @@ impl ConnectionState {
         Self {
             endpoint,
             client_id: Arc::default(),
+            sign_in: SignIn::default(),
             subscriptions: Subscriptions::default(),
             fetch_sessions: FetchSessions::default(),
         }
@@ -47,25 +51,18 @@ impl ConnectionState {
 
 /// The surroundings of one request, or of its response.
 pub(crate) struct Context<'a> {
-    pub(super) world: &'a World,
-    pub(super) storage: &'a mut Storage,
-    pub(super) state: &'a mut ConnectionState,
-    pub(super) version: i16,
+    pub(crate) world: &'a World,
+    pub(crate) storage: &'a mut Storage,
+    pub(crate) users: &'a mut Users,
+    pub(crate) errors: &'a mut InjectedErrors,
+    pub(crate) state: &'a mut ConnectionState,
+    pub(crate) version: i16,
 }
 
 /// A partition that no broker knows. It stands for each name that has no id.
 pub(super) const UNKNOWN: PartitionId = TopicId(u16::MAX).partition_at(0);
 
 impl<'a> Context<'a> {
-    pub(crate) fn new(world: &'a World, storage: &'a mut Storage, state: &'a mut ConnectionState) -> Self {
-        Self {
-            world,
-            storage,
-            state,
-            version: 0,
-        }
-    }
-
     pub(super) fn topic(&self, name: &str) -> Option<TopicId> {
         self.world.metadata().topic(name).map(|(id, _)| id)
     }
@@ -92,6 +89,15 @@ impl<'a> Context<'a> {
             .map(|(topic, index)| topic.partition_at(index));
         id.filter(|id| self.world.metadata().partitions.contains_key(id))
             .unwrap_or(UNKNOWN)
+    }
+
+    /// This broker's replica of a partition.
+    pub(super) fn replica(&self, topic: &str, index: i32) -> Result<&'a Replica, ErrorCode> {
+        let broker = self.world.broker_of(self.state.endpoint.broker);
+        match self.partition(self.topic(topic), index) {
+            UNKNOWN => Err(ErrorCode::UnknownTopicOrPartition),
+            id => (broker.and_then(|broker| broker.replica(id))).ok_or(ErrorCode::NotLeaderOrFollower),
+        }
     }
 
     /// The existing ones of these partitions, ascending.

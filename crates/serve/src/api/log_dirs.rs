@@ -1,12 +1,17 @@
-//! DescribeLogDirs. `kafka-reassign-partitions` asks for it before it moves anything.
+//! DescribeLogDirs and AlterReplicaLogDirs. `kafka-reassign-partitions` asks for the first before it moves anything.
 
-use super::context::text;
+use super::context::{code, text};
 use super::{Call, Context};
+use kafka_protocol::messages::alter_replica_log_dirs_response::{
+    AlterReplicaLogDirPartitionResult, AlterReplicaLogDirTopicResult,
+};
 use kafka_protocol::messages::describe_log_dirs_response::{
     DescribeLogDirsPartition, DescribeLogDirsResult, DescribeLogDirsTopic,
 };
-use kafka_protocol::messages::{DescribeLogDirsRequest, DescribeLogDirsResponse};
-use partitura_engine::base::TopicId;
+use kafka_protocol::messages::{
+    AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse, DescribeLogDirsRequest, DescribeLogDirsResponse,
+};
+use partitura_engine::base::{ErrorCode, TopicId};
 use partitura_engine::server::broker::{Broker, log_dir};
 use partitura_engine::wire::AdminApi;
 use std::collections::BTreeMap;
@@ -39,5 +44,30 @@ pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> Call
             .with_log_dir(text(&log_dir(cx.node_id(broker).0)))
             .with_topics(topics.collect());
         Ok(DescribeLogDirsResponse::default().with_results(vec![result]))
+    })
+}
+
+/// A broker has one folder, so a replica is where it should be, or cannot get there.
+pub(super) fn alter(request: AlterReplicaLogDirsRequest, _: &mut Context) -> Call<AlterReplicaLogDirsResponse> {
+    Call::new([], move |_, cx| {
+        let check = |path: &str, topic: &str, index| {
+            cx.authorize(AdminApi::AlterReplicaLogDirs, "")?;
+            match cx.replica(topic, index) {
+                _ if path != log_dir(cx.node_id(cx.state.endpoint.broker).0) => Err(ErrorCode::LogDirNotFound),
+                Err(ErrorCode::NotLeaderOrFollower) => Err(ErrorCode::ReplicaNotAvailable),
+                found => found.map(drop),
+            }
+        };
+        let mut response = AlterReplicaLogDirsResponse::default();
+        for (path, topic) in (request.dirs.iter()).flat_map(|dir| dir.topics.iter().map(|topic| (&dir.path, topic))) {
+            let partitions = topic.partitions.iter().map(|&index| {
+                AlterReplicaLogDirPartitionResult::default()
+                    .with_partition_index(index)
+                    .with_error_code(code(&check(path, &topic.name, index)))
+            });
+            let result = AlterReplicaLogDirTopicResult::default().with_topic_name(topic.name.clone());
+            response.results.push(result.with_partitions(partitions.collect()));
+        }
+        Ok(response)
     })
 }

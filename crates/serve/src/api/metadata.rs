@@ -22,7 +22,8 @@ use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{BrokerId, ErrorCode, TopicId};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::wire::{
-    Acl, AdminApi, ExternalRequest, MetadataImage, PartitionState, ResourceType, ResponseBody, check_topic_name,
+    Acl, AdminApi, ExternalRequest, InjectedError, MetadataImage, PartitionState, ResourceType, ResponseBody,
+    check_topic_name,
 };
 use std::collections::BTreeSet;
 
@@ -36,7 +37,17 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
     let named = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
     let missing = named.filter(|name| request.allow_auto_topic_creation && cx.topic(name).is_none());
     let asked = ExternalRequest::TopicMetadata(missing.map(|name| shared(name)).collect());
-    Call::new([asked], move |mut responses, cx| {
+    let is_asked = |name: &str| {
+        let mut names = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
+        wanted.as_ref().map_or(cx.world.metadata().topic(name).is_some(), |_| {
+            names.any(|own| own.as_str() == name)
+        })
+    };
+    let names_topics = wanted.as_ref().is_none_or(|topics| !topics.is_empty());
+    let is_for = |error: &InjectedError| error.topic.as_deref().map_or(names_topics, is_asked);
+    let injected = cx.errors.take(messages::ApiKey::Metadata, &cx.state.client_id, is_for);
+    let error = injected.clone();
+    let call = Call::new([asked], move |mut responses, cx| {
         let image = next!(responses, TopicMetadata);
         let broker = |id: BrokerId| {
             let rack = image.brokers.get(&id).and_then(|state| state.rack.as_deref()).map(text);
@@ -53,6 +64,9 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
                 .map(|topic| wanted_topic(topic, &image, cx))
                 .collect(),
         };
+        if let Some(error) = error {
+            topics.iter_mut().for_each(|topic| inject(&error, topic));
+        }
         for topic in topics.iter_mut().filter(|topic| topic.error_code == 0) {
             let (is_asked, name) = (
                 request.include_topic_authorized_operations,
@@ -66,7 +80,21 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
             .with_cluster_id(Some(cluster_id(cx)))
             .with_controller_id(controller_id(&image, cx))
             .with_topics(topics))
-    })
+    });
+    Call { injected, ..call }
+}
+
+fn inject(error: &InjectedError, topic: &mut MetadataResponseTopic) {
+    let name = topic.name.as_ref().map(|name| name.as_str());
+    match error.partition {
+        _ if error.topic.as_deref().is_some_and(|wanted| name != Some(wanted)) => {}
+        None => (topic.error_code, topic.partitions) = (error.code, Vec::new()),
+        Some(index) => {
+            if let Some(own) = topic.partitions.get_mut(usize::from(index)) {
+                (own.error_code, own.leader_id) = (error.code, (-1).into());
+            }
+        }
+    }
 }
 
 fn unfenced(image: &MetadataImage) -> impl Iterator<Item = BrokerId> {

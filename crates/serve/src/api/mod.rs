@@ -15,11 +15,14 @@ macro_rules! next {
 
 mod acls;
 mod classic_group;
+mod config_resources;
 mod configs;
 mod consumer_group;
 mod consumer_protocol;
 mod context;
 mod describe_groups;
+mod describe_transactions;
+mod features;
 mod fetch;
 mod fetch_session;
 mod log_dirs;
@@ -27,6 +30,10 @@ mod metadata;
 mod offsets;
 mod operations;
 mod produce;
+mod quorum;
+mod quotas;
+mod sasl;
+mod scram_credentials;
 mod topics;
 mod transactions;
 
@@ -36,10 +43,9 @@ use crate::ServeLimits;
 use crate::gateway::guard;
 use bytes::{Buf, Bytes};
 use kafka_protocol::ResponseError;
-use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
-use kafka_protocol::messages::{ApiKey, ApiVersionsRequest, ApiVersionsResponse, RequestHeader, ResponseHeader};
+use kafka_protocol::messages::{ApiKey, RequestHeader, ResponseHeader};
 use kafka_protocol::protocol::{Encodable, HeaderVersion, Request};
-use partitura_engine::wire::{ExternalRequest, Feature, MetadataImage, ResponseBody};
+use partitura_engine::wire::{ExternalRequest, InjectedError, MetadataImage, ResponseBody};
 use std::ops::RangeInclusive;
 
 /// The broker's responses to the requests of one call, in their order.
@@ -53,6 +59,8 @@ pub(crate) struct Call<R = Bytes> {
     pub(crate) answer: Answer<R>,
     /// The reason to close the connection after the requests, for a write that has no response to carry its error.
     pub(crate) then_close: Option<String>,
+    /// The error that a test has ordered for it.
+    pub(crate) injected: Option<InjectedError>,
 }
 
 impl<R> Call<R> {
@@ -69,6 +77,7 @@ impl<R> Call<R> {
             requests,
             answer: Box::new(answer),
             then_close: None,
+            injected: None,
         }
     }
 
@@ -119,7 +128,8 @@ apis! {
     SyncGroup 0..=5 => classic_group::sync,
     DescribeGroups 0..=6 => describe_groups::describe_classic,
     ListGroups 0..=5 => describe_groups::list,
-    ApiVersions 0..=4 => api_versions,
+    SaslHandshake 0..=1 => sasl::handshake,
+    ApiVersions 0..=4 => features::api_versions,
     CreateTopics 2..=7 => topics::create,
     DeleteTopics 1..=6 => topics::delete,
     DeleteRecords 0..=2 => topics::delete_records,
@@ -128,13 +138,16 @@ apis! {
     AddPartitionsToTxn 0..=3 => transactions::add_partitions,
     AddOffsetsToTxn 0..=4 => transactions::add_offsets,
     EndTxn 0..=5 => transactions::end,
+    WriteTxnMarkers 1..=1 => describe_transactions::write_markers,
     TxnOffsetCommit 0..=5 => transactions::commit_offsets,
     DescribeAcls 1..=3 => acls::describe,
     CreateAcls 1..=3 => acls::create,
     DeleteAcls 1..=3 => acls::delete,
     DescribeConfigs 1..=4 => configs::describe,
     AlterConfigs 0..=2 => configs::alter,
+    AlterReplicaLogDirs 1..=2 => log_dirs::alter,
     DescribeLogDirs 1..=4 => log_dirs::describe,
+    SaslAuthenticate 0..=2 => sasl::authenticate,
     CreatePartitions 0..=3 => topics::create_partitions,
     DeleteGroups 0..=2 => describe_groups::delete,
     ElectLeaders 0..=2 => topics::elect_leaders,
@@ -142,7 +155,17 @@ apis! {
     AlterPartitionReassignments 0..=0 => topics::reassign,
     ListPartitionReassignments 0..=0 => topics::list_reassignments,
     OffsetDelete 0..=0 => offsets::delete,
+    DescribeClientQuotas 0..=1 => quotas::describe,
+    AlterClientQuotas 0..=1 => quotas::alter,
+    DescribeUserScramCredentials 0..=0 => scram_credentials::describe,
+    AlterUserScramCredentials 0..=0 => scram_credentials::alter,
+    DescribeQuorum 0..=2 => quorum::describe,
+    UpdateFeatures 0..=2 => features::update,
     DescribeCluster 0..=2 => metadata::describe_cluster,
+    DescribeProducers 0..=0 => describe_transactions::describe_producers,
+    DescribeTransactions 0..=0 => describe_transactions::describe,
+    ListTransactions 0..=2 => describe_transactions::list,
+    ListConfigResources 0..=1 => config_resources::list,
     ConsumerGroupHeartbeat 1..=1 => consumer_group::heartbeat,
     ConsumerGroupDescribe 0..=1 => describe_groups::describe_consumer,
     DescribeTopicPartitions 0..=0 => metadata::describe_topic_partitions,
@@ -153,19 +176,35 @@ apis! {
 /// # Errors
 /// Why the frame is no request that the server takes.
 pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Call, String> {
+    if cx.state.sign_in.awaits_bare_message() {
+        (cx.state.sign_in).admit(ApiKey::SaslAuthenticate, frame.len(), cx.world.now())?;
+        return Ok(sasl::bare(&frame, cx));
+    }
     let mut start = frame.get(..8).ok_or("the request is shorter than a header")?;
     let (number, version, correlation_id) = (start.get_i16(), start.get_i16(), start.get_i32());
     let key = ApiKey::try_from(number).map_err(|()| format!("Kafka has no request with the key {number}"))?;
+    if cx.users.must_sign_in() {
+        cx.state.sign_in.admit(key, frame.len(), cx.world.now())?;
+    }
     let header_version = key.request_header_version(version);
     let header: RequestHeader = guard::decode(&mut frame, header_version, header_version >= 2)
         .map_err(|why| format!("the header of {key:?} is damaged: {why}"))?;
     cx.state.note_client_id(header.client_id.as_deref());
     cx.version = version;
     match dispatch(key, frame, correlation_id, cx) {
-        Some(call) => call.map_err(|why| format!("{key:?} version {version} is refused: {why}")),
+        Some(Err(why)) => Err(format!("{key:?} version {version} is refused: {why}")),
+        Some(Ok(mut call)) => {
+            // Only the translation of Metadata knows which topics it names.
+            if key != ApiKey::Metadata {
+                let image = cx.world.metadata();
+                let is_for = |error: &InjectedError| call.requests.iter().any(|own| error.is_for(own, image));
+                call.injected = cx.errors.take(key, &cx.state.client_id, is_for);
+            }
+            Ok(call)
+        }
         // A newer client learns the versions from this answer, and asks again (KIP-511).
         None if key == ApiKey::ApiVersions => {
-            let response = versions().with_error_code(ResponseError::UnsupportedVersion.code());
+            let response = features::versions().with_error_code(ResponseError::UnsupportedVersion.code());
             Ok(Call::answered(frame_of(&response, correlation_id, 0)?))
         }
         None => Err(format!("Partitura does not offer {key:?} version {version}")),
@@ -184,6 +223,7 @@ fn framed<Q: Request<Response: 'static>>(
         requests,
         answer,
         then_close,
+        injected,
     } = translate(request, cx);
     if requests.len() > ServeLimits::PARTS_OF_REQUEST {
         return Err(format!("it has more than {} parts", ServeLimits::PARTS_OF_REQUEST));
@@ -196,6 +236,7 @@ fn framed<Q: Request<Response: 'static>>(
         requests,
         answer,
         then_close,
+        injected,
     })
 }
 
@@ -209,39 +250,4 @@ fn frame_of<R: Encodable + HeaderVersion>(response: &R, correlation_id: i32, ver
     let size = frame.len() as u32 - 4;
     frame[..4].copy_from_slice(&size.to_be_bytes());
     Ok(frame.into())
-}
-
-fn versions() -> ApiVersionsResponse {
-    let range = |(key, versions): (ApiKey, RangeInclusive<i16>)| {
-        // Older librdkafka compresses only for a broker that names Produce version 0.
-        let least = if key == ApiKey::Produce { 0 } else { *versions.start() };
-        ApiVersion::default()
-            .with_api_key(key as i16)
-            .with_min_version(least)
-            .with_max_version(*versions.end())
-    };
-    ApiVersionsResponse::default().with_api_keys(offered_versions().into_iter().map(range).collect())
-}
-
-fn api_versions(_: ApiVersionsRequest, _: &mut Context) -> Call<ApiVersionsResponse> {
-    Call::new([ExternalRequest::ApiVersions], |mut responses, cx| {
-        let ((epoch, features), mut response) = (next!(responses, ApiVersions), versions());
-        response.finalized_features_epoch = epoch.cast_signed();
-        for (feature, most) in [(Feature::Group, 1), (Feature::Transaction, 2)] {
-            let (name, level) = (feature.name(), features.of(feature).into());
-            let finalized = FinalizedFeatureKey::default().with_name(name.into());
-            response
-                .finalized_features
-                .push(finalized.with_min_version_level(level).with_max_version_level(level));
-            // Before version 4, a client cannot read a range that begins at 0.
-            if cx.version >= 4 {
-                response.supported_features.push(
-                    SupportedFeatureKey::default()
-                        .with_name(name.into())
-                        .with_max_version(most),
-                );
-            }
-        }
-        Ok(response)
-    })
 }

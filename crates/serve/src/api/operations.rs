@@ -1,4 +1,4 @@
-//! What a real client may do. It does not sign in, so it is `User:ANONYMOUS`.
+//! What a real client may do. One that has not signed in is `User:ANONYMOUS`.
 
 use super::Context;
 use partitura_engine::base::ErrorCode;
@@ -9,11 +9,12 @@ pub(super) fn operation_code(operation: AclOperation) -> i8 {
     operation as i8 + 2
 }
 
-impl<'a> Context<'a> {
+impl Context<'_> {
     /// `None` if the cluster has no authorizer.
-    pub(super) fn permissions(&self) -> Option<Permissions<'a>> {
+    pub(super) fn permissions(&self) -> Option<Permissions<'_>> {
         let is_secured = self.world.setup().broker.is_secured;
-        is_secured.then(|| self.world.authorizer().of_user(Login::ANONYMOUS))
+        let user = self.state.sign_in.user().map_or(Login::ANONYMOUS, |user| user);
+        is_secured.then(|| self.world.authorizer().of_user(user))
     }
 
     /// Checks a call that the gateway answers by itself. A broker checks all others.

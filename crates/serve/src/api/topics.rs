@@ -26,7 +26,7 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::wire::{
-    AdminApi, CreatableTopic, Envelope, ExternalRequest, ForwardedRequest, check_topic_config,
+    AdminApi, AdminRefusal, CreatableTopic, Envelope, ExternalRequest, ForwardedRequest, check_topic_config,
 };
 
 pub(super) fn forwarded(request: ForwardedRequest, validate_only: bool) -> ExternalRequest {
@@ -35,11 +35,16 @@ pub(super) fn forwarded(request: ForwardedRequest, validate_only: bool) -> Exter
 
 /// The error code and the message of the next forwarded request.
 pub(super) fn outcome(responses: &mut Responses) -> Result<(i16, Option<StrBytes>), String> {
+    Ok(on_wire(next!(responses, Envelope)))
+}
+
+/// The error code and the message of a result.
+pub(super) fn on_wire(result: Result<(), AdminRefusal>) -> (i16, Option<StrBytes>) {
     // A message can quote the request, and a text on the wire is short.
     let shorten = |message: String| text(&message[..message.floor_char_boundary(1_000)]);
-    Ok(next!(responses, Envelope).err().map_or((0, None), |refusal| {
+    result.err().map_or((0, None), |refusal| {
         (refusal.error as i16, refusal.message.map(shorten))
-    }))
+    })
 }
 
 pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Call<CreateTopicsResponse> {

@@ -27,6 +27,11 @@ impl JournalFile {
         }
     }
 
+    /// Its file, for the journal of the next run.
+    pub(super) fn file(&self) -> io::Result<File> {
+        self.file.try_clone()
+    }
+
     pub(crate) fn bytes(&self) -> u64 {
         self.written + self.buffer.len() as u64
     }

@@ -2,17 +2,22 @@
 //!
 //! **Invariant:** everything that changes the world goes through [`Gateway::record`], so the journal has it.
 
+mod condition;
 mod connection;
 pub(crate) mod guard;
+mod injected_errors;
 mod journal_file;
 mod storage;
 
+pub use condition::Condition;
 pub use connection::Endpoint;
+pub use injected_errors::ErrorOrder;
+pub(crate) use injected_errors::InjectedErrors;
 pub(crate) use storage::Storage;
 
 use crate::api::{self, Context};
 use crate::records::Payloads;
-use crate::{ServeLimits, ServeVerdict};
+use crate::{ServeLimits, ServeVerdict, Users};
 use bytes::Bytes;
 use connection::{Connection, OpenCall};
 use journal_file::JournalFile;
@@ -54,6 +59,10 @@ pub enum ActionError {
 pub struct Gateway {
     world: World,
     pub(crate) storage: Storage,
+    users: Users,
+    errors: InjectedErrors,
+    /// What it has started from, for a reset.
+    start: (JournalHeader, Users),
     connections: BTreeMap<SocketId, Connection>,
     outgoing: Vec<(SocketId, Outgoing)>,
     next_digest_us: Micros,
@@ -93,6 +102,9 @@ impl Gateway {
                 refused_records: 0,
                 refusal: None,
             },
+            users: Users::default(),
+            errors: InjectedErrors::default(),
+            start: (header, Users::default()),
             connections: BTreeMap::new(),
             outgoing: Vec::new(),
             next_digest_us: 0,
@@ -100,6 +112,48 @@ impl Gateway {
         gateway.world.take_output();
         gateway.advance_to(ready_us);
         Ok(gateway)
+    }
+
+    /// Gives it the users that can sign in. Their rights and quotas need `security.protocol=SASL_SSL` in the scenario.
+    #[must_use]
+    pub fn with_users(mut self, users: Users) -> Self {
+        (self.start.1, self.users) = (users.clone(), users);
+        self
+    }
+
+    /// Ends the run as [`Gateway::finish`] does, and starts the same scenario again, with a new journal in the same
+    /// file. Returns the verdict of the old run.
+    ///
+    /// # Errors
+    /// If a temporary file cannot be made. The old run carries on then.
+    pub fn reset(&mut self, now_ms: i64) -> Result<ServeVerdict, String> {
+        let ((header, users), storage) = (self.start.clone(), &self.storage);
+        let journal = storage
+            .journal
+            .file()
+            .map_err(|error| format!("the journal: {error}"))?;
+        // The ids of topics come from the time of the start, and must be new.
+        let now_ms = now_ms.max(header.start_ms + (self.world.now() / 1_000).cast_signed() + 1);
+        let new = Self::new(
+            (header.scenario, header.settings),
+            now_ms,
+            Some(journal),
+            storage.limits,
+        )?;
+        let verdict = self.finish();
+        let closed = self.take_outgoing();
+        *self = new.with_users(users);
+        self.outgoing = closed;
+        self.storage.journal.flush();
+        Ok(verdict)
+    }
+
+    /// Orders an error for the next requests of a kind.
+    ///
+    /// # Errors
+    /// The mistake in the order, with the name of its field.
+    pub fn inject_error(&mut self, order: ErrorOrder) -> Result<(), String> {
+        self.errors.add(order)
     }
 
     /// The simulated cluster.
@@ -135,13 +189,22 @@ impl Gateway {
         let Some(connection) = self.connections.get_mut(&socket) else {
             return;
         };
-        let mut context = Context::new(&self.world, &mut self.storage, &mut connection.state);
+        let mut context = Context {
+            world: &self.world,
+            storage: &mut self.storage,
+            users: &mut self.users,
+            errors: &mut self.errors,
+            state: &mut connection.state,
+            version: 0,
+        };
         let translated = match api::translate(frame, &mut context) {
             Ok(translated) => translated,
             Err(why) => return self.close(socket, Some(why)),
         };
         let (broker, client_id) = (connection.state.endpoint.broker, connection.state.client_id.clone());
         let is_first = !std::mem::replace(&mut connection.is_in_world, true);
+        let sign_in = &mut connection.state.sign_in;
+        let signed_in = sign_in.take_news().then(|| sign_in.user().cloned());
         let awaited = translated
             .requests
             .iter()
@@ -158,8 +221,12 @@ impl Gateway {
                 client_id,
             });
         }
-        for request in translated.requests {
-            self.inject(ExternalInput::Request(socket, request));
+        if let Some(user) = signed_in {
+            self.inject(ExternalInput::SignIn(socket, user));
+        }
+        match translated.injected {
+            Some(error) => self.inject(ExternalInput::Failing(socket, translated.requests, error)),
+            None => (translated.requests.into_iter()).for_each(|own| self.inject(ExternalInput::Request(socket, own))),
         }
         if let Some(why) = translated.then_close {
             self.close(socket, Some(why));
@@ -231,6 +298,7 @@ impl Gateway {
     pub fn verdict(&self) -> ServeVerdict {
         ServeVerdict {
             refused_at_limit: self.storage.refused_records,
+            not_injected: self.errors.waiting(),
             ..ServeVerdict::from_world(&self.world)
         }
     }
@@ -290,10 +358,26 @@ impl Gateway {
         let Some((answer, responses)) = connection.take_response(body) else {
             return;
         };
-        let mut context = Context::new(&self.world, &mut self.storage, &mut connection.state);
+        let mut context = Context {
+            world: &self.world,
+            storage: &mut self.storage,
+            users: &mut self.users,
+            errors: &mut self.errors,
+            state: &mut connection.state,
+            version: 0,
+        };
         match answer(responses.into_iter(), &mut context) {
             Ok(frame) => self.outgoing.push((socket, Outgoing::Response(frame))),
-            Err(why) => self.close(socket, Some(format!("Partitura cannot answer: {why}"))),
+            Err(why) => return self.close(socket, Some(format!("Partitura cannot answer: {why}"))),
+        }
+        if let Some(why) = connection
+            .state
+            .sign_in
+            .failure()
+            .filter(|_| connection.calls.is_empty())
+        {
+            let why = why.to_owned();
+            self.close(socket, Some(why));
         }
     }
 }

@@ -12,11 +12,9 @@ pub(super) struct Visitors {
 
 impl Visitors {
     pub(super) fn new(advertised_host: Option<String>) -> Result<Self, String> {
-        let mut secret = [0; 16];
-        getrandom::fill(&mut secret).map_err(|error| format!("the system has no random numbers: {error}"))?;
         Ok(Self {
             advertised_host,
-            token: format!("{:032x}", u128::from_le_bytes(secret)),
+            token: crate::random_text()?,
         })
     }
 

@@ -85,7 +85,7 @@ impl Cluster {
         outgoing
     }
 
-    fn exchange_on(&mut self, socket: SocketId, frame: Vec<u8>) -> Option<Outgoing> {
+    pub(crate) fn exchange_on(&mut self, socket: SocketId, frame: Vec<u8>) -> Option<Outgoing> {
         self.gateway.receive(socket, frame.into());
         let outgoing = (0..200).find_map(|_| {
             self.wait_ms(5);

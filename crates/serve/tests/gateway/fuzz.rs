@@ -6,7 +6,7 @@ use crate::samples::{Known, sample};
 use kafka_protocol::messages::{ApiKey, InitProducerIdResponse, JoinGroupResponse, ResponseHeader};
 use kafka_protocol::protocol::Decodable;
 use partitura_engine::base::Random;
-use partitura_serve::{Outgoing, offered_versions};
+use partitura_serve::{ErrorOrder, Outgoing, offered_versions};
 use rand::RngExt;
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -108,6 +108,11 @@ fn play(seed: u64) {
         }
         match random.random_range(0..100) {
             0 => _ = cluster.gateway.act(FAULTS[random.random_range(0..FAULTS.len())]),
+            8..12 => {
+                _ = cluster
+                    .gateway
+                    .inject_error(ErrorOrder::new(&format!("{key:?}"), "REQUEST_TIMED_OUT"))
+            }
             1..5 => _ = cluster.gateway.act("recover"),
             5..8 => cluster.wait_ms(5_000),
             _ => cluster.wait_ms(random.random_range(0..20)),
@@ -125,6 +130,26 @@ fn play(seed: u64) {
         }
     }
     cluster.finish();
+}
+
+/// Damaged messages of SASL, none of which has the password. No write may get through after them.
+#[test]
+fn no_damaged_sign_in_makes_it_panic() {
+    let (mut random, known) = (Random::named(0, "fuzz"), Known::default());
+    let mut cluster = crate::sign_in::with_users(&[]);
+    for _ in 0..1_000 {
+        let (socket, is_scram) = (cluster.connect(1), random.random_range(0..2));
+        let mut frames = vec![sample(ApiKey::SaslHandshake, is_scram, &known)];
+        frames.extend((is_scram..=2 * is_scram).map(|version| sample(ApiKey::SaslAuthenticate, version, &known)));
+        let place = random.random_range(0..frames.len());
+        damage(&mut frames[place], &mut random);
+        for frame in frames.into_iter().chain([sample(ApiKey::Produce, 5, &known)]) {
+            cluster.gateway.receive(socket, frame.into());
+        }
+        cluster.wait_ms(5);
+        cluster.gateway.close(socket, None);
+    }
+    assert_eq!(cluster.finish().report.clients, []);
 }
 
 #[test]

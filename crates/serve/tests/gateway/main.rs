@@ -2,10 +2,13 @@
 
 mod admin;
 mod client;
+mod describing;
 mod fetch_sessions;
+mod for_tests;
 mod fuzz;
 mod reading;
 mod records;
 mod rights;
 mod samples;
+mod sign_in;
 mod verdict;

@@ -89,12 +89,12 @@ fn all_acls() -> m::DescribeAclsRequest {
     })
 }
 
-/// Sends the request that the recorded call has sent under this name. `None` if the gateway does not offer it.
+/// Sends the request that the recorded call has sent under this name.
 #[rustfmt::skip] // One request in each line.
-fn send(c: &mut Cluster, call: &str, request: &str) -> Option<i16> {
+fn send(c: &mut Cluster, call: &str, request: &str) -> i16 {
     let (g, x) = (StrBytes::from("g"), StrBytes::from("x"));
     let (kind, resource): (i8, _) = if call.ends_with("broker") { (4, "1") } else if call.ends_with("group") { (32, "g") } else { (2, "t") };
-    Some(match request {
+    match request {
         "METADATA" => refusal(c, &metadata("t"), 12),
         "LIST_GROUPS" | "DESCRIBE_CLUSTER" => 0,
         "DESCRIBE_TOPIC_PARTITIONS" => refusal(c, &with!(m::DescribeTopicPartitionsRequest { topics: [with!(m::describe_topic_partitions_request::TopicRequest { name: topic() })] }), 0),
@@ -117,14 +117,20 @@ fn send(c: &mut Cluster, call: &str, request: &str) -> Option<i16> {
         "INIT_PRODUCER_ID" => refusal(c, &with!(m::InitProducerIdRequest { transactional_id: m::TransactionalId(x), transaction_timeout_ms: 5_000 }), 5),
         "DESCRIBE_ACLS" => refusal(c, &all_acls(), 3),
         "CREATE_ACLS" => refusal(c, &creation(), 3),
-        _ => return None,
-    })
+        "DESCRIBE_QUORUM" => refusal(c, &m::DescribeQuorumRequest::default(), 2),
+        "LIST_TRANSACTIONS" => refusal(c, &m::ListTransactionsRequest::default(), 2),
+        "DESCRIBE_CLIENT_QUOTAS" => refusal(c, &m::DescribeClientQuotasRequest::default(), 1),
+        "ALTER_CLIENT_QUOTAS" => refusal(c, &with!(m::AlterClientQuotasRequest { entries: [Default::default()] }), 1),
+        "DESCRIBE_USER_SCRAM_CREDENTIALS" => refusal(c, &m::DescribeUserScramCredentialsRequest::default(), 0),
+        "ALTER_USER_SCRAM_CREDENTIALS" => refusal(c, &with!(m::AlterUserScramCredentialsRequest { deletions: [Default::default()] }), 0),
+        _ => panic!("{request} has no sample"),
+    }
 }
 
 #[test]
 fn each_request_of_an_admin_client_is_refused_as_recorded() {
     let calls: Vec<Value> = serde_json::from_str(include_str!("../../../engine/tests/vectors/requests.json")).unwrap();
-    let (cluster, mut not_offered) = (&mut secured(), Vec::new());
+    let cluster = &mut secured();
     for call in calls
         .iter()
         .filter(|call| !call["call"].as_str().unwrap().contains(':'))
@@ -152,20 +158,15 @@ fn each_request_of_an_admin_client_is_refused_as_recorded() {
                 if (request, real) == ("METADATA", 0) {
                     continue;
                 }
-                match send(cluster, name, request) {
-                    Some(ours) => assert_eq!(ours, real, "{request} of {name} with {rights:?}"),
-                    None => not_offered.push(request),
-                }
+                assert_eq!(
+                    send(cluster, name, request),
+                    real,
+                    "{request} of {name} with {rights:?}"
+                );
             }
             rights.iter().for_each(|right| grant(cluster, "remove", right));
         }
     }
-    not_offered.dedup();
-    assert_eq!(
-        not_offered.join(" "),
-        "DESCRIBE_QUORUM LIST_TRANSACTIONS DESCRIBE_CLIENT_QUOTAS ALTER_CLIENT_QUOTAS \
-         DESCRIBE_USER_SCRAM_CREDENTIALS ALTER_USER_SCRAM_CREDENTIALS"
-    );
 }
 
 #[test]

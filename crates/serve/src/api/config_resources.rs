@@ -1,0 +1,45 @@
+//! ListConfigResources (KIP-1142).
+
+use super::context::text;
+use super::{Call, Context};
+use kafka_protocol::messages::list_config_resources_response::ConfigResource;
+use kafka_protocol::messages::{ListConfigResourcesRequest, ListConfigResourcesResponse};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::wire::AdminApi;
+use std::collections::BTreeSet;
+
+/// The numbers of `ConfigResource.Type`. Partitura has no loggers and no metrics of clients.
+pub(super) const TOPIC: i8 = 2;
+pub(super) const BROKER: i8 = 4;
+const BROKER_LOGGER: i8 = 8;
+const CLIENT_METRICS: i8 = 16;
+pub(super) const GROUP: i8 = 32;
+
+pub(super) fn list(request: ListConfigResourcesRequest, _: &mut Context) -> Call<ListConfigResourcesResponse> {
+    Call::from_image(move |image, cx| {
+        let (response, types) = (ListConfigResourcesResponse::default(), &request.resource_types);
+        if let Err(error) = cx.authorize(AdminApi::DescribeClusterConfigs, "") {
+            return response.with_error_code(error as i16);
+        } else if !(types.iter()).all(|kind| [TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP].contains(kind)) {
+            return response.with_error_code(ErrorCode::UnsupportedVersion as i16);
+        }
+        let groups = image
+            .configs
+            .all()
+            .iter()
+            .filter_map(|own| own.resource.strip_prefix("groups/"));
+        let groups = BTreeSet::from_iter(groups).into_iter().map(|name| (GROUP, text(name)));
+        let brokers = (image.brokers.keys()).map(|id| (BROKER, cx.node_id(*id).0.to_string().into()));
+        // This list has the topics that the client may not describe, too.
+        let topics = cx.world.metadata().topics.values().map(|own| (TOPIC, text(&own.name)));
+        // Version 0 lists only the metrics of clients.
+        let is_wanted = |kind: &i8| cx.version > 0 && (types.is_empty() || types.contains(kind));
+        let wanted = groups.chain(brokers).chain(topics).filter(|(kind, _)| is_wanted(kind));
+        let resource = |(kind, name)| {
+            ConfigResource::default()
+                .with_resource_type(kind)
+                .with_resource_name(name)
+        };
+        response.with_config_resources(wanted.map(resource).collect())
+    })
+}

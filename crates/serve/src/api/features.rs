@@ -1,0 +1,127 @@
+//! ApiVersions and UpdateFeatures (KIP-584).
+
+use super::topics::{forwarded, on_wire, outcome};
+use super::{Call, Context, offered_versions};
+use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
+use kafka_protocol::messages::update_features_response::UpdatableFeatureResult;
+use kafka_protocol::messages::{
+    ApiKey, ApiVersionsRequest, ApiVersionsResponse, UpdateFeaturesRequest, UpdateFeaturesResponse,
+};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::server::broker::Broker;
+use partitura_engine::wire::{AdminApi, AdminRefusal, ExternalRequest, Feature, ForwardedRequest, UpgradeType};
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+/// The offered requests, without the features.
+pub(super) fn versions() -> ApiVersionsResponse {
+    let range = |(key, versions): (ApiKey, RangeInclusive<i16>)| {
+        // Older librdkafka compresses only for a broker that names Produce version 0.
+        let least = if key == ApiKey::Produce { 0 } else { *versions.start() };
+        ApiVersion::default()
+            .with_api_key(key as i16)
+            .with_min_version(least)
+            .with_max_version(*versions.end())
+    };
+    ApiVersionsResponse::default().with_api_keys(offered_versions().into_iter().map(range).collect())
+}
+
+/// Whether a client may have this as its name or its version (KIP-511).
+fn is_label(text: &str) -> bool {
+    let is_plain = |sign: char| sign.is_ascii_alphanumeric();
+    text.starts_with(is_plain) && text.ends_with(is_plain) && text.chars().all(|c| is_plain(c) || "-.".contains(c))
+}
+
+pub(super) fn api_versions(request: ApiVersionsRequest, cx: &mut Context) -> Call<ApiVersionsResponse> {
+    if cx.version >= 3 && !(is_label(&request.client_software_name) && is_label(&request.client_software_version)) {
+        return Call::answered(ApiVersionsResponse::default().with_error_code(ErrorCode::InvalidRequest as i16));
+    }
+    Call::new([ExternalRequest::ApiVersions], |mut responses, cx| {
+        let ((epoch, levels), mut response) = (next!(responses, ApiVersions), versions());
+        let version = cx.world.broker_of(cx.state.endpoint.broker).map(Broker::version);
+        response.finalized_features_epoch = epoch.cast_signed();
+        for feature in Feature::ALL {
+            let (name, level) = (feature.name(), levels.of(feature).into());
+            if level > 0 {
+                let finalized = FinalizedFeatureKey::default().with_name(name.into());
+                let finalized = finalized.with_min_version_level(level).with_max_version_level(level);
+                response.finalized_features.push(finalized);
+            }
+            let (least, most) = version.unwrap_or_default().supported(feature).into_inner();
+            // Before version 4, a client cannot read a range that begins at 0.
+            if most > 0 && (least > 0 || cx.version >= 4) {
+                let supported = SupportedFeatureKey::default().with_name(name.into());
+                let supported = supported.with_min_version(least.into()).with_max_version(most.into());
+                response.supported_features.push(supported);
+            }
+        }
+        Ok(response)
+    })
+}
+
+/// One request for each type of update. The controller checks them again when they arrive.
+fn updates(request: &UpdateFeaturesRequest, cx: &Context) -> Result<Vec<ExternalRequest>, AdminRefusal> {
+    cx.authorize(AdminApi::UpdateFeatures, "")?;
+    let mut by_type: BTreeMap<usize, BTreeMap<String, u8>> = BTreeMap::new();
+    for update in &request.feature_updates {
+        // The numbers of the types begin at 1.
+        let number = if cx.version == 0 {
+            1 + i8::from(update.allow_downgrade)
+        } else {
+            update.upgrade_type
+        };
+        let (Ok(number @ 1..=3), Ok(level)) = (usize::try_from(number), u8::try_from(update.max_version_level)) else {
+            let why = format!("The level or the type of the update of {} is invalid.", update.feature);
+            return Err(AdminRefusal::new(ErrorCode::InvalidUpdateVersion, why));
+        };
+        by_type
+            .entry(number)
+            .or_default()
+            .insert(update.feature.to_string(), level);
+    }
+    let update = |(number, wanted): (usize, BTreeMap<String, u8>)| {
+        let kind = UpgradeType::ALL[number - 1];
+        if let Some((_, why)) = cx
+            .world
+            .refused_features(kind, &wanted)
+            .and_then(|mut all| all.pop_first())
+        {
+            return Err(AdminRefusal::new(ErrorCode::InvalidUpdateVersion, why));
+        }
+        let levels = (wanted.iter()).filter_map(|(name, level)| Some((Feature::named(name)?, *level)));
+        let update = cx.world.feature_update(kind, levels.collect());
+        Ok(forwarded(
+            ForwardedRequest::UpdateFeatures(update),
+            request.validate_only,
+        ))
+    };
+    by_type.into_iter().map(update).collect()
+}
+
+pub(super) fn update(request: UpdateFeaturesRequest, cx: &mut Context) -> Call<UpdateFeaturesResponse> {
+    let refused = |(error, message)| {
+        UpdateFeaturesResponse::default()
+            .with_error_code(error)
+            .with_error_message(message)
+    };
+    let updates = match updates(&request, cx) {
+        Ok(updates) => updates,
+        Err(refusal) => return Call::answered(refused(on_wire(Err(refusal)))),
+    };
+    let count = updates.len();
+    Call::new(updates, move |mut responses, cx| {
+        for _ in 0..count {
+            let (error, message) = outcome(&mut responses)?;
+            if error != 0 {
+                return Ok(refused((error, message)));
+            }
+        }
+        let done = request.feature_updates.into_iter().filter(|_| cx.version < 2);
+        let done = done.map(|own| {
+            UpdatableFeatureResult::default()
+                .with_feature(own.feature)
+                .with_error_message(None)
+        });
+        Ok(refused((0, None)).with_results(done.collect()))
+    })
+}

@@ -1,0 +1,177 @@
+//! DescribeClientQuotas and AlterClientQuotas (KIP-546). The engine keeps a quota as a config of `users/a/clients/b`.
+
+use super::context::{shared, text};
+use super::topics::{forwarded, on_wire, outcome};
+use super::{Call, Context};
+use kafka_protocol::messages::{
+    AlterClientQuotasRequest, AlterClientQuotasResponse, DescribeClientQuotasRequest, DescribeClientQuotasResponse,
+    alter_client_quotas_request as asked, alter_client_quotas_response as altered,
+    describe_client_quotas_response as described,
+};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::wire::{AdminApi, AdminRefusal, ConfigChange, ForwardedRequest, MetadataImage};
+use std::collections::BTreeSet;
+
+/// The types of entities: on the wire, and in a resource.
+const TYPES: [(&str, &str); 3] = [("user", "users"), ("client-id", "clients"), ("ip", "ips")];
+/// The ways in which a filter fits a name.
+const EXACT: i8 = 0;
+const DEFAULT: i8 = 1;
+const ANY: i8 = 2;
+
+fn invalid<T>(why: impl Into<String>) -> Result<T, AdminRefusal> {
+    Err(AdminRefusal::new(ErrorCode::InvalidRequest, why))
+}
+
+/// Checks that the types are known, different, and fit together.
+fn check_types<'t>(types: impl Iterator<Item = &'t str>, unknown: ErrorCode) -> Result<(), AdminRefusal> {
+    let mut seen = BTreeSet::new();
+    for kind in types {
+        if TYPES.iter().all(|(known, _)| *known != kind) {
+            let error = if kind.is_empty() {
+                ErrorCode::InvalidRequest
+            } else {
+                unknown
+            };
+            return Err(AdminRefusal::new(error, format!("Unsupported entity type {kind}")));
+        } else if !seen.insert(kind) {
+            return invalid(format!("The entity type {kind} is there twice."));
+        }
+    }
+    match seen.contains("ip") && seen.len() > 1 {
+        true => invalid("An ip cannot be combined with a user or a client-id."),
+        false => Ok(()),
+    }
+}
+
+/// The entities of a resource; `None` if it has no quotas. The default has no name.
+fn entities(resource: &str) -> Option<Vec<described::EntityData>> {
+    let parts: Vec<&str> = resource.split('/').collect();
+    let entity = |[kind, name]: &[&str; 2]| {
+        let (kind, _) = TYPES.iter().find(|(_, own)| own == kind)?;
+        let name = (!name.is_empty()).then(|| name.replace("%2F", "/").into());
+        Some(
+            described::EntityData::default()
+                .with_entity_type(text(kind))
+                .with_entity_name(name),
+        )
+    };
+    parts.as_chunks().0.iter().map(entity).collect()
+}
+
+fn matching(
+    request: &DescribeClientQuotasRequest,
+    image: &MetadataImage,
+    cx: &Context,
+) -> Result<Vec<described::EntryData>, AdminRefusal> {
+    cx.authorize(AdminApi::DescribeClusterConfigs, "")?;
+    let filters = &request.components;
+    check_types(
+        filters.iter().map(|own| own.entity_type.as_str()),
+        ErrorCode::UnsupportedVersion,
+    )?;
+    for filter in filters {
+        if !matches!(
+            (filter.match_type, &filter._match),
+            (EXACT, Some(_)) | (DEFAULT | ANY, None)
+        ) {
+            return invalid("An exact match needs a name, and the other match types have none.");
+        }
+    }
+    let resources = image.configs.all().chunk_by(|a, b| a.resource == b.resource);
+    let entries = resources.filter_map(|configs| {
+        let entity = entities(&configs[0].resource)?;
+        let fits = filters.iter().all(|filter| {
+            let own = entity.iter().find(|own| own.entity_type == filter.entity_type);
+            own.is_some_and(|own| filter.match_type == ANY || own.entity_name == filter._match)
+        });
+        let quotas = configs.iter().filter(|config| !config.name.starts_with("SCRAM"));
+        let values = Vec::from_iter(quotas.filter_map(|config| {
+            let value = described::ValueData::default().with_key(text(&config.name));
+            Some(value.with_value(config.value.as_ref()?.parse().ok()?))
+        }));
+        (fits && !values.is_empty() && (!request.strict || entity.len() == filters.len()))
+            .then(|| described::EntryData::default().with_entity(entity).with_values(values))
+    });
+    Ok(entries.collect())
+}
+
+pub(super) fn describe(request: DescribeClientQuotasRequest, _: &mut Context) -> Call<DescribeClientQuotasResponse> {
+    Call::from_image(move |image, cx| {
+        let entries = matching(&request, image, cx);
+        let (error, message) = on_wire(entries.as_ref().map(drop).map_err(Clone::clone));
+        DescribeClientQuotasResponse::default()
+            .with_error_code(error)
+            .with_error_message(message)
+            .with_entries(entries.ok())
+    })
+}
+
+fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, AdminRefusal> {
+    cx.authorize(AdminApi::AlterClusterConfigs, "")?;
+    check_types(
+        entry.entity.iter().map(|own| own.entity_type.as_str()),
+        ErrorCode::InvalidRequest,
+    )?;
+    let mut parts = Vec::new();
+    for (kind, in_resource) in TYPES {
+        let own = entry.entity.iter().find(|own| own.entity_type == *kind);
+        match own.map(|own| own.entity_name.as_deref()) {
+            Some(Some("")) => return invalid(format!("Empty {kind} not supported")),
+            Some(Some(ip)) if kind == "ip" && ip != "localhost" && ip.parse::<std::net::IpAddr>().is_err() => {
+                return invalid(format!("{ip} is not a valid IP or resolvable host."));
+            }
+            Some(name) => parts.push(format!(
+                "{in_resource}/{}",
+                name.unwrap_or_default().replace('/', "%2F")
+            )),
+            None => {}
+        }
+    }
+    let mut keys = BTreeSet::new();
+    if parts.is_empty() {
+        return invalid("Invalid empty client quota entity");
+    } else if let Some(op) = entry
+        .ops
+        .iter()
+        .find(|op| op.key.starts_with("SCRAM") || !keys.insert(&op.key))
+    {
+        return invalid(format!("The key {} is no quota, or is there twice.", op.key));
+    }
+    let changes = entry.ops.iter().map(|op| match op.remove {
+        true => (shared(&op.key), ConfigChange::Delete),
+        false => (shared(&op.key), ConfigChange::Set(op.value.to_string().into())),
+    });
+    Ok(ForwardedRequest::AlterConfigs {
+        resource: parts.join("/").into(),
+        changes: changes.collect(),
+        replaces_all: false,
+    })
+}
+
+pub(super) fn alter(request: AlterClientQuotasRequest, cx: &mut Context) -> Call<AlterClientQuotasResponse> {
+    let changes = Vec::from_iter(request.entries.iter().map(|entry| change(entry, cx)));
+    let valid = changes.iter().flatten().cloned();
+    let requests = Vec::from_iter(valid.map(|change| forwarded(change, request.validate_only)));
+    Call::new(requests, move |mut responses, _| {
+        let mut response = AlterClientQuotasResponse::default();
+        for (entry, change) in request.entries.into_iter().zip(changes) {
+            let (error, message) = match change {
+                Ok(_) => outcome(&mut responses)?,
+                Err(refusal) => on_wire(Err(refusal)),
+            };
+            let entity = entry.entity.into_iter().map(|own| {
+                altered::EntityData::default()
+                    .with_entity_type(own.entity_type)
+                    .with_entity_name(own.entity_name)
+            });
+            response.entries.push(
+                altered::EntryData::default()
+                    .with_error_code(error)
+                    .with_error_message(message)
+                    .with_entity(entity.collect()),
+            );
+        }
+        Ok(response)
+    })
+}

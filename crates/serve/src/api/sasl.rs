@@ -1,0 +1,64 @@
+//! SaslHandshake and SaslAuthenticate.
+
+use super::{Call, Context};
+use crate::security::SignIn;
+use bytes::Bytes;
+use kafka_protocol::messages::{
+    SaslAuthenticateRequest, SaslAuthenticateResponse, SaslHandshakeRequest, SaslHandshakeResponse,
+};
+use partitura_engine::base::{ErrorCode, Micros};
+
+pub(super) fn handshake(request: SaslHandshakeRequest, cx: &mut Context) -> Call<SaslHandshakeResponse> {
+    let begun = match cx.users.must_sign_in() {
+        true => cx.state.sign_in.begin(&request.mechanism, cx.version == 0),
+        false => Err(ErrorCode::IllegalSaslState),
+    };
+    let mechanisms = SignIn::mechanisms().filter(|_| begun != Err(ErrorCode::IllegalSaslState));
+    Call::answered(
+        SaslHandshakeResponse::default()
+            .with_error_code(super::context::code(&begun))
+            .with_mechanisms(mechanisms.map(Into::into).collect()),
+    )
+}
+
+/// `connections.max.reauth.ms`; 0 for a session without an end.
+fn session_us(cx: &Context) -> Micros {
+    cx.world.setup().broker.max_reauth_us
+}
+
+fn step(message: &[u8], cx: &mut Context) -> Result<String, String> {
+    let ends_us = Some(session_us(cx)).filter(|us| *us > 0).map(|us| cx.world.now() + us);
+    cx.state.sign_in.step(message, cx.users, ends_us)
+}
+
+pub(super) fn authenticate(request: SaslAuthenticateRequest, cx: &mut Context) -> Call<SaslAuthenticateResponse> {
+    let response = SaslAuthenticateResponse::default();
+    let answer = if cx.state.sign_in.awaits_message() {
+        step(&request.auth_bytes, cx).map_err(|why| (ErrorCode::SaslAuthenticationFailed, why))
+    } else {
+        let why = "SaslAuthenticate request received after successful authentication";
+        Err((ErrorCode::IllegalSaslState, why.to_owned()))
+    };
+    Call::answered(match answer {
+        Ok(answer) if cx.state.sign_in.awaits_message() => response.with_auth_bytes(answer.into()),
+        Ok(answer) => response
+            .with_auth_bytes(answer.into())
+            .with_session_lifetime_ms((session_us(cx) / 1_000).cast_signed()),
+        Err((error, why)) => response
+            .with_error_code(error as i16)
+            .with_error_message(Some(why.into())),
+    })
+}
+
+/// Answers a message that has no header. Such an answer has no place for an error, so a failure only closes.
+pub(super) fn bare(message: &[u8], cx: &mut Context) -> Call {
+    match step(message, cx) {
+        Ok(answer) => Call::answered(Bytes::from(
+            [&(answer.len() as u32).to_be_bytes(), answer.as_bytes()].concat(),
+        )),
+        Err(why) => Call {
+            then_close: Some(why),
+            ..Call::answered(Bytes::new())
+        },
+    }
+}

@@ -1,0 +1,120 @@
+//! DescribeUserScramCredentials and AlterUserScramCredentials (KIP-554, `ScramControlManager`).
+
+use super::context::text;
+use super::{Call, Context};
+use crate::security::{Credential, Scram};
+use kafka_protocol::messages::alter_user_scram_credentials_request::ScramCredentialUpsertion;
+use kafka_protocol::messages::alter_user_scram_credentials_response::AlterUserScramCredentialsResult;
+use kafka_protocol::messages::describe_user_scram_credentials_response::{
+    CredentialInfo, DescribeUserScramCredentialsResult,
+};
+use kafka_protocol::messages::{
+    AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse, DescribeUserScramCredentialsRequest,
+    DescribeUserScramCredentialsResponse,
+};
+use partitura_engine::base::ErrorCode;
+use partitura_engine::wire::{AdminApi, AdminRefusal};
+use std::collections::BTreeMap;
+
+const MOST_ITERATIONS: u32 = 16_384;
+/// The most users, and the longest name or salt. They are in the server's memory.
+const MOST_USERS: usize = 1_000;
+const LONGEST: usize = 1_000;
+
+pub(super) fn describe(
+    request: DescribeUserScramCredentialsRequest,
+    _: &mut Context,
+) -> Call<DescribeUserScramCredentialsResponse> {
+    Call::new([], move |_, cx| {
+        let mut response = DescribeUserScramCredentialsResponse::default().with_error_message(None);
+        if let Err(error) = cx.authorize(AdminApi::DescribeUserScramCredentials, "") {
+            return Ok(response.with_error_code(error as i16));
+        }
+        let mut times: BTreeMap<&str, u32> = BTreeMap::new();
+        for user in request.users.iter().flatten() {
+            *times.entry(&user.name).or_default() += 1;
+        }
+        if times.is_empty() {
+            times.extend(cx.users.scram.keys().map(|user| (user.as_str(), 1)));
+        }
+        for (user, times) in times {
+            let result = DescribeUserScramCredentialsResult::default().with_user(text(user));
+            let refused = |error: ErrorCode, what: &str| {
+                let message = format!("Attempt to describe a user credential {what}: {user}");
+                (result.clone().with_error_code(error as i16)).with_error_message(Some(message.into()))
+            };
+            let info = |(mechanism, own): (&Scram, &Credential)| {
+                CredentialInfo::default()
+                    .with_mechanism(*mechanism as i8)
+                    .with_iterations(own.iterations.cast_signed())
+            };
+            response.results.push(match cx.users.scram.get(user) {
+                _ if times > 1 => refused(ErrorCode::DuplicateResource, "twice in the same request"),
+                None => refused(ErrorCode::ResourceNotFound, "that does not exist"),
+                Some(own) => (result.with_error_message(None)).with_credential_infos(own.iter().map(info).collect()),
+            });
+        }
+        Ok(response)
+    })
+}
+
+/// A mechanism's number, and the new credential. Without one, the old one is deleted.
+type Change<'r> = (i8, Option<&'r ScramCredentialUpsertion>);
+
+pub(super) fn alter(
+    request: AlterUserScramCredentialsRequest,
+    _: &mut Context,
+) -> Call<AlterUserScramCredentialsResponse> {
+    Call::new([], move |_, cx| {
+        let deletions = request.deletions.iter().map(|one| (&one.name, (one.mechanism, None)));
+        let upsertions = (request.upsertions.iter()).map(|one| (&one.name, (one.mechanism, Some(one))));
+        let mut by_user: BTreeMap<&str, Vec<Change>> = BTreeMap::new();
+        for (user, change) in deletions.chain(upsertions) {
+            by_user.entry(user).or_default().push(change);
+        }
+        let results = by_user.into_iter().map(|(user, changes)| {
+            let (error, message) = super::topics::on_wire(change(user, &changes, cx));
+            AlterUserScramCredentialsResult::default()
+                .with_user(text(user))
+                .with_error_code(error)
+                .with_error_message(message)
+        });
+        Ok(AlterUserScramCredentialsResponse::default().with_results(results.collect()))
+    })
+}
+
+fn change(user: &str, changes: &[Change], cx: &mut Context) -> Result<(), AdminRefusal> {
+    let unacceptable = |why| Err(AdminRefusal::new(ErrorCode::UnacceptableCredential, why));
+    cx.authorize(AdminApi::AlterUserScramCredentials, "")?;
+    if user.is_empty() {
+        return unacceptable("Username must not be empty");
+    }
+    let &[(number, new)] = changes else {
+        let why = "A user credential cannot be altered twice in the same request";
+        return Err(AdminRefusal::new(ErrorCode::DuplicateResource, why));
+    };
+    let mechanism = Scram::ALL.into_iter().find(|own| *own as i8 == number);
+    let mechanism =
+        mechanism.ok_or_else(|| AdminRefusal::new(ErrorCode::UnsupportedSaslMechanism, "Unknown SCRAM mechanism"))?;
+    let users = &mut cx.users.scram;
+    let Some(new) = new else {
+        let old = users.get_mut(user).and_then(|own| own.remove(&mechanism));
+        users.retain(|_, own| !own.is_empty());
+        let why = "Attempt to delete a user credential that does not exist";
+        return old
+            .map(drop)
+            .ok_or_else(|| AdminRefusal::new(ErrorCode::ResourceNotFound, why));
+    };
+    let iterations = u32::try_from(new.iterations).unwrap_or(0);
+    if iterations < Credential::LEAST_ITERATIONS.get() {
+        return unacceptable("Too few iterations");
+    } else if iterations > MOST_ITERATIONS {
+        return unacceptable("Too many iterations");
+    } else if user.len().max(new.salt.len()) > LONGEST || (users.len() >= MOST_USERS && !users.contains_key(user)) {
+        let why = format!("Partitura has room for {MOST_USERS} users, and for {LONGEST} bytes in a name or a salt.");
+        return Err(AdminRefusal::new(ErrorCode::PolicyViolation, why));
+    }
+    let credential = Credential::from_salted(mechanism, &new.salt, iterations, &new.salted_password);
+    users.entry(user.to_owned()).or_default().insert(mechanism, credential);
+    Ok(())
+}

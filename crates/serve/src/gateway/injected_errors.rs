@@ -1,0 +1,145 @@
+//! The errors that a test has ordered, until requests have got them.
+
+use kafka_protocol::messages::ApiKey;
+use partitura_engine::base::ErrorCode;
+use partitura_engine::wire::InjectedError;
+use serde::{Deserialize, Serialize};
+
+/// The requests that can get an error, and that name topics.
+const ABOUT_TOPICS: &[ApiKey] = &[
+    ApiKey::Produce,
+    ApiKey::Fetch,
+    ApiKey::ListOffsets,
+    ApiKey::Metadata,
+    ApiKey::OffsetForLeaderEpoch,
+    ApiKey::OffsetCommit,
+    ApiKey::OffsetDelete,
+    ApiKey::TxnOffsetCommit,
+    ApiKey::AddPartitionsToTxn,
+    ApiKey::DeleteRecords,
+    ApiKey::CreateTopics,
+    ApiKey::DeleteTopics,
+    ApiKey::CreatePartitions,
+    ApiKey::AlterConfigs,
+    ApiKey::IncrementalAlterConfigs,
+];
+/// The other requests that can get one.
+const OTHERS: &[ApiKey] = &[
+    ApiKey::FindCoordinator,
+    ApiKey::JoinGroup,
+    ApiKey::SyncGroup,
+    ApiKey::Heartbeat,
+    ApiKey::LeaveGroup,
+    ApiKey::ConsumerGroupHeartbeat,
+    ApiKey::OffsetFetch,
+    ApiKey::DescribeGroups,
+    ApiKey::ConsumerGroupDescribe,
+    ApiKey::DeleteGroups,
+    ApiKey::InitProducerId,
+    ApiKey::AddOffsetsToTxn,
+    ApiKey::EndTxn,
+    ApiKey::ElectLeaders,
+    ApiKey::AlterPartitionReassignments,
+];
+const MOST_WAITING: usize = 1_000;
+
+/// An error for the next requests of a kind. The broker does not get what fails.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ErrorOrder {
+    /// Kafka's name of the request, such as `Produce`.
+    pub request: String,
+    /// Kafka's name of the error, such as `NOT_ENOUGH_REPLICAS`.
+    pub error: String,
+    /// Number of the requests that get it.
+    #[serde(default = "once")]
+    pub times: u32,
+    /// Only requests that name this topic get it.
+    pub topic: Option<String>,
+    /// Only those that name this partition of the topic.
+    pub partition: Option<u16>,
+    /// Only those of clients with this `client.id`.
+    pub client_id: Option<String>,
+}
+
+fn once() -> u32 {
+    1
+}
+
+impl ErrorOrder {
+    /// This error for the next request of that kind, from any client.
+    pub fn new(request: &str, error: &str) -> Self {
+        Self {
+            request: request.to_owned(),
+            error: error.to_owned(),
+            times: once(),
+            topic: None,
+            partition: None,
+            client_id: None,
+        }
+    }
+
+    fn check(&self) -> Result<(ApiKey, InjectedError), String> {
+        let (request, kinds) = (&self.request, [ABOUT_TOPICS, OTHERS].concat());
+        let key = kinds.iter().find(|key| format!("{key:?}") == *request);
+        let key = key.ok_or_else(|| format!("request: {request} is not one of {kinds:?}"))?;
+        let mut errors = ErrorCode::ALL.iter().filter(|error| **error != ErrorCode::None);
+        let error = errors.find(|error| error.name() == self.error).ok_or_else(|| {
+            format!(
+                "error: Kafka has no error {}. A name looks like NOT_ENOUGH_REPLICAS",
+                self.error
+            )
+        })?;
+        if self.times == 0 {
+            return Err("times: it must be at least 1".to_owned());
+        } else if self.partition.is_some() && self.topic.is_none() {
+            return Err("partition: it needs a topic".to_owned());
+        } else if self.topic.is_some() && OTHERS.contains(key) {
+            return Err(format!(
+                "topic: {request} gets its error as a whole, so leave the topic out"
+            ));
+        }
+        let injected = InjectedError {
+            request: request.as_str().into(),
+            code: *error as i16,
+            topic: self.topic.as_deref().map(Into::into),
+            partition: self.partition,
+        };
+        Ok((*key, injected))
+    }
+}
+
+/// The orders that are not used up, the oldest first.
+#[derive(Debug, Default)]
+pub(crate) struct InjectedErrors(Vec<(ErrorOrder, ApiKey, InjectedError)>);
+
+impl InjectedErrors {
+    pub(super) fn add(&mut self, order: ErrorOrder) -> Result<(), String> {
+        let (key, injected) = order.check()?;
+        if self.0.len() >= MOST_WAITING {
+            return Err(format!("{MOST_WAITING} errors wait already"));
+        }
+        self.0.push((order, key, injected));
+        Ok(())
+    }
+
+    /// Takes the first error that is for a request.
+    pub(crate) fn take(
+        &mut self,
+        key: ApiKey,
+        client_id: &str,
+        is_for: impl Fn(&InjectedError) -> bool,
+    ) -> Option<InjectedError> {
+        let (order, _, injected) = self.0.iter_mut().find(|(order, own, injected)| {
+            *own == key && order.client_id.as_ref().is_none_or(|id| id == client_id) && is_for(injected)
+        })?;
+        order.times -= 1;
+        let injected = injected.clone();
+        self.0.retain(|(order, ..)| order.times > 0);
+        Some(injected)
+    }
+
+    pub(crate) fn waiting(&self) -> Vec<ErrorOrder> {
+        self.0.iter().map(|(order, ..)| order.clone()).collect()
+    }
+}

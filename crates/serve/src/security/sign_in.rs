@@ -1,0 +1,164 @@
+//! The SASL exchange of one connection (`SaslServerAuthenticator`).
+
+use super::scram::{Challenge, ClientFirst};
+use super::{Scram, Users};
+use kafka_protocol::messages::ApiKey;
+use partitura_engine::base::{ErrorCode, Micros};
+use std::sync::Arc;
+
+const PLAIN: &str = "PLAIN";
+const OTHER_USER: &str = "Authentication failed: Client requested an authorization id that is different from username";
+
+/// How far a connection is with its sign-in.
+#[derive(Default)]
+pub(crate) struct SignIn {
+    stage: Stage,
+    user: Option<Arc<str>>,
+    /// After a handshake of version 0, the messages of SASL come without a header.
+    is_bare: bool,
+    /// The end of an exchange that the engine does not know of yet.
+    has_news: bool,
+}
+
+#[derive(Default)]
+enum Stage {
+    #[default]
+    Handshake,
+    /// Without a mechanism of SCRAM, it is PLAIN.
+    Begun(Option<Scram>),
+    Challenged(Scram, Box<Challenge>),
+    /// With the end of the session, if it has one (KIP-368).
+    Done(Option<Micros>),
+    Failed(String),
+}
+
+impl SignIn {
+    /// `sasl.server.max.receive.size`.
+    const MOST_BYTES: usize = 512 << 10;
+
+    pub(crate) fn mechanisms() -> impl Iterator<Item = &'static str> {
+        [PLAIN].into_iter().chain(Scram::ALL.map(Scram::name))
+    }
+
+    /// The user, once the client has signed in.
+    pub(crate) fn user(&self) -> Option<&Arc<str>> {
+        self.user.as_ref()
+    }
+
+    /// Why the connection is to be closed after its last response.
+    pub(crate) fn failure(&self) -> Option<&str> {
+        let Stage::Failed(why) = &self.stage else { return None };
+        Some(why)
+    }
+
+    /// Whether an exchange has ended since the last call.
+    pub(crate) fn take_news(&mut self) -> bool {
+        std::mem::take(&mut self.has_news)
+    }
+
+    pub(crate) fn awaits_message(&self) -> bool {
+        matches!(self.stage, Stage::Begun(_) | Stage::Challenged(..))
+    }
+
+    pub(crate) fn awaits_bare_message(&self) -> bool {
+        self.is_bare && self.awaits_message()
+    }
+
+    /// Checks that the client may send a request of that kind and size now.
+    pub(crate) fn admit(&self, key: ApiKey, bytes: usize, now: Micros) -> Result<(), String> {
+        match (&self.stage, key) {
+            (Stage::Done(Some(end)), _) if now >= *end && key != ApiKey::SaslHandshake => {
+                Err("its session is over, and it has not signed in again".to_owned())
+            }
+            (Stage::Done(_), _) => Ok(()),
+            (Stage::Failed(why), _) => Err(why.clone()),
+            _ if bytes > Self::MOST_BYTES => Err("it has sent a large request before it has signed in".to_owned()),
+            (Stage::Handshake, ApiKey::ApiVersions | ApiKey::SaslHandshake)
+            | (Stage::Begun(_) | Stage::Challenged(..), ApiKey::SaslAuthenticate) => Ok(()),
+            _ => Err(format!("it has sent {key:?} before it has signed in with SASL")),
+        }
+    }
+
+    /// Begins an exchange. A client that has signed in may do that only if its session has an end.
+    pub(crate) fn begin(&mut self, mechanism: &str, is_bare: bool) -> Result<(), ErrorCode> {
+        if matches!(self.stage, Stage::Done(None)) {
+            return Err(ErrorCode::IllegalSaslState);
+        }
+        let scram = Scram::ALL.into_iter().find(|scram| scram.name() == mechanism);
+        if scram.is_none() && mechanism != PLAIN {
+            self.fail("its SASL mechanism is not PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512");
+            return Err(ErrorCode::UnsupportedSaslMechanism);
+        }
+        (self.stage, self.is_bare) = (Stage::Begun(scram), is_bare);
+        Ok(())
+    }
+
+    /// Answers a message of the client. The session that it may begin lasts until `ends_us`.
+    ///
+    /// # Errors
+    /// Kafka's message. It never quotes the client's.
+    pub(crate) fn step(&mut self, message: &[u8], users: &Users, ends_us: Option<Micros>) -> Result<String, String> {
+        let stage = std::mem::take(&mut self.stage);
+        let (stage, user, answer) = next(stage, str::from_utf8(message).unwrap_or_default(), users, ends_us)
+            .and_then(|step| match (&self.user, &step.1) {
+                (Some(old), Some(new)) if old != new => Err("Cannot change principals during re-authentication".into()),
+                _ => Ok(step),
+            })
+            .inspect_err(|why| self.fail(why))?;
+        self.stage = stage;
+        if user.is_some() {
+            (self.user, self.has_news) = (user, true);
+        }
+        Ok(answer)
+    }
+
+    fn fail(&mut self, why: &str) {
+        (self.stage, self.user, self.has_news) = (Stage::Failed(why.to_owned()), None, true);
+    }
+}
+
+/// The next stage, the user if it has proved its password, and the answer.
+fn next(
+    stage: Stage,
+    message: &str,
+    users: &Users,
+    ends_us: Option<Micros>,
+) -> Result<(Stage, Option<Arc<str>>, String), String> {
+    let invalid = |scram: Scram| {
+        let name = scram.name();
+        format!("Authentication failed during authentication due to invalid credentials with SASL mechanism {name}")
+    };
+    match stage {
+        Stage::Begun(None) => match message.split('\0').collect::<Vec<_>>()[..] {
+            [acts_as, user, password] if users.has_password(user, password) => match acts_as {
+                _ if acts_as.is_empty() || acts_as == user => {
+                    Ok((Stage::Done(ends_us), Some(user.into()), String::new()))
+                }
+                _ => Err(OTHER_USER.to_owned()),
+            },
+            _ => Err("Authentication failed: Invalid username or password".to_owned()),
+        },
+        Stage::Begun(Some(scram)) => {
+            let first = ClientFirst::read(message).ok_or_else(|| invalid(scram))?;
+            let credential = users.scram.get(&first.user).and_then(|own| own.get(&scram));
+            let credential = credential.ok_or_else(|| invalid(scram))?.clone();
+            if !first.acts_as.is_empty() && first.acts_as != first.user {
+                return Err(OTHER_USER.to_owned());
+            }
+            let challenge = Challenge::new(first, credential, &crate::random_text()?);
+            let answer = challenge.message.clone();
+            Ok((Stage::Challenged(scram, Box::new(challenge)), None, answer))
+        }
+        Stage::Challenged(scram, challenge) => {
+            let answer = challenge.verify(message).ok_or_else(|| invalid(scram))?;
+            Ok((Stage::Done(ends_us), Some(challenge.user.into()), answer))
+        }
+        _ => Err("Authentication failed: there was no handshake".to_owned()),
+    }
+}
+
+impl std::fmt::Debug for SignIn {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "the sign-in of {:?}", self.user)
+    }
+}
