@@ -8,7 +8,9 @@
 //!
 //! - The [`Gateway`] translates between Kafka's bytes and the engine's requests. It has no socket and no clock.
 //! - `api` has the translation of each request, and `records` that of record batches.
-//! - [`serve`] adds the ports, the wall clock, the HTTP API and the command under test.
+//! - `security` has the users and the exchange of SASL.
+//! - [`serve`] adds the ports, TLS, the wall clock, the HTTP API and the command under test. A [`TestCluster`] is the
+//!   same in the process of a Rust test.
 //!
 //! **Invariant:** the brokers of the engine decide. The gateway refuses only what is wrong with the bytes, or with a
 //! name that it cannot translate, and what is beyond its [`ServeLimits`].
@@ -17,6 +19,7 @@ mod api;
 mod gateway;
 mod limits;
 mod records;
+pub mod scenario;
 mod security;
 mod server;
 mod verdict;
@@ -25,7 +28,7 @@ pub use api::offered_versions;
 pub use gateway::{ActionError, Condition, Endpoint, ErrorOrder, Gateway, Outgoing};
 pub use limits::ServeLimits;
 pub use security::Users;
-pub use server::{Ready, ServeOptions, Served, serve};
+pub use server::{Certificate, Ready, ServeOptions, Served, TestCluster, serve};
 pub use verdict::ServeVerdict;
 
 /// 128 random bits, as hexadecimal digits.

@@ -1,11 +1,13 @@
 //! `partitura serve`: real clients on the simulated cluster.
 
-mod scenario;
 mod text;
 
 use crate::end::Failure;
+use crate::input::{mistakes, read_text};
+use partitura_engine::setup::Setting;
+use partitura_lesson::Scenario;
 use partitura_run::journal::{JournalHeader, Replay};
-use partitura_serve::{Ready, ServeLimits, ServeOptions, ServeVerdict};
+use partitura_serve::{Certificate, Ready, ServeLimits, ServeOptions, ServeVerdict, Users, scenario};
 use std::ffi::OsString;
 use std::fs::{File, TryLockError};
 use std::io::{self, Read as _, Write as _};
@@ -14,7 +16,7 @@ use std::path::{Path, PathBuf};
 
 /// Start brokers that real Kafka clients connect to, and say what became of their records
 ///
-/// This is a tool for tests and classes: its data ends with it. It offers no TLS, SASL, share groups or Streams groups.
+/// This is a tool for tests and classes: its data ends with it.
 /// The exit status is not 0 if the command has failed, or if an acknowledged record was lost.
 #[derive(Debug, clap::Args)]
 #[command(
@@ -38,7 +40,19 @@ pub(crate) struct Args {
     /// The port of the page and of the HTTP API; 100 above --port, or any free one, if not given
     #[arg(long, value_name = "PORT")]
     http_port: Option<u16>,
-    /// The folder of the built page; the nearest `dist` above this program, if not given
+    /// Make clients sign in with SASL: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; can be given more than once
+    #[arg(long, value_name = "NAME:PASSWORD", allow_hyphen_values = true)]
+    user: Vec<String>,
+    /// Speak TLS, with a new certificate; the line `ready` and PARTITURA_CA_FILE name the file that clients must trust
+    #[arg(long)]
+    tls: bool,
+    /// Speak TLS with this certificate and its issuers, as PEM
+    #[arg(long, value_name = "FILE", requires = "tls_key")]
+    tls_cert: Option<PathBuf>,
+    /// The private key of that certificate, as PEM
+    #[arg(long, value_name = "FILE", requires = "tls_cert")]
+    tls_key: Option<PathBuf>,
+    /// The folder of a built page, in the place of the program's own
     #[arg(long, value_name = "DIR")]
     page: Option<PathBuf>,
     /// Change a setting, by its name in the file: num.partitions=6; can be given more than once
@@ -70,8 +84,16 @@ pub(crate) struct Args {
 const MB: u64 = 1_000_000;
 
 pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
-    let scenario = scenario::read(args.scenario.as_deref(), args.brokers, &args.set)?;
-    let page = page(args.page.as_deref())?;
+    let scenario = read_scenario(args)?;
+    let users = users(&args.user).map_err(|why| Failure::BadInput(format!("--user: {why}")))?;
+    if let Some(folder) = args.page.as_ref().filter(|folder| !folder.join("index.html").is_file()) {
+        return Err(Failure::BadInput(format!(
+            "--page {}: it has no index.html",
+            folder.display()
+        )));
+    }
+    let given = args.tls_cert.clone().zip(args.tls_key.clone());
+    let given = given.map(|(chain, key)| Certificate::Given { chain, key });
     let verdict_file = args.verdict.as_deref().map(create).transpose()?;
     let options = ServeOptions {
         scenario,
@@ -79,7 +101,9 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
         advertised_host: args.advertise.clone(),
         port: args.port,
         http_port: args.http_port,
-        page,
+        tls: given.or(args.tls.then_some(Certificate::Made)),
+        users,
+        page: args.page.clone(),
         journal: args.journal.as_deref().map(create).transpose()?,
         limits: ServeLimits {
             memory_bytes: args.max_memory.saturating_mul(MB),
@@ -115,8 +139,47 @@ pub(crate) fn serve(args: &Args) -> Result<(), Failure> {
     }
 }
 
+/// Returns the scenario's text, and the names and values of the settings that differ from it.
+fn read_scenario(args: &Args) -> Result<(String, Vec<(String, String)>), Failure> {
+    let shipped = |path: &Path| {
+        let mut all = scenario::SHIPPED.into_iter();
+        all.find(|(name, _)| path.with_extension("") == Path::new(name) && !path.is_file())
+    };
+    let text = match args.scenario.as_deref() {
+        None => scenario::EMPTY_CLUSTER.to_owned(),
+        Some(path) if let Some((_, text)) = shipped(path) => text.to_owned(),
+        Some(path) if !path.exists() => {
+            let names = scenario::SHIPPED.map(|(name, _)| name).join(", ");
+            let message = format!("{}: there is no such file. These are built in: {names}", path.display());
+            return Err(Failure::BadInput(message));
+        }
+        Some(path) => {
+            let text = read_text(path)?;
+            Scenario::parse(&text)
+                .map_err(|errors| Failure::BadInput(mistakes(&path.display().to_string(), &errors)))?;
+            text
+        }
+    };
+    let brokers = args.brokers.map(|count| format!("{}={count}", Setting::BROKERS.name));
+    let changes = Vec::from_iter(brokers.iter().chain(&args.set).map(String::as_str));
+    let settings = scenario::settings(&text, &changes).map_err(|why| Failure::BadInput(format!("--set {why}")))?;
+    Ok((text, settings))
+}
+
+/// No message quotes what is given, because that has a password.
+fn users(given: &[String]) -> Result<Users, String> {
+    let mut users = Users::default();
+    for one in given {
+        let (name, password) = one.split_once(':').ok_or("write it as NAME:PASSWORD")?;
+        users.add(name, password)?;
+    }
+    Ok(users)
+}
+
 fn greet(ready: &Ready) {
-    _ = writeln!(io::stdout(), "ready: bootstrap {} page {}", ready.bootstrap, ready.page);
+    let authority = ready.authority.as_ref().map(|file| format!(" ca {}", file.display()));
+    let (bootstrap, page, authority) = (&ready.bootstrap, &ready.page, authority.unwrap_or_default());
+    _ = writeln!(io::stdout(), "ready: bootstrap {bootstrap} page {page}{authority}");
     eprintln!(
         "This is a simulated Kafka for tests and classes. Its data ends with it. For a real one, see partitura export."
     );
@@ -138,21 +201,6 @@ fn parse_host(host: &str) -> Result<IpAddr, String> {
     match host {
         "localhost" => Ok(Ipv4Addr::LOCALHOST.into()),
         _ => host.parse().map_err(|_| "write an IP address, or localhost".to_owned()),
-    }
-}
-
-fn page(given: Option<&Path>) -> Result<Option<PathBuf>, Failure> {
-    let is_page = |folder: &Path| folder.join("index.html").is_file();
-    match given {
-        Some(folder) if is_page(folder) => Ok(Some(folder.to_owned())),
-        Some(folder) => Err(Failure::BadInput(format!(
-            "--page {}: it has no index.html",
-            folder.display()
-        ))),
-        None => Ok(std::env::current_exe().ok().and_then(|program| {
-            let mut folders = program.ancestors().map(|folder| folder.join("dist"));
-            folders.find(|folder| is_page(folder) && folder.join("service-worker.js").is_file())
-        })),
     }
 }
 

@@ -4,6 +4,7 @@ use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
 use partitura_engine::trace::RecordFate;
 use partitura_run::real_client;
 use partitura_serve::ServeVerdict;
+use partitura_words::counted;
 use std::fmt::Display;
 
 /// The most records that are named in a line of their own.
@@ -30,6 +31,20 @@ pub(super) fn of(verdict: &ServeVerdict) -> String {
     if verdict.refused_at_limit > 0 {
         let refused = format!("{} at a limit of the server", verdict.refused_at_limit);
         lines.push(line(RecordFate::Refused.words(), refused));
+    }
+    for own in &report.injected {
+        let (error, requests) = (own.error, counted(own.times, &format!("{} request", own.request)));
+        lines.push(line("injected", format!("{error} for {requests} of {}", own.client_id)));
+    }
+    for own in &verdict.not_injected {
+        let (error, requests) = (
+            &own.error,
+            counted(own.times.into(), &format!("{} request", own.request)),
+        );
+        lines.push(line(
+            "not injected",
+            format!("{error} for {requests} that did not come"),
+        ));
     }
     lines.extend(report.clients.iter().map(client));
     let (played, actions) = (verdict.actions_played, verdict.actions_in_script);

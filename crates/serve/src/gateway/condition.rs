@@ -75,7 +75,7 @@ impl Gateway {
             }
             Condition::FaultHit {} => {
                 if let Some(order) = self.errors.waiting().first() {
-                    return Err(format!("{} requests {} have not come yet", order.times, order.request));
+                    return Err(format!("{} has yet to get {}", order.request, order.error));
                 }
                 holds(!world.waits_to_lose_answer(), || "no answer is lost yet".to_owned())?;
                 let has_begun = world.setup().commands.is_empty() || crate::verdict::actions_played(world) > 0;

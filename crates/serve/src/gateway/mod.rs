@@ -54,6 +54,13 @@ pub enum ActionError {
     NotNow(String),
 }
 
+impl std::fmt::Display for ActionError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let (Self::Invalid(why) | Self::NotNow(why)) = self;
+        f.write_str(why)
+    }
+}
+
 /// A simulated cluster behind Kafka's protocol. It has no socket and no clock: its caller brings frames and time.
 #[derive(Debug)]
 pub struct Gateway {

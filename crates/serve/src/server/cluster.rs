@@ -65,7 +65,7 @@ impl Cluster {
 
     pub(super) async fn run(mut self, mut inbox: Receiver<Order>) -> ServeVerdict {
         let mut end_us = None;
-        while end_us.is_none_or(|end_us| self.wall_us() < end_us && !(self.sockets.is_empty() && inbox.is_empty())) {
+        while end_us.is_none_or(|end_us| now_us() < end_us && !(self.sockets.is_empty() && inbox.is_empty())) {
             let next_us = self
                 .gateway
                 .world()
@@ -88,10 +88,12 @@ impl Cluster {
                 Some(Order::Frame(id, frame)) => self.gateway.receive(id, frame),
                 Some(Order::Ended(id, why)) => self.gateway.close(id, why),
                 Some(Order::Call(call)) => call(&mut self.gateway, &self.ports),
-                Some(Order::Stop) => end_us = Some(self.wall_us() + DRAIN_US),
+                Some(Order::Stop) => end_us = Some(now_us() + DRAIN_US),
                 None => {}
             }
-            self.gateway.play_events_until(target_us + LOOKAHEAD_US);
+            // After a reset, the time has begun again.
+            self.gateway
+                .play_events_until(target_us.min(self.wall_us()) + LOOKAHEAD_US);
             for notice in self.ports.follow(&mut self.gateway).await {
                 self.tell(&notice);
             }
@@ -127,8 +129,8 @@ impl Cluster {
             self.told_refusal = self.gateway.refusal().map(str::to_owned);
             self.tell(self.told_refusal.clone().as_deref().unwrap_or("writes are taken again"));
         }
-        if self.wall_us() >= self.next_round_us {
-            (self.next_round_us, self.notices) = (self.wall_us() + ROUND_US, 0);
+        if now_us() >= self.next_round_us {
+            (self.next_round_us, self.notices) = (now_us() + ROUND_US, 0);
             let used = memory_stats::memory_stats().map_or(0, |stats| stats.physical_mem as u64);
             self.gateway.set_memory(used);
             // A server that is killed leaves a journal that can be replayed.

@@ -1,9 +1,9 @@
 //! The page and the HTTP API. `docs/reference/serve.md` describes each path.
 
-use super::cluster::Order;
+use super::control::Control;
 use super::ports::Ports;
 use super::visitors::Visitors;
-use crate::{ActionError, Gateway};
+use crate::{ActionError, Condition, ErrorOrder, Gateway};
 use axum::extract::{ConnectInfo, DefaultBodyLimit, Path, Query, Request, State};
 use axum::http::{HeaderMap, HeaderValue, StatusCode, header};
 use axum::middleware::{self, Next};
@@ -12,44 +12,64 @@ use axum::routing::{any, get, post};
 use axum::{Json, Router};
 use partitura_engine::log::PayloadId;
 use serde::Deserialize;
-use serde_json::json;
+use serde::de::DeserializeOwned;
+use serde_json::{Map, Value, json};
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::sync::Arc;
-use tokio::sync::{mpsc, oneshot};
+use std::time::Duration;
 use tower_http::services::ServeDir;
 
 /// The most bytes of the journal in one response.
 const JOURNAL_BYTES: u64 = 1_000_000;
-const NO_PAGE: &str = "The page is not built. Run `cargo xtask build`, or name its folder with --page. The API works.";
+/// How long a wait lasts without `timeout_ms`. A dead leader or member takes up to 45 s to be noticed.
+const WAIT_MS: u64 = 60_000;
 
 struct Api {
-    orders: mpsc::Sender<Order>,
+    control: Control,
     visitors: Visitors,
 }
 
 impl Api {
     /// Runs `call` in the loop of the cluster.
     async fn ask<R: IntoResponse>(&self, call: impl FnOnce(&mut Gateway, &Ports) -> R + Send + 'static) -> Response {
-        let (reply, answer) = oneshot::channel();
-        let order = Order::Call(Box::new(|gateway, ports| {
-            _ = reply.send(call(gateway, ports).into_response());
-        }));
-        _ = self.orders.send(order).await;
-        answer
-            .await
-            .unwrap_or_else(|_| failure(StatusCode::SERVICE_UNAVAILABLE, "the server ends"))
+        or_ended(
+            self.control
+                .ask(|gateway, ports| call(gateway, ports).into_response())
+                .await,
+        )
     }
+}
+
+fn or_ended(response: Option<impl IntoResponse>) -> Response {
+    response.map_or_else(
+        || failure(StatusCode::SERVICE_UNAVAILABLE, "the server ends"),
+        IntoResponse::into_response,
+    )
+}
+
+/// The value as JSON, or the error with this status.
+fn or_failure(status: StatusCode, result: Result<impl serde::Serialize, String>) -> Response {
+    result.map_or_else(|why| failure(status, &why), |value| Json(value).into_response())
+}
+
+/// Reads JSON, whatever the header says about its type. `curl -d` calls it a form.
+fn read<T: DeserializeOwned>(body: &str) -> Result<T, String> {
+    serde_json::from_str(body).map_err(|error| error.to_string())
 }
 
 fn failure(status: StatusCode, message: &str) -> Response {
     (status, Json(json!({ "error": message }))).into_response()
 }
 
-pub(super) fn router(orders: mpsc::Sender<Order>, visitors: Visitors, page: Option<PathBuf>) -> Router {
-    let api = Arc::new(Api { orders, visitors });
+pub(super) fn router(control: Control, visitors: Visitors, page: Option<PathBuf>) -> Router {
+    let api = Arc::new(Api { control, visitors });
     let router = Router::new()
         .route("/api/actions", post(act))
+        .route("/api/errors", post(inject_error))
+        .route("/api/reset", post(reset))
+        .route_layer(middleware::from_fn_with_state(api.clone(), only_with_token))
+        .route("/api/wait", post(wait))
         .route("/api/status", get(status))
         .route("/api/verdict", get(verdict))
         .route("/api/journal", get(journal))
@@ -64,7 +84,7 @@ pub(super) fn router(orders: mpsc::Sender<Order>, visitors: Visitors, page: Opti
         .with_state(api);
     let router = match page {
         Some(folder) => router.fallback_service(ServeDir::new(folder)),
-        None => router.fallback(async || (StatusCode::NOT_FOUND, NO_PAGE)),
+        None => router.fallback(get(super::page::file)),
     };
     router.layer(middleware::map_response(async |mut response: Response| {
         // In a frame, another page could make a person click on a fault.
@@ -103,29 +123,61 @@ async fn only_own_page(State(api): State<Arc<Api>>, request: Request, next: Next
     }
 }
 
-async fn act(
+async fn only_with_token(
     State(api): State<Arc<Api>>,
     ConnectInfo(peer): ConnectInfo<SocketAddr>,
-    headers: HeaderMap,
-    action: String,
+    request: Request,
+    next: Next,
 ) -> Response {
-    if !api.visitors.may_act(peer.ip(), &headers) {
-        return failure(
-            StatusCode::UNAUTHORIZED,
-            "an action from another machine needs the token that the server has printed",
-        );
+    if api.visitors.may_act(peer.ip(), request.headers()) {
+        return next.run(request).await;
     }
-    let response = api.ask(move |gateway, _| match gateway.act(action.trim()) {
+    let why = "an action from another machine needs the token that the server has printed";
+    failure(StatusCode::UNAUTHORIZED, why)
+}
+
+async fn act(State(api): State<Arc<Api>>, action: String) -> Response {
+    let response = api.control.change(move |gateway| match gateway.act(action.trim()) {
         Ok(()) => Json(json!({ "done": action.trim() })).into_response(),
         Err(ActionError::Invalid(why)) => failure(StatusCode::BAD_REQUEST, &why),
         Err(ActionError::NotNow(why)) => {
             failure(StatusCode::CONFLICT, &format!("{} is not done: {why}", action.trim()))
         }
     });
-    let response = response.await;
-    // The ports follow the brokers between two orders. So after one more, the caller finds the port as it should be.
-    api.ask(|_, _| ()).await;
-    response
+    or_ended(response.await)
+}
+
+async fn inject_error(State(api): State<Arc<Api>>, body: String) -> Response {
+    let inject = move |gateway: &mut Gateway, _: &Ports| {
+        let taken = read(&body).and_then(|order: ErrorOrder| gateway.inject_error(order.clone()).map(|()| order));
+        or_failure(StatusCode::BAD_REQUEST, taken)
+    };
+    api.ask(inject).await
+}
+
+async fn reset(State(api): State<Arc<Api>>) -> Response {
+    let verdict = api.control.reset().await;
+    or_ended(verdict.map(|verdict| or_failure(StatusCode::INTERNAL_SERVER_ERROR, verdict)))
+}
+
+async fn wait(State(api): State<Arc<Api>>, body: String) -> Response {
+    let asked = read(&body).and_then(|mut fields: Map<String, Value>| {
+        let limit_ms = fields.remove("timeout_ms").map_or(Some(WAIT_MS), |ms| ms.as_u64());
+        let condition: Condition = serde_json::from_value(fields.into()).map_err(|error| error.to_string())?;
+        Ok((condition, limit_ms.ok_or("timeout_ms: it must be a whole number")?))
+    });
+    let (condition, limit_ms) = match asked {
+        Ok(asked) => asked,
+        Err(why) => return failure(StatusCode::BAD_REQUEST, &why),
+    };
+    // Some clients repeat a request after the status 408.
+    let done = |result: Result<(), _>| or_failure(StatusCode::CONFLICT, result.map(|()| json!({ "done": true })));
+    or_ended(
+        api.control
+            .wait(&condition, Duration::from_millis(limit_ms))
+            .await
+            .map(done),
+    )
 }
 
 async fn status(State(api): State<Arc<Api>>) -> Response {

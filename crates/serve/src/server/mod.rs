@@ -1,24 +1,34 @@
 //! The server: ports, the wall clock, the HTTP API, and the command under test. All of it runs on one thread.
 
 mod cluster;
+mod control;
 mod http;
 mod interruption;
+mod page;
 mod ports;
 mod socket;
 mod status;
+mod test_cluster;
+mod tls;
 mod visitors;
 
-use crate::{Gateway, ServeLimits, ServeVerdict};
+pub use test_cluster::TestCluster;
+pub use tls::Certificate;
+
+use crate::{Gateway, ServeLimits, ServeVerdict, Users, scenario};
 use cluster::{Cluster, Order};
+use control::Control;
 use interruption::Interruption;
 use ports::Ports;
 use std::ffi::OsString;
 use std::fs::File;
-use std::net::{IpAddr, SocketAddr};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
 use std::process::ExitStatus;
 use std::time::Duration;
+use tempfile::NamedTempFile;
 use tokio::process::{Child, Command};
+use tokio::runtime::Runtime;
 use tokio::sync::mpsc;
 
 /// How long a command gets to end by itself after a signal.
@@ -37,7 +47,11 @@ pub struct ServeOptions {
     pub port: u16,
     /// The port of the page and the API. Without one, it is 100 above `port`, or else any free one.
     pub http_port: Option<u16>,
-    /// The folder with the built page.
+    /// With a certificate, the ports of the brokers speak only TLS.
+    pub tls: Option<Certificate>,
+    /// With users, each client must sign in with SASL.
+    pub users: Users,
+    /// The folder with a built page, in the place of the program's own.
     pub page: Option<PathBuf>,
     /// The file for the journal, open for reading and writing. Without one, the journal is temporary.
     pub journal: Option<File>,
@@ -45,6 +59,33 @@ pub struct ServeOptions {
     pub limits: ServeLimits,
     /// A program and its arguments. The server ends with it. Without one, it ends at Ctrl+C.
     pub command: Vec<OsString>,
+}
+
+impl ServeOptions {
+    /// Three brokers on free ports of this machine, with settings such as `num.partitions=6`. The memory has no limit,
+    /// because the test's own counts, too.
+    ///
+    /// # Errors
+    /// The mistake in a setting.
+    pub fn for_test(settings: &[&str]) -> Result<Self, String> {
+        let text = scenario::EMPTY_CLUSTER;
+        Ok(Self {
+            scenario: (text.to_owned(), scenario::settings(text, settings)?),
+            host: Ipv4Addr::LOCALHOST.into(),
+            advertised_host: None,
+            port: 0,
+            http_port: Some(0),
+            tls: None,
+            users: Users::default(),
+            page: None,
+            journal: None,
+            limits: ServeLimits {
+                memory_bytes: u64::MAX,
+                ..ServeLimits::default()
+            },
+            command: Vec::new(),
+        })
+    }
 }
 
 /// The addresses of a server that takes requests.
@@ -56,6 +97,8 @@ pub struct Ready {
     pub url: String,
     /// The address of the page.
     pub page: String,
+    /// The file with the certificate that clients have to trust, as PEM, if the server has made it.
+    pub authority: Option<PathBuf>,
 }
 
 /// How a server has ended.
@@ -70,56 +113,87 @@ pub struct Served {
 /// Serves until the command ends or the process is interrupted. It writes its notices to standard error.
 ///
 /// # Errors
-/// A mistake in the scenario, a port in use, or a command that cannot be started.
-pub fn serve(options: ServeOptions, on_ready: impl FnOnce(&Ready)) -> Result<Served, String> {
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    runtime
-        .map_err(|error| format!("the server cannot start: {error}"))?
-        .block_on(run(options, on_ready))
+/// A mistake in the scenario, a port in use, a certificate that cannot be used, or a command that cannot be started.
+pub fn serve(mut options: ServeOptions, on_ready: impl FnOnce(&Ready)) -> Result<Served, String> {
+    let command = std::mem::take(&mut options.command);
+    runtime()?.block_on(async {
+        let server = Server::open(options).await?;
+        let interrupted = Interruption::catch().map_err(|error| format!("Ctrl+C cannot be caught: {error}"))?;
+        on_ready(&server.ready);
+        let child = start(&command, &server.ready)?;
+        let (verdict, status) = server.run_until(wait(child, interrupted)).await;
+        Ok(Served { verdict, status })
+    })
 }
 
-async fn run(options: ServeOptions, on_ready: impl FnOnce(&Ready)) -> Result<Served, String> {
-    let gateway = Gateway::new(
-        options.scenario,
-        cluster::now_us().cast_signed() / 1_000,
-        options.journal,
-        options.limits,
-    )?;
-    let (orders, inbox) = mpsc::channel(64);
-    let brokers = gateway.world().setup().brokers;
-    let ports = Ports::open(
-        (options.host, options.advertised_host.clone()),
-        options.port,
-        brokers,
-        orders.clone(),
-    )
-    .await?;
-    let listener = ports.open_for_http(options.http_port).await?;
-    let http_port = listener.local_addr().map_err(|error| error.to_string())?.port();
-    let visitors = visitors::Visitors::new(options.advertised_host)?;
-    let url = format!("http://{}", ports.address(http_port));
-    let token = if options.host.is_loopback() {
-        String::new()
-    } else {
-        format!(";token={}", visitors.token())
-    };
-    let ready = Ready {
-        bootstrap: ports.bootstrap(brokers),
-        page: format!("{url}/#live{token}"),
-        url,
-    };
-    let api = http::router(orders.clone(), visitors, options.page).into_make_service_with_connect_info::<SocketAddr>();
-    tokio::spawn(axum::serve(listener, api).into_future());
-    let interrupted = Interruption::catch().map_err(|error| format!("Ctrl+C cannot be caught: {error}"))?;
-    on_ready(&ready);
-    let child = start(&options.command, &ready)?;
-    let end = async {
-        let status = wait(child, interrupted).await;
-        _ = orders.send(Order::Stop).await;
-        status
-    };
-    let (verdict, status) = tokio::join!(Cluster::new(gateway, ports).run(inbox), end);
-    Ok(Served { verdict, status })
+fn runtime() -> Result<Runtime, String> {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    runtime.map_err(|error| format!("the server cannot start: {error}"))
+}
+
+/// A server whose ports are open.
+struct Server {
+    ready: Ready,
+    control: Control,
+    cluster: Cluster,
+    inbox: mpsc::Receiver<Order>,
+    /// The file goes with the server.
+    _authority: Option<NamedTempFile>,
+}
+
+impl Server {
+    async fn open(mut options: ServeOptions) -> Result<Self, String> {
+        if options.users.must_sign_in() {
+            scenario::with_authorizer(&mut options.scenario)?;
+        }
+        let names = ["localhost", "127.0.0.1", "::1", &options.host.to_string()].map(str::to_owned);
+        let names = names.into_iter().chain(options.advertised_host.clone()).collect();
+        let (tls, authority) = options.tls.map(|own| own.load(names)).transpose()?.unzip();
+        let now_ms = cluster::now_us().cast_signed() / 1_000;
+        let gateway =
+            Gateway::new(options.scenario, now_ms, options.journal, options.limits)?.with_users(options.users);
+        let (orders, inbox) = mpsc::channel(64);
+        let (brokers, control) = (gateway.world().setup().brokers, Control(orders.clone()));
+        let (hosts, shared) = (
+            (options.host, options.advertised_host.clone()),
+            socket::Shared::new(orders, tls),
+        );
+        let ports = Ports::open(hosts, options.port, brokers, shared).await?;
+        let listener = ports.open_for_http(options.http_port).await?;
+        let http_port = listener.local_addr().map_err(|error| error.to_string())?.port();
+        let visitors = visitors::Visitors::new(options.advertised_host)?;
+        let url = format!("http://{}", ports.address(http_port));
+        let token = if options.host.is_loopback() {
+            String::new()
+        } else {
+            format!(";token={}", visitors.token())
+        };
+        let authority = authority.flatten();
+        let ready = Ready {
+            bootstrap: ports.bootstrap(brokers),
+            page: format!("{url}/#live{token}"),
+            url,
+            authority: authority.as_ref().map(|file| file.path().to_owned()),
+        };
+        let api = http::router(control.clone(), visitors, options.page);
+        tokio::spawn(axum::serve(listener, api.into_make_service_with_connect_info::<SocketAddr>()).into_future());
+        Ok(Self {
+            ready,
+            control,
+            cluster: Cluster::new(gateway, ports),
+            inbox,
+            _authority: authority,
+        })
+    }
+
+    async fn run_until<T>(self, end: impl Future<Output = T>) -> (ServeVerdict, T) {
+        let end = async {
+            let outcome = end.await;
+            _ = self.control.0.send(Order::Stop).await;
+            outcome
+        };
+        tokio::join!(self.cluster.run(self.inbox), end)
+    }
 }
 
 fn start(command: &[OsString], ready: &Ready) -> Result<Option<Child>, String> {
@@ -131,6 +205,7 @@ fn start(command: &[OsString], ready: &Ready) -> Result<Option<Child>, String> {
         .args(arguments)
         .env("KAFKA_BOOTSTRAP_SERVERS", &ready.bootstrap)
         .env("PARTITURA_URL", &ready.url)
+        .envs(ready.authority.iter().map(|file| ("PARTITURA_CA_FILE", file)))
         .kill_on_drop(true);
     child
         .spawn()

@@ -1,6 +1,5 @@
 //! One port for each broker. It is open while the broker's process is there, or while its machine is silent.
 
-use super::cluster::Order;
 use super::socket::{self, Shared};
 use crate::{Endpoint, Gateway};
 use partitura_engine::base::BrokerId;
@@ -12,7 +11,6 @@ use std::sync::Arc;
 use std::sync::atomic::Ordering;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpSocket};
-use tokio::sync::mpsc::Sender;
 use tokio::task::JoinHandle;
 
 pub(super) struct Ports {
@@ -43,12 +41,12 @@ fn listen(address: SocketAddr) -> io::Result<TcpListener> {
     socket.listen(1_024)
 }
 
-/// Each connection is an open file, and a process gets only 256 or 1 024 unless it asks for more.
+/// Each connection is two open files, and a process gets only 256 or 1 024 unless it asks for more.
 fn allow_all_connections() {
     #[cfg(unix)]
     {
         use nix::sys::resource::{Resource, getrlimit, setrlimit};
-        let wanted = 2 * crate::ServeLimits::CONNECTIONS as nix::sys::resource::rlim_t;
+        let wanted = 3 * crate::ServeLimits::CONNECTIONS as nix::sys::resource::rlim_t;
         if let Ok((now, most)) = getrlimit(Resource::RLIMIT_NOFILE) {
             _ = setrlimit(Resource::RLIMIT_NOFILE, wanted.min(most).max(now), most);
         }
@@ -61,7 +59,7 @@ impl Ports {
         (host, advertised): (IpAddr, Option<String>),
         first: u16,
         brokers: u8,
-        orders: Sender<Order>,
+        shared: Shared,
     ) -> Result<Self, String> {
         if first > u16::MAX - u16::from(Limits::MAX_BROKERS) {
             return Err(format!(
@@ -74,7 +72,7 @@ impl Ports {
             advertised,
             first,
             ports: Vec::new(),
-            shared: Arc::new(Shared::new(orders)),
+            shared: Arc::new(shared),
         };
         let mut tries = if first == 0 { 100 } else { 1 };
         loop {

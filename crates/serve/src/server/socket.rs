@@ -4,15 +4,16 @@ use super::cluster::Order;
 use crate::{Endpoint, ServeLimits};
 use bytes::Bytes;
 use partitura_engine::wire::SocketId;
+use std::io;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, AtomicUsize, Ordering};
 use std::time::Duration;
-use tokio::io::{AsyncReadExt, AsyncWriteExt, BufReader, Interest};
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader, Interest};
 use tokio::net::TcpStream;
-use tokio::net::tcp::{ReadHalf, WriteHalf};
 use tokio::sync::Semaphore;
 use tokio::sync::mpsc::{self, Sender, UnboundedReceiver, UnboundedSender};
+use tokio_rustls::TlsAcceptor;
 
 /// A request up to this size is read even when the memory is short, so that a client gets Kafka's error for its write.
 const SMALL_REQUEST_BYTES: usize = 2 << 20;
@@ -24,14 +25,16 @@ const WRITE_TIMEOUT: Duration = Duration::from_secs(60);
 /// What all connections share.
 pub(super) struct Shared {
     orders: Sender<Order>,
+    tls: Option<TlsAcceptor>,
     last_id: AtomicU32,
     pub(super) is_short_of_memory: AtomicBool,
 }
 
 impl Shared {
-    pub(super) fn new(orders: Sender<Order>) -> Self {
+    pub(super) fn new(orders: Sender<Order>, tls: Option<TlsAcceptor>) -> Self {
         Self {
             orders,
+            tls,
             last_id: AtomicU32::new(0),
             is_short_of_memory: AtomicBool::new(false),
         }
@@ -67,14 +70,14 @@ impl SocketHandle {
     }
 }
 
-pub(super) async fn serve(mut stream: TcpStream, peer: SocketAddr, endpoint: Endpoint, shared: Arc<Shared>) {
+pub(super) async fn serve(stream: TcpStream, peer: SocketAddr, endpoint: Endpoint, shared: Arc<Shared>) {
     _ = stream.set_nodelay(true);
     let id = SocketId(shared.last_id.fetch_add(1, Ordering::Relaxed));
     let flow = Arc::new(Flow {
         requests: Semaphore::new(ServeLimits::OPEN_REQUESTS),
         unwritten_bytes: AtomicUsize::new(0),
     });
-    let (responses, queue) = mpsc::unbounded_channel();
+    let (responses, mut queue) = mpsc::unbounded_channel();
     _ = shared
         .orders
         .send(Order::Connected(
@@ -87,24 +90,60 @@ pub(super) async fn serve(mut stream: TcpStream, peer: SocketAddr, endpoint: End
             },
         ))
         .await;
-    let (reading, writing) = stream.split();
-    let why = tokio::select! {
-        why = read(BufReader::new(reading), id, &flow, &shared) => why,
-        () = write(writing, queue, &flow) => None,
+    let why = match (with_copy(stream), &shared.tls) {
+        (Err(error), _) => Some(error.to_string()),
+        (Ok((stream, copy)), None) => talk(stream, copy, id, queue, &flow, &shared).await,
+        (Ok((stream, copy)), Some(tls)) => tokio::select! {
+            shaken = tls.accept(stream) => match shaken {
+                Ok(stream) => talk(stream, copy, id, queue, &flow, &shared).await,
+                Err(error) if error.kind() != io::ErrorKind::InvalidData => None,
+                Err(error) => Some(format!("this port speaks only TLS, and its handshake has failed: {error}")),
+            },
+            _ = queue.recv() => None,
+        },
     };
-    drop(stream);
     _ = shared.orders.send(Order::Ended(id, why)).await;
 }
 
+/// A second handle of the socket shows a hang-up while the first one is not read, also below TLS.
+fn with_copy(stream: TcpStream) -> io::Result<(TcpStream, std::net::TcpStream)> {
+    let stream = stream.into_std()?;
+    Ok((TcpStream::from_std(stream.try_clone()?)?, stream))
+}
+
+async fn talk(
+    stream: impl AsyncRead + AsyncWrite,
+    copy: std::net::TcpStream,
+    id: SocketId,
+    queue: UnboundedReceiver<Bytes>,
+    flow: &Flow,
+    shared: &Shared,
+) -> Option<String> {
+    let (reading, writing) = tokio::io::split(stream);
+    tokio::select! {
+        why = read(BufReader::new(reading), &copy, id, flow, shared) => why,
+        () = write(writing, queue, flow) => None,
+    }
+}
+
 /// Reads until the connection ends. Returns a reason if the client has made a mistake.
-async fn read(mut stream: BufReader<ReadHalf<'_>>, id: SocketId, flow: &Flow, shared: &Shared) -> Option<String> {
-    let mut hint = ". This port speaks Kafka's protocol, without TLS";
+async fn read(
+    mut stream: impl AsyncRead + Unpin,
+    copy: &std::net::TcpStream,
+    id: SocketId,
+    flow: &Flow,
+    shared: &Shared,
+) -> Option<String> {
+    let mut hint = match shared.tls {
+        None => ". This port speaks Kafka's protocol without TLS: see --tls",
+        Some(_) => "",
+    };
     loop {
         tokio::select! {
             biased;
             permit = flow.requests.acquire() => permit.ok()?.forget(),
             // No answer can reach it now. The cluster must learn that, so the rest is read without a wait.
-            () = hung_up(stream.get_ref()) => {}
+            () = hung_up(copy) => {}
         }
         let size = stream.read_u32().await.ok()? as usize;
         let most = if shared.is_short_of_memory.load(Ordering::Relaxed) {
@@ -128,7 +167,10 @@ async fn read(mut stream: BufReader<ReadHalf<'_>>, id: SocketId, flow: &Flow, sh
 }
 
 /// Returns once the client has closed the connection, even if requests from before are not read yet.
-async fn hung_up(stream: &ReadHalf<'_>) {
+async fn hung_up(copy: &std::net::TcpStream) {
+    let Ok(stream) = copy.try_clone().and_then(TcpStream::from_std) else {
+        return std::future::pending().await;
+    };
     while stream
         .ready(Interest::READABLE)
         .await
@@ -138,9 +180,10 @@ async fn hung_up(stream: &ReadHalf<'_>) {
     }
 }
 
-async fn write(mut stream: WriteHalf<'_>, mut queue: UnboundedReceiver<Bytes>, flow: &Flow) {
+async fn write(mut stream: impl AsyncWrite + Unpin, mut queue: UnboundedReceiver<Bytes>, flow: &Flow) {
     while let Some(frame) = queue.recv().await {
-        let Ok(Ok(())) = tokio::time::timeout(WRITE_TIMEOUT, stream.write_all(&frame)).await else {
+        let sent = async { stream.write_all(&frame).await.and(stream.flush().await) };
+        let Ok(Ok(())) = tokio::time::timeout(WRITE_TIMEOUT, sent).await else {
             return;
         };
         flow.unwritten_bytes.fetch_sub(frame.len(), Ordering::Relaxed);

@@ -11,4 +11,5 @@ mod records;
 mod rights;
 mod samples;
 mod sign_in;
+mod test_cluster;
 mod verdict;

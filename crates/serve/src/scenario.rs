@@ -1,19 +1,20 @@
-//! The scenario of a server, and the settings of the command line.
+//! The scenario of a server, and the settings that differ from it.
 
-use crate::end::Failure;
-use crate::input::{mistakes, read_text};
-use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting};
+use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, Setup};
 use partitura_engine::wire::ConfigDefinition;
-use partitura_lesson::Scenario;
-use std::path::Path;
+use partitura_run::journal::JournalHeader;
 
 macro_rules! shipped {
     ($($name:literal),*) => {
-        [$(($name, include_str!(concat!("../../../../examples/faults/", $name, ".toml")))),*]
+        [$(($name, include_str!(concat!("../../../examples/faults/", $name, ".toml")))),*]
     };
 }
 
-const SHIPPED: [(&str, &str); 5] = shipped!(
+/// The scenario of a server that is given none: three brokers without a topic.
+pub const EMPTY_CLUSTER: &str = include_str!("cluster.toml");
+
+/// The names and the texts of the scenarios with a fault.
+pub const SHIPPED: [(&str, &str); 5] = shipped!(
     "failover",
     "clean-restart",
     "silent-leader",
@@ -31,45 +32,22 @@ const COPIES: [&Setting; 6] = [
     Setting::TRANSACTION_STATE_LOG_MIN_ISR,
 ];
 
-/// Returns the scenario's text, and the names and values of the settings that differ from it.
-pub(super) fn read(
-    file: Option<&Path>,
-    brokers: Option<u8>,
-    changes: &[String],
-) -> Result<(String, Vec<(String, String)>), Failure> {
-    let shipped = |path: &Path| {
-        SHIPPED
-            .iter()
-            .find(|(name, _)| path.with_extension("") == Path::new(name) && !path.is_file())
-    };
-    let text = match file {
-        None => include_str!("cluster.toml").to_owned(),
-        Some(path) if let Some((_, text)) = shipped(path) => (*text).to_owned(),
-        Some(path) if !path.exists() => {
-            let names = SHIPPED.map(|(name, _)| name).join(", ");
-            let message = format!("{}: there is no such file. These are built in: {names}", path.display());
-            return Err(Failure::BadInput(message));
-        }
-        Some(path) => read_text(path)?,
-    };
-    let name = file.map(|path| path.display().to_string()).unwrap_or_default();
-    let setup = Scenario::parse(&text)
-        .map_err(|errors| Failure::BadInput(mistakes(&name, &errors)))?
-        .setup;
-    let mut settings = Vec::new();
-    if let Some(brokers) = brokers {
-        let is_above = |setting: &&Setting| setting.read(&setup).parse().is_ok_and(|copies: u8| copies > brokers);
-        settings.extend(
-            [Setting::BROKERS]
-                .into_iter()
-                .chain(COPIES.into_iter().filter(is_above))
-                .map(|setting| (setting.to_string(), brokers.to_string())),
-        );
-    }
+fn setup_of(text: &str, settings: &[(String, String)]) -> Result<Setup, String> {
+    let header = JournalHeader::new(text.to_owned(), settings.to_vec(), 0);
+    header.to_scenario().map(|scenario| scenario.setup)
+}
+
+/// Reads changes such as `num.partitions=6` for the scenario with this text, and returns their names and values. With
+/// fewer brokers, the numbers of copies get smaller, too.
+///
+/// # Errors
+/// The first mistake. It begins with its change.
+pub fn settings(text: &str, changes: &[&str]) -> Result<Vec<(String, String)>, String> {
+    let (setup, mut settings) = (setup_of(text, &[])?, Vec::<(String, String)>::new());
     let creates_topics = setup.topics.iter().any(|topic| !topic.is_created_by_client)
         || changes.iter().any(|change| change.contains(Setting::CREATED_BY.name));
     for change in changes {
-        let bad = |message: String| Failure::BadInput(format!("--set {change}: {message}"));
+        let bad = |message: String| format!("{change}: {message}");
         let (name, value) = change
             .split_once('=')
             .ok_or_else(|| bad("write it as NAME=VALUE".to_owned()))?;
@@ -84,7 +62,31 @@ pub(super) fn read(
         settings.retain(|(other, _)| other != name.trim());
         settings.push((name.trim().to_owned(), value.to_owned()));
     }
-    Ok((text, settings))
+    let brokers = settings.iter().find(|(name, _)| name == Setting::BROKERS.name);
+    if let Some(brokers) = brokers.and_then(|(_, count)| count.trim().parse::<u8>().ok()) {
+        let is_above = |setting: &&Setting| setting.read(&setup).parse().is_ok_and(|copies: u8| copies > brokers);
+        for setting in COPIES.into_iter().filter(is_above) {
+            or_set(&mut settings, setting, &brokers.to_string());
+        }
+    }
+    Ok(settings)
+}
+
+fn or_set(settings: &mut Vec<(String, String)>, setting: &Setting, value: &str) {
+    if settings.iter().all(|(name, _)| name != setting.name) {
+        settings.push((setting.name.to_owned(), value.to_owned()));
+    }
+}
+
+/// Lets the brokers tell users apart, for their rights and their quotas. Unless the scenario or a setting says
+/// otherwise, each user may use all that no ACL is about.
+pub(crate) fn with_authorizer((text, settings): &mut (String, Vec<(String, String)>)) -> Result<(), String> {
+    let is_given = settings.iter().any(|(name, _)| name == Setting::SECURITY_PROTOCOL.name);
+    if !is_given && !setup_of(text, &[])?.broker.is_secured {
+        or_set(settings, Setting::SECURITY_PROTOCOL, "SASL_SSL");
+        or_set(settings, Setting::ALLOW_EVERYONE_IF_NO_ACL_FOUND, "true");
+    }
+    Ok(())
 }
 
 /// What to use instead of a setting that only counts when the scenario creates a topic.
@@ -116,8 +118,7 @@ mod tests {
 
     #[test]
     fn a_setting_of_a_topic_that_nobody_creates_is_refused() {
-        let is_taken =
-            |changes: &[&str]| read(None, None, &Vec::from_iter(changes.iter().map(|own| (*own).to_owned()))).is_ok();
+        let is_taken = |changes: &[&str]| settings(EMPTY_CLUSTER, changes).is_ok();
         assert!(!is_taken(&["partitions=6"]) && !is_taken(&["retention.ms=5000"]));
         assert!(is_taken(&[
             "num.partitions=6",
@@ -129,9 +130,14 @@ mod tests {
 
     #[test]
     fn a_default_for_topics_is_refused_with_two_ways_that_work() {
-        let Err(Failure::BadInput(message)) = read(None, None, &["log.retention.ms=5000".to_owned()]) else {
-            panic!("it is taken");
-        };
+        let message = settings(EMPTY_CLUSTER, &["log.retention.ms=5000"]).unwrap_err();
         assert!(message.contains("Give retention.ms to the topic") && message.contains("kafka-configs"));
+    }
+
+    #[test]
+    fn one_broker_has_one_copy() {
+        let settings = settings(EMPTY_CLUSTER, &["brokers=1"]).unwrap();
+        let setup = setup_of(EMPTY_CLUSTER, &settings).unwrap();
+        assert_eq!((setup.brokers, setup.broker.default_replication_factor), (1, 1));
     }
 }

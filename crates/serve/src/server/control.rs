@@ -1,0 +1,55 @@
+//! What a test does with a running server. The HTTP API and a cluster in the test's process both use it.
+
+use super::cluster::{Order, now_us};
+use super::ports::Ports;
+use crate::{Condition, Gateway, ServeVerdict};
+use std::time::Duration;
+use tokio::sync::{mpsc, oneshot};
+use tokio::time::Instant;
+
+/// The time between two looks at a condition.
+const LOOK_INTERVAL: Duration = Duration::from_millis(5);
+
+/// Each call returns `None` if the server has ended.
+#[derive(Debug, Clone)]
+pub(super) struct Control(pub(super) mpsc::Sender<Order>);
+
+impl Control {
+    /// Runs `call` in the loop of the cluster.
+    pub(super) async fn ask<R: Send + 'static>(
+        &self,
+        call: impl FnOnce(&mut Gateway, &Ports) -> R + Send + 'static,
+    ) -> Option<R> {
+        let (reply, answer) = oneshot::channel();
+        let order = Order::Call(Box::new(|gateway, ports| _ = reply.send(call(gateway, ports))));
+        self.0.send(order).await.ok()?;
+        answer.await.ok()
+    }
+
+    /// The same for a call that may start or end a broker. It returns once the ports are as they should be.
+    pub(super) async fn change<R: Send + 'static>(
+        &self,
+        call: impl FnOnce(&mut Gateway) -> R + Send + 'static,
+    ) -> Option<R> {
+        let result = self.ask(|gateway, _| call(gateway)).await;
+        // The ports follow the brokers between two orders.
+        self.ask(|_, _| ()).await.and(result)
+    }
+
+    pub(super) async fn reset(&self) -> Option<Result<ServeVerdict, String>> {
+        self.change(|gateway| gateway.reset(now_us().cast_signed() / 1_000))
+            .await
+    }
+
+    /// Waits until a condition holds. After `limit`, the error says what is the case instead.
+    pub(super) async fn wait(&self, condition: &Condition, limit: Duration) -> Option<Result<(), String>> {
+        let began = Instant::now();
+        loop {
+            let own = condition.clone();
+            match self.ask(move |gateway, _| gateway.check(&own)).await? {
+                Err(_) if began.elapsed() < limit => tokio::time::sleep(LOOK_INTERVAL).await,
+                result => return Some(result.map_err(|instead| format!("after {} ms, {instead}", limit.as_millis()))),
+            }
+        }
+    }
+}

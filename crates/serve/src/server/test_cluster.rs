@@ -1,0 +1,137 @@
+//! A cluster in the process of a Rust test.
+
+use super::control::Control;
+use super::{Ready, ServeOptions, Server};
+use crate::{Condition, ErrorOrder, ServeVerdict};
+use std::sync::mpsc;
+use std::thread::JoinHandle;
+use std::time::Duration;
+use tokio::runtime::Handle;
+use tokio::sync::oneshot;
+
+const ENDED: &str = "the cluster has ended";
+
+/// Brokers on free ports, in a thread of their own. They end when this is dropped. Each call blocks until it is done,
+/// and works inside of an asynchronous test, too.
+///
+/// ```
+/// let cluster = partitura_serve::TestCluster::start()?;
+/// run_my_application(cluster.bootstrap());
+/// assert_eq!(cluster.verdict()?.report.figures.fates.lost, 0);
+/// ```
+#[derive(Debug)]
+pub struct TestCluster {
+    ready: Ready,
+    control: Control,
+    runtime: Handle,
+    running: Option<(oneshot::Sender<()>, JoinHandle<()>)>,
+}
+
+impl TestCluster {
+    /// Starts three brokers without a topic.
+    ///
+    /// # Errors
+    /// If the system has no free ports, or no room for a temporary file.
+    pub fn start() -> Result<Self, String> {
+        Self::with_options(ServeOptions::for_test(&[])?)
+    }
+
+    /// Starts a cluster with other settings, with users or with TLS. It runs no command.
+    ///
+    /// # Errors
+    /// Those of [`crate::serve`].
+    pub fn with_options(options: ServeOptions) -> Result<Self, String> {
+        let ((tell, started), (stop, stopped)) = (mpsc::channel(), oneshot::channel());
+        let runtime = super::runtime()?;
+        let handle = runtime.handle().clone();
+        let thread = std::thread::spawn(move || {
+            runtime.block_on(async {
+                match Server::open(options).await {
+                    Err(why) => _ = tell.send(Err(why)),
+                    Ok(server) => {
+                        _ = tell.send(Ok((server.ready.clone(), server.control.clone())));
+                        _ = server.run_until(stopped).await;
+                    }
+                }
+            });
+        });
+        let (ready, control) = started.recv().map_err(|_| ENDED)??;
+        Ok(Self {
+            ready,
+            control,
+            runtime: handle,
+            running: Some((stop, thread)),
+        })
+    }
+
+    /// The value for `bootstrap.servers`.
+    pub fn bootstrap(&self) -> &str {
+        &self.ready.bootstrap
+    }
+
+    /// All its addresses, and the file of its authority.
+    pub fn ready(&self) -> &Ready {
+        &self.ready
+    }
+
+    /// Does an action, such as `leader:crash`.
+    ///
+    /// # Errors
+    /// Why it is not done.
+    pub fn act(&self, action: &str) -> Result<(), String> {
+        let (control, action) = (self.control.clone(), action.to_owned());
+        let done = self.call(async move { control.change(move |gateway| gateway.act(&action)).await })?;
+        done.map_err(|error| error.to_string())
+    }
+
+    /// Orders an error for the next requests of a kind.
+    ///
+    /// # Errors
+    /// The mistake in the order.
+    pub fn inject_error(&self, order: ErrorOrder) -> Result<(), String> {
+        let control = self.control.clone();
+        self.call(async move { control.ask(|gateway, _| gateway.inject_error(order)).await })?
+    }
+
+    /// Waits until a condition holds.
+    ///
+    /// # Errors
+    /// After `limit`: what is the case instead.
+    pub fn wait(&self, condition: Condition, limit: Duration) -> Result<(), String> {
+        let control = self.control.clone();
+        self.call(async move { control.wait(&condition, limit).await })?
+    }
+
+    /// The verdict so far.
+    ///
+    /// # Errors
+    /// If the cluster's thread has ended.
+    pub fn verdict(&self) -> Result<ServeVerdict, String> {
+        let control = self.control.clone();
+        self.call(async move { control.ask(|gateway, _| gateway.verdict()).await })
+    }
+
+    /// Returns the last verdict, and leaves an empty cluster on the same ports.
+    ///
+    /// # Errors
+    /// If there is no room for a temporary file.
+    pub fn reset(&self) -> Result<ServeVerdict, String> {
+        let control = self.control.clone();
+        self.call(async move { control.reset().await })?
+    }
+
+    fn call<R: Send + 'static>(&self, work: impl Future<Output = Option<R>> + Send + 'static) -> Result<R, String> {
+        let (reply, answer) = mpsc::channel();
+        self.runtime.spawn(async move { _ = reply.send(work.await) });
+        answer.recv().ok().flatten().ok_or_else(|| ENDED.to_owned())
+    }
+}
+
+impl Drop for TestCluster {
+    fn drop(&mut self) {
+        if let Some((stop, thread)) = self.running.take() {
+            drop(stop);
+            _ = thread.join();
+        }
+    }
+}

@@ -1,0 +1,90 @@
+//! TLS on the ports of the brokers. `rustls` speaks it, and `rcgen` makes a certificate.
+
+use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair, KeyUsagePurpose};
+use std::io::Write as _;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use tempfile::NamedTempFile;
+use tokio_rustls::TlsAcceptor;
+use tokio_rustls::rustls::ServerConfig;
+use tokio_rustls::rustls::pki_types::pem::PemObject;
+use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
+
+/// The certificate of the brokers.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Certificate {
+    /// The server makes one, and an authority that clients have to trust. No key is written to a file.
+    Made,
+    /// It is in files, as PEM.
+    Given {
+        /// The certificate, and then those of its issuers.
+        chain: PathBuf,
+        /// Its private key, without a password.
+        key: PathBuf,
+    },
+}
+
+type Identity = (Vec<CertificateDer<'static>>, PrivateKeyDer<'static>);
+
+impl Certificate {
+    /// What ends TLS for these host names, and the file with a new authority's certificate.
+    pub(super) fn load(&self, names: Vec<String>) -> Result<(TlsAcceptor, Option<NamedTempFile>), String> {
+        let ((chain, key), authority) = match self {
+            Self::Given { chain, key } => (read(chain, key)?, None),
+            Self::Made => {
+                let (identity, pem) = make(names).map_err(|error| format!("no certificate can be made: {error}"))?;
+                let file = tempfile::Builder::new()
+                    .prefix("partitura-ca-")
+                    .suffix(".pem")
+                    .tempfile();
+                let file = file.and_then(|mut file| file.write_all(pem.as_bytes()).map(|()| file));
+                (
+                    identity,
+                    Some(file.map_err(|error| format!("the certificate cannot be written: {error}"))?),
+                )
+            }
+        };
+        // A program that has this server in its process may have chosen another default provider, or none.
+        #[expect(
+            deprecated,
+            reason = "a test needs no post-quantum keys, and the other provider is slow to build"
+        )]
+        let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
+        let config = (ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions())
+            .and_then(|config| config.with_no_client_auth().with_single_cert(chain, key))
+            .map_err(|error| format!("the certificate and its key cannot be used: {error}"))?;
+        Ok((Arc::new(config).into(), authority))
+    }
+}
+
+fn read(chain: &Path, key: &Path) -> Result<Identity, String> {
+    let all = CertificateDer::pem_file_iter(chain).and_then(Iterator::collect::<Result<Vec<_>, _>>);
+    let all = all.map_err(|error| format!("{}: {error}", chain.display()))?;
+    if all.is_empty() {
+        return Err(format!("{}: it has no certificate in the format PEM", chain.display()));
+    }
+    let text = std::fs::read(key).map_err(|error| format!("{}: {error}", key.display()))?;
+    // The error of the reader may quote a line of the key.
+    let key = PrivateKeyDer::from_pem_slice(&text).map_err(|_| {
+        format!(
+            "{}: it has no private key in the format PEM, without a password",
+            key.display()
+        )
+    })?;
+    Ok((all, key))
+}
+
+fn make(names: Vec<String>) -> Result<(Identity, String), rcgen::Error> {
+    let mut authority = CertificateParams::default();
+    authority
+        .distinguished_name
+        .push(DnType::CommonName, "Partitura test authority");
+    authority.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+    authority.key_usages = vec![KeyUsagePurpose::KeyCertSign];
+    let authority = CertifiedIssuer::self_signed(authority, KeyPair::generate()?)?;
+    let (mut brokers, key) = (CertificateParams::new(names)?, KeyPair::generate()?);
+    brokers.distinguished_name.push(DnType::CommonName, "Partitura");
+    brokers.use_authority_key_identifier_extension = true;
+    let chain = vec![brokers.signed_by(&key, &authority)?.into()];
+    Ok(((chain, key.into()), authority.pem()))
+}

@@ -1,0 +1,74 @@
+//! A cluster in the test's own process, with real sockets.
+
+use crate::client::frame;
+use kafka_protocol::messages::{MetadataRequest, SaslHandshakeRequest};
+use partitura_serve::{Certificate, Condition, ErrorOrder, ServeOptions, TestCluster};
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio_rustls::rustls::pki_types::{CertificateDer, pem::PemObject};
+use tokio_rustls::rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
+
+fn connect(cluster: &TestCluster) -> std::io::Result<TcpStream> {
+    TcpStream::connect(cluster.bootstrap().split(',').next().unwrap())
+}
+
+/// The response as text; `None` if the connection closes, or if no frame comes back.
+fn ask(stream: &mut (impl Read + Write), request: &[u8]) -> Option<String> {
+    stream
+        .write_all(&[&(request.len() as u32).to_be_bytes(), request].concat())
+        .ok()?;
+    let mut size = [0; 4];
+    stream.read_exact(&mut size).ok()?;
+    let mut response = vec![
+        0;
+        usize::try_from(u32::from_be_bytes(size))
+            .ok()
+            .filter(|size| *size < 1 << 20)?
+    ];
+    stream.read_exact(&mut response).ok()?;
+    Some(String::from_utf8_lossy(&response).into_owned())
+}
+
+#[tokio::test]
+async fn it_takes_faults_and_is_as_new_after_a_reset() {
+    let cluster = TestCluster::start().unwrap();
+    let metadata = frame(&MetadataRequest::default(), 4).unwrap();
+    assert!(
+        ask(&mut connect(&cluster).unwrap(), &metadata)
+            .unwrap()
+            .contains("127.0.0.1")
+    );
+    cluster.act("crash:b1").unwrap();
+    assert!(connect(&cluster).is_err() && cluster.act("crash:b9").is_err());
+    cluster
+        .inject_error(ErrorOrder::new("Fetch", "CORRUPT_MESSAGE"))
+        .unwrap();
+    let waited = cluster.wait(Condition::FaultHit {}, Duration::from_millis(20));
+    assert_eq!(waited.unwrap_err(), "after 20 ms, Fetch has yet to get CORRUPT_MESSAGE");
+    assert_eq!(cluster.reset().unwrap().not_injected.len(), 1);
+    assert!(ask(&mut connect(&cluster).unwrap(), &metadata).is_some());
+    assert_eq!(cluster.verdict().unwrap().not_injected, []);
+}
+
+#[test]
+fn with_tls_it_answers_only_a_client_that_speaks_it() {
+    let mut options = ServeOptions::for_test(&["brokers=1"]).unwrap();
+    options.tls = Some(Certificate::Made);
+    options.users.add("anna", "made-up").unwrap();
+    let (cluster, mut trusted) = (TestCluster::with_options(options).unwrap(), RootCertStore::empty());
+    let authority = cluster.ready().authority.clone().unwrap();
+    trusted.add(CertificateDer::from_pem_file(&authority).unwrap()).unwrap();
+    #[expect(deprecated, reason = "there is only one provider")]
+    let config = ClientConfig::builder()
+        .with_root_certificates(trusted)
+        .with_no_client_auth();
+    let session = ClientConnection::new(Arc::new(config), "localhost".try_into().unwrap()).unwrap();
+    let handshake = frame(&SaslHandshakeRequest::default().with_mechanism("PLAIN".into()), 1).unwrap();
+    let mut secure = StreamOwned::new(session, connect(&cluster).unwrap());
+    assert!(ask(&mut secure, &handshake).unwrap().contains("SCRAM-SHA-512"));
+    assert_eq!(ask(&mut connect(&cluster).unwrap(), &handshake), None);
+    drop(cluster);
+    assert!(!authority.exists());
+}
