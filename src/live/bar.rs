@@ -46,6 +46,8 @@ pub fn LiveBar() -> Html {
     };
     let to_now = button("quiet", "live-now").on(context.on_intent().reform(|_| Intent::GoToPresent));
     let bootstrap = server.bootstrap.as_ref().filter(|_| server.problem.is_none());
+    // A picture that is behind does not know yet whether there is a topic.
+    let is_waiting = feed.is_some() && behind_us <= NEAR_US && awaits_picture(&page);
     let undrawn = feed.map_or(0, |_| playback.run().world().undrawn_topics());
     html! {
         <>
@@ -65,7 +67,7 @@ pub fn LiveBar() -> Html {
                 if feed.is_some() && !playback.is_at_present() { { to_now.text("Back to now") } }
                 if let Some(bootstrap) = bootstrap { <code title="bootstrap.servers">{ bootstrap }</code> }
             </div>
-            if let Some(bootstrap) = bootstrap.filter(|_| feed.is_some() && awaits_picture(&page)) {
+            if let Some(bootstrap) = bootstrap.filter(|_| is_waiting) {
                 <section class="live-waiting" data-testid="live-waiting">
                     <h2>{ "The brokers wait for your first topic" }</h2>
                     <p>{ "Connect any Kafka client to" }</p>

@@ -3,6 +3,9 @@
 use partitura_engine::sim::ExternalClientReport;
 use partitura_words::{counted, seconds_rounded};
 
+/// A shorter wait for an acknowledgement is the usual work of a healthy cluster.
+const NOTABLE_MS: u64 = 200;
+
 /// Such as `wrote 30 records, could not write for at most 8.2 s`.
 #[must_use]
 pub fn summary(client: &ExternalClientReport) -> String {
@@ -13,17 +16,11 @@ pub fn summary(client: &ExternalClientReport) -> String {
     } else if client.sent > 0 {
         parts.push(format!("sent {}", counted(client.sent, "record")));
     }
-    if client.acknowledged > 0 && client.unanswered_for_ms < Some(client.longest_stall_ms) {
-        parts.push(format!(
-            "could not write for at most {}",
-            seconds(client.longest_stall_ms)
-        ));
-    }
-    parts.extend(
-        client
-            .unanswered_for_ms
-            .map(|ms| format!("has got no acknowledgement in the last {}", seconds(ms))),
-    );
+    let [stall_ms, unanswered_ms] =
+        [Some(client.longest_stall_ms), client.unanswered_for_ms].map(|wait_ms| wait_ms.filter(|ms| *ms >= NOTABLE_MS));
+    let stall_ms = stall_ms.filter(|_| unanswered_ms < stall_ms);
+    parts.extend(stall_ms.map(|ms| format!("could not write for at most {}", seconds(ms))));
+    parts.extend(unanswered_ms.map(|ms| format!("has got no acknowledgement in the last {}", seconds(ms))));
     if client.fetched > 0 {
         parts.push(format!("fetched {}", counted(client.fetched, "record")));
     }
