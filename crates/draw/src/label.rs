@@ -1,6 +1,7 @@
 //! Lines of text. Their widths are estimates, because the fonts of the browser are not known.
 
 use crate::{Ink, Point, Rect};
+use partitura_words::shortened_among;
 
 /// Which end of a text stands at its place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -131,14 +132,17 @@ impl Label {
     }
 
     /// Cut to the width with an ellipsis.
-    pub fn fit(mut self, width: f64) -> Self {
+    pub fn fit(self, width: f64) -> Self {
+        self.fit_among(width, &[])
+    }
+
+    /// The same for a name. It keeps the part in which it differs from the others.
+    pub fn fit_among(mut self, width: f64, others: &[&str]) -> Self {
         let space = (width / self.size / self.em()).floor().max(0.0);
-        if self.text.chars().count() as f64 > space {
-            let keep = (space as usize).saturating_sub(1);
-            self.text = self.text.chars().take(keep).collect();
-            if space >= 1.0 {
-                self.text.push('…');
-            }
+        if space < 1.0 {
+            self.text.clear();
+        } else if self.text.chars().count() as f64 > space {
+            self.text = shortened_among(&self.text, others, space as usize);
         }
         self
     }

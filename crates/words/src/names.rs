@@ -1,0 +1,145 @@
+//! Short forms of names that keep the part that differs.
+
+use crate::shortened;
+
+/// The most characters that are kept on each side of a difference.
+const WORD: usize = 11;
+
+/// Cuts a name to at most `most` characters, and keeps the words in which it differs from the others:
+/// `count-KS…changelog`. If its start tells it from all of them, this is [`shortened`]. `others` can have the name.
+#[must_use]
+pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
+    let letters: Vec<char> = name.chars().collect();
+    if letters.len() <= most {
+        return name.to_owned();
+    }
+    let last = letters.len() - 1;
+    let differences: Vec<usize> = differences(name, others).map(|place| place.min(last)).collect();
+    if differences.iter().all(|place| place + 1 < most) {
+        return shortened(name, most);
+    }
+    let mut is_kept = vec![false; letters.len()];
+    let mut length = 1;
+    let mut keep = |place: usize| {
+        // A gap is one `…`. A character splits its gap, shortens it, or closes it.
+        let is_gap = |beside: usize| usize::from(is_kept.get(beside) == Some(&false));
+        let longer = length + is_gap(place.wrapping_sub(1)) + is_gap(place + 1);
+        if !is_kept[place] && longer <= most {
+            (is_kept[place], length) = (true, longer);
+        }
+    };
+    let is_word = |from: usize, to: usize| {
+        let part = letters.get(from..to);
+        part.is_some_and(|part| part.iter().all(|letter| letter.is_alphanumeric()))
+    };
+    differences.iter().for_each(|place| keep(*place));
+    for distance in 1..=WORD {
+        for &place in &differences {
+            if place >= distance && is_word(place - distance, place) {
+                keep(place - distance);
+            }
+            // The rest of an early word comes with the start of the name, if there is room.
+            if place >= most / 2 && is_word(place + 1, place + distance + 1) {
+                keep(place + distance);
+            }
+        }
+    }
+    (0..most).for_each(keep);
+    let mut short = String::new();
+    for (place, letter) in letters.iter().enumerate() {
+        if is_kept[place] {
+            short.push(*letter);
+        } else if place == 0 || is_kept[place - 1] {
+            short.push('…');
+        }
+    }
+    short
+}
+
+/// At most two characters from the place where a name differs from the most similar of the others: the end of a number,
+/// the start of a word, or a byte of a name that starts with `0x`. Empty if it has no letter or digit.
+#[must_use]
+pub fn differing_letters<'n>(name: &'n str, others: &[&str]) -> &'n str {
+    let place = differences(name, others).max().unwrap_or(0);
+    let at = name.char_indices().nth(place).map_or(name.len(), |(at, _)| at);
+    let (before, after) = name.split_at(at);
+    let word = before.trim_end_matches(char::is_alphanumeric).len();
+    let number_end = name.len() - after.trim_start_matches(|letter: char| letter.is_ascii_digit()).len();
+    let number = name[..number_end].trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let from = if name.starts_with("0x") {
+        let byte = if place < 2 { name.len() } else { at - (at - word) % 2 };
+        name.floor_char_boundary(byte.min(name.len() - 2))
+    } else if number.len() < number_end {
+        return &name[number.len().max(number_end.saturating_sub(2))..number_end];
+    } else {
+        word
+    };
+    let words = name[from..].split(|letter: char| !letter.is_alphanumeric());
+    let before = name[..from].rsplit(|letter: char| !letter.is_alphanumeric());
+    let word = words.chain(before).find(|word| !word.is_empty()).unwrap_or_default();
+    &word[..word.char_indices().nth(2).map_or(word.len(), |(end, _)| end)]
+}
+
+/// For each other name: the number of characters that both start with.
+fn differences(name: &str, others: &[&str]) -> impl Iterator<Item = usize> {
+    let others = others.iter().filter(move |other| **other != name);
+    others.map(move |other| name.chars().zip(other.chars()).take_while(|(a, b)| a == b).count())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn short<const N: usize>(names: [&str; N], most: usize) -> [String; N] {
+        names.map(|name| shortened_among(name, &names, most))
+    }
+
+    #[test]
+    fn a_name_keeps_the_words_that_differ() {
+        let store = ["changelog", "repartition"].map(|end| format!("count-KSTREAM-AGGREGATE-STATE-STORE-02-{end}"));
+        assert_eq!(
+            short([&store[0], &store[1], "clicks"], 18),
+            ["count-KS…changelog", "count-…repartition", "clicks"]
+        );
+        assert_eq!(
+            short(["orders-of-today", "payments-of-today"], 8),
+            ["orders-…", "payment…"]
+        );
+        assert_eq!(
+            short(["orders-of-today", "orders-of-today-2"], 8),
+            ["or…today", "…today-2"]
+        );
+    }
+
+    #[test]
+    fn names_that_differ_in_several_places_stay_different_and_fit() {
+        let name = |number: usize| {
+            let (id, role) = (
+                ["454c4d12", "4f0d9a77"][number % 2],
+                ["producer", "consumer"][number / 4],
+            );
+            format!("zähler-{id}-e721-4289-StreamThread-{}-{role}", number / 2 % 2 + 1)
+        };
+        let names: [String; 8] = std::array::from_fn(name);
+        for most in 0..60 {
+            let all = short(names.each_ref().map(String::as_str), most);
+            assert!(all.iter().all(|name| name.chars().count() <= most.max(1)));
+            let distinct = std::collections::BTreeSet::from_iter(&all);
+            assert!(most < 7 || distinct.len() == 8, "{all:?}");
+        }
+    }
+
+    #[test]
+    fn two_letters_come_from_the_place_that_differs() {
+        for (names, letters) in [
+            ([r#"{"id":1007,"v":1}"#, r#"{"id":1012,"v":1}"#], ["07", "12"]),
+            ([r#"{"id":1}"#, r#"{"id":12}"#], ["1", "12"]),
+            ([r#"{"v":1,"user":"anna"}"#, r#"{"v":1,"user":"Élan"}"#], ["an", "Él"]),
+            (["0x00002a00", "0x00002b00"], ["2a", "2b"]),
+            (["0x0007", "pasta"], ["07", "pa"]),
+            (["", "{}"], ["", ""]),
+        ] {
+            assert_eq!(names.map(|name| differing_letters(name, &names)), letters);
+        }
+    }
+}
