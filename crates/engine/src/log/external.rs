@@ -68,25 +68,28 @@ pub(crate) struct ExternalKey {
 }
 
 impl ExternalKey {
-    /// A longer key is shown by its start and its hash.
+    /// A longer key is shown by its start, its end and its hash. Keys with a schema differ only at the end.
     const LONGEST_BYTES: usize = 100;
 
     /// A key that is no plain text is written in hexadecimal, behind `0x`.
     fn new(key: &[u8]) -> Self {
         let is_plain = |text: &&str| !text.starts_with("0x") && !text.contains(char::is_control);
-        let mut text = match str::from_utf8(key).ok().filter(is_plain) {
-            Some(text) => text[..text.floor_char_boundary(Self::LONGEST_BYTES)].to_owned(),
-            None => key
-                .iter()
-                .take(Self::LONGEST_BYTES)
-                .fold("0x".to_owned(), |mut text, byte| {
+        let plain = str::from_utf8(key).ok().filter(is_plain);
+        let part = |from: usize, to: usize| match plain {
+            Some(text) => text[text.floor_char_boundary(from)..text.floor_char_boundary(to)].to_owned(),
+            None => {
+                let start = if from == 0 { "0x" } else { "" };
+                key[from..to].iter().fold(start.to_owned(), |mut text, byte| {
                     _ = write!(text, "{byte:02x}");
                     text
-                }),
+                })
+            }
         };
-        if key.len() > Self::LONGEST_BYTES {
-            _ = write!(text, "…{:032x}", xxh3_128(key));
-        }
+        let (end, half) = (key.len(), Self::LONGEST_BYTES / 2);
+        let text = match end > Self::LONGEST_BYTES {
+            true => format!("{}…{}…{:032x}", part(0, half), part(end - half, end), xxh3_128(key)),
+            false => part(0, end),
+        };
         Self {
             text: text.into(),
             bytes: length(key),
@@ -242,7 +245,7 @@ mod tests {
         assert_eq!(text(b"0x00ff"), "0x307830306666");
         let long = |last: &str| text(format!("{}{last}", "ü".repeat(80)).as_bytes());
         assert_ne!(long("a"), long("b"));
-        assert!(long("a").len() < 140);
+        assert!(long("a").len() < 140 && long("a").contains("üa…"));
     }
 
     #[test]

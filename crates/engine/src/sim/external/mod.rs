@@ -7,10 +7,12 @@ mod accounting;
 mod adoption;
 mod delivery;
 mod faults;
+mod frameworks;
 mod injected;
 mod late_answers;
 mod members;
 mod names;
+mod outputs;
 mod places;
 mod report;
 mod stalls;
@@ -38,6 +40,7 @@ use crate::wire::{
 use injected::Failure;
 use late_answers::LateAnswer;
 use names::RecordNames;
+use outputs::Outputs;
 use stalls::Stalls;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -80,6 +83,7 @@ struct Client {
     acknowledged: u64,
     fetched: u64,
     stalls: Stalls,
+    outputs: Outputs,
     loses_answer: bool,
 }
 
@@ -193,6 +197,7 @@ impl World {
         if let Some(group) = request.new_group() {
             self.externals.names.learn_group(group, &mut self.dictionary);
         }
+        self.note_outputs(client, request);
         let before = self.trace.count();
         let mut body = request.to_body(|produce| self.produce_request(client, produce));
         if let RequestBody::Produce(produce) = &body {

@@ -3,7 +3,7 @@
 
 use crate::base::{Dictionary, KeyId, TopicId};
 use crate::log::{ExternalKey, RecordIdentity};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The most keys of real clients that a run tells apart in its picture.
@@ -15,7 +15,7 @@ const MOST_GROUPS: usize = 5_000;
 #[derive(Debug, Clone, Default)]
 pub(super) struct RecordNames {
     keys: usize,
-    groups: usize,
+    groups: BTreeSet<KeyId>,
     /// The last number of each subject.
     sequences: BTreeMap<(TopicId, KeyId), u32>,
 }
@@ -54,10 +54,16 @@ impl RecordNames {
 
     /// Adds the name of a group to the dictionary. Its coordinator cannot do that.
     pub(super) fn learn_group(&mut self, group: &str, dictionary: &mut Arc<Dictionary>) {
-        if self.groups < MOST_GROUPS && dictionary.find_key(group).is_none() {
-            self.groups += 1;
-            Arc::make_mut(dictionary).key(group);
+        if self.groups.len() < MOST_GROUPS {
+            let known = dictionary.find_key(group);
+            self.groups
+                .extend(known.or_else(|| Arc::make_mut(dictionary).key(group)));
         }
+    }
+
+    /// Whether a real client has used a group of that name.
+    pub(super) fn has_group(&self, name: Option<KeyId>) -> bool {
+        name.is_some_and(|name| self.groups.contains(&name))
     }
 }
 

@@ -1,4 +1,5 @@
 //! Deleted topics and groups without members give their places in the setup to new ones. A test suite can make hundreds.
+//! The topics of frameworks give theirs to those of applications.
 //!
 //! **Invariant:** each topic keeps a group, and nothing that the scenario or a simulated client uses is moved.
 
@@ -20,7 +21,20 @@ impl World {
     /// Gives the place of a deleted topic to a new one, and returns its index.
     pub(super) fn take_over_deleted_topic(&mut self, name: &str) -> Option<usize> {
         let mut adopted = self.externals.adopted.topics.iter().copied();
-        let (topic, stand_in) = adopted.find(|(topic, _)| self.is_vacant(*topic))?;
+        let is_deleted = |topic: usize| self.image().topic(&self.setup.topics[topic].name).is_none();
+        let place = adopted.find(|(topic, _)| is_deleted(*topic) && self.is_movable(*topic))?;
+        Some(self.take_over(place, name))
+    }
+
+    /// Gives the place of a framework's topic to one of an application, and returns its index.
+    pub(super) fn take_over_framework_topic(&mut self, name: &str) -> Option<usize> {
+        let mut adopted = self.externals.adopted.topics.iter().copied();
+        let yields = |topic| self.framework_of(name).is_none() && self.on_topic(topic).framework().is_some();
+        let place = adopted.rfind(|(topic, _)| yields(*topic) && self.is_movable(*topic))?;
+        Some(self.take_over(place, name))
+    }
+
+    fn take_over(&mut self, (topic, stand_in): (usize, usize), name: &str) -> usize {
         let groups: Vec<usize> = self.trace.accounts.groups_reading(topic).collect();
         let old = std::mem::replace(&mut Arc::make_mut(&mut self.setup).topics[topic].name, name.to_owned());
         self.trace.accounts.restart_topic(topic);
@@ -34,13 +48,12 @@ impl World {
                 self.trace.accounts.unsubscribe(topic, group);
             }
         }
-        Some(topic)
+        topic
     }
 
-    fn is_vacant(&self, topic: usize) -> bool {
+    fn is_movable(&self, topic: usize) -> bool {
         let own = &self.setup.topics[topic];
-        self.image().topic(&own.name).is_none()
-            && own.producers == 0
+        own.producers == 0
             && own.share_groups.is_empty()
             && (self.trace.accounts.groups_reading(topic)).all(|group| self.is_only_real(group))
     }

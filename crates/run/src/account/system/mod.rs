@@ -32,12 +32,13 @@ pub enum Party {
 }
 
 impl Party {
-    fn writing(node: NodeId, world: &World) -> Self {
+    fn writing(node: NodeId, topic: TopicId, world: &World) -> Self {
         match node {
             NodeId::System(system) if system != System::Console => Self::System(system),
             NodeId::Relay(number) => {
                 (world.application_of(NodeId::Consumer(number))).map_or(Self::Producers, Self::Output)
             }
+            NodeId::External(_) => world.group_writing(node, topic).map_or(Self::Producers, Self::Output),
             _ => Self::Producers,
         }
     }
@@ -123,7 +124,7 @@ impl RegionTraffic {
                 sequence,
                 ..
             } => {
-                let party = Party::writing(event.node, world);
+                let party = Party::writing(event.node, partition.topic, world);
                 self.unstored_mut(partition).get_or_insert(event.at);
                 self.passage_mut(party, partition).add(event.at, (subject, sequence));
                 Some(((subject, sequence), Hop::Sent(party, partition)))

@@ -36,8 +36,9 @@ impl World {
                 self.audits[topic] = Audit::default();
                 topic
             }
-            None if self.has_room_for(self.setup.topics.len(), partitions) && !self.is_of_scenario(name) => {
-                match self.take_over_deleted_topic(name).or_else(|| self.add_topic(name)) {
+            None if self.has_room_to_draw(name, partitions) && !self.is_of_scenario(name) => {
+                let place = self.take_over_deleted_topic(name).or_else(|| self.add_topic(name));
+                match place.or_else(|| self.take_over_framework_topic(name)) {
                     Some(topic) => topic,
                     None => return,
                 }
@@ -55,6 +56,14 @@ impl World {
         let topics = self.image().topics.iter();
         let unlisted = topics.filter(|(id, topic)| !self.is_listed(**id) && !is_internal_topic(&topic.name));
         unlisted.filter(|(_, topic)| !self.is_of_scenario(&topic.name)).count()
+    }
+
+    /// The partitions of frameworks are folded, so they take no room from an application.
+    fn has_room_to_draw(&self, name: &str, partitions: u16) -> bool {
+        let counts_all = self.framework_of(name).is_some();
+        let others = self.topics().filter(|topic| counts_all || topic.framework().is_none());
+        let others: u16 = others.map(|topic| topic.partition_count()).sum();
+        others.saturating_add(partitions) <= Limits::MAX_PARTITIONS
     }
 
     /// Retry topics and those of the systems around Kafka are drawn with their owners.

@@ -1,0 +1,51 @@
+//! Tells the topics in which a framework keeps its own data from those of an application. Only their names show that.
+
+use crate::sim::{Focus, World};
+
+/// Kafka Streams puts these behind the `application.id` and the name of a store.
+const STREAMS_ENDINGS: [&str; 4] = [
+    "-changelog",
+    "-repartition",
+    "-subscription-registration-topic",
+    "-subscription-response-topic",
+];
+
+impl World {
+    /// The framework that owns a topic of that name. For a stream application, that is the name of its group.
+    pub(super) fn framework_of<'n>(&self, name: &'n str) -> Option<&'n str> {
+        let words = || name.split(['-', '_', '.']);
+        let last = words().next_back().unwrap_or_default();
+        let is_mirrors = |name: &str| {
+            name.ends_with(".checkpoints.internal") || name.starts_with("mm2-") && name.ends_with(".internal")
+        };
+        let has_mirror = || self.image().topics.values().any(|topic| is_mirrors(&topic.name));
+        let is_connects = ["config", "configs", "offset", "offsets", "status", "statuses"].contains(&last);
+        if is_mirrors(name) || name.rsplit('.').next() == Some("heartbeats") && has_mirror() {
+            Some("MirrorMaker")
+        } else if is_connects && words().any(|word| word == "connect") {
+            Some("Connect")
+        } else if name.starts_with("_schemas") {
+            Some("the registry")
+        } else if name.starts_with('_') {
+            Some("tools")
+        } else if name.starts_with("changelog__") || name.starts_with("repartition__") {
+            Some("Quix Streams")
+        } else if STREAMS_ENDINGS.iter().any(|ending| name.ends_with(ending)) {
+            // The dictionary keeps the name of a group while its coordinator is down.
+            let mut starts = name.rmatch_indices('-').map(|(end, _)| &name[..end]);
+            starts.find(|start| self.externals.names.has_group(self.group_key(start)))
+        } else {
+            None
+        }
+    }
+}
+
+impl<'w> Focus<'w> {
+    /// The framework that has made the topic for its own data, such as `Connect`. For a stream application, that is the
+    /// name of its group. `None` for the topic of an application, and for each topic of a scenario.
+    #[must_use]
+    pub fn framework(self) -> Option<&'w str> {
+        let topic = Some(self.topic()).filter(|topic| topic.is_created_by_client)?;
+        self.framework_of(&topic.name)
+    }
+}

@@ -1,0 +1,107 @@
+//! Finds the group that a real producer writes for, so that a picture can draw both as one application.
+
+use crate::base::{GroupId, NodeId, TopicId};
+use crate::sim::{Focus, World};
+use crate::wire::{ExternalRequest, TransactionalId};
+use std::sync::Arc;
+
+/// The most transactional ids that are kept of one client. Flink takes a new one for each checkpoint.
+const MOST_TRANSACTORS: usize = 32;
+
+/// What ties the writes of one client to groups.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Outputs {
+    /// The oldest first. Several applications can have one `client.id`, but not one `transactional.id`.
+    transactors: Vec<Transactor>,
+    /// The group of its thread, if it is a producer of Kafka Streams.
+    streams_group: Option<GroupId>,
+    /// The group that it has last used as a consumer.
+    own_group: Option<GroupId>,
+}
+
+#[derive(Debug, Clone)]
+struct Transactor {
+    id: TransactionalId,
+    /// The group whose offsets it commits.
+    group: Option<GroupId>,
+    topics: Vec<TopicId>,
+}
+
+impl Outputs {
+    fn transactor(&mut self, id: &TransactionalId) -> &mut Transactor {
+        let all = &mut self.transactors;
+        let place = all.iter().position(|own| own.id == *id).unwrap_or_else(|| {
+            if all.len() == MOST_TRANSACTORS {
+                all.remove(0);
+            }
+            all.push(Transactor {
+                id: id.clone(),
+                group: None,
+                topics: Vec::new(),
+            });
+            all.len() - 1
+        });
+        &mut all[place]
+    }
+}
+
+impl World {
+    /// Notes what a request tells about the application of its client.
+    pub(super) fn note_outputs(&mut self, client: u8, request: &ExternalRequest) {
+        let outputs = &mut self.externals.client(client).outputs;
+        match request {
+            ExternalRequest::TxnOffsetCommit(request) => {
+                outputs.transactor(&request.producer.id).group = Some(request.commit.group.clone());
+            }
+            ExternalRequest::Produce(produce) => {
+                if let Some(transaction) = &produce.transaction {
+                    let topics = &mut outputs.transactor(&transaction.id).topics;
+                    topics.retain(|topic| self.trace.accounts.topic_with(*topic).is_some());
+                    for (partition, _) in &produce.batches {
+                        if !topics.contains(&partition.topic) {
+                            topics.push(partition.topic);
+                        }
+                    }
+                }
+                if outputs.streams_group.is_none() {
+                    self.externals.client(client).outputs.streams_group = self.streams_group_of(client);
+                }
+            }
+            _ => outputs.own_group = request.new_group().cloned().or(outputs.own_group.take()),
+        }
+    }
+
+    /// A thread of Kafka Streams has the clients `…-StreamThread-1-consumer` and `…-StreamThread-1-producer`.
+    fn streams_group_of(&self, producer: u8) -> Option<GroupId> {
+        let thread = self.dictionary.client_id(producer).strip_suffix("-producer");
+        let thread = thread.filter(|thread| thread.contains("-StreamThread-"))?;
+        let ids = self.dictionary.client_ids();
+        let consumer = ids.iter().position(|id| id.strip_suffix("-consumer") == Some(thread))?;
+        self.externals.clients[consumer].outputs.own_group.clone()
+    }
+
+    /// The index in the setup of the group for which a real client writes to a topic. The offsets in its transactions
+    /// show that, or the `client.id` that Kafka Streams has given it.
+    #[must_use]
+    pub fn group_writing(&self, client: NodeId, topic: TopicId) -> Option<usize> {
+        let outputs = &self
+            .externals
+            .clients
+            .get(usize::from(client.number()).checked_sub(1)?)?
+            .outputs;
+        let mut own = outputs.transactors.iter().filter(|own| own.topics.contains(&topic));
+        let group = own.find_map(|own| own.group.as_ref());
+        self.setup.find_group(group.or(outputs.streams_group.as_ref())?)
+    }
+}
+
+impl<'w> Focus<'w> {
+    /// The `client.id` of each real client that has written to the topic [for that group](World::group_writing), or
+    /// for none.
+    pub fn real_producers_for(self, group: Option<usize>) -> impl Iterator<Item = &'w Arc<str>> {
+        let group_of = move |number: u8| self.group_writing(NodeId::External(number), self.topic_id()?);
+        let numbers = self.writes().real_producers.iter();
+        let own = numbers.filter(move |number| group_of(**number) == group);
+        own.map(move |number| self.world().dictionary.client_id(*number))
+    }
+}
