@@ -3,13 +3,15 @@
 use super::{Answer, Playback};
 use crate::Run;
 use crate::intent::Intent;
-use partitura_engine::base::Micros;
+use partitura_engine::base::{EventId, Micros};
 use partitura_engine::setup::write_action;
-use partitura_engine::sim::Command;
+use partitura_engine::sim::{Command, Focus, Selection};
 use partitura_lesson::Speed;
 
 /// The journal comes in pieces. A picture that is a little behind has something to play between two of them.
 const MOST_BEHIND_US: Micros = 300_000;
+/// Another topic makes the run play again from its start. That is quick up to this many events.
+const QUICK_EVENTS: EventId = 200_000;
 
 /// What a playback keeps for a run that follows a server.
 #[derive(Default)]
@@ -18,6 +20,8 @@ pub(super) struct Following {
     is_at_present: bool,
     /// The actions that the server has not got yet, as text.
     outgoing: Vec<String>,
+    /// The number of events from which the picture may turn to a busier topic. It never does after the person's choice.
+    turns_from: EventId,
 }
 
 impl Playback {
@@ -52,12 +56,37 @@ impl Playback {
         }
     }
 
+    /// Shows the application's topic with the most records, once the picture has caught up.
+    pub(super) fn follow_busiest_topic(&mut self) {
+        let (run, following) = (self.run(), &self.following);
+        let events = run.world().trace().count();
+        if !following.is_at_present || run.now() < self.present_us() || events < following.turns_from {
+            return;
+        }
+        let records =
+            |topic: Focus| (topic.partition_count() > 0 && topic.framework().is_none()).then(|| topic.writes().sent);
+        // Two topics with about as many records must not take turns.
+        let has_turned = run.selection().topic.is_some();
+        let to_beat = records(run.focus()).map(|sent| if has_turned { sent + sent / 4 } else { sent });
+        let busiest = run.world().topics().max_by_key(|topic| records(*topic));
+        if let Some(topic) = busiest.filter(|topic| records(*topic) > to_beat) {
+            let topic = Some(topic.topic().name.clone());
+            self.following.turns_from = if events > QUICK_EVENTS { events + events / 4 } else { 0 };
+            self.show(&Selection { topic, group: None });
+            self.arrive_soon();
+        }
+    }
+
     /// Carries out an intent for a run that follows a server.
     pub(super) fn carry_out_live(&mut self, intent: Intent) -> Answer {
         match intent {
             Intent::GoToPresent => self.go_to_present(),
             Intent::Act(command) => return self.send(command),
-            Intent::Show(_) | Intent::FollowRecord | Intent::Settle => return self.carry_out(intent),
+            Intent::Show(_) => {
+                self.following.turns_from = EventId::MAX;
+                return self.carry_out(intent);
+            }
+            Intent::FollowRecord | Intent::Settle => return self.carry_out(intent),
             Intent::TogglePlay
             | Intent::StepEvent
             | Intent::StepBack

@@ -264,6 +264,7 @@ impl Playback {
         } else {
             self.look_ahead(&mut may_go_on);
             self.prepare(wall_us, &mut may_go_on);
+            self.follow_busiest_topic();
         }
         true
     }
