@@ -32,9 +32,10 @@ pub fn bar(run: &Run, shown_run: &ShownRun, on_intent: &Callback<Intent>) -> Htm
         };
         let name = topic.name.clone();
         button("topic", format!("topic-{name}"))
+            .title(name.clone())
             .pressed(topic.is_shown)
             .on(show.reform(move |_| name.clone()))
-            .html(html! { <><b>{ &topic.name }</b>{ state }</> })
+            .html(html! { <><b>{ &topic.label }</b>{ state }</> })
     };
     let others = bar.summary().map(|summary| {
         let option = |topic: &TopicEntry| {

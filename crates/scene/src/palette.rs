@@ -5,7 +5,7 @@ use partitura_engine::base::{Dictionary, KeyId};
 use partitura_engine::observe::RecordView;
 use partitura_run::account::traffic::RecordId;
 use partitura_run::{RecordName, Run};
-use partitura_words::capitalised;
+use partitura_words::{capitalised, differing_letters};
 use std::collections::BTreeSet;
 
 /// Colours and letters of keys by their place in the workload: the first key is orange.
@@ -38,7 +38,12 @@ impl Palette {
 
     fn with_story(texts: &Dictionary, keys: &[KeyId], story: Vec<KeyId>) -> Self {
         let mut ranks = vec![None; texts.key_count()];
-        let names: Vec<&str> = keys.iter().map(|key| &**texts.key_text(*key)).collect();
+        // JSON, bytes and the hash of a long key have no start or end that a person would read.
+        let is_coded = |text: &str| text.starts_with(['{', '[', '"']) || text.starts_with("0x") || text.contains('…');
+        let names = keys.iter().map(|key| &**texts.key_text(*key));
+        let names: Vec<&str> = names
+            .map(|text| real_letters(texts, text).filter(|_| is_coded(text)).unwrap_or(text))
+            .collect();
         let mut next_colour = story.len();
         for (key, label) in keys.iter().zip(labels(&names)) {
             let rank = story.iter().position(|other| other == key).unwrap_or_else(|| {
@@ -70,7 +75,10 @@ impl Palette {
     pub fn label(&self, key: KeyId) -> &str {
         match self.rank(key) {
             Some(Some((label, _))) => label,
-            Some(None) => first_letters(self.texts.key_text(key)),
+            Some(None) => {
+                let text = self.texts.key_text(key);
+                real_letters(&self.texts, text).unwrap_or_else(|| first_letters(text))
+            }
             None => "?",
         }
     }
@@ -142,6 +150,12 @@ fn letters(rank: usize) -> String {
         rest = (rest - 1) / 26;
     }
     label.iter().rev().map(|letter| char::from(*letter)).collect()
+}
+
+/// The keys of real clients often start alike: with `{"`, with `0x`, or with `order-`. `None` in a run without them.
+fn real_letters<'t>(texts: &Dictionary, text: &'t str) -> Option<&'t str> {
+    texts.find_client_id(1).filter(|_| !text.starts_with('('))?;
+    Some(differing_letters(text, &texts.keys_beside(text))).filter(|letters| !letters.is_empty())
 }
 
 fn first_letters(text: &str) -> &str {

@@ -2,18 +2,25 @@
 
 use crate::shown::ShownRun;
 use crate::trouble_marks::TroubleMark;
+use partitura_engine::base::Scope;
 use partitura_run::Run;
-use partitura_words::counted;
+use partitura_words::{counted, shortened, shortened_among};
 use tiny_sort::stable::sort_by_key;
 
 /// The most buttons. With more topics, one place goes to the list of the others.
 const MOST_BUTTONS: usize = 5;
+/// About this many characters fit on a button.
+const LABEL: usize = 18;
 
 /// A topic, and how it is doing.
 #[derive(Debug, Clone, PartialEq)]
 pub struct TopicEntry {
     /// As Kafka knows it.
     pub name: String,
+    /// The name on its button. It is cut if the button would hide the part that differs.
+    pub label: String,
+    /// Whether a framework keeps its own data in it.
+    is_internal: bool,
     /// Whether the page shows it.
     pub is_shown: bool,
     /// Its worst trouble.
@@ -32,14 +39,18 @@ pub struct TopicBar {
 }
 
 impl TopicBar {
-    /// Few topics keep the order of the setup. Of many, the worst come first.
+    /// Few topics keep the order of the setup. Of many, the worst come first. Those of frameworks come last.
     pub fn new(run: &Run, shown_run: &ShownRun) -> Self {
-        let shown = run.focus();
+        let (shown, names) = (run.focus(), run.world().setup().names(Scope::Topic));
         let entries = shown.topics().map(|topic| {
             let is_shown = topic.topic == shown.topic;
             let troubles = shown_run.marked_troubles_of(run, if is_shown { shown } else { topic });
+            let name = &topic.topic().name;
+            let short = Some(shortened_among(name, &names, LABEL)).filter(|short| *short != shortened(name, LABEL));
             TopicEntry {
-                name: topic.topic().name.clone(),
+                name: name.clone(),
+                label: short.unwrap_or_else(|| name.clone()),
+                is_internal: topic.framework().is_some(),
                 is_shown,
                 mark: TroubleMark::from_topic(&troubles),
                 size: counted(topic.partition_count().into(), "partition"),
@@ -50,10 +61,12 @@ impl TopicBar {
 
     fn from_entries(mut buttons: Vec<TopicEntry>) -> Self {
         let mut others = Vec::new();
-        if buttons.len() > MOST_BUTTONS {
-            sort_by_key(&mut buttons, |entry| {
-                (entry.mark.is_none(), entry.mark.as_ref().map(|mark| mark.severity))
-            });
+        let is_crowded = buttons.len() > MOST_BUTTONS;
+        sort_by_key(&mut buttons, |entry| {
+            let severity = entry.mark.as_ref().filter(|_| is_crowded).map(|mark| mark.severity);
+            (entry.is_internal, severity.is_none(), severity)
+        });
+        if is_crowded {
             let last = MOST_BUTTONS - 2;
             if let Some(shown) = buttons.iter().position(|entry| entry.is_shown).filter(|at| *at > last) {
                 buttons[last..=shown].rotate_right(1);
@@ -82,6 +95,8 @@ mod tests {
     fn bar(count: usize, shown: usize, troubled: &[(usize, Severity)]) -> TopicBar {
         let entry = |number: usize| TopicEntry {
             name: number.to_string(),
+            label: String::new(),
+            is_internal: false,
             is_shown: number == shown,
             mark: troubled
                 .iter()

@@ -13,8 +13,8 @@ use partitura_run::trouble::{Heat, Severity};
 pub(crate) struct ConsumerLook {
     /// `None` for a card that stands for several. Its notice then is its name.
     pub(crate) node: Option<NodeId>,
-    /// The `client.id` of a real client.
-    pub(crate) client_id: Option<std::sync::Arc<str>>,
+    /// The label of a real client.
+    pub(crate) real_name: Option<String>,
     pub(crate) status: ProcessStatus,
     pub(crate) has_partitions: bool,
     /// The share of its time that it works, from 0 to 1; `None` if a record takes no time.
@@ -37,7 +37,7 @@ impl ConsumerLook {
         };
         let (name, notice) = match self.node {
             Some(node) => (
-                consumer_name(self.client_id.as_deref(), node),
+                consumer_name(self.real_name.clone(), node),
                 self.notice.clone().or_else(of_status),
             ),
             None => (self.notice.clone().unwrap_or_default(), None),

@@ -2,6 +2,7 @@
 
 use super::{Entry, Menu, MenuAction, Submenu, act, entry};
 use crate::process::ProcessStatus;
+use crate::real_clients::{LONG_NAME, client_name};
 use crate::target::Target;
 use partitura_engine::base::NodeId;
 use partitura_engine::client::consumer::Protocol;
@@ -28,7 +29,7 @@ pub(super) fn consumer_menu(wanted: u8, view: &ClusterView, world: Focus) -> Opt
     if let Some(client_id) = &consumer.client_id {
         let note = "It is your own process: stop it there.";
         return Some(Menu {
-            title: format!("Real client {}", crate::real_clients::client_name(client_id)),
+            title: format!("Real client {}", client_name(&world, client_id, LONG_NAME)),
             entries: vec![entry(
                 "Show its group",
                 note,

@@ -1,7 +1,7 @@
 //! What became of the records of real clients, for the panel *Result*. It has only what a broker can know.
 
 use crate::palette::Palette;
-use crate::real_clients::client_name;
+use crate::real_clients::{LONG_NAME, client_name};
 use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{ExternalFigures, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
@@ -57,8 +57,9 @@ impl Verdict {
     pub fn new(world: &World, palette: &Palette) -> Self {
         let report = world.external_report();
         let listed = |all: &[ExternalRecordReport]| all.iter().map(|one| VerdictRecord::new(one, palette)).collect();
+        let name = |id| client_name(world, id, LONG_NAME);
         let clients = report.clients.iter();
-        let clients = clients.map(|client| (client_name(&client.client_id), real_client::summary(client)));
+        let clients = clients.map(|client| (name(&client.client_id), real_client::summary(client)));
         Self {
             lines: lines(
                 report.figures,

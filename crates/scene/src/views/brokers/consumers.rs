@@ -4,6 +4,7 @@ use super::{Cluster, words};
 use crate::drains;
 use crate::drawing::{Click, ConsumerLook, Sheet};
 use crate::process::ProcessStatus;
+use crate::real_clients::{SHORT_NAME, client_name};
 use crate::target::Target;
 use crate::worst_first::{lag_step, sort_by_cached_key};
 use partitura_draw::{Ink, Point, Rect, around, words_at};
@@ -72,7 +73,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
         let has_lag = sheet.shown.details.has(Detail::Lag) && status == ProcessStatus::Running && has_partitions;
         let look = ConsumerLook {
             node: Some(consumer.node),
-            client_id: consumer.client_id.clone(),
+            real_name: (consumer.client_id.as_ref()).map(|id| client_name(&sheet.world, id, SHORT_NAME)),
             status,
             has_partitions,
             busy: consumer
@@ -145,7 +146,7 @@ fn draw_head(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader]) {
 fn draw_rest(sheet: &mut Sheet, count: usize, rect: Rect) {
     let look = ConsumerLook {
         node: None,
-        client_id: None,
+        real_name: None,
         status: ProcessStatus::Running,
         has_partitions: false,
         busy: None,

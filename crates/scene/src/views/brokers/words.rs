@@ -7,7 +7,7 @@ use super::rows::Row;
 use crate::drains;
 use crate::drawing::Sheet;
 use crate::process::ProcessStatus;
-use crate::real_clients::{client_name, producer_names};
+use crate::real_clients::{LONG_NAME, client_name, producer_names};
 use partitura_draw::Ink;
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{BrokerView, ClusterView, ConsumerView, Drains, GroupView, PartitionView, ReplicaView};
@@ -304,7 +304,7 @@ pub(super) fn of_consumer(sheet: &Sheet, consumer: &ConsumerView) -> String {
     let real = consumer
         .client_id
         .as_ref()
-        .map(|id| format!(", the real client {}", client_name(id)));
+        .map(|id| format!(", the real client {}", client_name(&sheet.world, id, LONG_NAME)));
     let state = status.notice().map(|word| format!(", {word}")).unwrap_or_default();
     let mut said = format!(
         "Consumer {number}{}: owns {owns}, lag {}{state}.",

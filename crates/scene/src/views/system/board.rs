@@ -90,7 +90,7 @@ fn part_of<'b>(node: &Node, board: &'b Board) -> Option<&'b PartId> {
     match node.part {
         _ if node.region == Region::West => None,
         Part::Producers => board.at_home(PartKind::Producers, topic),
-        Part::Topic => board.at_home(PartKind::Topic, topic),
+        Part::Topic | Part::Internal => board.at_home(PartKind::Topic, topic),
         Part::Group | Part::Retries | Part::DeadLetters => of_group(),
         Part::Sink => board.at_home(PartKind::Database, group).or_else(of_group),
         Part::System(System::Service | System::Database | System::Connect) => board.at_home(PartKind::Service, topic),

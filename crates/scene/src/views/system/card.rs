@@ -96,11 +96,19 @@ pub(super) struct Card<'c, 'w> {
     pub(super) most_rows: usize,
     pub(super) shapes: Vec<Shape>,
     pub(super) ports: Ports,
+    /// The titles of all cards of its kind.
+    alike: &'c [&'c str],
     tiles: Vec<Tile>,
 }
 
 impl<'c, 'w> Card<'c, 'w> {
-    pub(super) fn new(sheet: &'c mut Sheet<'w>, node: &'c Node<'w>, rect: Rect, most_rows: usize) -> Self {
+    pub(super) fn new(
+        sheet: &'c mut Sheet<'w>,
+        node: &'c Node<'w>,
+        rect: Rect,
+        most_rows: usize,
+        alike: &'c [&'c str],
+    ) -> Self {
         let padding = (0.05 * rect.w).min(0.07 * rect.h).clamp(3.0, 12.0);
         let lines = if rect.h >= 5.0 * sheet.font + 12.0 { 2.0 } else { 1.0 };
         let head = 1.3 * lines * sheet.font + 1.5 * padding;
@@ -130,6 +138,7 @@ impl<'c, 'w> Card<'c, 'w> {
                     side,
                 ),
             },
+            alike,
             tiles: Vec::new(),
         }
     }
@@ -167,6 +176,7 @@ impl<'c, 'w> Card<'c, 'w> {
             .clone()
             .size((font - 1.0).max(10.0))
             .text(heading.short_title.unwrap_or(&heading.title));
+        let smaller = smaller.fit_among(body.w, self.alike);
         self.shapes.push(Ink::Text.text(title.or(smaller, body.w)));
         if has_note {
             let note = |text: String| words_at(body.x, y + 1.3 * font, font - 1.0, text);

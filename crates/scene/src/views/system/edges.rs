@@ -192,6 +192,10 @@ fn stretches<'w>(from: &Node<'w>, to: &Node<'w>, traffic: &'w RegionTraffic, now
                 })
                 .collect()
         }
+        (_, Part::Internal) => {
+            let written = |topic: Focus| into_row(writer(from), topic.topic_id(), Some(RowOf::Rest));
+            to.folded().flat_map(written).collect()
+        }
         (_, Part::Group) => {
             let topic = from.focus.topic_id();
             let own = positions(to.focus)

@@ -15,6 +15,8 @@ pub(super) enum Part {
     /// All producers of a topic.
     Producers,
     Topic,
+    /// All topics in which one framework keeps its own data. The node has the focus of one of them.
+    Internal,
     /// A consumer group with its application, which may be a stream step.
     Group,
     /// With its place among the share groups.
@@ -42,7 +44,13 @@ pub(super) struct Node<'w> {
     pub(super) region: Region,
 }
 
-impl Node<'_> {
+impl<'w> Node<'w> {
+    /// The topics that a [`Part::Internal`] stands for.
+    pub(super) fn folded(&self) -> impl Iterator<Item = Focus<'w>> {
+        let (all, framework) = (self.focus.world().topics(), self.focus.framework());
+        all.filter(move |topic| topic.framework() == framework)
+    }
+
     /// The rows that it would like to have.
     pub(super) fn rows(&self) -> usize {
         match &self.part {
@@ -169,7 +177,7 @@ impl<'w> Graph<'w> {
 
     fn add_region(&mut self, world: &'w World, region: Region) {
         let regions = &world.setup().systems.regions;
-        for topic in world.topics() {
+        for topic in world.topics().filter(|topic| topic.framework().is_none()) {
             let name = &topic.topic().name;
             // Only one region is active at first. What the other one lacks would only be empty boxes.
             let is_spare = regions.concerns(name) && (region == Region::West) != regions.is_copy(name);
@@ -187,6 +195,26 @@ impl<'w> Graph<'w> {
                 self.feed(place, &name, Part::ShareGroup(number, group), topic);
             }
         }
+        for topic in world.topics().filter(|topic| topic.framework().is_some()) {
+            let place = self.topic_node(topic, region);
+            for group in topic.groups().filter(|group| is_used(*group)) {
+                let reader = self.add_group(group, region);
+                // A stream application reads back what it has written. One edge is enough for that.
+                if topic.framework() == Some(group.group().name()) {
+                    self.connect(reader, place);
+                } else {
+                    self.connect(place, reader);
+                }
+            }
+        }
+    }
+
+    /// The node of a topic, or that of its framework.
+    fn topic_node(&mut self, topic: Focus<'w>, region: Region) -> usize {
+        match topic.framework() {
+            Some(framework) => self.node(&format!("topics of {framework}"), Part::Internal, topic, region),
+            None => self.node(&topic.topic().name, Part::Topic, topic, region),
+        }
     }
 
     /// Adds a topic with all that writes it, apart from applications and MirrorMaker.
@@ -197,7 +225,7 @@ impl<'w> Graph<'w> {
         let is_output = (setup.groups.iter()).any(|group| group.application.written_topics().any(|own| own == name));
         let is_derived = is_served || is_output || setup.systems.regions.is_copy(name);
         let has_own = !is_derived || topic.rate() > 0 || setup.has_own_records(topic.topic);
-        if topic.topic().producers > 0 && has_own || topic.real_producers().next().is_some() {
+        if topic.topic().producers > 0 && has_own || topic.real_producers_for(None).next().is_some() {
             let producers = self.node(&format!("producers of {name}"), Part::Producers, topic, region);
             self.connect(producers, place);
         }
@@ -222,6 +250,10 @@ impl<'w> Graph<'w> {
         for output in written.filter_map(|name| group.setup().find_topic(name)) {
             let output = group.world().on_topic(output);
             self.feed(place, &output.topic().name, Part::Topic, output);
+        }
+        for output in real_outputs(group) {
+            let output = self.topic_node(output, region);
+            self.connect(place, output);
         }
         if has_sink(group) {
             self.feed(place, &format!("sink of {name}"), Part::Sink, group);
@@ -287,7 +319,7 @@ impl<'w> Graph<'w> {
 }
 
 impl Part {
-    fn is_like(&self, other: &Self) -> bool {
+    pub(super) fn is_like(&self, other: &Self) -> bool {
         std::mem::discriminant(self) == std::mem::discriminant(other)
     }
 }
@@ -304,7 +336,14 @@ fn name_in(region: Region, name: &str) -> String {
 /// Whether a group has consumers, or has had some.
 fn is_used(group: Focus) -> bool {
     let is_real = group.has_external_clients() && group.group_named(group.group().name()).is_some();
-    group.own_apps().next().is_some() || group.reads().processed > 0 || is_real
+    group.own_apps().next().is_some() || group.reads().processed > 0 || is_real || real_outputs(group).next().is_some()
+}
+
+/// The topics that real producers write for a group.
+pub(super) fn real_outputs(group: Focus<'_>) -> impl Iterator<Item = Focus<'_>> {
+    let topics = group.has_external_clients().then(|| group.world().topics());
+    let topics = topics.into_iter().flatten();
+    topics.filter(move |topic| topic.real_producers_for(Some(group.group)).next().is_some())
 }
 
 /// Each application has effects. Their place is drawn if the run does something with it.

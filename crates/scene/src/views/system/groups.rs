@@ -1,11 +1,12 @@
 //! The cards of those that read: a group, a share group, and the consumers of another broker.
 
 use super::card::{Card, Heading, Row, RowOf};
+use super::graph::real_outputs;
 use super::layout::STORE;
 use super::topics::{click, half_pile, longest_log, positions};
 use crate::drawing::{Click, ConsumerLook};
 use crate::process::ProcessStatus;
-use crate::real_clients::member_names;
+use crate::real_clients::{SHORT_NAME, client_name, member_names};
 use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
 use partitura_draw::signs::{cross_sign, striped};
@@ -59,7 +60,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             .find(|consumer| consumer.node == node && card.node.region == Region::East);
         let per_s: f64 = passages.iter().map(|passage| passage.per_s(card.sheet.now)).sum();
         let look = ConsumerLook {
-            client_id: None,
+            real_name: None,
             node: Some(node),
             status: known.map_or_else(|| ProcessStatus::of(node, &group), ProcessStatus::from_consumer),
             has_partitions: app.consumer().owned().len() > 0,
@@ -85,7 +86,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             ProcessStatus::Running,
             !real.partitions.is_empty(),
         );
-        member.look.client_id = Some(real.client_id.clone());
+        member.look.real_name = Some(client_name(&group, real.client_id, SHORT_NAME));
         let passages = real
             .partitions
             .iter()
@@ -119,6 +120,7 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
     }
     let real = member_names(group);
     let note = match application.stream.operation {
+        _ if real_outputs(group).next().is_some() => "reads and writes",
         _ if let Some(names) = &real => names,
         Operation::None => "group",
         Operation::Repartition => "repartitions",
@@ -224,7 +226,7 @@ pub(super) fn draw_other_consumers(card: &mut Card, system: System) {
 impl Member<'_> {
     fn plain(node: NodeId, status: ProcessStatus, has_partitions: bool) -> Self {
         let look = ConsumerLook {
-            client_id: None,
+            real_name: None,
             node: Some(node),
             status,
             has_partitions,

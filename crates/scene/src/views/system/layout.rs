@@ -41,7 +41,7 @@ impl Footprint {
             Part::Topic => (12.0, true),
             Part::Group | Part::ShareGroup(..) | Part::ConsumersOf(_) => (11.0, true),
             Part::System(system) if System::OTHER_BROKERS.contains(&system) => (12.0, true),
-            Part::Retries | Part::DeadLetters => (9.0, true),
+            Part::Retries | Part::DeadLetters | Part::Internal => (9.0, true),
             Part::Producers | Part::Sink | Part::System(_) => (7.5, false),
             Part::Loose(_) => (8.5, false),
         };

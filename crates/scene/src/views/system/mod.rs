@@ -23,7 +23,7 @@ mod trail;
 
 use crate::drawing::Sheet;
 use card::{Card, Ports};
-use graph::{Graph, Part};
+use graph::{Graph, Node, Part};
 use layout::MapLayout;
 use partitura_draw::Rect;
 
@@ -38,13 +38,21 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     sheet.widen_to(layout.size.0);
     sheet.grow_to(layout.size.1 + strip);
     systems::draw_regions(sheet, &graph, &layout);
+    let names: Vec<String> = graph.nodes.iter().map(name_of).collect();
     let mut cards = Vec::new();
     for (place, node) in graph.nodes.iter().enumerate() {
         let rect = eased(sheet, &node.name, layout.nodes[place]);
-        let mut card = Card::new(sheet, node, rect, layout.most_rows);
+        let alike = graph
+            .nodes
+            .iter()
+            .zip(&names)
+            .filter(|(other, _)| other.part.is_like(&node.part));
+        let alike: Vec<&str> = alike.map(|(_, name)| &**name).collect();
+        let mut card = Card::new(sheet, node, rect, layout.most_rows, &alike);
         match &node.part {
             Part::Producers => sources::draw(&mut card),
             Part::Topic => topics::draw_topic(&mut card, &graph.readers_of(place), graph.writer_of(place)),
+            Part::Internal => topics::draw_internal(&mut card),
             Part::Retries => topics::draw_retries(&mut card),
             Part::DeadLetters => topics::draw_dead_letters(&mut card),
             Part::Group => groups::draw_group(&mut card, graph.shares_a_topic(place)),
@@ -70,6 +78,17 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     board::note_places(sheet, &graph, &layout);
     trail::draw(sheet, &graph, &ports, &strands);
     brokers::draw(sheet, Rect::new(0.0, layout.size.1, sheet.size.0, strip));
+}
+
+/// The title of a card that has a name. A title that is cut keeps what differs from these.
+fn name_of(node: &Node) -> String {
+    match &node.part {
+        Part::Producers => sources::real_names(node.focus).unwrap_or_default(),
+        Part::Topic => node.focus.topic().name.clone(),
+        Part::Group => node.focus.group().name().to_owned(),
+        Part::ShareGroup(_, group) => group.id.clone(),
+        _ => String::new(),
+    }
 }
 
 /// A part moves to its new place when another one is added.

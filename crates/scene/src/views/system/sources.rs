@@ -3,14 +3,25 @@
 use super::card::{Card, Heading};
 use super::topics::click;
 use crate::rates::rate_words;
-use crate::real_clients::producer_names;
+use crate::real_clients::{and_more, client_name};
 use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
 use partitura_draw::signs::striped;
 use partitura_draw::{Colour, Ink, PathData, Point, Rect, around, signs};
+use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
 use partitura_words::{bytes_down, counted, grouped};
+
+/// The most characters of a `client.id` in a tooltip. The card cuts it to its own width.
+const LONGEST_ID: usize = 100;
+
+/// The real producers on the card: `shop and 2 more`. Those that write for a group are a part of that group.
+pub(super) fn real_names(topic: Focus) -> Option<String> {
+    let mut all = topic.real_producers_for(None);
+    let first = client_name(&topic, all.next()?, LONGEST_ID);
+    Some(and_more(first, all.count() + usize::from(topic.topic().producers)))
+}
 
 pub(super) fn draw(card: &mut Card) {
     let (topic, troubles) = (card.focus, card.troubles(card.focus));
@@ -27,8 +38,8 @@ pub(super) fn draw(card: &mut Card) {
         ..trouble.into()
     });
     let (real, producers) = (
-        producer_names(topic),
-        usize::from(setup.producers) + topic.real_producers().count(),
+        real_names(topic),
+        usize::from(setup.producers) + topic.real_producers_for(None).count(),
     );
     let mut room = card.body;
     if stuck > 0 {

@@ -1,4 +1,4 @@
-//! The cards of a topic, of a group's retry topics, and of its dead letters.
+//! The cards of a topic, of a framework's own topics, of a group's retry topics, and of its dead letters.
 
 use super::card::{Card, Heading, RowOf};
 use super::graph::{Node, Part};
@@ -159,12 +159,6 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
             }
         }
     }
-    // Waiting records are on the card of the producers, and a lag is on that of its group.
-    let is_own = |trouble: &&Trouble| {
-        !trouble.partitions.is_empty()
-            && trouble.kind != TroubleKind::RecordsWait
-            && trouble.kind.area() != TroubleArea::Reading
-    };
     let challenge = card
         .sheet
         .run
@@ -184,9 +178,40 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
     let is_behind = !readers.is_empty() && (waiting > PASSING || !card.sheet.playback.is_playing());
     facts.extend(is_behind.then(|| format!("{} not read yet", grouped(card.total(waiting)))));
     card.frame(Heading {
-        mark: troubles.iter().find(is_own).map(TroubleMark::from),
+        mark: own_mark(&troubles),
         facts,
         ..Heading::new(&topic.topic().name, note, click(card))
+    });
+}
+
+/// Waiting records are on the card of the producers, and a lag is on that of its group.
+fn own_mark(troubles: &Troubles) -> Option<TroubleMark> {
+    let is_own = |trouble: &&Trouble| {
+        !trouble.partitions.is_empty()
+            && trouble.kind != TroubleKind::RecordsWait
+            && trouble.kind.area() != TroubleArea::Reading
+    };
+    troubles.iter().find(is_own).map(TroubleMark::from)
+}
+
+/// One lane has the records of all these topics.
+pub(super) fn draw_internal(card: &mut Card) {
+    let topics: Vec<Focus> = card.node.folded().collect();
+    let logs = topics.iter().flat_map(|topic| topic.longest_logs());
+    let marks = topics.iter().filter_map(|topic| own_mark(&card.troubles(*topic)));
+    let mark = marks.min_by_key(|mark| mark.severity);
+    let lane = Lane {
+        kept: logs.map(|replica| replica.log().records()).sum(),
+        trouble: mark.as_ref().map(|mark| mark.severity),
+        ..Lane::listing(RowOf::Rest, String::new(), 0, std::iter::empty())
+    };
+    card.lanes(&[lane], 40.0);
+    let note = format!("of {}", card.focus.framework().unwrap_or_default());
+    card.frame(Heading {
+        short_title: Some("Internal"),
+        mark,
+        facts: topics.iter().map(|topic| topic.topic().name.clone()).collect(),
+        ..Heading::new(counted(topics.len() as u64, "internal topic"), note, click(card))
     });
 }
 

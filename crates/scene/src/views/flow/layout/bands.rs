@@ -263,7 +263,8 @@ impl FlowScene {
             );
             let is_strong = !source.is_quiet && (width >= 34.0 || !self.model.story.keys.is_empty());
             let name = words_at(x, if is_wide { y - 8.0 } else { y }, 12.0, &source.name).strong_if(is_strong);
-            shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit(room)));
+            let others: Vec<&str> = self.model.sources.iter().map(|other| &*other.name).collect();
+            shapes.push(if is_strong { Ink::Text } else { Ink::Soft }.text(name.fit_among(room, &others)));
             shapes.extend(is_wide.then(|| Ink::Soft.text(words_at(x, y + 9.0, 12.0, &rate).fit(room))));
         }
         if has_salts && !source.is_quiet {

@@ -2,7 +2,7 @@
 
 use super::{FlowLane, Moment, Story, Tail};
 use crate::process::ProcessStatus;
-use crate::real_clients::consumer_name;
+use crate::real_clients::{SHORT_NAME, client_name, consumer_name};
 use crate::target::Target;
 use crate::views::flow::columns::Columns;
 use crate::views::flow::record::{FlowRecord, Station};
@@ -221,9 +221,10 @@ fn consumer(
         };
         record
     };
+    let real_name = (consumer.client_id.as_ref()).map(|id| client_name(&moment.world, id, SHORT_NAME));
     let shown = FlowConsumer {
         node: Some(node),
-        name: consumer_name(consumer.client_id.as_deref(), node),
+        name: consumer_name(real_name, node),
         mood,
         notice: match mood {
             Mood::Works | Mood::Waits if consumer.busy && !is_member && moment.view.group.members > 0 => {

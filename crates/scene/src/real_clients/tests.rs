@@ -1,0 +1,323 @@
+//! Follows the journals of frameworks that are played by hand, and asks the page what it shows.
+
+use crate::drawing::Drawing;
+use crate::drawing::tests::drawing;
+use crate::panel::verdict::Verdict;
+use crate::playing::WIDE;
+use crate::shown::ShownRun;
+use crate::topic_bar::TopicBar;
+use partitura_engine::base::{BrokerId, OffsetAndMetadata, PartitionId};
+use partitura_engine::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
+use partitura_engine::sim::{Selection, World};
+use partitura_engine::wire::*;
+use partitura_lesson::ViewId;
+use partitura_run::Side;
+use partitura_run::intent::Intent;
+use partitura_run::journal::{JournalEntry, JournalHeader, JournalInput};
+use partitura_run::live::Feed;
+use partitura_run::playback::Playback;
+
+const CHANGELOG: &str = "count-KSTREAM-AGGREGATE-STATE-STORE-0000000002-changelog";
+const REPARTITION: &str = "count-KSTREAM-AGGREGATE-STATE-STORE-0000000002-repartition";
+
+/// A server, and a page that follows it.
+struct Live {
+    world: World,
+    feed: Feed,
+    page: Playback,
+    sockets: u32,
+    wall_us: u64,
+}
+
+impl Live {
+    fn new() -> Self {
+        let scenario = include_str!("../../../../examples/faults/lost-answer.toml");
+        let header = JournalHeader::new(scenario.to_owned(), Vec::new(), 0);
+        let feed = Feed::default();
+        feed.receive(&header.to_bytes(), None).unwrap();
+        let mut live = Self {
+            world: World::new(&header.to_scenario().unwrap().setup),
+            page: Playback::following(feed.open().unwrap().unwrap()),
+            feed,
+            sockets: 0,
+            wall_us: 0,
+        };
+        live.enter(JournalInput::End, 5_000);
+        live
+    }
+
+    /// Hands over an input, and lets that many milliseconds pass.
+    fn enter(&mut self, input: JournalInput, then_ms: u64) {
+        let (at_us, mut bytes) = (self.world.now(), Vec::new());
+        let entry = JournalEntry { at_us, input };
+        entry.write(&mut bytes);
+        entry.apply(&mut self.world).unwrap();
+        self.world.run_until(at_us + 1_000 * then_ms);
+        self.feed.receive(&bytes, None).unwrap();
+    }
+
+    fn ask(&mut self, client_id: &str, broker: BrokerId, request: ExternalRequest) {
+        self.sockets += 1;
+        let (socket, client_id) = (SocketId(self.sockets), client_id.into());
+        let open = ExternalInput::Open {
+            socket,
+            broker,
+            client_id,
+        };
+        self.enter(JournalInput::Client(open), 0);
+        self.enter(JournalInput::Client(ExternalInput::Request(socket, request)), 500);
+    }
+
+    fn create(&mut self, topics: &[(&str, u16)]) {
+        for (name, partitions) in topics {
+            let request = ForwardedRequest::CreateTopic(CreatableTopic {
+                name: (*name).into(),
+                partitions: Some(*partitions),
+                replication_factor: Some(3),
+                replicas: Vec::new(),
+                configs: Vec::new(),
+            });
+            let envelope = Box::new(Envelope {
+                request,
+                validate_only: false,
+            });
+            self.ask("admin", BrokerId(1), ExternalRequest::Envelope(envelope));
+        }
+    }
+
+    fn partition(&self, topic: &str) -> PartitionId {
+        self.world.authoritative_image().topic(topic).unwrap().0.partition_at(0)
+    }
+
+    /// The keys are those of Debezium, with their schema.
+    fn write(&mut self, client_id: &str, transactional_id: Option<&str>, topic: &str, records: u32) {
+        let key = |id| {
+            format!(
+                r#"{{"schema":"{}","payload":{{"id":{}}}}}"#,
+                "x".repeat(200),
+                1_000 + id
+            )
+        };
+        let record = |id| ExternalRecord::new(Some(key(id).as_bytes()), Some(topic.as_bytes()), 0);
+        let batch = ExternalBatch {
+            payload: PayloadId(0),
+            sequence: None,
+            is_transactional: false,
+            codec: Codec::None,
+            size_bytes: 100,
+            plain_bytes: 100,
+            base_timestamp_ms: (self.world.now() / 1_000) as i64,
+            records: (0..records).map(record).collect(),
+        };
+        let partition = self.partition(topic);
+        let produce = ExternalProduce {
+            acks: Acks::All,
+            timeout_us: 1_000_000,
+            transaction: transactional_id.map(|id| Box::new(transactional(id))),
+            batches: vec![(partition, batch)],
+        };
+        let leader = self.world.authoritative_image().leader(partition).unwrap();
+        self.ask(client_id, leader, ExternalRequest::Produce(produce));
+    }
+
+    fn offsets(&self, group: &str, topic: &str) -> OffsetCommitRequest {
+        OffsetCommitRequest {
+            group: group.into(),
+            member: "".into(),
+            instance: None,
+            generation: None,
+            offsets: vec![(self.partition(topic), OffsetAndMetadata::new(0, None))],
+        }
+    }
+
+    /// Each broker gets the commit, and the coordinator takes it.
+    fn commit(&mut self, client_id: &str, group: &str, topic: &str) {
+        for broker in [1, 2, 3].map(BrokerId) {
+            self.ask(client_id, broker, ExternalRequest::FindCoordinator(group.into()));
+        }
+        for broker in [1, 2, 3].map(BrokerId) {
+            self.ask(
+                client_id,
+                broker,
+                ExternalRequest::OffsetCommit(self.offsets(group, topic)),
+            );
+        }
+    }
+
+    /// Lets the page catch up, and returns its topic.
+    fn shown(&mut self) -> &str {
+        self.feed.receive(&[], Some(self.world.now() - 1)).unwrap();
+        for _ in 0..10 {
+            self.wall_us += 100_000;
+            self.page.frame(self.wall_us, || true);
+        }
+        assert!(self.page.is_at_present() && self.page.is_playing());
+        &self.page.run().focus().topic().name
+    }
+
+    fn map(&mut self) -> Drawing {
+        self.shown();
+        drawing(&self.page, ViewId::System, WIDE)
+    }
+
+    fn moment(&self) -> ShownRun {
+        ShownRun::from_playback(&self.page, Side::Left, false, &ShownRun::default())
+    }
+
+    fn tabs(&self) -> Vec<String> {
+        let bar = TopicBar::new(self.page.run(), &self.moment());
+        bar.buttons.into_iter().map(|topic| topic.label).collect()
+    }
+}
+
+fn transactional(id: &str) -> Transactional {
+    Transactional {
+        id: id.into(),
+        producer_id: 0,
+        epoch: 0,
+        bumps_epoch: true,
+    }
+}
+
+/// The names of the layers of that kind, in alphabetical order.
+fn layers<'d>(map: &'d Drawing, kind: &str) -> Vec<&'d str> {
+    let mut names: Vec<&str> = map
+        .layers
+        .iter()
+        .filter_map(|layer| layer.id.strip_prefix(kind))
+        .collect();
+    names.sort_unstable();
+    names
+}
+
+fn connect() -> Live {
+    let mut live = Live::new();
+    live.create(&[("connect-offsets", 25), ("connect-status", 5), ("connect-configs", 1)]);
+    live.create(&[("b.public.orders", 1), ("outbox.event.order", 1)]);
+    live.write("connect-statuses", None, "connect-status", 90);
+    live.write("connector-producer-orders-0", None, "b.public.orders", 40);
+    live.write("connector-producer-outbox-0", None, "outbox.event.order", 41);
+    live
+}
+
+fn streams() -> Live {
+    let (mut live, thread) = (Live::new(), "count-454c4d12-f0d1-4289-a581-5eb9cb9accd1-StreamThread-1");
+    live.create(&[("clicks", 3)]);
+    live.commit(&format!("{thread}-consumer"), "count", "clicks");
+    live.create(&[(REPARTITION, 3), (CHANGELOG, 3), ("counts", 3), ("price-changelog", 1)]);
+    live.commit(&format!("{thread}-consumer"), "count", REPARTITION);
+    live.write("feed", None, "clicks", 8);
+    for topic in [REPARTITION, CHANGELOG, "counts"] {
+        live.write(&format!("{thread}-producer"), None, topic, 8);
+    }
+    live
+}
+
+#[test]
+fn the_page_follows_the_busiest_topic_of_an_application_until_the_person_chooses() {
+    let mut live = connect();
+    assert_eq!(live.shown(), "outbox.event.order");
+    live.write("shop", None, "b.public.orders", 2);
+    assert_eq!(
+        live.shown(),
+        "outbox.event.order",
+        "a small lead is not enough to turn again"
+    );
+    live.write("shop", None, "b.public.orders", 20);
+    assert_eq!(live.shown(), "b.public.orders");
+    let topic = Some("connect-configs".to_owned());
+    live.page.execute(Intent::Show(Selection { topic, group: None }));
+    live.write("shop", None, "outbox.event.order", 100);
+    assert_eq!(live.shown(), "connect-configs");
+}
+
+#[test]
+fn the_topics_of_a_framework_are_one_part_and_come_last() {
+    let mut live = connect();
+    live.create(&[("mm2-offsets.east.internal", 25), ("east.checkpoints.internal", 1)]);
+    live.create(&[("heartbeats", 1), ("_schemas", 1), ("connection-status", 1)]);
+    let map = live.map();
+    let mut parts = layers(&map, "part-");
+    parts.retain(|part| !part.starts_with("producers of") || part.contains("connect"));
+    let expected = "b.public.orders, connection-status, outbox.event.order, \
+                    topics of Connect, topics of MirrorMaker, topics of the registry";
+    assert_eq!(parts.join(", "), expected);
+    assert_eq!(
+        live.tabs()[..3],
+        ["b.public.orders", "outbox.event.order", "connection-status"]
+    );
+}
+
+#[test]
+fn a_framework_takes_no_room_from_an_application() {
+    let mut live = connect();
+    live.create(&[("wide", 117)]);
+    (0..9).for_each(|number| live.create(&[(&format!("t{number}"), 1), (&format!("_tool{number}"), 1)]));
+    let map = live.map();
+    assert!(live.world.topics().all(|topic| topic.framework().is_none()));
+    assert!(map.says("wide") && map.says("t8"));
+}
+
+#[test]
+fn a_streams_application_is_one_part_that_reads_and_writes() {
+    let mut live = streams();
+    let map = live.map();
+    assert_eq!(
+        layers(&map, "edge-"),
+        [
+            "clicks-count",
+            "count-counts",
+            "count-topics of count",
+            "producers of clicks-clicks"
+        ]
+    );
+    assert!(map.says("price-changelog"), "no group has the start of that name");
+    assert_eq!(live.tabs()[3..], ["count-…repartition", "count-KS…changelog"]);
+}
+
+#[test]
+fn the_offsets_in_a_transaction_join_its_producer_to_a_group_also_if_all_have_one_client_id() {
+    let mut live = Live::new();
+    live.create(&[("a", 1), ("b", 1), ("c", 1)]);
+    live.write("rdkafka", None, "a", 1);
+    for (group, input, output) in [("first", "a", "b"), ("second", "b", "c")] {
+        live.commit("rdkafka", group, input);
+        live.write("rdkafka", Some(group), output, 1);
+        let (producer, commit) = (transactional(group), live.offsets(group, input));
+        let request = Box::new(TransactionalCommitRequest { producer, commit });
+        live.ask("rdkafka", BrokerId(1), ExternalRequest::TxnOffsetCommit(request));
+    }
+    assert_eq!(
+        layers(&live.map(), "edge-"),
+        ["a-first", "b-second", "first-b", "producers of a-a", "second-c"]
+    );
+}
+
+#[test]
+fn clients_and_keys_keep_the_part_that_differs() {
+    let mut live = connect();
+    live.shown();
+    let narrow = drawing(&live.page, ViewId::System, (390.0, 600.0));
+    assert!(narrow.says("connector-…orders…") && narrow.says("connector-…outbox…"));
+    let (palette, topic) = (live.moment().palette, live.page.run().focus());
+    let labels: Vec<&str> = topic.real_keys().map(|key| palette.label(key)).collect();
+    assert_eq!(super::client_name(&topic, "", 19), "no client.id");
+    assert_eq!(labels, Vec::from_iter((0..=40).map(|id| format!("{id:02}"))));
+}
+
+#[test]
+fn only_a_client_that_has_waited_is_said_to_wait() {
+    let mut live = Live::new();
+    live.create(&[("orders", 1)]);
+    let said = |live: &Live| Verdict::new(&live.world, &live.moment().palette).clients.remove(0).1;
+    live.write("shop", None, "orders", 2);
+    assert_eq!(said(&live), "wrote 2 records");
+    live.enter(JournalInput::Action("leader:pause".to_owned()), 0);
+    live.write("shop", None, "orders", 1);
+    assert_eq!(
+        said(&live),
+        "wrote 2 records, has got no acknowledgement in the last 0.5 s"
+    );
+    live.enter(JournalInput::Action("recover".to_owned()), 1_000);
+    assert!(said(&live).starts_with("wrote 3 records, could not write for at most 0."));
+}
