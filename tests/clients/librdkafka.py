@@ -8,6 +8,7 @@ from confluent_kafka import Consumer, Producer, TopicPartition
 from confluent_kafka.admin import AdminClient, NewTopic
 
 SERVERS = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
+SERVERS.update(line.split("=", 1) for line in os.environ.get("LIBRDKAFKA_SECURITY", "").splitlines())
 
 
 def create(topic, partitions):

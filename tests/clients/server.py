@@ -13,6 +13,7 @@ from install import ROOT
 PARTITURA = ROOT / os.environ.get("PARTITURA", "target/debug/partitura")
 # With these, a dead leader is replaced after two seconds instead of nine.
 QUICK = ["--set", "broker.session.timeout.ms=2000", "--set", "broker.heartbeat.interval.ms=400"]
+SASL_SSL = ["--tls", "--user", "kit:made-up"]
 # Only a program that hangs meets this limit.
 PATIENCE_S = 120
 
@@ -67,11 +68,11 @@ class Server:
 
     def __enter__(self):
         try:
-            ready = self.programs[0].wait_for(r"^ready: bootstrap (\S+) page (http://[^/]+)")
+            ready = self.programs[0].wait_for(r"^ready: bootstrap (\S+) page (http://[^/]+)\S*(?: ca (.*))?$")
         except AssertionError:
             self.programs[0].kill()
             raise
-        self.bootstrap, self.url = ready.groups()
+        self.bootstrap, self.url, self.authority = ready.groups()
         return self
 
     def __exit__(self, kind, error, trace):
@@ -80,8 +81,22 @@ class Server:
         if error:
             print(f"The server has printed:\n{self.programs[0].output()}")
 
+    def java_security(self):
+        """The lines of a Java client's properties for `SASL_SSL`, if the server has that."""
+        login = 'org.apache.kafka.common.security.scram.ScramLoginModule required username="kit" password="made-up";'
+        return ["security.protocol=SASL_SSL", "sasl.mechanism=SCRAM-SHA-512", f"sasl.jaas.config={login}",
+                "ssl.truststore.type=PEM", f"ssl.truststore.location={self.authority}"] if self.authority else []
+
+    def librdkafka_security(self):
+        return ["security.protocol=SASL_SSL", "sasl.mechanism=SCRAM-SHA-256", "sasl.username=kit",
+                "sasl.password=made-up", f"ssl.ca.location={self.authority}"] if self.authority else []
+
     def start(self, *words, **environment):
-        addresses = {"KAFKA_BOOTSTRAP_SERVERS": self.bootstrap, "PARTITURA_URL": self.url}
+        addresses = {
+            "KAFKA_BOOTSTRAP_SERVERS": self.bootstrap, "PARTITURA_URL": self.url,
+            "PARTITURA_CA_FILE": self.authority or "", "JAVA_SECURITY": "\n".join(self.java_security()),
+            "LIBRDKAFKA_SECURITY": "\n".join(self.librdkafka_security()),
+        }
         self.programs.append(Program(words, {**addresses, **environment}))
         return self.programs[-1]
 

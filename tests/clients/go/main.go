@@ -4,6 +4,8 @@ package main
 import (
 	"bytes"
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"log"
 	"os"
 	"reflect"
@@ -11,6 +13,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+	"github.com/twmb/franz-go/pkg/sasl/plain"
 )
 
 var ctx = context.Background()
@@ -29,6 +32,14 @@ func equal(got, expected any) {
 
 func client(options ...kgo.Opt) *kgo.Client {
 	seeds := kgo.SeedBrokers(strings.Split(os.Getenv("KAFKA_BOOTSTRAP_SERVERS"), ",")...)
+	if file := os.Getenv("PARTITURA_CA_FILE"); file != "" {
+		authority, err := os.ReadFile(file)
+		must(err)
+		trusted := x509.NewCertPool()
+		trusted.AppendCertsFromPEM(authority)
+		user := plain.Auth{User: "kit", Pass: "made-up"}
+		options = append(options, kgo.DialTLSConfig(&tls.Config{RootCAs: trusted}), kgo.SASL(user.AsMechanism()))
+	}
 	made, err := kgo.NewClient(append(options, seeds, kgo.DefaultProduceTopic("orders"))...)
 	must(err)
 	return made

@@ -11,6 +11,9 @@ class Clients {
 
     static Map<String, Object> config(String... settings) {
         var config = new HashMap<String, Object>(Map.of("bootstrap.servers", System.getenv("KAFKA_BOOTSTRAP_SERVERS")));
+        for (String line : System.getenv().getOrDefault("JAVA_SECURITY", "").lines().toList()) {
+            config.put(line.split("=", 2)[0], line.split("=", 2)[1]);
+        }
         for (String setting : settings) config.put(setting.split("=")[0], setting.split("=")[1]);
         return config;
     }
