@@ -1,5 +1,6 @@
 """Tests `partitura serve` with real clients. Arguments choose the tests by a part of their names."""
 
+import os
 import re
 import sys
 import tempfile
@@ -9,9 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 
 import install
 from install import EXAMPLES, HERE, go, java, kafkajs, kcat, python, spring
-from server import PATIENCE_S, QUICK, Server
+from server import PARTITURA, PATIENCE_S, QUICK, SASL_SSL, Program, Server
 
 TESTS = {}
+# Some tests always have TLS and a user. With this variable, all have them but those of the examples.
+SECURITY = SASL_SSL if os.environ.get("SASL_SSL") else []
 
 
 def test(check):
@@ -23,7 +26,7 @@ def own_check(client, words, name):
     """Adds a check that a client's program makes itself. The server must agree that nothing was lost or repeated."""
 
     def check():
-        with Server(*QUICK) as server:
+        with Server(*QUICK, *(SASL_SSL if name in ["transactions", "crash"] else SECURITY)) as server:
             server.run(*words(), name)
             verdict = server.verdict()
             assert verdict["acknowledged"] > 0 and verdict["lost"] == verdict["stored_again"] == 0, verdict
@@ -40,7 +43,10 @@ for name in ["codecs", "group", "transactions"]:
 
 
 def tool(server, name, words):
-    return server.run(*java(), f"org.apache.kafka.tools.{name}", "--bootstrap-server", server.bootstrap, *words.split())
+    with tempfile.NamedTemporaryFile("w") as config:
+        print(*server.java_security(), sep="\n", file=config, flush=True)
+        reach = ["--bootstrap-server", server.bootstrap, "--command-config", config.name]
+        return server.run(*java(), f"org.apache.kafka.tools.{name}", *reach, *words.split())
 
 
 def has(output, pattern):
@@ -49,7 +55,7 @@ def has(output, pattern):
 
 @test
 def kafka_topics():
-    with Server() as server:
+    with Server(*SECURITY) as server:
         tool(server, "TopicCommand", "--create --topic orders --partitions 2 --config retention.ms=60000")
         tool(server, "TopicCommand", "--alter --topic orders --partitions 3")
         described = tool(server, "TopicCommand", "--describe --topic orders")
@@ -61,7 +67,7 @@ def kafka_topics():
 
 @test
 def kafka_configs():
-    with Server() as server:
+    with Server(*SASL_SSL) as server:
         tool(server, "TopicCommand", "--create --topic orders --config retention.ms=60000")
         tool(server, "ConfigCommand", "--alter --topic orders --add-config cleanup.policy=compact "
              "--delete-config retention.ms")
@@ -69,6 +75,9 @@ def kafka_configs():
         has(described, r"^\s+cleanup.policy=compact ")
         assert "retention.ms" not in described, described
         has(tool(server, "ConfigCommand", "--describe --all --broker 1"), r"^\s+min.insync.replicas=2 ")
+        tool(server, "ConfigCommand", "--alter --user kit --add-config producer_byte_rate=1024")
+        described = tool(server, "ConfigCommand", "--describe --user kit")
+        has(described, r"'kit' are producer_byte_rate=1024.0\n.*SCRAM-SHA-512=iterations=4096")
 
 
 @test
@@ -86,9 +95,10 @@ def kafka_consumer_groups():
 
 @test
 def kcat_modes():
-    with Server() as server, tempfile.NamedTemporaryFile("w") as lines:
+    with Server(*SECURITY) as server, tempfile.NamedTemporaryFile("w") as lines:
         # Log lines would mix with the records.
-        run = lambda words: server.run(*kcat(), "-b", server.bootstrap, "-q", "-X", "log_level=0", *words.split())
+        settings = [f"-X{line}" for line in ["log_level=0", *server.librdkafka_security()]]
+        run = lambda words: server.run(*kcat(), "-b", server.bootstrap, "-q", *settings, *words.split())
         print("anna:tea", "ben:", sep="\n", file=lines, flush=True)
         run(f"-P -t orders -K : -Z -H shop=1 -H shop=2 -X transactional.id=till -l {lines.name}")
         has(run("-L -t orders"), r"partition 0, leader \d, replicas: \d,\d,\d, isrs: \d,\d,\d")
@@ -124,6 +134,17 @@ def spring_example():
         shop = server.start(*spring())
         for line in ["sent order 1", "paid order 8 from orders", "paid order 7 from orders-retry", "gave up order 13"]:
             shop.wait_for(f"^{line}$")
+
+
+def fixture(name, words):
+    """Adds the test of an example, which starts a server by itself."""
+    TESTS[f"{name}_fixture"] = lambda: Program(words(), {"PARTITURA": str(PARTITURA)}).finish()
+
+
+fixture("pytest", lambda: [*python(), "-m", "pytest", "-q", "-p", "no:cacheprovider", EXAMPLES / "python"])
+fixture("node", lambda: kafkajs("orders.test.mjs"))
+fixture("go", lambda: ["go", "-C", EXAMPLES / "go", "test", "-count=1", "."])
+fixture("junit", lambda: ["mvn", "-q", "-B", "-f", EXAMPLES / "junit", "test"])
 
 
 def scenario(name, figure, **environment):
