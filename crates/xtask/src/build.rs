@@ -1,7 +1,7 @@
-//! `build`: makes the production build in `dist/` and checks it.
+//! `build` makes the production build in `dist/` and checks it. `install` puts that into the program.
 
 use crate::part::Parts;
-use crate::run::run;
+use crate::run::{cargo, run};
 use crate::tally::Tally;
 use crate::trunk::trunk;
 use crate::{Outcome, site};
@@ -11,6 +11,16 @@ pub(crate) fn build() -> Outcome<bool> {
     let mut parts = Parts::default();
     run_parts(&mut parts);
     Ok(parts.close())
+}
+
+/// Builds the site, and then installs the program. Only this command uses the profile `program`, so Cargo never has a
+/// build of it from a time without the site.
+pub(crate) fn install(options: &[&str]) -> Outcome<bool> {
+    if !build()? {
+        return Ok(false);
+    }
+    let mut install = cargo("install --locked --path crates/cli --profile program".split(' '));
+    run(install.args(options), "The program is not installed: see above.").map(|()| true)
 }
 
 /// Runs the build and its check. Returns whether there is a build to test.

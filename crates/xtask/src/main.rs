@@ -36,6 +36,8 @@ The commands of this project. Each installs what it needs, and says what it does
 cargo xtask serve [--port N] [--release] [--open]
                      build the app, serve it, and reload the page on every change; `trunk serve` gets the options
 cargo xtask build    the production build in dist/, with the offline copy and the single file: checked, and weighed
+cargo xtask install [OPTION…]
+                     build the program `partitura` with the page inside it; `cargo install` gets the options
 cargo xtask test [native | page]
                      all tests; or only the native ones, or those of the whole page in Chromium
 cargo xtask test clients [NAME…]
@@ -77,6 +79,7 @@ fn main() -> ExitCode {
         }
         ["serve", options @ ..] => serve::serve(options).map(|()| true),
         ["build"] => build::build(),
+        ["install", options @ ..] => build::install(options),
         ["test"] => test::all(),
         ["test", "native"] => test::only_native(),
         ["test", "page"] => test::only_page(),
