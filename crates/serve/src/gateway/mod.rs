@@ -17,6 +17,7 @@ pub(crate) use storage::Storage;
 
 use crate::api::{self, Context};
 use crate::records::Payloads;
+use crate::security::Scram;
 use crate::{ServeLimits, ServeVerdict, Users};
 use bytes::Bytes;
 use connection::{Connection, OpenCall};
@@ -272,6 +273,10 @@ impl Gateway {
     /// # Errors
     /// If it is not done.
     pub fn act(&mut self, action: &str) -> Result<(), ActionError> {
+        if self.users.must_sign_in() && Scram::ALL.iter().any(|scram| action.contains(scram.name())) {
+            let why = "the journal would keep this password: change a user with Kafka's admin client";
+            return Err(ActionError::Invalid(why.to_owned()));
+        }
         read_action(action, &self.world).map_err(ActionError::Invalid)?;
         let not_done = |world: &World| world.refused_requests() + world.actions_without_effect();
         self.world.run_until(self.world.now());

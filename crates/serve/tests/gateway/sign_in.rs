@@ -85,6 +85,12 @@ fn a_wrong_password_ends_the_connection_and_no_password_is_kept() {
     let socket = cluster.connect(1);
     assert_eq!(handshake(&mut cluster, socket, "GSSAPI", 1), Some(33));
     signed_in(&mut cluster, "anna");
+    assert!(
+        cluster
+            .gateway
+            .act("alter-configs:users/anna:SCRAM-SHA-256=made-up")
+            .is_err()
+    );
     let journal = String::from_utf8_lossy(&cluster.gateway.journal(0, u64::MAX).unwrap()).into_owned();
     assert!(journal.contains("anna") && !journal.contains("made-up"));
     assert!(!format!("{:?}", cluster.gateway).contains("made-up"));
