@@ -137,3 +137,18 @@ fn a_newer_client_learns_the_versions_in_the_oldest_form() {
     };
     assert_eq!(response[8..14], [0, 35, 0, 0, 0, offered_versions().len() as u8]);
 }
+
+/// `UPDATE=1` writes the list.
+#[test]
+fn the_reference_lists_what_is_not_offered() {
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/serve.md");
+    let (text, mark) = (std::fs::read_to_string(path).unwrap(), "**Not offered:** ");
+    let missing = ApiKey::iter().filter(|key| offered_versions().iter().all(|(own, _)| own != key));
+    let list = Vec::from_iter(missing.map(|key| format!("{key:?}"))).join(", ") + ".";
+    let (before, rest) = text.split_once(mark).unwrap();
+    let (written, after) = rest.split_once('\n').unwrap();
+    if std::env::var_os("UPDATE").is_some() {
+        return std::fs::write(path, format!("{before}{mark}{list}\n{after}")).unwrap();
+    }
+    assert_eq!(written, list);
+}
