@@ -2,10 +2,13 @@ import java.net.*;
 import java.util.*;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Checks with Kafka's own client. The argument names one. run.py ends a check that hangs. */
 public class Checks extends Clients {
@@ -56,6 +59,60 @@ public class Checks extends Clients {
         got.addAll(values(one, 40));
         got.sort(Comparator.comparing(Integer::valueOf));
         equal(got, numbers(0, 80));
+    }
+
+    static ShareConsumer<String, String> worker() {
+        var config = config("group.id=workers", "share.acknowledgement.mode=explicit");
+        var worker = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        worker.subscribe(List.of("jobs"));
+        return worker;
+    }
+
+    /** Waits for records, and acknowledges them in these ways. Returns each value with its delivery count. */
+    static List<String> work(ShareConsumer<String, String> worker, AcknowledgeType... types) {
+        var got = new ArrayList<String>();
+        while (got.size() < types.length) {
+            for (var record : worker.poll(TICK)) {
+                if (types[got.size()] != null) worker.acknowledge(record, types[got.size()]);
+                got.add(record.value() + "#" + record.deliveryCount().get());
+            }
+        }
+        worker.commitSync().values().forEach(error -> equal(error, Optional.empty()));
+        return got;
+    }
+
+    /** A released record comes again. One that a member holds when it closes goes to the other member. */
+    static void shareGroup() throws Exception {
+        create("jobs", 1);
+        try (var producer = producer("linger.ms=1000")) {
+            for (String number : numbers(0, 4)) producer.send(new ProducerRecord<>("jobs", number));
+        }
+        var admin = Admin.create(config());
+        var jobs = new TopicPartition("jobs", 0);
+        // With these two, no member has to wait for its second heartbeat.
+        var atOnce = new AlterConfigOp(new ConfigEntry("share.assignment.interval.ms", "0"), AlterConfigOp.OpType.SET);
+        var group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
+        admin.incrementalAlterConfigs(Map.of(group, List.of(atOnce))).all().get();
+        admin.alterShareGroupOffsets("workers", Map.of(jobs, 1L)).all().get();
+        var offsets = admin.listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()));
+        equal(offsets.all().get().get("workers").get(jobs).startOffset(), 1L);
+
+        var one = worker();
+        var types = new AcknowledgeType[] {AcknowledgeType.ACCEPT, AcknowledgeType.RELEASE, AcknowledgeType.REJECT};
+        equal(work(one, types), List.of("1#1", "2#1", "3#1"));
+        equal(work(one, new AcknowledgeType[1]), List.of("2#2"));
+        var two = worker();
+        while (admin.describeShareGroups(List.of("workers")).all().get().get("workers").members().size() < 2) {
+            equal(two.poll(TICK).count(), 0);
+        }
+        one.close();
+        equal(work(two, AcknowledgeType.ACCEPT), List.of("2#3"));
+        two.close();
+
+        equal(admin.listGroups(ListGroupsOptions.forShareGroups()).all().get().size(), 1);
+        admin.deleteShareGroupOffsets("workers", Set.of("jobs")).all().get();
+        admin.deleteShareGroups(List.of("workers")).all().get();
+        equal(admin.listGroups().all().get().size(), 0);
     }
 
     /** The offsets of the input are committed or aborted with the output. */
@@ -123,6 +180,7 @@ public class Checks extends Clients {
             case "codecs" -> codecs();
             case "classic_group" -> group("group.protocol=classic", "heartbeat.interval.ms=200");
             case "consumer_group" -> group("group.protocol=consumer");
+            case "share_group" -> shareGroup();
             case "transactions" -> transactions();
             case "crash" -> crash();
             case "streams" -> WordCount.check();

@@ -407,6 +407,7 @@ impl World {
     fn post_messages(&mut self, from: NodeId) {
         if self.has_external_clients() {
             self.filter_for_externals(from);
+            self.forget_altered_share_states();
         }
         if self.setup.broker.is_secured {
             self.learn_names_in_requests();

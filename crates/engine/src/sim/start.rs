@@ -154,6 +154,7 @@ fn nodes(setup: &Setup) -> Nodes {
     let stream = |node: NodeId| Random::named(setup.seed, &node.to_string());
     let mut controller_config = setup.controller.clone();
     (controller_config.version, controller_config.formatted) = (setup.version, setup.formatted());
+    controller_config.sharing = setup.broker.sharing.clone();
     if setup.combined {
         controller_config.own_min_insync_replicas = setup.broker.min_insync_replicas;
     }

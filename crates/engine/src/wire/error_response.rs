@@ -52,6 +52,8 @@ impl ResponseBody {
                 interval_us: 0,
                 assignment: [].into(),
             }),
+            Api::AlterShareGroupOffsets => Self::AlterShareGroupOffsets(error),
+            Api::DeleteShareGroupOffsets => Self::DeleteShareGroupOffsets(error),
             Api::OffsetDelete => Self::OffsetDelete(error),
             Api::DeleteGroups => Self::DeleteGroups(error),
             Api::DescribeGroups => Self::DescribeGroups(Err(error)),

@@ -4,7 +4,8 @@ use super::{
     Acks, AddOffsetsRequest, AddPartitionsRequest, ConsumerGroupHeartbeatRequest, EndTransactionRequest, Envelope,
     EpochQuery, FetchRequest, HeartbeatRequest, InitTransactionsRequest, InjectedError, JoinGroupRequest,
     LeaveGroupRequest, ListOffsetsRequest, OffsetCommitRequest, ProduceRequest, RequestBody, ResponseBody,
-    SyncGroupRequest, Transactional, TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
+    ShareFetchRequest, ShareGroupHeartbeatRequest, ShareOffsetsRequest, SyncGroupRequest, Transactional,
+    TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
 };
 use crate::base::{BrokerId, GroupId, Micros, Offset, PartitionId};
 use crate::log::ExternalBatch;
@@ -95,6 +96,10 @@ external_requests! {
     Heartbeat(request: HeartbeatRequest),
     LeaveGroup(request: LeaveGroupRequest),
     ConsumerGroupHeartbeat(request: Box<ConsumerGroupHeartbeatRequest>),
+    ShareGroupHeartbeat(request: ShareGroupHeartbeatRequest),
+    ShareFetch(request: ShareFetchRequest),
+    AlterShareGroupOffsets(request: ShareOffsetsRequest),
+    DeleteShareGroupOffsets(request: ShareOffsetsRequest),
     OffsetCommit(request: OffsetCommitRequest),
     OffsetFetch(group: GroupId),
     OffsetDelete(request: Box<(GroupId, Vec<PartitionId>)>),

@@ -3,23 +3,30 @@
 use crate::base::{Assignment, GroupId, InstanceId, MemberId, NodeId, PartitionId, Subscription};
 use std::sync::Arc;
 
-/// A group of either protocol, at its coordinator.
+/// A group of any type, at its coordinator.
 #[derive(Debug, Clone)]
 pub struct GroupDescription {
     /// The `group.id`.
     pub group: GroupId,
     /// Its state, with Kafka's name.
     pub state: &'static str,
-    /// Such as `consumer` or `connect`. Empty for a group that has only had offsets.
+    /// Such as `consumer`, `connect` or `share`. Empty for a group that has only had offsets.
     pub protocol_type: Arc<str>,
     /// The name of its assignor.
     pub assignor: Option<Arc<str>>,
     /// The generation, or the group epoch.
     pub generation: u32,
-    /// The epoch of the target assignment. Only a group with the protocol of KIP-848 has one.
+    /// The epoch of the target assignment. A classic group has none.
     pub assignment_epoch: Option<i32>,
     /// The members.
     pub members: Vec<MemberDescription>,
+}
+
+impl GroupDescription {
+    /// `classic`, `consumer` or `share` (`GroupType`).
+    pub fn group_type(&self) -> &str {
+        self.assignment_epoch.map_or("classic", |_| &self.protocol_type)
+    }
 }
 
 /// A member in a [`GroupDescription`].
@@ -35,6 +42,6 @@ pub struct MemberDescription {
     pub subscription: Option<Subscription>,
     /// Its partitions.
     pub assignment: Assignment,
-    /// Its member epoch and its target assignment, with the protocol of KIP-848.
+    /// Its member epoch and its target assignment, unless its group is classic.
     pub target: Option<(i32, Arc<[PartitionId]>)>,
 }

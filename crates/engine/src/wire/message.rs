@@ -15,7 +15,9 @@ use super::produce_fetch::{FetchRequest, FetchResponse, ProduceRequest, ProduceR
 use super::quorum::{
     FetchMetadataRequest, FetchMetadataResponse, QuorumEpochRequest, QuorumEpochResponse, VoteRequest, VoteResponse,
 };
-use super::share::{ShareFetchRequest, ShareFetchResponse, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse};
+use super::share::{
+    ShareFetchRequest, ShareFetchResponse, ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse, ShareOffsetsRequest,
+};
 use super::transaction::{
     AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, TransactionResponse,
     TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
@@ -134,10 +136,12 @@ apis! {
     /// Deletes the records of one partition before an offset, or before its high watermark.
     DeleteRecords((PartitionId, Option<Offset>)) => Result<Offset, ErrorCode>;
     ListGroups => Vec<GroupDescription>;
-    /// Describes one group of either protocol.
+    /// Describes one group of any type.
     DescribeGroups(GroupId) => Result<Box<GroupDescription>, ErrorCode>;
     /// A request for the controller, which a broker forwards.
     Envelope(Box<Envelope>) => Result<(), AdminRefusal>;
+    AlterShareGroupOffsets(ShareOffsetsRequest) => ErrorCode;
+    DeleteShareGroupOffsets(ShareOffsetsRequest) => ErrorCode;
 }
 
 /// `socket.connection.setup.timeout.ms`: how long a client waits until a connection opens.
@@ -234,6 +238,8 @@ impl ResponseBody {
             | ResponseBody::AddOffsetsToTxn(e)
             | ResponseBody::TxnOffsetCommit(e)
             | ResponseBody::OffsetDelete(e)
+            | ResponseBody::AlterShareGroupOffsets(e)
+            | ResponseBody::DeleteShareGroupOffsets(e)
             | ResponseBody::DeleteGroups(e) => *e,
             ResponseBody::OffsetCommit(r) => r.error,
             ResponseBody::OffsetFetch(r) => r.error,

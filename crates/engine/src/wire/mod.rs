@@ -81,11 +81,11 @@ pub(crate) use quota_entity::QuotaEntity;
 pub use refusals::{check_minimum_with_elr, check_new_partitions, key_is_required, too_few_brokers};
 pub(crate) use schema::Compatibility;
 pub use schema::{Schema, SchemaField};
-pub use share::AcknowledgeType;
-pub(crate) use share::{
-    AcknowledgementBatch, AcquiredRecords, ShareFetchRequest, ShareFetchResponse, ShareGroupHeartbeatRequest,
-    ShareGroupHeartbeatResponse, ShareMember, SharePartitionRequest, SharePartitionResponse,
+pub use share::{
+    AcknowledgeType, AcknowledgementBatch, ShareFetchRequest, ShareGroupHeartbeatRequest, ShareMember,
+    ShareOffsetsRequest, SharePartitionRequest, SharePartitionResponse,
 };
+pub(crate) use share::{AcquiredRecords, ShareFetchResponse, ShareGroupHeartbeatResponse};
 pub use share_config::AcquireMode;
 pub(crate) use share_config::{ShareConfig, share_settings};
 pub use topic_name::{check_new_topic, check_topic_name};

@@ -1,21 +1,38 @@
 //! Requests of share groups (KIP-932).
 
-use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId};
+use crate::base::{ErrorCode, GroupId, MemberId, Micros, NodeId, Offset, PartitionId};
 use crate::log::LogEntry;
 use crate::wire::AcquireMode;
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// A member of a share group. Replaces the UUID that a share consumer generates.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct ShareMember {
-    /// The consumer.
+    /// The consumer. The world fills in that of a real client.
+    #[serde(skip, default = "no_node")]
     pub node: NodeId,
-    /// Number of the consumer's process: a restarted consumer is a new member.
+    /// Number of the consumer's process: a restarted consumer is a new member. For a real client, see
+    /// [`ShareMember::real`].
     pub life: u32,
 }
 
+fn no_node() -> NodeId {
+    NodeId::User
+}
+
+impl ShareMember {
+    /// A real client's member. `hash` stands for its group and its member id, so that a locked record needs no text.
+    pub fn real(hash: u32) -> Self {
+        Self {
+            node: no_node(),
+            life: hash,
+        }
+    }
+}
+
 /// How a member acknowledges a record (`AcknowledgeType`).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub enum AcknowledgeType {
     /// The record is processed.
     Accept,
@@ -28,7 +45,7 @@ pub enum AcknowledgeType {
 }
 
 /// Consecutive records with the same acknowledgement.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AcknowledgementBatch {
     /// Offset of the first record.
     pub first: Offset,
@@ -39,7 +56,7 @@ pub struct AcknowledgementBatch {
 }
 
 /// One partition of a [`ShareFetchRequest`].
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct SharePartitionRequest {
     /// The requested partition.
     pub partition: PartitionId,
@@ -50,7 +67,7 @@ pub struct SharePartitionRequest {
 }
 
 /// ShareFetch with acknowledgements. Without partitions to fetch it stands for ShareAcknowledge.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct ShareFetchRequest {
     /// The group.
     pub group: GroupId,
@@ -104,16 +121,27 @@ pub struct ShareFetchResponse {
 }
 
 /// ShareGroupHeartbeat: extends the session and returns the assignment.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct ShareGroupHeartbeatRequest {
     /// The group.
     pub group: GroupId,
     /// The sender.
     pub member: ShareMember,
+    /// The member id of a real client, for descriptions. A simulated one has an empty one.
+    pub id: MemberId,
     /// The member epoch; 0 to join, −1 to leave.
     pub epoch: i32,
-    /// The subscribed topic.
-    pub topic: Arc<str>,
+    /// The subscribed topics; `None` if they are those of the last heartbeat.
+    pub topics: Option<Arc<[Arc<str>]>>,
+}
+
+/// AlterShareGroupOffsets and DeleteShareGroupOffsets. Both need a group without members.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub struct ShareOffsetsRequest {
+    /// The group.
+    pub group: GroupId,
+    /// The new start offsets. A partition without one loses its state.
+    pub offsets: Vec<(PartitionId, Option<Offset>)>,
 }
 
 /// The response to a [`ShareGroupHeartbeatRequest`].

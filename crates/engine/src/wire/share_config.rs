@@ -2,6 +2,7 @@
 
 use super::{IsolationLevel, OffsetSpec};
 use crate::base::{Micros, config};
+use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 config! {
@@ -42,7 +43,7 @@ config! {
 }
 
 /// `share.acquire.mode`: whether `max.poll.records` may split batches (KIP-1206).
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub enum AcquireMode {
     /// It does not: a batch is acquired as a whole.
     #[default]

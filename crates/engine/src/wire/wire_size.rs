@@ -70,6 +70,9 @@ fn request_bytes(body: &RequestBody) -> u32 {
             let said = |p: &SharePartitionRequest| ELEMENT + elements(p.acknowledgements.len(), 20);
             NAMED + r.partitions.iter().map(said).sum::<u32>()
         }
+        RequestBody::AlterShareGroupOffsets(r) | RequestBody::DeleteShareGroupOffsets(r) => {
+            NAMED + elements(r.offsets.len(), ELEMENT)
+        }
         RequestBody::OffsetForLeaderEpoch(r) => elements(r.len(), ELEMENT),
         RequestBody::TopicMetadata(r) => elements(r.len(), NAMED),
         RequestBody::ShareGroupHeartbeat(_) | RequestBody::DescribeGroups(_) | RequestBody::Envelope(_) => NAMED,
@@ -157,6 +160,8 @@ fn response_bytes(body: &ResponseBody) -> u32 {
         | ResponseBody::CreateTopics(_)
         | ResponseBody::DeleteGroups(_)
         | ResponseBody::OffsetDelete(_)
+        | ResponseBody::AlterShareGroupOffsets(_)
+        | ResponseBody::DeleteShareGroupOffsets(_)
         | ResponseBody::BrokerRegistration(_)
         | ResponseBody::BrokerHeartbeat(_)
         | ResponseBody::InitProducerId(_)

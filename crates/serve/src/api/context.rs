@@ -2,6 +2,7 @@
 
 use super::consumer_group::Subscriptions;
 use super::fetch_session::FetchSessions;
+use super::share_session::ShareSessions;
 use crate::Endpoint;
 use crate::gateway::{InjectedErrors, Storage};
 use crate::security::{SignIn, Users};
@@ -23,6 +24,7 @@ pub(crate) struct ConnectionState {
     pub(crate) sign_in: SignIn,
     pub(super) subscriptions: Subscriptions,
     pub(super) fetch_sessions: FetchSessions,
+    pub(super) share_sessions: ShareSessions,
 }
 
 impl ConnectionState {
@@ -33,6 +35,7 @@ impl ConnectionState {
             sign_in: SignIn::default(),
             subscriptions: Subscriptions::default(),
             fetch_sessions: FetchSessions::default(),
+            share_sessions: ShareSessions::default(),
         }
     }
 

@@ -16,7 +16,7 @@ use partitura_engine::base::{ErrorCode, NodeId, PartitionId};
 use partitura_engine::wire::{AdminApi, ExternalRequest, GroupDescription, MemberDescription, ResourceType};
 
 /// The brokers know no addresses of clients.
-const CLIENT_HOST: &str = "/127.0.0.1";
+pub(super) const CLIENT_HOST: &str = "/127.0.0.1";
 
 pub(super) fn list(request: ListGroupsRequest, _: &mut Context) -> Call<ListGroupsResponse> {
     Call::new([ExternalRequest::ListGroups], move |mut responses, _| {
@@ -24,39 +24,36 @@ pub(super) fn list(request: ListGroupsRequest, _: &mut Context) -> Call<ListGrou
             filter.is_empty() || filter.iter().any(|one| one.eq_ignore_ascii_case(value))
         };
         let groups = next!(responses, ListGroups).into_iter().filter_map(|group| {
-            let kind = group.assignment_epoch.map_or("classic", |_| "consumer");
+            let kind = group.group_type();
             (passes(&request.states_filter, group.state) && passes(&request.types_filter, kind)).then(|| {
                 ListedGroup::default()
                     .with_group_id(text(&group.group).into())
                     .with_protocol_type(text(&group.protocol_type))
                     .with_group_state(group.state.into())
-                    .with_group_type(kind.into())
+                    .with_group_type(text(kind))
             })
         });
         Ok(ListGroupsResponse::default().with_groups(groups.collect()))
     })
 }
 
-fn describing(groups: &[GroupId]) -> Vec<ExternalRequest> {
+pub(super) fn describing(groups: &[GroupId]) -> Vec<ExternalRequest> {
     groups
         .iter()
         .map(|id| ExternalRequest::DescribeGroups(shared(id)))
         .collect()
 }
 
-/// Each of the two requests finds only the groups of its own protocol.
-fn of_protocol(
-    found: Result<Box<GroupDescription>, ErrorCode>,
-    is_classic: bool,
-) -> Result<Box<GroupDescription>, ErrorCode> {
+/// Each request finds only the groups of its own type.
+fn of_type(found: Result<Box<GroupDescription>, ErrorCode>, kind: &str) -> Result<Box<GroupDescription>, ErrorCode> {
     found.and_then(|group| {
-        (group.assignment_epoch.is_none() == is_classic)
+        (group.group_type() == kind)
             .then_some(group)
             .ok_or(ErrorCode::GroupIdNotFound)
     })
 }
 
-fn client_id(member: &MemberDescription, cx: &Context) -> StrBytes {
+pub(super) fn client_id(member: &MemberDescription, cx: &Context) -> StrBytes {
     match member.node {
         NodeId::External(number) => text(cx.world.dictionary().client_id(number)),
         simulated => simulated.to_string().into(),
@@ -76,7 +73,7 @@ pub(super) fn describe_classic(request: DescribeGroupsRequest, _: &mut Context) 
             let described = DescribedGroup::default().with_group_id(id);
             response
                 .groups
-                .push(match of_protocol(next!(responses, DescribeGroups), true) {
+                .push(match of_type(next!(responses, DescribeGroups), "classic") {
                     Ok(group) => classic(&group, described, cx).with_authorized_operations(cx.operations(
                         request.include_authorized_operations,
                         ResourceType::Group,
@@ -132,6 +129,22 @@ fn has_hidden_topic(group: &GroupDescription, cx: &Context) -> bool {
     })
 }
 
+/// A consumer group or a share group, if the client may see all of it. Else the error, with its message.
+pub(super) fn visible(
+    found: Result<Box<GroupDescription>, ErrorCode>,
+    id: &str,
+    kind: &str,
+    cx: &Context,
+) -> Result<Box<GroupDescription>, (ErrorCode, Option<StrBytes>)> {
+    match of_type(found, kind) {
+        Err(error) => Err((error, (error == ErrorCode::GroupIdNotFound).then(|| not_found(id)))),
+        Ok(group) if has_hidden_topic(&group, cx) => {
+            Err((ErrorCode::TopicAuthorizationFailed, Some(HAS_HIDDEN_TOPIC.into())))
+        }
+        Ok(group) => Ok(group),
+    }
+}
+
 pub(super) fn describe_consumer(
     request: ConsumerGroupDescribeRequest,
     _: &mut Context,
@@ -139,29 +152,22 @@ pub(super) fn describe_consumer(
     Call::new(describing(&request.group_ids), move |mut responses, cx| {
         let mut response = ConsumerGroupDescribeResponse::default();
         for id in request.group_ids {
-            let message = Some(not_found(&id));
+            let found = visible(next!(responses, DescribeGroups), &id, "consumer", cx);
             let described = consumer::DescribedGroup::default().with_group_id(id);
-            response
-                .groups
-                .push(match of_protocol(next!(responses, DescribeGroups), false) {
-                    Err(error) => described
-                        .with_error_code(error as i16)
-                        .with_error_message(message.filter(|_| error == ErrorCode::GroupIdNotFound)),
-                    Ok(group) if has_hidden_topic(&group, cx) => described
-                        .with_error_code(ErrorCode::TopicAuthorizationFailed as i16)
-                        .with_error_message(Some(HAS_HIDDEN_TOPIC.into())),
-                    Ok(group) => described
-                        .with_authorized_operations(cx.operations(
-                            request.include_authorized_operations,
-                            ResourceType::Group,
-                            &group.group,
-                        ))
-                        .with_group_state(group.state.into())
-                        .with_group_epoch(group.generation.cast_signed())
-                        .with_assignment_epoch(group.assignment_epoch.unwrap_or(0))
-                        .with_assignor_name(text(group.assignor.as_deref().unwrap_or_default()))
-                        .with_members(group.members.iter().map(|member| consumer_member(member, cx)).collect()),
-                });
+            response.groups.push(match found {
+                Err((error, message)) => described.with_error_code(error as i16).with_error_message(message),
+                Ok(group) => described
+                    .with_authorized_operations(cx.operations(
+                        request.include_authorized_operations,
+                        ResourceType::Group,
+                        &group.group,
+                    ))
+                    .with_group_state(group.state.into())
+                    .with_group_epoch(group.generation.cast_signed())
+                    .with_assignment_epoch(group.assignment_epoch.unwrap_or(0))
+                    .with_assignor_name(text(group.assignor.as_deref().unwrap_or_default()))
+                    .with_members(group.members.iter().map(|member| consumer_member(member, cx)).collect()),
+            });
         }
         Ok(response)
     })

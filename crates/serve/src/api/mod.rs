@@ -34,6 +34,10 @@ mod quorum;
 mod quotas;
 mod sasl;
 mod scram_credentials;
+mod share_fetch;
+mod share_group;
+mod share_offsets;
+mod share_session;
 mod topics;
 mod transactions;
 
@@ -168,6 +172,13 @@ apis! {
     ListConfigResources 0..=1 => config_resources::list,
     ConsumerGroupHeartbeat 1..=1 => consumer_group::heartbeat,
     ConsumerGroupDescribe 0..=1 => describe_groups::describe_consumer,
+    ShareGroupHeartbeat 1..=1 => share_group::heartbeat,
+    ShareGroupDescribe 1..=1 => share_group::describe,
+    ShareFetch 1..=1 => share_fetch::fetch,
+    ShareAcknowledge 1..=1 => share_fetch::acknowledge,
+    DescribeShareGroupOffsets 0..=0 => share_offsets::describe,
+    AlterShareGroupOffsets 0..=0 => share_offsets::alter,
+    DeleteShareGroupOffsets 0..=0 => share_offsets::delete,
     DescribeTopicPartitions 0..=0 => metadata::describe_topic_partitions,
 }
 

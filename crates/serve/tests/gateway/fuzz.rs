@@ -1,8 +1,9 @@
 //! Valid requests and damaged ones, in any order, between random faults. Nothing may panic, each response must be one
 //! that its version can carry, and the journal must replay. `fuzz/README.md` says how to run it for longer.
 
-use crate::client::Cluster;
+use crate::client::{self, Cluster};
 use crate::samples::{Known, sample};
+use crate::share;
 use kafka_protocol::messages::{ApiKey, InitProducerIdResponse, JoinGroupResponse, ResponseHeader};
 use kafka_protocol::protocol::Decodable;
 use partitura_engine::base::Random;
@@ -86,7 +87,10 @@ fn play(seed: u64) {
         ("log.retention.check.interval.ms", "3000"),
         ("segment.ms", "2000"),
         ("log.cleaner.backoff.ms", "2000"),
+        ("share.auto.offset.reset", "earliest"),
     ]);
+    known.topic = share::topic_id(&mut cluster);
+    let share_session = client::frame(&share::fetch("m", 0, known.topic, &[]), 1).unwrap();
     let mut awaited = BTreeMap::new();
     for _ in 0..600 {
         let (key, versions) = &offered[if random.random_range(0..5) == 0 {
@@ -99,6 +103,9 @@ fn play(seed: u64) {
         let (frame, is_damaged) = (sample(*key, version, &known), random.random_range(0..3) == 0);
         for broker in 1..=3 {
             let (socket, mut frame) = (cluster.connect(broker), frame.clone());
+            if matches!(key, ApiKey::ShareFetch | ApiKey::ShareAcknowledge) {
+                cluster.gateway.receive(socket, share_session.clone().into());
+            }
             if is_damaged {
                 damage(&mut frame, &mut random);
             } else {

@@ -10,6 +10,7 @@ mod reading;
 mod records;
 mod rights;
 mod samples;
+mod share;
 mod sign_in;
 mod test_cluster;
 mod verdict;

@@ -1,6 +1,7 @@
-//! A valid request of each kind. They are about the topic `t`, the group `g` and the transactional id `x`.
+//! A valid request of each kind. They are about the topic `t`, the groups `g`, `h` and `s`, and the transactional id `x`.
 
 use crate::client::{Cluster, batch, fetch, frame, produce, record, topic};
+use crate::share;
 use kafka_protocol::messages::{self as m, ApiKey};
 use kafka_protocol::protocol::{Request, StrBytes};
 use kafka_protocol::records::Record;
@@ -28,6 +29,8 @@ pub(crate) struct Known {
     pub(crate) generation: i32,
     pub(crate) producer: (i64, i16),
     pub(crate) sequence: i32,
+    /// The id of the topic `t`.
+    pub(crate) topic: uuid::Uuid,
 }
 
 fn or_empty<Q: Request + Default>(request: &Q, version: i16) -> Vec<u8> {
@@ -90,7 +93,7 @@ pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
         ApiKey::AlterConfigs => or_empty(&with!(m::AlterConfigsRequest { resources: [with!(m::alter_configs_request::AlterConfigsResource { resource_type: 2, resource_name: "t", configs: [with!(m::alter_configs_request::AlterableConfig { name: name, value: value })] })] }), v),
         ApiKey::IncrementalAlterConfigs => or_empty(&with!(m::IncrementalAlterConfigsRequest { resources: [with!(m::incremental_alter_configs_request::AlterConfigsResource { resource_type: 2, resource_name: "t", configs: [with!(m::incremental_alter_configs_request::AlterableConfig { name: "cleanup.policy", config_operation: 2 + v as i8, value: StrBytes::from("compact") })] })] }), v),
         ApiKey::CreatePartitions => or_empty(&with!(m::CreatePartitionsRequest { topics: [with!(m::create_partitions_request::CreatePartitionsTopic { name: topic(), count: 2 + v })] }), v),
-        ApiKey::DeleteGroups => or_empty(&with!(m::DeleteGroupsRequest { groups_names: [g.into()] }), v),
+        ApiKey::DeleteGroups => or_empty(&with!(m::DeleteGroupsRequest { groups_names: [g.into(), share::group()] }), v),
         ApiKey::ElectLeaders => or_empty(&with!(m::ElectLeadersRequest { topic_partitions: None }), v),
         ApiKey::AlterPartitionReassignments => or_empty(&with!(m::AlterPartitionReassignmentsRequest { topics: [with!(m::alter_partition_reassignments_request::ReassignableTopic { name: topic(), partitions: [with!(m::alter_partition_reassignments_request::ReassignablePartition { replicas: Some(vec![m::BrokerId(1), m::BrokerId(3)]) })] })] }), v),
         ApiKey::ListPartitionReassignments => or_empty(&m::ListPartitionReassignmentsRequest::default(), v),
@@ -99,6 +102,13 @@ pub(crate) fn sample(key: ApiKey, v: i16, known: &Known) -> Vec<u8> {
         ApiKey::DescribeCluster => or_empty(&m::DescribeClusterRequest::default(), v),
         ApiKey::ConsumerGroupHeartbeat => or_empty(&with!(m::ConsumerGroupHeartbeatRequest { group_id: StrBytes::from("h"), member_id: "m", member_epoch: generation % 3, rebalance_timeout_ms: 100, subscribed_topic_regex: StrBytes::from("[tu]"), topic_partitions: Some(Vec::new()) }), v),
         ApiKey::ConsumerGroupDescribe => or_empty(&with!(m::ConsumerGroupDescribeRequest { group_ids: [StrBytes::from("h").into(), g.into()] }), v),
+        ApiKey::ShareGroupHeartbeat => or_empty(&share::heartbeat("m", generation % 3 - i32::from(epoch % 2), &["t", "u"]), v),
+        ApiKey::ShareGroupDescribe => or_empty(&with!(m::ShareGroupDescribeRequest { group_ids: [share::group(), g.into()] }), v),
+        ApiKey::ShareFetch => or_empty(&share::fetch("m", known.sequence - 1, known.topic, &[2]), v),
+        ApiKey::ShareAcknowledge => or_empty(&share::acknowledge("m", known.sequence - 1, known.topic, &[1, 3]), v),
+        ApiKey::DescribeShareGroupOffsets => or_empty(&share::describe_offsets(), v),
+        ApiKey::AlterShareGroupOffsets => or_empty(&share::alter_offsets(generation.into()), v),
+        ApiKey::DeleteShareGroupOffsets => or_empty(&share::delete_offsets(), v),
         ApiKey::DescribeTopicPartitions => or_empty(&m::DescribeTopicPartitionsRequest::default(), v),
         ApiKey::DescribeAcls => or_empty(&with!(m::DescribeAclsRequest { resource_type_filter: 2, pattern_type_filter: 2 }), v),
         ApiKey::CreateAcls => or_empty(&with!(m::CreateAclsRequest { creations: [Default::default()] }), v),

@@ -83,8 +83,9 @@ impl ShareConsumer {
         let body = RequestBody::ShareGroupHeartbeat(ShareGroupHeartbeatRequest {
             group: config.group.clone(),
             member: self.me,
+            id: Arc::default(),
             epoch,
-            topic: config.topics.first().cloned().unwrap_or_default(),
+            topics: Some([config.topics.first().cloned().unwrap_or_default()].into()),
         });
         self.requests.send(to, 0, body, ctx);
     }

@@ -5,6 +5,7 @@ use super::Broker;
 use crate::base::{ErrorCode, Offset, PartitionId};
 use crate::node::{Ctx, ReplyTo};
 use crate::server::coordinator::{Group, is_internal_topic};
+use crate::server::share::ShareGroup;
 use crate::wire::{CreatableTopic, Envelope, ForwardedRequest, RequestBody, ResponseBody, check_new_topic};
 use std::sync::Arc;
 
@@ -52,7 +53,13 @@ impl Broker {
 
     /// Answers ListGroups with the groups that this broker coordinates.
     pub(super) fn list_groups(&mut self, to: ReplyTo, ctx: &mut Ctx) {
-        let groups = self.coordinator.groups().map(Group::describe).collect();
+        let mut groups: Vec<_> = self.coordinator.groups().map(Group::describe).collect();
+        let shared = self.coordinator.share_groups().map(ShareGroup::id);
+        for id in shared.chain(ctx.share_states().groups()) {
+            if groups.iter().all(|listed| listed.group != *id) && self.coordinates(id) {
+                groups.push(self.coordinator.share_groups.describe(id, &self.image));
+            }
+        }
         self.answer(to, ResponseBody::ListGroups(groups), ctx);
     }
 

@@ -293,6 +293,8 @@ impl Broker {
             | RequestBody::OffsetFetch(_)
             | RequestBody::ConsumerGroupHeartbeat(_)
             | RequestBody::ShareGroupHeartbeat(_)
+            | RequestBody::AlterShareGroupOffsets(_)
+            | RequestBody::DeleteShareGroupOffsets(_)
             | RequestBody::OffsetDelete(_)
             | RequestBody::DescribeGroups(_)
             | RequestBody::DeleteGroups(_) => self.coordinate(CoordinatorEvent::Request(to, body), ctx),
@@ -368,7 +370,10 @@ impl Broker {
             NodeId::Broker(leader) if channel == Channel::Data => self.on_leader_lost(BrokerId(leader), ctx),
             NodeId::Broker(peer) => self.on_peer_disconnect(BrokerId(peer), channel, ctx),
             NodeId::Controller(_) => self.on_controller_disconnect(from, ctx),
-            NodeId::External(_) => self.quotas.forget_socket(from, channel),
+            NodeId::External(_) => {
+                self.quotas.forget_socket(from, channel);
+                self.end_share_sessions(channel, ctx);
+            }
             NodeId::ShareConsumer(_) => self.on_share_disconnect(from, channel, ctx),
             _ => {}
         }

@@ -1,7 +1,7 @@
 //! The controllers' settings, with Kafka's names and defaults.
 
 use crate::base::{Micros, config};
-use crate::wire::{FeatureLevels, KafkaVersion};
+use crate::wire::{FeatureLevels, KafkaVersion, ShareConfig};
 
 config! {
     /// The controllers' settings (`QuorumConfig`, `ReplicationControlManager`, `ServerConfigs`).
@@ -68,6 +68,8 @@ config! {
         pub version: KafkaVersion = KafkaVersion::V4_4,
         /// The levels of the new cluster. The world sets them.
         pub formatted: FeatureLevels = FeatureLevels::default(),
+        /// The brokers' settings for share groups, on which those of a group build. The world sets them.
+        pub sharing: ShareConfig = ShareConfig::default(),
         /// `remote.log.storage.system.enable`.
         pub has_remote_store: bool = false,
     }

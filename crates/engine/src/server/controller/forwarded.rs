@@ -147,6 +147,9 @@ impl Controller {
                 self.try_admin(&request, ctx)?;
             }
         }
+        if let Some(group) = resource.strip_prefix("groups/") {
+            self.try_admin(&self.config.sharing.request_for(group, &self.image), ctx)?;
+        }
         Ok(())
     }
 

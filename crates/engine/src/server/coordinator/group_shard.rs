@@ -13,7 +13,7 @@ use crate::trace::{Fact, GroupStateName};
 use crate::wire::{JOIN_EPOCH, MetadataImage, RequestBody, ResponseBody};
 
 /// The most groups. A join to a further one fails with `COORDINATOR_NOT_AVAILABLE`. Kafka has no limit.
-const MAX_GROUPS: usize = 1_000;
+pub(super) const MAX_GROUPS: usize = 1_000;
 
 /// The groups of a coordinator.
 #[derive(Debug, Clone, Default)]

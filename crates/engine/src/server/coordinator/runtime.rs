@@ -118,8 +118,14 @@ impl Coordinator {
             }
             _ => None,
         };
+        // These two requests are for groups of all types. The first shard would take them.
+        let is_for_share_group = matches!(
+            &event,
+            CoordinatorEvent::Request(_, RequestBody::DescribeGroups(id) | RequestBody::DeleteGroups(id))
+                if self.group(id).is_none() && self.share_groups.has(id, ctx)
+        );
         let shards: [&mut dyn Shard; _] = [&mut self.groups, &mut self.share_groups, &mut self.transactions];
-        let mut shards = shards.into_iter();
+        let mut shards = shards.into_iter().skip(is_for_share_group.into());
         let uses = |shard: &dyn Shard, partition: PartitionId| {
             let topic = image.topics.get(&partition.topic);
             topic.is_some_and(|topic| *topic.name == *shard.topic())
@@ -214,6 +220,10 @@ impl Coordinator {
     fn wrong_group_type(&self, body: &RequestBody) -> Option<ErrorCode> {
         match body {
             RequestBody::ShareGroupHeartbeat(request) => self.group(&request.group).map(|_| ErrorCode::GroupIdNotFound),
+            RequestBody::AlterShareGroupOffsets(request) | RequestBody::DeleteShareGroupOffsets(request) => {
+                self.group(&request.group).map(|_| ErrorCode::GroupIdNotFound)
+            }
+            RequestBody::OffsetCommit(request) => self.share_group(&request.group).map(|_| ErrorCode::GroupIdNotFound),
             RequestBody::ConsumerGroupHeartbeat(request) => {
                 self.share_group(&request.group).map(|_| ErrorCode::GroupIdNotFound)
             }
@@ -253,7 +263,7 @@ impl Coordinator {
 
     /// The share group with that `group.id`.
     pub fn share_group(&self, name: &str) -> Option<&ShareGroup> {
-        self.share_groups.all().find(|group| **group.id() == *name)
+        self.share_groups.get(name)
     }
 }
 

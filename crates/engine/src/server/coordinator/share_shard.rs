@@ -1,12 +1,16 @@
-//! The members of share groups (`GroupMetadataManager.shareGroupHeartbeat`). Unlike Kafka, the shard writes no records:
-//! the next coordinator adopts the members from their heartbeats.
+//! Share groups at their coordinator (`GroupMetadataManager.shareGroupHeartbeat`). Unlike Kafka, the shard writes no
+//! records: the next coordinator adopts the members from their heartbeats.
 
+use super::group_shard::MAX_GROUPS;
 use super::runtime::{OFFSETS_TOPIC, Shard, Turn};
-use crate::base::{ErrorCode, PartitionId};
-use crate::node::{Alarm, CoordinatorTimer, ReplyTo};
-use crate::server::share::ShareGroup;
+use crate::base::{Assignment, ErrorCode, GroupId, Micros, PartitionId, Subscription};
+use crate::node::{Alarm, CoordinatorTimer, Ctx, ReplyTo};
+use crate::server::share::{ReadyTopic, ShareGroup, ShareGroupMember};
 use crate::trace::Fact;
-use crate::wire::{RequestBody, ResponseBody, ShareConfig, ShareGroupHeartbeatResponse};
+use crate::wire::{
+    GroupDescription, MemberDescription, MetadataImage, RequestBody, ResponseBody, ShareConfig,
+    ShareGroupHeartbeatRequest, ShareGroupHeartbeatResponse, ShareOffsetsRequest,
+};
 
 /// The share groups of a coordinator.
 #[derive(Debug, Clone)]
@@ -30,8 +34,150 @@ impl ShareShard {
         self.groups.iter().map(|(_, group)| group)
     }
 
+    pub(super) fn get(&self, name: &str) -> Option<&ShareGroup> {
+        self.all().find(|group| **group.id() == *name)
+    }
+
+    /// Whether the group exists. A new coordinator knows an empty one only by its state.
+    pub(super) fn has(&self, name: &str, ctx: &mut Ctx) -> bool {
+        self.get(name).is_some() || ctx.share_states().has_group(name)
+    }
+
     pub(crate) fn delete(&mut self, name: &str) {
         self.groups.retain(|(_, group)| **group.id() != *name);
+    }
+
+    /// A group that [exists](Self::has), as an administrator sees it.
+    pub(crate) fn describe(&self, id: &GroupId, image: &MetadataImage) -> GroupDescription {
+        let empty = ShareGroup::new(id.clone(), 0);
+        let group = self.get(id).unwrap_or(&empty);
+        let member = |member: &ShareGroupMember| {
+            let topics = member.topics.iter().filter_map(|name| Some(image.topic(name)?.0));
+            MemberDescription {
+                member: member.id.clone(),
+                instance: None,
+                node: member.member.node,
+                subscription: Some(Subscription::to(topics.collect::<Vec<_>>())),
+                assignment: Assignment::from(member.assignment.clone()),
+                target: Some((group.assignment_epoch(), member.assignment.clone())),
+            }
+        };
+        GroupDescription {
+            group: id.clone(),
+            state: if group.members().is_empty() { "Empty" } else { "Stable" },
+            protocol_type: "share".into(),
+            assignor: Some("simple".into()),
+            generation: group.epoch().max(1).cast_unsigned(),
+            assignment_epoch: Some(group.assignment_epoch()),
+            members: group.members().iter().map(member).collect(),
+        }
+    }
+
+    /// The place of a group. It is added if it is not there.
+    fn place(&mut self, partition: PartitionId, id: &GroupId, adopts_until_us: Micros) -> Result<usize, ErrorCode> {
+        if let Some(place) = self.all().position(|group| group.id() == id) {
+            return Ok(place);
+        }
+        if self.groups.len() >= MAX_GROUPS {
+            return Err(ErrorCode::CoordinatorNotAvailable);
+        }
+        self.groups
+            .push((partition, ShareGroup::new(id.clone(), adopts_until_us)));
+        Ok(self.groups.len() - 1)
+    }
+
+    /// The topics of a group after a heartbeat. Only partitions with initialized state are assigned. The others are
+    /// initialized now and assigned at the next heartbeat (`maybeCreateInitializeShareGroupStateRequest`).
+    fn ready_topics(&self, request: &ShareGroupHeartbeatRequest, turn: &mut Turn) -> Vec<ReadyTopic> {
+        let (id, states) = (&request.group, turn.ctx.share_states());
+        let members = self.get(id).map_or(&[][..], ShareGroup::members).iter();
+        let kept = members.filter(|known| known.member != request.member || request.topics.is_none());
+        let subscriptions = kept.map(|known| &known.topics).chain(&request.topics);
+        let mut topics = Vec::new();
+        for (topic, state) in turn.image.topics.iter() {
+            if subscriptions.clone().any(|names| names.contains(&state.name)) {
+                let partitions = turn.image.partitions_of(*topic).map(|(partition, _)| partition);
+                let ready: Vec<_> = partitions
+                    .filter(|partition| states.initialize(*partition, id))
+                    .collect();
+                topics.extend((!ready.is_empty()).then(|| (state.name.clone(), ready)));
+            }
+        }
+        topics
+    }
+
+    fn heartbeat(
+        &mut self,
+        partition: PartitionId,
+        request: &ShareGroupHeartbeatRequest,
+        turn: &mut Turn,
+    ) -> Result<ResponseBody, ErrorCode> {
+        let (id, now, ready) = (&request.group, turn.ctx.now(), self.ready_topics(request, turn));
+        let config = turn
+            .image
+            .share_groups
+            .get(id)
+            .map_or(&self.defaults, |own| own)
+            .clone();
+        let until = now + config.session_timeout_us;
+        let place = self.place(partition, id, if ready.is_empty() { 0 } else { until })?;
+        let (_, group) = &mut self.groups[place];
+        let has_changed = if request.epoch < 0 {
+            group.leave(request.member)
+        } else {
+            group.heartbeat(request, &ready, now, &config)?
+        };
+        if has_changed {
+            record_change(group, turn);
+        }
+        self.sessions.arm(until, CoordinatorTimer::ShareSession, turn.ctx);
+        Ok(ResponseBody::ShareGroupHeartbeat(ShareGroupHeartbeatResponse {
+            error: ErrorCode::None,
+            epoch: group.assignment_epoch(),
+            interval_us: config.heartbeat_interval_us,
+            assignment: group.assignment(request.member),
+        }))
+    }
+
+    fn check_empty(&self, id: &str) -> Result<(), ErrorCode> {
+        let is_empty = self.get(id).is_none_or(|group| group.members().is_empty());
+        is_empty.then_some(()).ok_or(ErrorCode::NonEmptyGroup)
+    }
+
+    fn alter(&mut self, partition: PartitionId, request: &ShareOffsetsRequest, ctx: &mut Ctx) -> Result<(), ErrorCode> {
+        self.check_empty(&request.group)?;
+        self.place(partition, &request.group, 0)?;
+        ctx.share_states().alter(&request.group, &request.offsets);
+        Ok(())
+    }
+
+    fn answer(
+        &mut self,
+        partition: PartitionId,
+        body: &RequestBody,
+        turn: &mut Turn,
+    ) -> Result<ResponseBody, ErrorCode> {
+        match body {
+            RequestBody::ShareGroupHeartbeat(request) => return self.heartbeat(partition, request, turn),
+            RequestBody::DescribeGroups(id) => {
+                return Ok(ResponseBody::DescribeGroups(Ok(Box::new(
+                    self.describe(id, turn.image),
+                ))));
+            }
+            RequestBody::DeleteGroups(id) => {
+                self.check_empty(id)?;
+                self.delete(id);
+                turn.ctx.share_states().delete_group(id);
+            }
+            RequestBody::DeleteShareGroupOffsets(request) if !self.has(&request.group, turn.ctx) => {
+                return Err(ErrorCode::GroupIdNotFound);
+            }
+            RequestBody::AlterShareGroupOffsets(request) | RequestBody::DeleteShareGroupOffsets(request) => {
+                self.alter(partition, request, turn.ctx)?;
+            }
+            _ => {}
+        }
+        Ok(ResponseBody::with_error(body.api(), ErrorCode::None))
     }
 }
 
@@ -43,64 +189,28 @@ impl Shard for ShareShard {
     fn key<'r>(&self, body: &'r RequestBody) -> Option<&'r str> {
         match body {
             RequestBody::ShareGroupHeartbeat(request) => Some(&request.group),
+            RequestBody::AlterShareGroupOffsets(request) | RequestBody::DeleteShareGroupOffsets(request) => {
+                Some(&request.group)
+            }
+            RequestBody::DescribeGroups(id) | RequestBody::DeleteGroups(id) => Some(id),
             _ => None,
         }
     }
 
-    fn refusal(&self, _: &RequestBody, error: ErrorCode) -> ResponseBody {
-        ResponseBody::ShareGroupHeartbeat(ShareGroupHeartbeatResponse {
-            error,
-            epoch: 0,
-            interval_us: self.defaults.heartbeat_interval_us,
-            assignment: [].into(),
-        })
+    fn refusal(&self, body: &RequestBody, error: ErrorCode) -> ResponseBody {
+        let mut response = ResponseBody::with_error(body.api(), error);
+        if let ResponseBody::ShareGroupHeartbeat(response) = &mut response {
+            response.interval_us = self.defaults.heartbeat_interval_us;
+        }
+        response
     }
 
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
-        let RequestBody::ShareGroupHeartbeat(request) = &body else {
-            return;
+        let response = match self.key(&body) {
+            Some("") => Err(ErrorCode::InvalidGroupId),
+            _ => self.answer(partition, &body, turn),
         };
-        let (id, image, now) = (&request.group, turn.image, turn.ctx.now());
-        // Only partitions with initialized state are assigned. The others are initialized now and assigned at the next
-        // heartbeat (`maybeCreateInitializeShareGroupStateRequest`).
-        let mut ready = Vec::new();
-        if let Some((topic, _)) = image.topic(&request.topic) {
-            for (partition, _) in image.partitions_of(topic) {
-                if turn.ctx.share_states().is_initialized(partition, id) {
-                    ready.push(partition);
-                } else {
-                    turn.ctx.share_states().initialize(partition, id);
-                }
-            }
-        }
-        let config = image.share_groups.get(id).map_or(&self.defaults, |own| own);
-        let until = now + config.session_timeout_us;
-        let place = self.all().position(|group| group.id() == id);
-        let place = place.unwrap_or_else(|| {
-            let adopts_until_us = if ready.is_empty() { 0 } else { until };
-            self.groups
-                .push((partition, ShareGroup::new(id.clone(), adopts_until_us)));
-            self.groups.len() - 1
-        });
-        let (_, group) = &mut self.groups[place];
-        let changed = if request.epoch < 0 {
-            Ok(group.leave(request.member))
-        } else {
-            group.heartbeat(request.member, request.epoch, &ready, now, config)
-        };
-        match changed {
-            Ok(true) => record_change(group, turn),
-            Ok(false) => {}
-            Err(error) => return turn.reply(reply_to, self.refusal(&body, error)),
-        }
-        self.sessions.arm(until, CoordinatorTimer::ShareSession, turn.ctx);
-        let response = ShareGroupHeartbeatResponse {
-            error: ErrorCode::None,
-            epoch: group.assignment_epoch(),
-            interval_us: config.heartbeat_interval_us,
-            assignment: group.assignment(request.member),
-        };
-        turn.reply(reply_to, ResponseBody::ShareGroupHeartbeat(response));
+        turn.reply(reply_to, response.unwrap_or_else(|error| self.refusal(&body, error)));
     }
 
     /// Removes members whose session has expired.

@@ -1,8 +1,14 @@
 //! The members of a share group at its coordinator (`ShareGroup`, `GroupMetadataManager.shareGroupHeartbeat`).
 
-use crate::base::{ErrorCode, GroupId, Micros, NodeId, PartitionId};
-use crate::wire::{ShareConfig, ShareMember};
+use crate::base::{ErrorCode, GroupId, MemberId, Micros, NodeId, PartitionId};
+use crate::wire::{ShareConfig, ShareGroupHeartbeatRequest, ShareMember};
 use std::sync::Arc;
+
+/// `group.share.max.size`.
+const MAX_MEMBERS: usize = 200;
+
+/// A subscribed topic, with those of its partitions that have initialized state.
+pub(crate) type ReadyTopic = (Arc<str>, Vec<PartitionId>);
 
 /// A share group. It has no barrier and no revocation: members learn of a new assignment from their next heartbeats.
 ///
@@ -19,7 +25,7 @@ pub struct ShareGroup {
     assigned_at_us: Option<Micros>,
     /// Until this time, members of the previous coordinator are accepted, because Kafka's would find them in the log.
     adopts_until_us: Micros,
-    partitions: Vec<PartitionId>,
+    topics: Vec<ReadyTopic>,
     members: Vec<ShareGroupMember>,
 }
 
@@ -28,6 +34,10 @@ pub struct ShareGroup {
 pub struct ShareGroupMember {
     /// The consumer process.
     pub member: ShareMember,
+    /// The member id of a real client.
+    pub id: MemberId,
+    /// The subscribed topics.
+    pub topics: Arc<[Arc<str>]>,
     /// The assigned partitions, shared with other members.
     pub assignment: Arc<[PartitionId]>,
     /// End of the member's session.
@@ -44,7 +54,7 @@ impl ShareGroup {
             assignment_epoch: 0,
             assigned_at_us: None,
             adopts_until_us,
-            partitions: Vec::new(),
+            topics: Vec::new(),
             members: Vec::new(),
         }
     }
@@ -69,39 +79,48 @@ impl ShareGroup {
         &self.members
     }
 
-    /// Handles a heartbeat with a member epoch; 0 means that the member joins. `partitions` are those with initialized
-    /// state. Returns whether the group has changed.
+    /// Handles a heartbeat of a member that joins or stays. `ready` has the topics of all members. Returns whether the
+    /// group has changed.
     ///
     /// # Errors
-    /// `UNKNOWN_MEMBER_ID` for a member that was removed. It has to join again.
-    pub fn heartbeat(
+    /// `UNKNOWN_MEMBER_ID` for a member that was removed. It has to join again. `GROUP_MAX_SIZE_REACHED`.
+    pub(crate) fn heartbeat(
         &mut self,
-        member: ShareMember,
-        epoch: i32,
-        partitions: &[PartitionId],
+        request: &ShareGroupHeartbeatRequest,
+        ready: &[ReadyTopic],
         now: Micros,
         config: &ShareConfig,
     ) -> Result<bool, ErrorCode> {
-        let before = self.epoch;
+        let (before, member) = (self.epoch, request.member);
         let session_until_us = now + config.session_timeout_us;
         let place = self.members.iter().position(|known| known.member == member);
-        let is_adopted = place.is_none() && epoch > 0;
+        let is_adopted = place.is_none() && request.epoch > 0;
         let needs_no_delay = self.members.is_empty() || is_adopted;
-        match place {
-            Some(place) => self.members[place].session_until_us = session_until_us,
-            None if is_adopted && now >= self.adopts_until_us => return Err(ErrorCode::UnknownMemberId),
-            None => {
+        match (place, &request.topics) {
+            (Some(place), topics) => {
+                let known = &mut self.members[place];
+                known.session_until_us = session_until_us;
+                if let Some(topics) = topics.as_ref().filter(|topics| **topics != known.topics) {
+                    known.topics = topics.clone();
+                    self.raise_epoch();
+                }
+            }
+            (None, _) if self.members.len() >= MAX_MEMBERS => return Err(ErrorCode::GroupMaxSizeReached),
+            (None, Some(topics)) if !is_adopted || now < self.adopts_until_us => {
                 self.members.push(ShareGroupMember {
                     member,
+                    id: request.id.clone(),
+                    topics: topics.clone(),
                     assignment: Arc::from([]),
                     session_until_us,
                 });
-                self.epoch = self.epoch.max(epoch);
+                self.epoch = self.epoch.max(request.epoch);
                 self.raise_epoch();
             }
+            (None, _) => return Err(ErrorCode::UnknownMemberId),
         }
-        if self.partitions != partitions {
-            self.partitions = partitions.to_vec();
+        if self.topics != ready {
+            self.topics = ready.to_vec();
             self.raise_epoch();
         }
         let is_too_soon = |at: Micros| now < at + config.assignment_interval_us;
@@ -113,7 +132,7 @@ impl ShareGroup {
 
     /// Raises the group epoch. A new group starts with 2, as other groups do.
     fn raise_epoch(&mut self) {
-        self.epoch = (self.epoch + 1).max(2);
+        self.epoch = self.epoch.saturating_add(1).max(2);
     }
 
     /// Removes a member. Returns whether it was in the group.
@@ -146,11 +165,20 @@ impl ShareGroup {
         known.map_or_else(|| Arc::from([]), |known| known.assignment.clone())
     }
 
+    /// Deals the partitions of each topic to its subscribers.
     fn assign(&mut self, now: Micros) {
         (self.assignment_epoch, self.assigned_at_us) = (self.epoch, Some(now));
-        let count = self.members.len();
-        for (place, member) in self.members.iter_mut().enumerate() {
-            member.assignment = simple_assignment(&self.partitions, count, place).into();
+        let mut assignments = vec![Vec::new(); self.members.len()];
+        for (topic, partitions) in &self.topics {
+            let subscribes = |member: &&ShareGroupMember| member.topics.contains(topic);
+            let count = self.members.iter().filter(subscribes).count();
+            let own = self.members.iter().zip(&mut assignments);
+            for (place, (_, assigned)) in own.filter(|(member, _)| subscribes(member)).enumerate() {
+                assigned.extend(simple_assignment(partitions, count, place));
+            }
+        }
+        for (member, assigned) in self.members.iter_mut().zip(assignments) {
+            member.assignment = assigned.into();
         }
     }
 }

@@ -24,6 +24,7 @@ pub(crate) use dead_letters::{DeadLetterTopics, GivenUp};
 pub use group::ShareGroup;
 #[cfg(test)]
 pub(crate) use group::simple_assignment;
+pub(crate) use group::{ReadyTopic, ShareGroupMember};
 pub use partition::RecordState;
 pub(crate) use partition::{AcquireLimits, SharePartition, Transition};
 pub use states::ShareOffsets;

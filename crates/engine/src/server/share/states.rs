@@ -9,7 +9,9 @@ use crate::base::{ErrorCode, GroupId, LeaderEpoch, Offset, PartitionId, ShortMap
 pub struct ShareStates {
     all: ShortMap<(PartitionId, GroupId), ShareState>,
     /// Groups that an administrator has created by setting their offsets. They stay when those are deleted.
-    pub(crate) created: Vec<GroupId>,
+    created: Vec<GroupId>,
+    /// The states that an administrator has changed, and that their leaders may still have in their caches.
+    pub(crate) altered: Vec<(PartitionId, GroupId)>,
     /// The dead-letter topics of share groups.
     pub letters: DeadLetterTopics,
 }
@@ -37,12 +39,17 @@ pub struct ShareOffsets {
     pub start: Offset,
     /// `LAG`: number of unfinished records.
     pub lag: u64,
+    /// `LEADER-EPOCH`: that of the last write.
+    pub leader_epoch: LeaderEpoch,
 }
 
 impl ShareStates {
-    /// InitializeShareGroupState: prepares the group's state of the partition.
-    pub(crate) fn initialize(&mut self, partition: PartitionId, group: &GroupId) {
-        self.all.or_default((partition, group.clone()));
+    /// InitializeShareGroupState: prepares the group's state of the partition. Returns whether it had one before.
+    pub(crate) fn initialize(&mut self, partition: PartitionId, group: &GroupId) -> bool {
+        let key = (partition, group.clone());
+        let had_one = self.all.contains_key(&key);
+        self.all.or_default(key);
+        had_one
     }
 
     /// The groups that have a state, or that an administrator has created. A name can repeat.
@@ -50,9 +57,9 @@ impl ShareStates {
         self.all.keys().map(|(_, group)| group).chain(&self.created)
     }
 
-    /// Whether [`ShareStates::initialize`] was called.
-    pub(crate) fn is_initialized(&self, partition: PartitionId, group: &GroupId) -> bool {
-        self.all.contains_key(&(partition, group.clone()))
+    /// Whether [`ShareStates::groups`] has the name.
+    pub(crate) fn has_group(&self, name: &str) -> bool {
+        self.groups().any(|known| **known == *name)
     }
 
     /// WriteShareGroupState. Returns `false` if a newer leader has fenced the writer
@@ -108,6 +115,7 @@ impl ShareStates {
         Some(ShareOffsets {
             start: state.described_start?,
             lag: end.saturating_sub(state.start + finished),
+            leader_epoch: state.leader_epoch,
         })
     }
 
@@ -124,16 +132,30 @@ impl ShareStates {
             .map(|((partition, group), state)| (*partition, group, state.leader_epoch))
     }
 
-    /// AlterShareGroupOffsets: sets the start offset.
-    pub fn reset(&mut self, partition: PartitionId, group: &GroupId, start: Offset) {
-        let state = self.all.or_default((partition, group.clone()));
-        state.began.get_or_insert(start);
-        (state.start, state.described_start) = (start, Some(start));
-        state.records.clear();
+    /// Sets start offsets, and deletes the state of partitions without one, as if the group had never read them. That
+    /// creates a group that does not exist.
+    pub(crate) fn alter(&mut self, group: &GroupId, offsets: &[(PartitionId, Option<Offset>)]) {
+        if !self.created.contains(group) {
+            self.created.push(group.clone());
+        }
+        for &(partition, start) in offsets {
+            let key = (partition, group.clone());
+            self.altered.push(key.clone());
+            let Some(start) = start else {
+                self.all.remove(&key);
+                continue;
+            };
+            let state = self.all.or_default(key);
+            state.began.get_or_insert(start);
+            (state.start, state.described_start) = (start, Some(start));
+            state.records.clear();
+        }
     }
 
-    /// DeleteShareGroupState: removes the state, as if the group had never read the partition.
-    pub fn delete(&mut self, partition: PartitionId, group: &GroupId) {
-        self.all.remove(&(partition, group.clone()));
+    /// Deletes all that is stored of a group.
+    pub(crate) fn delete_group(&mut self, group: &GroupId) {
+        let all: Vec<_> = self.partitions_of(group).map(|partition| (partition, None)).collect();
+        self.alter(group, &all);
+        self.created.retain(|created| created != group);
     }
 }

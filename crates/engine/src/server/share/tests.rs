@@ -6,7 +6,9 @@ use crate::base::{ErrorCode, GroupId, Micros, NodeId, Offset, PartitionId, Topic
 use crate::log::{Log, LogEntry};
 use crate::trace::ShareStep;
 use crate::wire::AcknowledgeType::{Accept, Reject, Release, Renew};
-use crate::wire::{AcknowledgeType, AcknowledgementBatch, AcquireMode, ShareConfig, ShareMember};
+use crate::wire::{
+    AcknowledgeType, AcknowledgementBatch, AcquireMode, ShareConfig, ShareGroupHeartbeatRequest, ShareMember,
+};
 use std::sync::Arc;
 
 const LOCK: Micros = 30_000_000;
@@ -331,38 +333,53 @@ fn the_record_limit_mode_splits_batches() {
 
 const SECOND: Micros = 1_000_000;
 
+fn beat_of(member: ShareMember, epoch: i32) -> ShareGroupHeartbeatRequest {
+    ShareGroupHeartbeatRequest {
+        group: "workers".into(),
+        member,
+        id: "".into(),
+        epoch,
+        topics: Some(["t".into()].into()),
+    }
+}
+
 #[test]
 fn a_joining_member_gets_partitions_at_its_second_heartbeat() {
     let (mut group, config) = (ShareGroup::new("workers".into(), 0), ShareConfig::default());
-    let all = partitions(2);
+    let all = [("t".into(), partitions(2))];
     let read = |group: &ShareGroup, member| group.assignment(member).len();
-    assert_eq!(group.heartbeat(ANNA, 0, &[], 0, &config), Ok(true)); // no partition has an account yet
+    assert_eq!(group.heartbeat(&beat_of(ANNA, 0), &[], 0, &config), Ok(true)); // no partition has an account yet
     assert_eq!((group.epoch(), read(&group, ANNA)), (2, 0));
-    assert_eq!(group.heartbeat(ANNA, 2, &all, 5 * SECOND, &config), Ok(true));
+    assert_eq!(group.heartbeat(&beat_of(ANNA, 2), &all, 5 * SECOND, &config), Ok(true));
     assert_eq!((group.epoch(), read(&group, ANNA)), (3, 2));
-    assert_eq!(group.heartbeat(BEN, 0, &all, 5 * SECOND + 1, &config), Ok(true));
+    assert_eq!(
+        group.heartbeat(&beat_of(BEN, 0), &all, 5 * SECOND + 1, &config),
+        Ok(true)
+    );
     assert_eq!(read(&group, BEN), 0, "partitions were shared out a moment ago");
-    assert_eq!(group.heartbeat(BEN, 3, &all, 10 * SECOND, &config), Ok(false));
+    assert_eq!(group.heartbeat(&beat_of(BEN, 3), &all, 10 * SECOND, &config), Ok(false));
     assert_eq!([ANNA, BEN].map(|member| read(&group, member)), [1, 1]);
     assert!(group.leave(ANNA) && !group.leave(ANNA) && group.leave(BEN));
-    group.heartbeat(ANNA, 0, &all, 10 * SECOND + 1, &config).unwrap();
+    group
+        .heartbeat(&beat_of(ANNA, 0), &all, 10 * SECOND + 1, &config)
+        .unwrap();
     assert_eq!(read(&group, ANNA), 2, "no other member had partitions to give up");
 }
 
 #[test]
 fn a_silent_member_is_removed_and_must_join_again() {
     let (mut group, config) = (ShareGroup::new("workers".into(), 0), ShareConfig::default());
-    group.heartbeat(ANNA, 0, &[], 0, &config).unwrap();
+    group.heartbeat(&beat_of(ANNA, 0), &[], 0, &config).unwrap();
     assert_eq!(group.expire(45 * SECOND), [ANNA.node]);
-    let back = group.heartbeat(ANNA, 2, &[], 46 * SECOND, &config);
+    let back = group.heartbeat(&beat_of(ANNA, 2), &[], 46 * SECOND, &config);
     assert_eq!(back, Err(ErrorCode::UnknownMemberId));
 }
 
 #[test]
 fn a_new_coordinator_accepts_the_members_of_the_previous_one() {
     let mut group = ShareGroup::new("workers".into(), 45 * SECOND);
-    let all = partitions(1);
-    let mut beat = |member, epoch, at| group.heartbeat(member, epoch, &all, at, &ShareConfig::default());
+    let all = [("t".into(), partitions(1))];
+    let mut beat = |member, epoch, at| group.heartbeat(&beat_of(member, epoch), &all, at, &ShareConfig::default());
     assert_eq!((beat(ANNA, 7, 1), beat(BEN, 7, 2)), (Ok(true), Ok(true)));
     assert_eq!(beat(ANNA, 8, 5 * SECOND), Ok(false));
     assert_eq!([ANNA, BEN].map(|member| group.assignment(member).len()), [1, 1]);

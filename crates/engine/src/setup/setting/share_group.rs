@@ -2,9 +2,22 @@
 
 use super::forms::Written;
 use crate::base::Micros;
-use crate::wire::{IsolationLevel, OffsetSpec, ShareConfig};
+use crate::server::share::settings::check_of_group;
+use crate::wire::{AdminRequest, IsolationLevel, MetadataImage, OffsetSpec, ShareConfig};
 
 impl ShareConfig {
+    /// The request that gives a share group these defaults with its own configs.
+    pub(crate) fn request_for(&self, group: &str, image: &MetadataImage) -> AdminRequest {
+        let mut config = self.clone();
+        for (name, value) in image.configs.of(&["groups/", group].concat()) {
+            if check_of_group(name, value, |_| None).is_ok() {
+                config.set(name, value);
+            }
+        }
+        let (group, config) = (group.into(), config.into());
+        AdminRequest::ShareGroupConfig { group, config }
+    }
+
     /// Changes a group setting, which must be [valid](crate::server::share::settings::check_of_group). Returns whether
     /// the setting is simulated.
     pub fn set(&mut self, name: &str, value: &str) -> bool {

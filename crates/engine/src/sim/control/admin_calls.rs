@@ -111,16 +111,7 @@ impl World {
                 self.share_states.letters.permit(topic, is_on);
                 None
             }
-            ("groups", group) => {
-                let mut config = self.setup.broker.sharing.clone();
-                let own = self.image().configs.of(&entry.resource);
-                let valid = own.filter(|(name, value)| {
-                    crate::server::share::settings::check_of_group(name, value, |_| None).is_ok()
-                });
-                valid.for_each(|(name, value)| _ = config.set(name, value));
-                let (group, config) = (group.into(), config.into());
-                Some(AdminRequest::ShareGroupConfig { group, config })
-            }
+            ("groups", group) => Some(self.setup.broker.sharing.request_for(group, self.image())),
             ("clients", "") => entry.default_quota(),
             _ => None,
         }

@@ -115,7 +115,7 @@ impl World {
     /// Whether a share group has this name. A new coordinator knows an empty one only by its state.
     #[must_use]
     pub fn is_share_group(&self, group: &str) -> bool {
-        self.describe_share_group(group).is_some() || self.share_states.groups().any(|known| **known == *group)
+        self.describe_share_group(group).is_some() || self.share_states.has_group(group)
     }
 
     /// The stored state of all share groups.
@@ -133,17 +133,8 @@ impl World {
         if self.empty_share_group(group) == Err(ErrorCode::NonEmptyGroup) {
             return Err(ErrorCode::NonEmptyGroup);
         }
-        let id: GroupId = group.into();
-        if !self.share_states.created.contains(&id) {
-            self.share_states.created.push(id.clone());
-        }
-        for &(partition, offset) in offsets {
-            match offset {
-                Some(offset) => self.share_states.reset(partition, &id, offset),
-                None => self.share_states.delete(partition, &id),
-            }
-            self.forget_accounts(group, Some(partition));
-        }
+        self.share_states.alter(&group.into(), offsets);
+        self.forget_altered_share_states();
         Ok(())
     }
 
@@ -152,7 +143,7 @@ impl World {
     /// # Errors
     /// `GROUP_ID_NOT_FOUND`, or `NON_EMPTY_GROUP` while it has members.
     pub fn reset_share_offsets(&mut self, group: &str, partition: u16, to: Offset) -> Result<(), ErrorCode> {
-        let id = self.empty_share_group(group)?;
+        self.empty_share_group(group)?;
         let listed = self.setup.share_groups().find(|(_, listed)| listed.name == group);
         let topic = self
             .trace
@@ -163,9 +154,7 @@ impl World {
             topic,
             index: partition,
         };
-        self.share_states.reset(partition, &id, to);
-        self.forget_accounts(group, Some(partition));
-        Ok(())
+        self.alter_share_offsets(group, &[(partition, Some(to))])
     }
 
     /// DeleteShareGroupOffsets: deletes a group's offsets, so that it starts over in all partitions.
@@ -173,13 +162,9 @@ impl World {
     /// # Errors
     /// As [`World::reset_share_offsets`].
     pub fn delete_share_offsets(&mut self, group: &str) -> Result<(), ErrorCode> {
-        let id = self.empty_share_group(group)?;
-        let known: Vec<PartitionId> = self.share_states.partitions_of(group).collect();
-        for partition in known {
-            self.share_states.delete(partition, &id);
-        }
-        self.forget_accounts(group, None);
-        Ok(())
+        self.empty_share_group(group)?;
+        let all: Vec<_> = self.share_states.partitions_of(group).map(|id| (id, None)).collect();
+        self.alter_share_offsets(group, &all)
     }
 
     /// DeleteGroups.
@@ -187,18 +172,21 @@ impl World {
     /// # Errors
     /// As [`World::reset_share_offsets`].
     pub fn delete_share_group(&mut self, group: &str) -> Result<(), ErrorCode> {
-        self.delete_share_offsets(group)?;
-        self.share_states.created.retain(|created| **created != *group);
+        let id = self.empty_share_group(group)?;
+        self.share_states.delete_group(&id);
+        self.forget_altered_share_states();
         for (broker, _) in &mut self.nodes.brokers {
             broker.delete_share_group(group);
         }
         Ok(())
     }
 
-    /// Makes the leaders read the group's state again, for one partition or for all.
-    fn forget_accounts(&mut self, group: &str, partition: Option<PartitionId>) {
-        for (broker, _) in &mut self.nodes.brokers {
-            broker.forget_share_partitions(group, partition);
+    /// Makes the leaders read the states again that an administrator has changed. In Kafka, a state epoch does that.
+    pub(in crate::sim) fn forget_altered_share_states(&mut self) {
+        for key in std::mem::take(&mut self.share_states.altered) {
+            for (broker, _) in &mut self.nodes.brokers {
+                broker.forget_share_partition(&key);
+            }
         }
     }
 }

@@ -4,7 +4,10 @@ use super::{Externals, LateAnswer, OpenWrite};
 use crate::base::{ErrorCode, EventId, Micros, NodeId};
 use crate::sim::World;
 use crate::trace::Fact;
-use crate::wire::{Channel, ExternalOutput, FetchResponse, Message, ProduceResponse, Response, ResponseBody, SocketId};
+use crate::wire::{
+    Channel, ExternalOutput, FetchResponse, Message, ProduceResponse, Response, ResponseBody, ShareFetchResponse,
+    SocketId,
+};
 
 /// A client that has waited this long for a response may send the records again.
 const OVERDUE_US: Micros = 1_000_000;
@@ -76,6 +79,7 @@ impl World {
                     self.externals.on_fetched(client, response);
                     self.note_fetched(NodeId::External(client), response, cause);
                 }
+                ResponseBody::ShareFetch(response) => self.externals.on_acquired(client, response),
                 _ => {}
             }
             ExternalOutput::Response(id, body)
@@ -176,6 +180,17 @@ impl Externals {
                 entry.batch.records().len().saturating_sub(skipped) as u64
             });
             self.client(client).fetched += records.sum::<u64>();
+        }
+    }
+
+    /// A share consumer gets whole batches, but only the acquired records count.
+    fn on_acquired(&mut self, client: u8, response: &ShareFetchResponse) {
+        for fetched in &response.partitions {
+            for range in &fetched.acquired {
+                let ledger = self.ledgers.entry(fetched.partition).or_default();
+                ledger.fetched(range.first..range.last + 1);
+                self.client(client).fetched += range.last + 1 - range.first;
+            }
         }
     }
 

@@ -200,8 +200,11 @@ impl World {
         self.note_outputs(client, request);
         let before = self.trace.count();
         let mut body = request.to_body(|produce| self.produce_request(client, produce));
-        if let RequestBody::Produce(produce) = &body {
-            self.note_write(id, produce);
+        match &mut body {
+            RequestBody::Produce(produce) => self.note_write(id, produce),
+            RequestBody::ShareFetch(request) => request.member.node = NodeId::External(client),
+            RequestBody::ShareGroupHeartbeat(request) => request.member.node = NodeId::External(client),
+            _ => {}
         }
         if let Some(failure) = injected.map(|injected| self.fail(&mut body, correlation, injected))
             && let Some(socket) = self.externals.sockets.get_mut(&id)

@@ -56,10 +56,17 @@ impl RequestBody {
         let second = match self {
             Self::AddOffsetsToTxn(request) => group(Read, &request.group),
             Self::TxnOffsetCommit(request) => group(Read, &request.commit.group),
-            Self::ShareGroupHeartbeat(request) => topic(Describe, &request.topic),
             _ => None,
         };
-        self.first_need().into_iter().chain(second)
+        let subscribed = match self {
+            Self::ShareGroupHeartbeat(request) => request.topics.as_deref(),
+            _ => None,
+        };
+        let topics = subscribed
+            .into_iter()
+            .flatten()
+            .filter_map(|name| topic(Describe, name));
+        self.first_need().into_iter().chain(second).chain(topics)
     }
 
     fn first_need(&self) -> Option<Need<'_>> {
@@ -75,6 +82,8 @@ impl RequestBody {
             Self::ConsumerGroupHeartbeat(request) => group(Read, &request.group),
             Self::ShareGroupHeartbeat(request) => group(Read, &request.group),
             Self::ShareFetch(request) => group(Read, &request.group),
+            Self::AlterShareGroupOffsets(request) => Some(AdminApi::AlterGroupOffsets.need(&request.group)),
+            Self::DeleteShareGroupOffsets(request) => Some(AdminApi::DeleteGroups.need(&request.group)),
             Self::DeleteGroups(id) => Some(AdminApi::DeleteGroups.need(id)),
             Self::OffsetDelete(request) => Some(AdminApi::DeleteGroups.need(&request.0)),
             Self::InitProducerId => cluster(IdempotentWrite),

@@ -24,7 +24,10 @@ impl Broker {
     ) {
         let acknowledged = self.hear_acknowledgements(&mut request, ctx);
         if request.is_final {
+            self.sharing.sessions.remove(&request.member);
             self.release_member(request.member, ctx);
+        } else if to.node.is_external() {
+            self.sharing.sessions.insert(request.member, to.channel);
         }
         let found = self.acquire(&request, ctx);
         let wants = request.partitions.iter().any(|partition| partition.fetch);
@@ -333,6 +336,16 @@ impl Broker {
         members.dedup();
         for member in members {
             self.release_member(member, ctx);
+        }
+    }
+
+    /// Ends the share sessions on a closed connection of a real client. Its other connections keep theirs.
+    pub(in crate::server::broker) fn end_share_sessions(&mut self, channel: Channel, ctx: &mut Ctx) {
+        self.sharing.parked.retain(|parked| parked.to.channel != channel);
+        let ended: Vec<_> = self.sharing.sessions.extract_if(|_, own| *own == channel).collect();
+        for (member, _) in ended {
+            self.release_member(member, ctx);
+            self.drain_held(ctx);
         }
     }
 

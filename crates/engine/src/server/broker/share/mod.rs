@@ -5,7 +5,7 @@ mod fetch;
 use crate::base::{ErrorCode, EventId, GroupId, Micros, PartitionId, ShortMap};
 use crate::node::{Alarm, ReplyTo};
 use crate::server::share::SharePartition;
-use crate::wire::{ShareConfig, ShareFetchRequest};
+use crate::wire::{Channel, ShareConfig, ShareFetchRequest, ShareMember};
 
 /// The broker's share-group state. The persistent part is in `ShareStates`.
 #[derive(Debug, Clone, Default)]
@@ -14,6 +14,8 @@ pub(super) struct Sharing {
     partitions: ShortMap<(PartitionId, GroupId), SharePartition>,
     /// Fetches that wait for records to acquire (`DelayedShareFetch`). At most one per connection.
     parked: Vec<ParkedShareFetch>,
+    /// The real members, each with the connection of its share session.
+    sessions: ShortMap<ShareMember, Channel>,
     parked_alarm: Alarm,
     lock_alarm: Alarm,
 }
@@ -55,12 +57,9 @@ impl super::Broker {
         self.coordinator.share_groups.delete(group);
     }
 
-    /// Drops a group's cached state of one partition, or of all. The next request reads it again from `ShareStates`.
-    pub(crate) fn forget_share_partitions(&mut self, group: &str, partition: Option<PartitionId>) {
-        let is_meant = |id: &PartitionId| partition.is_none_or(|partition| partition == *id);
-        self.sharing
-            .partitions
-            .retain(|(id, known), _| **known != *group || !is_meant(id));
+    /// Drops a group's cached state of a partition. The next request reads it again from `ShareStates`.
+    pub(crate) fn forget_share_partition(&mut self, key: &(PartitionId, GroupId)) {
+        self.sharing.partitions.remove(key);
     }
 
     /// A share group's state of a partition, if it is cached here.

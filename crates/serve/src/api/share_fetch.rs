@@ -1,0 +1,225 @@
+//! ShareFetch and ShareAcknowledge (KIP-932). For the broker, the second is a ShareFetch that wants no records.
+
+use super::context::{UNKNOWN, micros, optional, shared};
+use super::share_group::member;
+use super::share_session::{FINAL_EPOCH, INITIAL_EPOCH, Key};
+use super::{Call, Context};
+use crate::ServeLimits;
+use crate::records::write_entry;
+use kafka_protocol::ResponseError;
+use kafka_protocol::messages::share_acknowledge_response::{self as acknowledged, ShareAcknowledgeTopicResponse};
+use kafka_protocol::messages::share_fetch_request::{AcknowledgementBatch, FetchPartition, FetchTopic};
+use kafka_protocol::messages::share_fetch_response::{AcquiredRecords, PartitionData, ShareFetchableTopicResponse};
+use kafka_protocol::messages::{
+    ShareAcknowledgeRequest, ShareAcknowledgeResponse, ShareFetchRequest, ShareFetchResponse,
+};
+use partitura_engine::base::{ErrorCode, PartitionId};
+use partitura_engine::wire::{self, AcknowledgeType, AcquireMode, ExternalRequest, SharePartitionResponse};
+use std::collections::BTreeMap;
+
+pub(super) fn fetch(request: ShareFetchRequest, cx: &mut Context) -> Call<ShareFetchResponse> {
+    exchange(&request, true, cx, |response| response)
+}
+
+pub(super) fn acknowledge(request: ShareAcknowledgeRequest, cx: &mut Context) -> Call<ShareAcknowledgeResponse> {
+    let topics = request.topics.into_iter().map(|topic| {
+        let partitions = topic.partitions.into_iter().map(|own| {
+            let batches = own.acknowledgement_batches.into_iter().map(|batch| {
+                AcknowledgementBatch::default()
+                    .with_first_offset(batch.first_offset)
+                    .with_last_offset(batch.last_offset)
+                    .with_acknowledge_types(batch.acknowledge_types)
+            });
+            FetchPartition::default()
+                .with_partition_index(own.partition_index)
+                .with_acknowledgement_batches(batches.collect())
+        });
+        FetchTopic::default()
+            .with_topic_id(topic.topic_id)
+            .with_partitions(partitions.collect())
+    });
+    let as_fetch = ShareFetchRequest::default()
+        .with_group_id(request.group_id)
+        .with_member_id(request.member_id)
+        .with_share_session_epoch(request.share_session_epoch)
+        .with_topics(topics.collect());
+    exchange(&as_fetch, false, cx, |response| {
+        let topics = response.responses.into_iter().map(|topic| {
+            let partitions = topic.partitions.iter().map(|own| {
+                let mut data = acknowledged::PartitionData::default();
+                (data.current_leader.leader_id, data.current_leader.leader_epoch) = NO_LEADER;
+                data.with_partition_index(own.partition_index)
+                    .with_error_code(own.acknowledge_error_code)
+            });
+            ShareAcknowledgeTopicResponse::default()
+                .with_topic_id(topic.topic_id)
+                .with_partitions(partitions.collect())
+        });
+        ShareAcknowledgeResponse::default()
+            .with_error_code(response.error_code)
+            .with_responses(topics.collect())
+    })
+}
+
+/// A response names no new leader and no epoch. The client asks for metadata.
+const NO_LEADER: (i32, i32) = (-1, -1);
+
+fn exchange<R: 'static>(
+    request: &ShareFetchRequest,
+    is_fetch: bool,
+    cx: &mut Context,
+    finish: fn(ShareFetchResponse) -> R,
+) -> Call<R> {
+    let refusal = move |error: i16| finish(ShareFetchResponse::default().with_error_code(error));
+    let (fetch, mut results) = match for_broker(request, is_fetch, cx) {
+        Ok(both) => both,
+        Err(error) => return Call::answered(refusal(error.code())),
+    };
+    let group = fetch.group.clone();
+    Call::new([ExternalRequest::ShareFetch(fetch)], move |mut responses, cx| {
+        for fetched in next!(responses, ShareFetch).partitions {
+            if fetched.error == ErrorCode::GroupAuthorizationFailed {
+                return Ok(refusal(fetched.error as i16));
+            }
+            let key = (cx.uuid(fetched.partition.topic), fetched.partition.index.into());
+            fill(results.entry(key).or_default(), &fetched, cx)?;
+        }
+        let lock_us = cx.world.share_group_config(&group).record_lock_duration_us;
+        let mut response = ShareFetchResponse::default().with_acquisition_lock_timeout_ms((lock_us / 1_000) as i32);
+        for ((topic, index), mut data) in results {
+            (data.current_leader.leader_id, data.current_leader.leader_epoch) = NO_LEADER;
+            let data = data.with_partition_index(index);
+            match response.responses.last_mut() {
+                Some(last) if last.topic_id == topic => last.partitions.push(data),
+                _ => response.responses.push(
+                    ShareFetchableTopicResponse::default()
+                        .with_topic_id(topic)
+                        .with_partitions(vec![data]),
+                ),
+            }
+        }
+        Ok(finish(response))
+    })
+}
+
+/// The request for the broker, and the results that need none.
+fn for_broker(
+    request: &ShareFetchRequest,
+    is_fetch: bool,
+    cx: &mut Context,
+) -> Result<(wire::ShareFetchRequest, BTreeMap<Key, PartitionData>), ResponseError> {
+    let names = request.group_id.as_ref().zip(request.member_id.as_ref());
+    let (group, id) = names
+        .filter(|(group, id)| !group.is_empty() && !id.is_empty())
+        .ok_or(ResponseError::InvalidRequest)?;
+    let mut said: BTreeMap<Key, Vec<&AcknowledgementBatch>> = BTreeMap::new();
+    for topic in &request.topics {
+        for own in &topic.partitions {
+            let batches = said.entry((topic.topic_id, own.partition_index)).or_default();
+            batches.extend(&own.acknowledgement_batches);
+        }
+    }
+    let (member, epoch) = (member(group, id), request.share_session_epoch);
+    match epoch {
+        INITIAL_EPOCH if !is_fetch => return Err(ResponseError::InvalidShareSessionEpoch),
+        INITIAL_EPOCH if said.values().any(|own| !own.is_empty()) => return Err(ResponseError::InvalidRequest),
+        _ => {}
+    }
+    let added = Vec::from_iter(said.keys().copied().filter(|_| is_fetch));
+    let forgotten = request.forgotten_topics_data.iter();
+    let forgotten = forgotten.flat_map(|topic| topic.partitions.iter().map(|index| (topic.topic_id, *index)));
+    let session = (cx.state.share_sessions).advance(member, epoch, &added, &Vec::from_iter(forgotten))?;
+
+    let mut results: BTreeMap<Key, PartitionData> = said.keys().map(|key| (*key, PartitionData::default())).collect();
+    let mut partitions = Vec::new();
+    let mut add = |key: Key, batches: &[&AcknowledgementBatch], fetch: bool| {
+        let (partition, acknowledgements) = (find(key, cx), acknowledgements(batches));
+        if let Some(error) = partition.err().or(acknowledgements.as_ref().err().copied()) {
+            let result = results.entry(key).or_default();
+            result.error_code = partition.err().map_or(0, |error| error.code());
+            result.acknowledge_error_code = if batches.is_empty() { 0 } else { error.code() };
+        }
+        partitions.extend(partition.map(|partition| wire::SharePartitionRequest {
+            partition,
+            acknowledgements: acknowledgements.unwrap_or_default(),
+            fetch,
+        }));
+    };
+    for key in session.into_iter().filter(|_| is_fetch) {
+        add(key, &said.remove(&key).unwrap_or_default(), true);
+    }
+    for (key, batches) in said {
+        add(key, &batches, false);
+    }
+    let fetch = wire::ShareFetchRequest {
+        group: shared(group),
+        member,
+        is_final: epoch == FINAL_EPOCH,
+        max_wait_us: micros(request.max_wait_ms),
+        max_bytes: optional(request.max_bytes).unwrap_or(0).min(ServeLimits::FETCH_BYTES),
+        max_records: optional(request.max_records).unwrap_or(0),
+        acquire_mode: AcquireMode::BatchOptimized,
+        partitions,
+    };
+    Ok((fetch, results))
+}
+
+fn find((topic, index): Key, cx: &Context) -> Result<PartitionId, ResponseError> {
+    let exists = |id: &_| cx.world.metadata().topics.contains_key(id);
+    let topic = cx.topic_with(topic).filter(exists);
+    match cx.partition(topic, index) {
+        _ if topic.is_none() => Err(ResponseError::UnknownTopicId),
+        UNKNOWN => Err(ResponseError::UnknownTopicOrPartition),
+        partition => Ok(partition),
+    }
+}
+
+/// A batch has one type for all its offsets, or one for each. Batches ascend
+/// (`KafkaApis.validateAcknowledgementBatches`).
+fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::AcknowledgementBatch>, ResponseError> {
+    let mut all: Vec<wire::AcknowledgementBatch> = Vec::new();
+    for batch in batches {
+        let types = &batch.acknowledge_types;
+        let (mut first, last) = (batch.first_offset.cast_unsigned(), batch.last_offset.cast_unsigned());
+        let is_valid = (0..=batch.last_offset).contains(&batch.first_offset)
+            && all.last().is_none_or(|before| before.last < first)
+            && (types.len() == 1 || types.len() as u64 == last - first + 1);
+        if !is_valid {
+            return Err(ResponseError::InvalidRequest);
+        }
+        for run in types.chunk_by(PartialEq::eq) {
+            let kind = match run[0] {
+                1 => AcknowledgeType::Accept,
+                2 => AcknowledgeType::Release,
+                // 0 is a gap: the client has found no record at that offset. Kafka archives both.
+                0 | 3 => AcknowledgeType::Reject,
+                _ => return Err(ResponseError::InvalidRequest),
+            };
+            let is_whole = run.len() == types.len();
+            let last = if is_whole { last } else { first + run.len() as u64 - 1 };
+            all.push(wire::AcknowledgementBatch { first, last, kind });
+            first = last + 1;
+        }
+    }
+    Ok(all)
+}
+
+fn fill(data: &mut PartitionData, fetched: &SharePartitionResponse, cx: &mut Context) -> Result<(), String> {
+    data.error_code = fetched.error as i16;
+    if data.acknowledge_error_code == 0 {
+        data.acknowledge_error_code = fetched.acknowledge_error as i16;
+    }
+    let mut records = Vec::new();
+    for entry in &fetched.entries {
+        write_entry(entry, cx.world, &mut cx.storage.payloads, &mut records)?;
+    }
+    data.records = Some(records.into());
+    let acquired = fetched.acquired.iter().map(|range| {
+        AcquiredRecords::default()
+            .with_first_offset(range.first.cast_signed())
+            .with_last_offset(range.last.cast_signed())
+            .with_delivery_count(range.delivery_count.cast_signed())
+    });
+    data.acquired_records = acquired.collect();
+    Ok(())
+}

@@ -1,0 +1,139 @@
+//! DescribeShareGroupOffsets, AlterShareGroupOffsets and DeleteShareGroupOffsets (KIP-932).
+
+use super::context::{UNKNOWN, by_topic, code, shared};
+use super::{Call, Context};
+use kafka_protocol::messages::alter_share_group_offsets_response::{
+    AlterShareGroupOffsetsResponsePartition, AlterShareGroupOffsetsResponseTopic,
+};
+use kafka_protocol::messages::delete_share_group_offsets_response::DeleteShareGroupOffsetsResponseTopic;
+use kafka_protocol::messages::describe_share_group_offsets_request::DescribeShareGroupOffsetsRequestGroup;
+use kafka_protocol::messages::describe_share_group_offsets_response::{
+    DescribeShareGroupOffsetsResponseGroup, DescribeShareGroupOffsetsResponsePartition,
+    DescribeShareGroupOffsetsResponseTopic,
+};
+use kafka_protocol::messages::{
+    AlterShareGroupOffsetsRequest, AlterShareGroupOffsetsResponse, DeleteShareGroupOffsetsRequest,
+    DeleteShareGroupOffsetsResponse, DescribeShareGroupOffsetsRequest, DescribeShareGroupOffsetsResponse, TopicName,
+};
+use partitura_engine::base::{ErrorCode, TopicId};
+use partitura_engine::wire::{AdminApi, ExternalRequest, ShareOffsetsRequest};
+
+/// The topic, if it exists and the client has the right for that call.
+fn allowed_topic(api: AdminApi, name: &str, cx: &Context) -> Result<TopicId, ErrorCode> {
+    cx.authorize(api, name)?;
+    cx.topic(name).ok_or(ErrorCode::UnknownTopicOrPartition)
+}
+
+pub(super) fn describe(
+    request: DescribeShareGroupOffsetsRequest,
+    _: &mut Context,
+) -> Call<DescribeShareGroupOffsetsResponse> {
+    // The broker checks the right, and that it is the coordinator. The state of share groups is on no broker.
+    let checks = (request.groups.iter()).map(|group| ExternalRequest::DescribeGroups(shared(&group.group_id)));
+    Call::new(Vec::from_iter(checks), move |mut responses, cx| {
+        let mut response = DescribeShareGroupOffsetsResponse::default();
+        for wanted in request.groups {
+            let group = DescribeShareGroupOffsetsResponseGroup::default().with_group_id(wanted.group_id.clone());
+            response.groups.push(match next!(responses, DescribeGroups) {
+                Ok(_) | Err(ErrorCode::GroupIdNotFound) => group.with_topics(start_offsets(wanted, cx)),
+                Err(error) => group.with_error_code(error as i16),
+            });
+        }
+        Ok(response)
+    })
+}
+
+/// A partition without a start offset has -1, and no error. So has one that does not exist.
+fn start_offsets(
+    wanted: DescribeShareGroupOffsetsRequestGroup,
+    cx: &Context,
+) -> Vec<DescribeShareGroupOffsetsResponseTopic> {
+    let (group, states) = (shared(&wanted.group_id), cx.world.share_states());
+    let topics: Vec<(TopicName, Vec<i32>)> = match wanted.topics {
+        Some(named) => named.into_iter().map(|own| (own.topic_name, own.partitions)).collect(),
+        None => (by_topic(&Vec::from_iter(states.partitions_of(&group))).into_iter())
+            .filter(|(id, _)| allowed_topic(AdminApi::DescribeTopics, &cx.topic_name(*id), cx) == Ok(*id))
+            .map(|(id, indexes)| (cx.topic_name(id), indexes))
+            .collect(),
+    };
+    let described = topics.into_iter().map(|(name, indexes)| {
+        let allowed = cx.authorize(AdminApi::DescribeTopics, &name);
+        let topic = allowed.ok().and(cx.topic(&name));
+        let partitions = indexes.into_iter().map(|index| {
+            let offsets = states.describe(cx.partition(topic, index), &group, 0);
+            DescribeShareGroupOffsetsResponsePartition::default()
+                .with_partition_index(index)
+                .with_error_code(code(&allowed))
+                .with_start_offset(offsets.map_or(-1, |own| own.start.cast_signed()))
+                .with_leader_epoch(offsets.map_or(0, |own| own.leader_epoch.cast_signed()))
+        });
+        DescribeShareGroupOffsetsResponseTopic::default()
+            .with_topic_id(topic.map(|id| cx.uuid(id)).unwrap_or_default())
+            .with_partitions(partitions.collect())
+            .with_topic_name(name)
+    });
+    described.collect()
+}
+
+pub(super) fn alter(request: AlterShareGroupOffsetsRequest, cx: &mut Context) -> Call<AlterShareGroupOffsetsResponse> {
+    let (mut offsets, mut results) = (Vec::new(), Vec::new());
+    for own in request.topics {
+        let topic = allowed_topic(AdminApi::AlterOffsetsOfTopic, &own.topic_name, cx);
+        let partitions = own.partitions.iter().map(|own| {
+            let done = topic.and_then(|topic| match cx.partition(Some(topic), own.partition_index) {
+                UNKNOWN => Err(ErrorCode::UnknownTopicOrPartition),
+                partition => Ok((partition, own.start_offset.try_into().ok())),
+            });
+            offsets.extend(done);
+            AlterShareGroupOffsetsResponsePartition::default()
+                .with_partition_index(own.partition_index)
+                .with_error_code(code(&done))
+        });
+        results.push(
+            AlterShareGroupOffsetsResponseTopic::default()
+                .with_topic_id(topic.map(|id| cx.uuid(id)).unwrap_or_default())
+                .with_partitions(partitions.collect())
+                .with_topic_name(own.topic_name),
+        );
+    }
+    let group = shared(&request.group_id);
+    let alter = ExternalRequest::AlterShareGroupOffsets(ShareOffsetsRequest { group, offsets });
+    Call::new([alter], move |mut responses, _| {
+        let response = AlterShareGroupOffsetsResponse::default();
+        Ok(match next!(responses, AlterShareGroupOffsets) {
+            ErrorCode::None => response.with_responses(results),
+            error => response.with_error_code(error as i16),
+        })
+    })
+}
+
+pub(super) fn delete(
+    request: DeleteShareGroupOffsetsRequest,
+    cx: &mut Context,
+) -> Call<DeleteShareGroupOffsetsResponse> {
+    let (group, mut offsets, mut results) = (shared(&request.group_id), Vec::new(), Vec::new());
+    let mut stored = by_topic(&Vec::from_iter(cx.world.share_states().partitions_of(&group)));
+    for own in request.topics {
+        let mut result = DeleteShareGroupOffsetsResponseTopic::default();
+        match allowed_topic(AdminApi::AlterOffsetsOfTopic, &own.topic_name, cx).map(|id| (id, stored.remove(&id))) {
+            Ok((id, Some(indexes))) => {
+                result.topic_id = cx.uuid(id);
+                offsets.extend(indexes.into_iter().map(|index| (cx.partition(Some(id), index), None)));
+            }
+            Ok((_, None)) => {
+                result.error_code = ErrorCode::UnknownTopicOrPartition as i16;
+                result.error_message = Some("There is no offset information to delete.".into());
+            }
+            Err(error) => result.error_code = error as i16,
+        }
+        results.push(result.with_topic_name(own.topic_name));
+    }
+    let delete = ExternalRequest::DeleteShareGroupOffsets(ShareOffsetsRequest { group, offsets });
+    Call::new([delete], move |mut responses, _| {
+        let response = DeleteShareGroupOffsetsResponse::default();
+        Ok(match next!(responses, DeleteShareGroupOffsets) {
+            ErrorCode::None => response.with_responses(results),
+            error => response.with_error_code(error as i16),
+        })
+    })
+}

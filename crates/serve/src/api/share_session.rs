@@ -1,0 +1,64 @@
+//! Share sessions (KIP-932, `SharePartitionManager.newContext`): a member names only the partitions that it adds or
+//! forgets. The broker always sees all of them. A session ends with its connection.
+
+use kafka_protocol::ResponseError;
+use partitura_engine::wire::ShareMember;
+use std::collections::{BTreeMap, BTreeSet};
+use uuid::Uuid;
+
+/// The epochs that open a session, and that close one.
+pub(super) const INITIAL_EPOCH: i32 = 0;
+pub(super) const FINAL_EPOCH: i32 = -1;
+/// The most sessions of a connection, and the most partitions of each. A client has one session.
+const MOST_SESSIONS: usize = 16;
+const MOST_PARTITIONS: usize = 4_000;
+
+/// The id of a topic, and the number of a partition.
+pub(super) type Key = (Uuid, i32);
+
+/// The sessions of one connection: the next epoch and the partitions of each member.
+#[derive(Debug, Default)]
+pub(super) struct ShareSessions(BTreeMap<ShareMember, (i32, BTreeSet<Key>)>);
+
+impl ShareSessions {
+    /// Takes a request, and returns the partitions of its session. They begin at another one each time, so that none
+    /// starves (`PartitionRotateStrategy`).
+    ///
+    /// # Errors
+    /// Kafka's error for an unknown session, a wrong epoch, or too many sessions.
+    pub(super) fn advance(
+        &mut self,
+        member: ShareMember,
+        epoch: i32,
+        added: &[Key],
+        forgotten: &[Key],
+    ) -> Result<Vec<Key>, ResponseError> {
+        if epoch == INITIAL_EPOCH {
+            self.0.remove(&member);
+            if self.0.len() == MOST_SESSIONS {
+                return Err(ResponseError::ShareSessionLimitReached);
+            }
+            self.0.insert(member, Default::default());
+        }
+        let (next_epoch, partitions) = self.0.get_mut(&member).ok_or(ResponseError::ShareSessionNotFound)?;
+        if epoch == FINAL_EPOCH {
+            self.0.remove(&member);
+            return Ok(Vec::new());
+        }
+        if epoch != *next_epoch {
+            return Err(ResponseError::InvalidShareSessionEpoch);
+        }
+        *next_epoch = epoch.checked_add(1).unwrap_or(1);
+        partitions.extend(added);
+        for key in forgotten {
+            partitions.remove(key);
+        }
+        if partitions.len() > MOST_PARTITIONS {
+            self.0.remove(&member);
+            return Err(ResponseError::ShareSessionLimitReached);
+        }
+        let mut all = Vec::from_iter(partitions.iter().copied());
+        all.rotate_left(epoch.cast_unsigned() as usize % partitions.len().max(1));
+        Ok(all)
+    }
+}
