@@ -61,8 +61,9 @@ public class Checks extends Clients {
         equal(got, numbers(0, 80));
     }
 
-    static ShareConsumer<String, String> worker() {
-        var config = config("group.id=workers", "share.acknowledgement.mode=explicit");
+    static ShareConsumer<String, String> worker(String... settings) {
+        var config = config(settings);
+        config.putAll(Map.of("group.id", "workers", "share.acknowledgement.mode", "explicit"));
         var worker = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         worker.subscribe(List.of("jobs"));
         return worker;
@@ -106,8 +107,19 @@ public class Checks extends Clients {
             equal(two.poll(TICK).count(), 0);
         }
         one.close();
+        equal(work(two, AcknowledgeType.RENEW), List.of("2#3"));
+        equal(two.acquisitionLockTimeoutMs(), Optional.of(30_000));
         equal(work(two, AcknowledgeType.ACCEPT), List.of("2#3"));
         two.close();
+
+        admin.alterShareGroupOffsets("workers", Map.of(jobs, 0L)).all().get();
+        try (var modest = worker("share.acquire.mode=record_limit", "max.poll.records=1")) {
+            equal(work(modest, AcknowledgeType.ACCEPT), List.of("0#1"));
+        }
+        try (var next = worker()) {
+            // The other records of the batch were not acquired. The member before may have fetched one ahead.
+            equal(work(next, new AcknowledgeType[3]).contains("3#1"), true);
+        }
 
         equal(admin.listGroups(ListGroupsOptions.forShareGroups()).all().get().size(), 1);
         admin.deleteShareGroupOffsets("workers", Set.of("jobs")).all().get();

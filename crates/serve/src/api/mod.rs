@@ -38,6 +38,7 @@ mod share_fetch;
 mod share_group;
 mod share_offsets;
 mod share_session;
+mod share_version_2;
 mod topics;
 mod transactions;
 
@@ -174,8 +175,8 @@ apis! {
     ConsumerGroupDescribe 0..=1 => describe_groups::describe_consumer,
     ShareGroupHeartbeat 1..=1 => share_group::heartbeat,
     ShareGroupDescribe 1..=1 => share_group::describe,
-    ShareFetch 1..=1 => share_fetch::fetch,
-    ShareAcknowledge 1..=1 => share_fetch::acknowledge,
+    ShareFetch 1..=2 => share_fetch::fetch,
+    ShareAcknowledge 1..=2 => share_fetch::acknowledge,
     DescribeShareGroupOffsets 0..=0 => share_offsets::describe,
     AlterShareGroupOffsets 0..=0 => share_offsets::alter,
     DeleteShareGroupOffsets 0..=0 => share_offsets::delete,
@@ -202,7 +203,12 @@ pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Call, Stri
         .map_err(|why| format!("the header of {key:?} is damaged: {why}"))?;
     cx.state.note_client_id(header.client_id.as_deref());
     cx.version = version;
-    match dispatch(key, frame, correlation_id, cx) {
+    let dispatch = |body, cx: &mut Context| dispatch(key, body, correlation_id, cx);
+    let call = match (key, version) {
+        (ApiKey::ShareFetch | ApiKey::ShareAcknowledge, 2) => share_version_2::translate(key, &frame, cx, dispatch),
+        _ => dispatch(frame, cx),
+    };
+    match call {
         Some(Err(why)) => Err(format!("{key:?} version {version} is refused: {why}")),
         Some(Ok(mut call)) => {
             // Only the translation of Metadata knows which topics it names.

@@ -193,6 +193,7 @@ fn acknowledgements(batches: &[&AcknowledgementBatch]) -> Result<Vec<wire::Ackno
                 2 => AcknowledgeType::Release,
                 // 0 is a gap: the client has found no record at that offset. Kafka archives both.
                 0 | 3 => AcknowledgeType::Reject,
+                4 => AcknowledgeType::Renew,
                 _ => return Err(ResponseError::InvalidRequest),
             };
             let is_whole = run.len() == types.len();
