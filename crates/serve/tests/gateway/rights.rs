@@ -2,6 +2,7 @@
 
 use crate::client::{Cluster, topic};
 use crate::samples::with;
+use crate::share;
 use kafka_protocol::messages as m;
 use kafka_protocol::protocol::{Request, StrBytes};
 use serde_json::Value;
@@ -264,4 +265,22 @@ fn a_cluster_without_an_authorizer_has_no_acls_and_allows_all() {
         ),
         (3_576, 8_096)
     );
+}
+
+#[test]
+fn a_share_group_needs_rights_on_the_group_and_on_its_topics() {
+    let mut cluster = secured();
+    grant(&mut cluster, "add", "Describe Topic t");
+    let fetch = share::fetch("m", 0, share::topic_id(&mut cluster), &[]);
+    let heartbeat = share::heartbeat("m", 0, &["t", "v"]);
+    assert_eq!(refusal(&mut cluster, &fetch, 1), 30);
+    assert_eq!(refusal(&mut cluster, &heartbeat, 1), 30);
+    assert_eq!(refusal(&mut cluster, &share::describe_offsets(), 0), 30);
+    assert_eq!(refusal(&mut cluster, &share::alter_offsets(0), 0), 30);
+    grant(&mut cluster, "add", "Read Group s");
+    assert_eq!(refusal(&mut cluster, &fetch, 1), 29);
+    assert_eq!(refusal(&mut cluster, &heartbeat, 1), 29);
+    assert_eq!(refusal(&mut cluster, &share::delete_offsets(), 0), 30);
+    grant(&mut cluster, "add", "Read Topic t");
+    assert_eq!(refusal(&mut cluster, &fetch, 1), 0);
 }

@@ -93,19 +93,14 @@ pub(super) fn progress(call: &Call, name: &str, partition: &TopicPartition) -> O
 fn offsets(call: &Call, name: &str) -> Outcome<Vec<Vec<String>>> {
     let mut rows = Vec::new();
     for partition in partitions(call, name) {
-        let (start, lag) = progress(call, name, &partition)?
-            .map(|own| (own.start, own.lag))
-            .unzip();
-        let mut states = call.world().share_states().all();
-        let epoch = states.find(|(id, group, _)| ***group == *name && call.name_of(*id).as_ref() == Some(&partition));
-        let epoch = or_dash(start.and(epoch).map(|(.., epoch)| epoch));
+        let own = progress(call, name, &partition)?;
         rows.push(row(&[
             &name,
             &partition.topic,
             &partition.index,
-            &epoch,
-            &or_dash(start),
-            &or_dash(lag),
+            &or_dash(own.map(|own| own.leader_epoch)),
+            &or_dash(own.map(|own| own.start)),
+            &or_dash(own.map(|own| own.lag)),
         ]));
     }
     Ok(rows)

@@ -125,13 +125,6 @@ impl ShareStates {
         own.map(|(partition, _)| *partition)
     }
 
-    /// All partitions that have a state, each with its group and the leader epoch of the last write.
-    pub fn all(&self) -> impl Iterator<Item = (PartitionId, &GroupId, LeaderEpoch)> {
-        self.all
-            .iter()
-            .map(|((partition, group), state)| (*partition, group, state.leader_epoch))
-    }
-
     /// Sets start offsets, and deletes the state of partitions without one, as if the group had never read them. That
     /// creates a group that does not exist.
     pub(crate) fn alter(&mut self, group: &GroupId, offsets: &[(PartitionId, Option<Offset>)]) {
