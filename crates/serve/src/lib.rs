@@ -12,8 +12,8 @@
 //! - [`serve`] adds the ports, TLS, the wall clock, the HTTP API and the command under test. A [`TestCluster`] is the
 //!   same in the process of a Rust test.
 //!
-//! **Invariant:** the brokers of the engine decide. The gateway refuses only what is wrong with the bytes, or with a
-//! name that it cannot translate, and what is beyond its [`ServeLimits`].
+//! **Invariant:** the brokers of the engine decide. The gateway refuses only what is wrong with the bytes or the form
+//! of a request, a name that it cannot translate, and what is beyond its [`ServeLimits`].
 
 mod api;
 mod gateway;

@@ -148,31 +148,6 @@ impl ConfigSources<'_> {
         ConfigDefinition::of_groups().map(config).collect()
     }
 
-    /// The configs from a broker's file that clients and frameworks look up.
-    pub fn static_of_broker(self) -> Vec<DescribedConfig> {
-        const NAMES: [&str; 10] = [
-            "auto.create.topics.enable",
-            "default.replication.factor",
-            "group.initial.rebalance.delay.ms",
-            "num.partitions",
-            "offsets.topic.num.partitions",
-            "offsets.topic.replication.factor",
-            "replica.lag.time.max.ms",
-            "transaction.state.log.min.isr",
-            "transaction.state.log.num.partitions",
-            "transaction.state.log.replication.factor",
-        ];
-        let config = |setting: &Setting| {
-            let source = (
-                "STATIC_BROKER_CONFIG",
-                setting.name.to_owned(),
-                setting.read(self.setup),
-            );
-            DescribedConfig::new(setting.name, "", vec![source])
-        };
-        NAMES.into_iter().filter_map(Setting::find).map(config).collect()
-    }
-
     /// The configs of a broker that can be changed. Without an id, the defaults of the cluster.
     pub fn of_broker(self, broker: &str) -> Vec<DescribedConfig> {
         let config = |definition: ConfigDefinition| {

@@ -61,6 +61,8 @@ pub enum ForwardedRequest {
         partition: PartitionId,
         /// The new replicas, the preferred leader first. `None` cancels a reassignment.
         replicas: Option<Vec<BrokerId>>,
+        /// Whether the number of replicas may change (KIP-860).
+        allows_other_factor: bool,
     },
 }
 

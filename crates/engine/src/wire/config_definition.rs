@@ -186,7 +186,17 @@ impl ConfigDefinition {
     pub fn check(&self, name: &str, value: &str) -> Result<String, String> {
         let wrong = |shown: &str, why: &str| Err(format!("Invalid value {shown} for configuration {name}: {why}"));
         let (least, most) = self.bounds().unwrap_or_default();
+        let value = value.trim();
+        if let Some(plain) = without_exponent(value).filter(|_| self.kind == "DOUBLE") {
+            return self.check(name, &plain);
+        }
         let number = match self.kind {
+            "INT" if self.name == "compression.gzip.level" && value == "0" => {
+                return wrong(value, "Value must be between 1 and 9 or equal to -1");
+            }
+            "LIST" if !self.valid.is_empty() && !value.is_empty() && value.split(',').any(str::is_empty) => {
+                return Err(format!("Configuration '{name}' values must not be empty."));
+            }
             "INT" => value.parse::<i32>().ok().map(i64::from),
             "LONG" => value.parse().ok(),
             "DOUBLE" => rounded_outward(value),
@@ -228,6 +238,18 @@ impl ConfigDefinition {
             Some(number) => Ok(number.to_string()),
         }
     }
+}
+
+/// `0.015` for `1.5E-2`. `None` without an exponent, or with a large one.
+fn without_exponent(text: &str) -> Option<String> {
+    let (digits, exponent) = text.split_once(['e', 'E'])?;
+    let exponent: i8 = exponent.parse().ok()?;
+    rounded_outward(digits).filter(|number| *number >= 0)?;
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
+    let zeros = "0".repeat(exponent.unsigned_abs().into());
+    let mut plain = format!("{zeros}{whole}{fraction}{zeros}");
+    plain.insert((zeros.len() + whole.len()).checked_add_signed(exponent.into())?, '.');
+    Some(plain)
 }
 
 /// A decimal number, rounded away from zero.

@@ -78,7 +78,9 @@ pub(crate) use quorum::{
     FetchMetadataRequest, FetchMetadataResponse, QuorumEpochRequest, QuorumEpochResponse, VoteRequest, VoteResponse,
 };
 pub(crate) use quota_entity::QuotaEntity;
-pub use refusals::{check_minimum_with_elr, check_new_partitions, key_is_required, too_few_brokers};
+pub use refusals::{
+    check_minimum_with_elr, check_new_partitions, check_thread_count, key_is_required, too_few_brokers,
+};
 pub(crate) use schema::Compatibility;
 pub use schema::{Schema, SchemaField};
 pub use share::{

@@ -91,6 +91,31 @@ pub fn check_minimum_with_elr(broker: &str, is_removed: bool) -> Result<(), Admi
     Err(AdminRefusal::new(ErrorCode::InvalidConfig, message))
 }
 
+/// Checks a change of a broker's config from the value `now`. A pool of threads can at most be doubled or halved at
+/// once (`DynamicThreadPool.validateReconfiguration`).
+///
+/// # Errors
+/// Kafka's error and message.
+pub fn check_thread_count(name: &str, wanted: &str, now: &str) -> Result<(), AdminRefusal> {
+    const POOLS: [&str; 4] = [
+        "num.io.threads",
+        "num.replica.fetchers",
+        "num.recovery.threads.per.data.dir",
+        "background.threads",
+    ];
+    let now: u64 = now.parse().unwrap_or(1);
+    let rule = match wanted.trim().parse::<u64>().ok().filter(|_| POOLS.contains(&name)) {
+        Some(wanted) if wanted > now.saturating_mul(2) => "should not be greater than double",
+        Some(wanted @ 1..) if wanted < now / 2 => "should be at least half",
+        _ => return Ok(()),
+    };
+    let message = format!(
+        "Invalid value org.apache.kafka.common.config.ConfigException: Dynamic thread count update validation failed \
+         for {name}={wanted}, value {rule} the current value {now} for configuration Invalid dynamic configuration"
+    );
+    Err(AdminRefusal::new(ErrorCode::InvalidRequest, message))
+}
+
 /// The message of `StripedReplicaPlacer` for more replicas than brokers.
 pub fn too_few_brokers(copies: i64, brokers: usize) -> String {
     format!(

@@ -1,8 +1,8 @@
 //! DescribeAcls, CreateAcls and DeleteAcls.
 
 use super::context::{shared, text};
+use super::form::{Outcome, forward_all, invalid, refusal};
 use super::operations::{needing, operation_code};
-use super::topics::{forwarded, outcome};
 use super::{Call, Context};
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::create_acls_request::AclCreation;
@@ -15,9 +15,7 @@ use kafka_protocol::messages::{
     DescribeAclsResponse,
 };
 use kafka_protocol::protocol::StrBytes;
-use partitura_engine::wire::{
-    Acl, AclOperation, AdminApi, ExternalRequest, ForwardedRequest, PatternType, ResourceType,
-};
+use partitura_engine::wire::{Acl, AclOperation, AdminApi, ForwardedRequest, PatternType, ResourceType};
 use std::collections::BTreeMap;
 
 /// In a filter, this number fits each type, operation and permission.
@@ -27,11 +25,10 @@ const LITERAL: i8 = 3;
 const PREFIXED: i8 = 4;
 const DENY: i8 = 2;
 const ALLOW: i8 = 3;
+/// The highest type of resource, type of pattern, operation and permission.
+const HIGHEST: [i8; 4] = [7, PREFIXED, 15, ALLOW];
 /// The longest name, principal or host. Each ACL is in the metadata of each node.
 const LONGEST: usize = 1_000;
-
-/// An error code and its message.
-type Refusal = (i16, Option<StrBytes>);
 
 fn type_code(resource_type: ResourceType) -> i8 {
     resource_type as i8 + 2
@@ -45,12 +42,8 @@ fn permission_code(acl: &Acl) -> i8 {
     if acl.is_deny { DENY } else { ALLOW }
 }
 
-fn refusal(error: ResponseError, message: &str) -> Refusal {
-    (error.code(), Some(text(message)))
-}
-
 /// Checks that the cluster has ACLs, and that the client may make this call.
-fn admit(api: AdminApi, cx: &Context) -> Result<(), Refusal> {
+fn admit(api: AdminApi, cx: &Context) -> Result<(), Outcome> {
     if cx.permissions().is_none() {
         return Err(refusal(
             ResponseError::SecurityDisabled,
@@ -77,9 +70,23 @@ fn fits(filter: &DeleteAclsFilter, acl: &Acl) -> bool {
         && has(&filter.host_filter, &acl.host)
 }
 
-fn altering(acl: &Acl, is_added: bool) -> ExternalRequest {
+fn altering(acl: &Acl, is_added: bool) -> ForwardedRequest {
     let acl = Box::new(acl.clone());
-    forwarded(ForwardedRequest::AlterAcl { acl, is_added }, false)
+    ForwardedRequest::AlterAcl { acl, is_added }
+}
+
+/// Checks that each number of a filter is in the range from 1 to the highest one.
+fn check_filter(filter: &DeleteAclsFilter, highest: [i8; 4]) -> Result<(), Outcome> {
+    let numbers = [
+        filter.resource_type_filter,
+        filter.pattern_type_filter,
+        filter.operation,
+        filter.permission_type,
+    ];
+    let is_known = (numbers.into_iter().zip(highest)).all(|(number, highest)| (ANY..=highest).contains(&number));
+    is_known
+        .then_some(())
+        .ok_or_else(|| invalid("The filter has an unknown type or operation."))
 }
 
 pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> Call<DescribeAclsResponse> {
@@ -93,7 +100,7 @@ pub(super) fn describe(request: DescribeAclsRequest, _: &mut Context) -> Call<De
         .with_permission_type(request.permission_type);
     Call::new([], move |_, cx| {
         let response = DescribeAclsResponse::default();
-        if let Err((error, message)) = admit(AdminApi::DescribeAcls, cx) {
+        if let Err((error, message)) = admit(AdminApi::DescribeAcls, cx).and(check_filter(&filter, [i8::MAX; 4])) {
             return Ok(response.with_error_code(error).with_error_message(message));
         }
         let mut resources: BTreeMap<_, Vec<AclDescription>> = BTreeMap::new();
@@ -145,18 +152,24 @@ fn new_acl(wanted: &AclCreation) -> Option<Acl> {
 
 pub(super) fn create(request: CreateAclsRequest, cx: &mut Context) -> Call<CreateAclsResponse> {
     let admitted = admit(AdminApi::AlterAcls, cx);
-    let invalid = || refusal(ResponseError::InvalidRequest, "The ACL has an invalid field.");
-    let checked = |wanted| admitted.clone().and_then(|()| new_acl(wanted).ok_or_else(invalid));
-    let acls: Vec<_> = request.creations.iter().map(checked).collect();
-    let requests = Vec::from_iter(acls.iter().flatten().map(|acl| altering(acl, true)));
-    Call::new(requests, move |mut responses, _| {
-        let mut response = CreateAclsResponse::default();
-        for acl in acls {
-            let (error, message) = acl.map_or_else(Ok, |_| outcome(&mut responses))?;
-            let result = AclCreationResult::default().with_error_code(error);
-            response.results.push(result.with_error_message(message));
-        }
-        Ok(response)
+    let wrong = || invalid("An ACL has an invalid field.");
+    // The numbers that only a filter may have fail the whole request.
+    let is_filter = |own: &AclCreation| {
+        own.resource_pattern_type < LITERAL || own.resource_type.min(own.operation).min(own.permission_type) <= ANY
+    };
+    let has_filter = request.creations.iter().any(is_filter);
+    let changes = request.creations.iter().map(|wanted| {
+        admitted.clone()?;
+        let acl = new_acl(wanted).filter(|_| !has_filter).ok_or_else(wrong)?;
+        Ok(altering(&acl, true))
+    });
+    forward_all(changes, false, |outcomes, _| {
+        let result = |(error, message)| {
+            AclCreationResult::default()
+                .with_error_code(error)
+                .with_error_message(message)
+        };
+        CreateAclsResponse::default().with_results(outcomes.map(result).collect())
     })
 }
 
@@ -164,17 +177,18 @@ pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> Call<Delet
     let admitted = admit(AdminApi::AlterAcls, cx);
     // An ACL goes with the first filter that fits, so the answer is never longer than the list of all.
     let mut left = cx.world.authorizer().acls.to_vec();
-    left.retain(|_| admitted.is_ok());
-    let found = |filter| Vec::from_iter(left.extract_if(.., |acl| fits(filter, acl)));
-    let found: Vec<_> = request.filters.iter().map(found).collect();
-    let requests = Vec::from_iter(found.iter().flatten().map(|acl| altering(acl, false)));
-    Call::new(requests, move |mut responses, _| {
+    let found = |filter| {
+        admitted.clone().and(check_filter(filter, HIGHEST))?;
+        Ok(Vec::from_iter(left.extract_if(.., |acl| fits(filter, acl))))
+    };
+    let found: Vec<Result<_, Outcome>> = request.filters.iter().map(found).collect();
+    let changes = Vec::from_iter(found.iter().flatten().flatten().map(|acl| Ok(altering(acl, false))));
+    forward_all(changes, false, move |mut outcomes, _| {
         let mut response = DeleteAclsResponse::default();
         for acls in found {
             let mut result = DeleteAclsFilterResult::default();
-            (result.error_code, result.error_message) = admitted.clone().err().unwrap_or_default();
-            for acl in acls {
-                let (error, message) = outcome(&mut responses)?;
+            (result.error_code, result.error_message) = acls.as_ref().err().cloned().unwrap_or_default();
+            for (acl, (error, message)) in acls.into_iter().flatten().zip(&mut outcomes) {
                 result.matching_acls.push(
                     DeleteAclsMatchingAcl::default()
                         .with_error_code(error)
@@ -190,6 +204,6 @@ pub(super) fn delete(request: DeleteAclsRequest, cx: &mut Context) -> Call<Delet
             }
             response.filter_results.push(result);
         }
-        Ok(response)
+        response
     })
 }

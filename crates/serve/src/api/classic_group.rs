@@ -67,6 +67,16 @@ pub(super) fn join(request: JoinGroupRequest, cx: &mut Context) -> Call<JoinGrou
 }
 
 pub(super) fn sync(request: SyncGroupRequest, cx: &mut Context) -> Call<SyncGroupResponse> {
+    let is_inconsistent = match (&request.protocol_type, &request.protocol_name) {
+        (Some(kind), Some(name)) => cx.group(&request.group_id).is_some_and(|group| {
+            group.has_other_protocol(&request.member_id, request.generation_id.cast_unsigned(), kind, name)
+        }),
+        _ => cx.version >= 5,
+    };
+    if is_inconsistent {
+        let error = ErrorCode::InconsistentGroupProtocol as i16;
+        return Call::answered(SyncGroupResponse::default().with_error_code(error));
+    }
     let assignments = request.assignments.iter().map(|own| MemberAssignment {
         member: shared(&own.member_id),
         assignment: assignment(&own.assignment, cx),
@@ -119,7 +129,7 @@ pub(super) fn leave(request: LeaveGroupRequest, cx: &mut Context) -> Call<LeaveG
         let mut response = LeaveGroupResponse::default();
         for member in members {
             let error = next!(responses, LeaveGroup);
-            if cx.version < 3 || error.is_retriable() {
+            if cx.version < 3 || error.is_retriable() || error == ErrorCode::InvalidGroupId {
                 return Ok(LeaveGroupResponse::default().with_error_code(error as i16));
             }
             response.members.push(

@@ -2,9 +2,10 @@
 
 use super::config_resources::{BROKER, GROUP, TOPIC};
 use super::context::{shared, text};
-use super::topics::{forwarded, outcome};
-use super::{Call, Context};
+use super::form::{Change, Outcome, forward_all, invalid, refusal, repeated};
+use super::{Call, Context, broker_configs};
 use crate::ServeLimits;
+use kafka_protocol::ResponseError;
 use kafka_protocol::messages::describe_configs_request::DescribeConfigsResource;
 use kafka_protocol::messages::describe_configs_response::{
     DescribeConfigsResourceResult, DescribeConfigsResult, DescribeConfigsSynonym,
@@ -14,10 +15,16 @@ use kafka_protocol::messages::{
     IncrementalAlterConfigsRequest, IncrementalAlterConfigsResponse, alter_configs_response,
     incremental_alter_configs_response,
 };
-use partitura_engine::base::ErrorCode;
+use kafka_protocol::protocol::StrBytes;
 use partitura_engine::observe::{ConfigSources, DescribedConfig};
-use partitura_engine::wire::{AdminApi, ConfigChange, ConfigDefinition, ForwardedRequest, MetadataImage};
+use partitura_engine::setup::Setting;
+use partitura_engine::wire::{
+    AdminApi, ConfigChange, ConfigDefinition, ForwardedRequest, MetadataImage, check_topic_name,
+};
 use std::sync::Arc;
+
+/// The types of resources, with those of loggers and of client metrics, which Partitura lacks.
+const ALL_TYPES: [i8; 5] = [TOPIC, BROKER, 8, 16, GROUP];
 
 /// The controller refuses the resource of any other type.
 fn resource(kind: i8, name: &str) -> Arc<str> {
@@ -50,50 +57,96 @@ pub(super) fn topic_configs(topic: &str, image: &MetadataImage, cx: &Context) ->
     .of_topic(topic, &cx.node_id(cx.state.endpoint.broker).0.to_string())
 }
 
+/// Checks that a name is that of the answering broker, or empty for all. `expected` follows the id in the message.
+fn check_broker_id(name: &str, (subject, expected): (&str, &str), cx: &Context) -> Result<(), Outcome> {
+    let own = cx.node_id(cx.state.endpoint.broker).0;
+    match name.parse::<i32>() {
+        _ if name.is_empty() || name == own.to_string() => Ok(()),
+        Ok(_) => Err(invalid(&format!(
+            "Unexpected broker id, expected {own}{expected}, but received {name}"
+        ))),
+        Err(_) => Err(invalid(&format!("{subject} id must be an integer, but it is: {name}"))),
+    }
+}
+
+fn configs_of(kind: i8, name: &str, image: &MetadataImage, cx: &Context) -> Result<Vec<DescribedConfig>, Outcome> {
+    let (api, ..) = AdminApi::for_configs(&resource(kind, name));
+    cx.authorize(api, name).map_err(|error| (error as i16, None))?;
+    match kind {
+        TOPIC => {
+            let wrong = |why| {
+                refusal(
+                    ResponseError::InvalidTopicException,
+                    &format!("Topic name is invalid: {why}"),
+                )
+            };
+            check_topic_name(name).map_err(wrong)?;
+            image
+                .topic(name)
+                .ok_or((ResponseError::UnknownTopicOrPartition.code(), None))?;
+            Ok(topic_configs(name, image, cx))
+        }
+        BROKER => {
+            check_broker_id(name, ("Broker", " or empty string"), cx).map(|()| broker_configs::all(name, image, cx))
+        }
+        GROUP if name.is_empty() => Err(invalid("Group name must not be empty")),
+        GROUP => Ok(ConfigSources {
+            image,
+            setup: cx.world.setup(),
+        }
+        .of_group(name)),
+        _ => Err(invalid("Partitura has only the configs of topics, brokers and groups.")),
+    }
+}
+
 pub(super) fn describe(mut request: DescribeConfigsRequest, _: &mut Context) -> Call<DescribeConfigsResponse> {
     request.resources.truncate(ServeLimits::PARTS_OF_REQUEST);
+    // A broker has many configs, so one request does not get them more than a few times.
+    let mut brokers = 0;
+    request.resources.retain(|own| {
+        brokers += usize::from(own.resource_type == BROKER);
+        own.resource_type != BROKER || brokers <= 16
+    });
     Call::from_image(move |image, cx| {
+        let has_unknown_type = request
+            .resources
+            .iter()
+            .any(|own| !ALL_TYPES.contains(&own.resource_type));
         let result = |wanted: DescribeConfigsResource| {
-            let (name, sources) = (
-                wanted.resource_name.as_str(),
-                ConfigSources {
-                    image,
-                    setup: cx.world.setup(),
-                },
-            );
-            let (api, ..) = AdminApi::for_configs(&resource(wanted.resource_type, name));
-            let configs = match wanted.resource_type {
-                _ if let Err(error) = cx.authorize(api, name) => Err(error),
-                TOPIC if image.topic(name).is_none() => Err(ErrorCode::UnknownTopicOrPartition),
-                TOPIC => Ok(topic_configs(name, image, cx)),
-                BROKER => Ok([sources.of_broker(name), sources.static_of_broker()].concat()),
-                GROUP => Ok(sources.of_group(name)),
-                _ => Err(ErrorCode::InvalidRequest),
+            let (kind, keys) = (wanted.resource_type, wanted.configuration_keys.unwrap_or_default());
+            let configs = match has_unknown_type {
+                true => Err((ResponseError::InvalidRequest.code(), None)),
+                false => configs_of(kind, &wanted.resource_name, image, cx),
             };
-            let keys = wanted.configuration_keys.unwrap_or_default();
-            // The resource without a name has only the defaults that were set for all brokers.
-            let is_wanted = |config: &&DescribedConfig| {
-                (keys.is_empty() || keys.iter().any(|key| **key == config.name))
-                    && (!name.is_empty() || source_code(config.source()) == 3)
-            };
-            let described = configs
-                .iter()
-                .flatten()
-                .filter(is_wanted)
-                .map(|config| described(config, request.include_synonyms))
-                .collect();
-            DescribeConfigsResult::default()
-                .with_error_code(super::context::code(&configs))
-                .with_error_message(None)
-                .with_configs(described)
-                .with_resource_type(wanted.resource_type)
+            let is_wanted = |config: &&DescribedConfig| keys.is_empty() || keys.iter().any(|key| **key == config.name);
+            let described = configs.iter().flatten().filter(is_wanted).map(|config| {
+                described(kind, config, request.include_synonyms)
+                    .with_documentation(request.include_documentation.then(|| documentation(&config.name)))
+            });
+            let result = DescribeConfigsResult::default().with_configs(described.collect());
+            let (error, message) = configs.err().unwrap_or_default();
+            result
+                .with_error_code(error)
+                .with_error_message(message)
+                .with_resource_type(kind)
                 .with_resource_name(wanted.resource_name)
         };
         DescribeConfigsResponse::default().with_results(request.resources.into_iter().map(result).collect())
     })
 }
 
-fn described(config: &DescribedConfig, with_synonyms: bool) -> DescribeConfigsResourceResult {
+fn described(kind: i8, config: &DescribedConfig, with_synonyms: bool) -> DescribeConfigsResourceResult {
+    const TYPES: [&str; 9] = [
+        "BOOLEAN", "STRING", "INT", "SHORT", "LONG", "DOUBLE", "LIST", "CLASS", "PASSWORD",
+    ];
+    let mut others = ConfigDefinition::of_topics().chain(ConfigDefinition::of_groups());
+    let definition = match kind {
+        BROKER => broker_configs::definition(&config.name),
+        _ => others.find(|own| own.name == config.name).map(|own| (own.kind, true)),
+    };
+    let (type_name, is_dynamic) = definition.unwrap_or_default();
+    let is_sensitive = kind == BROKER && broker_configs::is_sensitive(&config.name);
+    let shown = |value: &str| (value != "null" && !is_sensitive).then(|| text(value));
     let synonyms = config
         .synonyms
         .iter()
@@ -102,106 +155,150 @@ fn described(config: &DescribedConfig, with_synonyms: bool) -> DescribeConfigsRe
             DescribeConfigsSynonym::default()
                 .with_source(source_code(source))
                 .with_name(text(name))
-                .with_value(Some(text(value)))
+                .with_value(shown(value))
         });
     DescribeConfigsResourceResult::default()
         .with_name(text(&config.name))
-        .with_value((config.value != "null").then(|| text(&config.value)))
+        .with_value(shown(&config.value))
+        .with_read_only(!is_dynamic)
+        .with_is_sensitive(is_sensitive)
         .with_config_source(source_code(config.source()))
         .with_synonyms(synonyms.collect())
-        .with_config_type(type_code(&config.name))
-        .with_documentation(None)
-}
-
-/// The number of a config's `ConfigType`; 0 if it is unknown.
-fn type_code(name: &str) -> i8 {
-    const TYPES: [&str; 9] = [
-        "BOOLEAN", "STRING", "INT", "SHORT", "LONG", "DOUBLE", "LIST", "CLASS", "PASSWORD",
-    ];
-    let own = ConfigDefinition::of_topics()
-        .chain(ConfigDefinition::of_groups())
-        .find(|own| own.name == name);
-    let definition = own.or_else(|| ConfigDefinition::of_brokers().find(|own| own.synonym() == name));
-    let place = definition.and_then(|definition| TYPES.iter().position(|kind| *kind == definition.kind));
-    place.map_or(0, |place| place as i8 + 1)
-}
-
-pub(super) fn alter(request: AlterConfigsRequest, _: &mut Context) -> Call<AlterConfigsResponse> {
-    let requests = request.resources.iter().map(|own| {
-        let changes = own.configs.iter().map(|config| {
-            (
-                shared(&config.name),
-                config
-                    .value
-                    .as_deref()
-                    .map_or(ConfigChange::Delete, |value| ConfigChange::Set(shared(value))),
-            )
-        });
-        let resource = resource(own.resource_type, &own.resource_name);
-        forwarded(
-            ForwardedRequest::AlterConfigs {
-                resource,
-                changes: changes.collect(),
-                replaces_all: true,
-            },
-            request.validate_only,
+        .with_config_type(
+            TYPES
+                .iter()
+                .position(|own| *own == type_name)
+                .map_or(0, |place| place as i8 + 1),
         )
-    });
-    Call::new(Vec::from_iter(requests), move |mut responses, _| {
-        let mut response = AlterConfigsResponse::default();
-        for own in request.resources {
-            let (error, message) = outcome(&mut responses)?;
-            let result = alter_configs_response::AlterConfigsResourceResponse::default()
-                .with_error_code(error)
-                .with_error_message(message);
-            response.responses.push(
-                result
-                    .with_resource_type(own.resource_type)
-                    .with_resource_name(own.resource_name),
-            );
+}
+
+/// The description of the setting that stands for a config.
+fn documentation(name: &str) -> StrBytes {
+    let of_topic = ConfigDefinition::from_synonym(name).map_or(name, |own| own.name);
+    let names = [
+        format!("log.{of_topic}"),
+        name.to_owned(),
+        of_topic.to_owned(),
+        format!("group.{name}"),
+    ];
+    // Clients have other configs with these names.
+    let of_clients = [Setting::REQUEST_TIMEOUT_MS.name, Setting::FETCH_MAX_BYTES.name];
+    let setting = names.iter().find_map(|name| Setting::find(name));
+    let about = setting
+        .filter(|own| !of_clients.contains(&own.name))
+        .map(|own| own.about);
+    about
+        .unwrap_or("Partitura has no setting for it. Most such configs have no effect here.")
+        .into()
+}
+
+/// The type and the name of a resource, and the name, the operation and the value of each of its changes.
+type Wanted<'r> = (i8, &'r str, Vec<(&'r str, i8, Option<&'r str>)>);
+
+/// The checks of the broker that gets the request (`ConfigAdminManager.preprocess`).
+fn alteration((kind, name, configs): &Wanted, replaces_all: bool, cx: &Context) -> Change {
+    let mut changes = Vec::new();
+    if !repeated(configs.iter().map(|(name, ..)| name)).is_empty() {
+        return Err(invalid("Error due to duplicate config keys"));
+    }
+    for &(name, operation, value) in configs {
+        let change = match (operation, value) {
+            (1, _) => ConfigChange::Delete,
+            (_, None) => return Err(invalid(&format!("Null value not supported for : {name}"))),
+            // No client can read it again, and it must not reach the journal.
+            (0, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
+                ConfigChange::Set("(hidden)".into())
+            }
+            (0, Some(value))
+                if *kind == GROUP
+                    && value.starts_with("by_duration:")
+                    && Setting::AUTO_OFFSET_RESET.canonical(value).is_err() =>
+            {
+                return Err((ResponseError::InvalidConfig.code(), None));
+            }
+            (0, Some(value)) => ConfigChange::Set(shared(value)),
+            (2 | 3, Some(_)) if *kind == BROKER && broker_configs::is_sensitive(name) => {
+                return Err((ResponseError::InvalidConfig.code(), None));
+            }
+            (2, Some(items)) => ConfigChange::Append(shared(items)),
+            (3, Some(items)) => ConfigChange::Subtract(shared(items)),
+            _ => return Err(invalid(&format!("Unknown operation {operation}"))),
+        };
+        changes.push((shared(name), change));
+    }
+    match *kind {
+        TOPIC if name.is_empty() => return Err(invalid("Default topic resources are not allowed.")),
+        GROUP if name.is_empty() => return Err(invalid("Default group resources are not allowed.")),
+        BROKER if cx.authorize(AdminApi::AlterClusterConfigs, "").is_ok() => {
+            check_broker_id(name, ("Node", ""), cx)?;
+            broker_configs::check(name, &changes, cx)?;
         }
-        Ok(response)
+        _ if !ALL_TYPES.contains(kind) => return Err(invalid(&format!("Unknown resource type {kind}"))),
+        _ => {}
+    }
+    Ok(ForwardedRequest::AlterConfigs {
+        resource: resource(*kind, name),
+        changes,
+        replaces_all,
+    })
+}
+
+fn alterations(wanted: &[Wanted], replaces_all: bool, cx: &Context) -> Vec<Change> {
+    let twice = repeated(wanted.iter().map(|(kind, name, _)| (*kind, *name)));
+    let change = |own: &Wanted| match twice.contains(&(own.0, own.1)) {
+        true => Err(invalid("Each resource must appear at most once.")),
+        false => alteration(own, replaces_all, cx),
+    };
+    wanted.iter().map(change).collect()
+}
+
+pub(super) fn alter(request: AlterConfigsRequest, cx: &mut Context) -> Call<AlterConfigsResponse> {
+    let wanted = request.resources.iter().map(|own| {
+        let configs = own
+            .configs
+            .iter()
+            .map(|config| (&*config.name, 0, config.value.as_deref()));
+        (own.resource_type, &*own.resource_name, configs.collect())
+    });
+    let changes = alterations(&Vec::from_iter(wanted), true, cx);
+    forward_all(changes, request.validate_only, move |outcomes, _| {
+        let results = request
+            .resources
+            .into_iter()
+            .zip(outcomes)
+            .map(|(own, (error, message))| {
+                alter_configs_response::AlterConfigsResourceResponse::default()
+                    .with_error_code(error)
+                    .with_error_message(message)
+                    .with_resource_type(own.resource_type)
+                    .with_resource_name(own.resource_name)
+            });
+        AlterConfigsResponse::default().with_responses(results.collect())
     })
 }
 
 pub(super) fn alter_incrementally(
     request: IncrementalAlterConfigsRequest,
-    _: &mut Context,
+    cx: &mut Context,
 ) -> Call<IncrementalAlterConfigsResponse> {
-    let requests = request.resources.iter().map(|own| {
-        let changes = own.configs.iter().map(|config| {
-            let value = shared(config.value.as_deref().unwrap_or_default());
-            let change = match config.config_operation {
-                1 => ConfigChange::Delete,
-                2 => ConfigChange::Append(value),
-                3 => ConfigChange::Subtract(value),
-                _ => ConfigChange::Set(value),
-            };
-            (shared(&config.name), change)
-        });
-        let resource = resource(own.resource_type, &own.resource_name);
-        forwarded(
-            ForwardedRequest::AlterConfigs {
-                resource,
-                changes: changes.collect(),
-                replaces_all: false,
-            },
-            request.validate_only,
-        )
+    let wanted = request.resources.iter().map(|own| {
+        let configs =
+            (own.configs.iter()).map(|config| (&*config.name, config.config_operation, config.value.as_deref()));
+        (own.resource_type, &*own.resource_name, configs.collect())
     });
-    Call::new(Vec::from_iter(requests), move |mut responses, _| {
-        let mut response = IncrementalAlterConfigsResponse::default();
-        for own in request.resources {
-            let (error, message) = outcome(&mut responses)?;
-            let result = incremental_alter_configs_response::AlterConfigsResourceResponse::default()
-                .with_error_code(error)
-                .with_error_message(message);
-            response.responses.push(
-                result
+    let changes = alterations(&Vec::from_iter(wanted), false, cx);
+    forward_all(changes, request.validate_only, move |outcomes, _| {
+        let results = request
+            .resources
+            .into_iter()
+            .zip(outcomes)
+            .map(|(own, (error, message))| {
+                incremental_alter_configs_response::AlterConfigsResourceResponse::default()
+                    .with_error_code(error)
+                    .with_error_message(message)
                     .with_resource_type(own.resource_type)
-                    .with_resource_name(own.resource_name),
-            );
-        }
-        Ok(response)
+                    .with_resource_name(own.resource_name)
+            });
+        IncrementalAlterConfigsResponse::default().with_responses(results.collect())
     })
 }

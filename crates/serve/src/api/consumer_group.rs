@@ -6,7 +6,6 @@ use kafka_protocol::ResponseError;
 use kafka_protocol::messages::consumer_group_heartbeat_response::{Assignment, TopicPartitions};
 use kafka_protocol::messages::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse};
 use partitura_engine::base::{ErrorCode, ServerAssignor, TopicId};
-use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::wire::{self, AdminApi, ExternalRequest};
 use regex::{Regex, RegexBuilder};
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,11 +28,9 @@ struct Subscribed {
 
 /// A pattern that must fit a whole name; `None` for an empty one.
 pub(super) fn whole_match(pattern: &str) -> Result<Option<Regex>, regex::Error> {
-    let whole = || {
-        RegexBuilder::new(&format!("^(?:{pattern})$"))
-            .size_limit(1 << 20)
-            .build()
-    };
+    let build = |pattern: &str| RegexBuilder::new(pattern).size_limit(1 << 20).build();
+    // The brackets around it must not make a wrong pattern right.
+    let whole = || build(pattern).and_then(|_| build(&format!("^(?:{pattern})$")));
     (!pattern.is_empty()).then(whole).transpose()
 }
 
@@ -61,11 +58,8 @@ fn subscription(
     if let Some(pattern) = &request.subscribed_topic_regex {
         own.pattern = whole_match(pattern)?;
     }
-    let fits = |name: &str| {
-        own.pattern.as_ref().is_some_and(|pattern| pattern.is_match(name))
-            && !is_internal_topic(name)
-            && !hidden.contains(name)
-    };
+    let fits =
+        |name: &str| own.pattern.as_ref().is_some_and(|pattern| pattern.is_match(name)) && !hidden.contains(name);
     let topics = cx
         .world
         .metadata()
@@ -75,6 +69,28 @@ fn subscription(
     let ids: Arc<[TopicId]> = topics.map(|(id, _)| *id).collect();
     let has_changed = std::mem::replace(&mut own.told, ids.clone()) != ids;
     Ok((is_said || has_changed).then_some(ids))
+}
+
+/// What is wrong with the form of a heartbeat (`throwIfConsumerGroupHeartbeatRequestIsInvalid`).
+fn mistake(request: &ConsumerGroupHeartbeatRequest) -> Option<&'static str> {
+    let is_blank = |text: Option<&str>| text.is_some_and(|text| text.trim().is_empty());
+    let has_subscription = request.subscribed_topic_names.is_some() || request.subscribed_topic_regex.is_some();
+    Some(match request.member_epoch {
+        _ if is_blank(Some(&request.member_id)) => "MemberId can't be empty.",
+        _ if is_blank(Some(&request.group_id)) => "GroupId can't be empty.",
+        _ if is_blank(request.instance_id.as_deref()) => "InstanceId can't be empty.",
+        _ if is_blank(request.rack_id.as_deref()) => "RackId can't be empty.",
+        0 if request.rebalance_timeout_ms == -1 => "RebalanceTimeoutMs must be provided in first request.",
+        0 if request.topic_partitions.as_ref().is_none_or(|owned| !owned.is_empty()) => {
+            "TopicPartitions must be empty when (re-)joining."
+        }
+        0 if !has_subscription => {
+            "Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when (re-)joining."
+        }
+        -2 if request.instance_id.is_none() => "InstanceId can't be null.",
+        ..-2 => "MemberEpoch is invalid.",
+        _ => return None,
+    })
 }
 
 /// Kafka would convert the group while it runs, unless `group.consumer.migration.policy` is `disabled`.
@@ -91,6 +107,9 @@ pub(super) fn heartbeat(
                 .with_error_message(Some(message.into())),
         )
     };
+    if let Some(message) = mistake(&request) {
+        return refused(ResponseError::InvalidRequest, message.to_owned());
+    }
     let subscription = match subscription(&request, cx) {
         Ok(subscription) => subscription,
         Err(error) => {
@@ -105,7 +124,10 @@ pub(super) fn heartbeat(
     if assignor == Some(None) {
         return refused(
             ResponseError::UnsupportedAssignor,
-            "The assignors are uniform and range.".to_owned(),
+            format!(
+                "ServerAssignor {:.100} is not supported. Supported assignors: uniform, range.",
+                request.server_assignor.as_deref().unwrap_or_default()
+            ),
         );
     }
     let owned = request

@@ -11,7 +11,9 @@ use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{BrokerId, ErrorCode, Limits, Micros, PartitionId, TopicId};
 use partitura_engine::log::Timestamp;
 use partitura_engine::server::broker::Replica;
+use partitura_engine::server::coordinator::Group;
 use partitura_engine::sim::World;
+use partitura_engine::wire::AdminApi;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use uuid::Uuid;
@@ -113,6 +115,15 @@ impl<'a> Context<'a> {
         known.sort_unstable();
         known.dedup();
         known
+    }
+
+    /// A group that the answering broker coordinates, if the client may describe it.
+    pub(super) fn group(&self, id: &str) -> Option<&'a Group> {
+        self.authorize(AdminApi::DescribeGroups, id).ok()?;
+        self.world
+            .broker_of(self.state.endpoint.broker)?
+            .coordinator()
+            .group(id)
     }
 
     pub(super) fn node_id(&self, broker: BrokerId) -> messages::BrokerId {

@@ -2,6 +2,7 @@
 
 use super::consumer_protocol::{assignment_bytes, subscription_bytes};
 use super::context::{by_topic, shared, text};
+use super::form::keep_last;
 use super::{Call, Context};
 use kafka_protocol::messages::delete_groups_response::DeletableGroupResult;
 use kafka_protocol::messages::describe_groups_response::{DescribedGroup, DescribedGroupMember};
@@ -21,7 +22,7 @@ pub(super) const CLIENT_HOST: &str = "/127.0.0.1";
 pub(super) fn list(request: ListGroupsRequest, _: &mut Context) -> Call<ListGroupsResponse> {
     Call::new([ExternalRequest::ListGroups], move |mut responses, _| {
         let passes = |filter: &[StrBytes], value: &str| {
-            filter.is_empty() || filter.iter().any(|one| one.eq_ignore_ascii_case(value))
+            filter.is_empty() || filter.iter().any(|one| one.trim().eq_ignore_ascii_case(value))
         };
         let groups = next!(responses, ListGroups).into_iter().filter_map(|group| {
             let kind = group.group_type();
@@ -60,33 +61,36 @@ pub(super) fn client_id(member: &MemberDescription, cx: &Context) -> StrBytes {
     }
 }
 
-fn not_found(group: &str) -> StrBytes {
+/// The message for a group that is not of that kind, or does not exist.
+fn not_found(group: &str, kind: &str, exists: bool) -> StrBytes {
     // A text on the wire is short.
-    format!("Group {} not found.", &group[..group.floor_char_boundary(1_000)]).into()
+    match exists {
+        true => format!("Group {group:.1000} is not a {kind} group.").into(),
+        false => format!("Group {group:.1000} not found.").into(),
+    }
 }
 
 pub(super) fn describe_classic(request: DescribeGroupsRequest, _: &mut Context) -> Call<DescribeGroupsResponse> {
     Call::new(describing(&request.groups), move |mut responses, cx| {
         let mut response = DescribeGroupsResponse::default();
         for id in request.groups {
-            let message = Some(not_found(&id));
+            let found = next!(responses, DescribeGroups);
+            let message = Some(not_found(&id, "classic", found.is_ok()));
             let described = DescribedGroup::default().with_group_id(id);
-            response
-                .groups
-                .push(match of_type(next!(responses, DescribeGroups), "classic") {
-                    Ok(group) => classic(&group, described, cx).with_authorized_operations(cx.operations(
-                        request.include_authorized_operations,
-                        ResourceType::Group,
-                        &group.group,
-                    )),
-                    // The error came with version 6 (KIP-1043).
-                    Err(ErrorCode::GroupIdNotFound) if cx.version < 6 => described.with_group_state("Dead".into()),
-                    Err(error @ ErrorCode::GroupIdNotFound) => described
-                        .with_group_state("Dead".into())
-                        .with_error_code(error as i16)
-                        .with_error_message(message),
-                    Err(error) => described.with_error_code(error as i16),
-                });
+            response.groups.push(match of_type(found, "classic") {
+                Ok(group) => classic(&group, described, cx).with_authorized_operations(cx.operations(
+                    request.include_authorized_operations,
+                    ResourceType::Group,
+                    &group.group,
+                )),
+                // The error came with version 6 (KIP-1043).
+                Err(ErrorCode::GroupIdNotFound) if cx.version < 6 => described.with_group_state("Dead".into()),
+                Err(error @ ErrorCode::GroupIdNotFound) => described
+                    .with_group_state("Dead".into())
+                    .with_error_code(error as i16)
+                    .with_error_message(message),
+                Err(error) => described.with_error_code(error as i16),
+            });
         }
         Ok(response)
     })
@@ -136,8 +140,10 @@ pub(super) fn visible(
     kind: &str,
     cx: &Context,
 ) -> Result<Box<GroupDescription>, (ErrorCode, Option<StrBytes>)> {
+    let message = not_found(id, kind, found.is_ok());
     match of_type(found, kind) {
-        Err(error) => Err((error, (error == ErrorCode::GroupIdNotFound).then(|| not_found(id)))),
+        _ if id.is_empty() => Err((ErrorCode::InvalidGroupId, None)),
+        Err(error) => Err((error, (error == ErrorCode::GroupIdNotFound).then_some(message))),
         Ok(group) if has_hidden_topic(&group, cx) => {
             Err((ErrorCode::TopicAuthorizationFailed, Some(HAS_HIDDEN_TOPIC.into())))
         }
@@ -200,7 +206,8 @@ fn consumer_member(member: &MemberDescription, cx: &Context) -> consumer::Member
         .with_member_type(1)
 }
 
-pub(super) fn delete(request: DeleteGroupsRequest, _: &mut Context) -> Call<DeleteGroupsResponse> {
+pub(super) fn delete(mut request: DeleteGroupsRequest, _: &mut Context) -> Call<DeleteGroupsResponse> {
+    keep_last(&mut request.groups_names, GroupId::clone);
     let deletions = Vec::from_iter(
         request
             .groups_names

@@ -1,6 +1,7 @@
 //! Fetch, ListOffsets and OffsetForLeaderEpoch.
 
 use super::context::{code, micros, optional, or_minus_one, shared};
+use super::form::keep_last_of_all;
 use super::{Call, Context};
 use crate::ServeLimits;
 use crate::records::write_entry;
@@ -20,15 +21,30 @@ use partitura_engine::wire::{
     self, EpochQuery, ExternalRequest, FetchedPartition, IsolationLevel, OffsetSpec, ServedBy,
 };
 
-fn isolation(level: i8) -> IsolationLevel {
-    if level == 1 {
-        IsolationLevel::ReadCommitted
-    } else {
-        IsolationLevel::ReadUncommitted
+fn isolation(level: i8) -> Result<IsolationLevel, String> {
+    match level {
+        0 => Ok(IsolationLevel::ReadUncommitted),
+        1 => Ok(IsolationLevel::ReadCommitted),
+        _ => Err(format!("Kafka has no isolation level {level}")),
     }
 }
 
 pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchResponse> {
+    let mut wanted = request.topics.iter().flat_map(|topic| &topic.partitions);
+    let isolation = match isolation(request.isolation_level) {
+        Ok(_) if request.max_bytes < 0 || wanted.any(|own| own.partition_max_bytes < 0) => {
+            return Call::closing("a fetch asks for a negative number of bytes".to_owned());
+        }
+        Ok(isolation) => isolation,
+        Err(why) => return Call::closing(why),
+    };
+    let lists = request
+        .topics
+        .iter_mut()
+        .map(|own| ((&own.topic, own.topic_id), &mut own.partitions));
+    keep_last_of_all(lists, |own| own.partition);
+    // Only a follower names a replica, and no real client is one.
+    let is_replica = request.replica_id.0 >= 0 || request.replica_state.replica_id.0 >= 0;
     // The session of an earlier connection is unlikely to have this id.
     let fresh_id = (cx.world.now() % i32::MAX as u64) as i32;
     let session = match cx.state.fetch_sessions.complete(&mut request, fresh_id) {
@@ -57,8 +73,8 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
     let fetch = wire::FetchRequest {
         replica: None,
         rack: Some(shared(&request.rack_id)).filter(|rack| !rack.is_empty()),
-        isolation: isolation(request.isolation_level),
-        max_wait_us: micros(request.max_wait_ms),
+        isolation,
+        max_wait_us: if is_replica { 0 } else { micros(request.max_wait_ms) },
         min_bytes: bytes(request.min_bytes),
         max_bytes: bytes(request.max_bytes).min(ServeLimits::FETCH_BYTES),
         partitions,
@@ -75,7 +91,7 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
                     .is_none_or(|id| cx.world.metadata().is_deleted(id));
             let own = topic.partitions.iter().zip(&mut results);
             let own = own.map(|(wanted, fetched)| {
-                Ok(partition_data(fetched, is_gone, cx)?.with_partition_index(wanted.partition))
+                Ok(partition_data(fetched, is_gone, is_replica, cx)?.with_partition_index(wanted.partition))
             });
             let partitions = own.collect::<Result<_, String>>()?;
             response.responses.push(
@@ -92,10 +108,16 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
     })
 }
 
-fn partition_data(fetched: &FetchedPartition, is_gone: bool, cx: &mut Context) -> Result<PartitionData, String> {
+fn partition_data(
+    fetched: &FetchedPartition,
+    is_gone: bool,
+    is_replica: bool,
+    cx: &mut Context,
+) -> Result<PartitionData, String> {
     let mut data = PartitionData::default().with_high_watermark(-1);
     data.error_code = match fetched.error {
         ErrorCode::UnknownTopicOrPartition if is_gone => ResponseError::UnknownTopicId.code(),
+        ErrorCode::None if is_replica => ErrorCode::NotLeaderOrFollower as i16,
         // Reading from a follower came with version 11 (KIP-392).
         ErrorCode::None | ErrorCode::OffsetOutOfRange if fetched.served_by == ServedBy::Follower && cx.version < 11 => {
             ErrorCode::NotLeaderOrFollower as i16
@@ -130,7 +152,28 @@ fn partition_data(fetched: &FetchedPartition, is_gone: bool, cx: &mut Context) -
         .with_records(Some(records.into())))
 }
 
-pub(super) fn list_offsets(request: ListOffsetsRequest, cx: &mut Context) -> Call<ListOffsetsResponse> {
+/// The first version of ListOffsets that has this timestamp. The negative ones have meanings of their own.
+fn first_version_with(timestamp: i64) -> i16 {
+    match timestamp {
+        -2.. => 1,
+        -3 => 7,
+        -4 => 8,
+        -5 => 9,
+        -6 => 11,
+        _ => i16::MAX,
+    }
+}
+
+pub(super) fn list_offsets(mut request: ListOffsetsRequest, cx: &mut Context) -> Call<ListOffsetsResponse> {
+    let isolation = match isolation(request.isolation_level) {
+        Ok(isolation) => isolation,
+        Err(why) => return Call::closing(why),
+    };
+    let lists = request
+        .topics
+        .iter_mut()
+        .map(|own| (own.name.clone(), &mut own.partitions));
+    let twice = keep_last_of_all(lists, |own| own.partition_index);
     let mut partitions = Vec::new();
     for topic in &request.topics {
         let id = cx.topic(&topic.name);
@@ -149,16 +192,18 @@ pub(super) fn list_offsets(request: ListOffsetsRequest, cx: &mut Context) -> Cal
             },
         }));
     }
-    let list = wire::ListOffsetsRequest {
-        isolation: isolation(request.isolation_level),
-        partitions,
-    };
+    let list = wire::ListOffsetsRequest { isolation, partitions };
     Call::new([ExternalRequest::ListOffsets(list)], move |mut responses, cx| {
         let mut results = next!(responses, ListOffsets).partitions.into_iter();
         let topics = request.topics.into_iter().map(|topic| {
             let partitions = topic.partitions.iter().zip(&mut results).map(|(wanted, listed)| {
-                ListOffsetsPartitionResponse::default()
-                    .with_partition_index(wanted.partition_index)
+                let result = ListOffsetsPartitionResponse::default().with_partition_index(wanted.partition_index);
+                if twice.contains(&(topic.name.clone(), wanted.partition_index)) {
+                    return result.with_error_code(ResponseError::InvalidRequest.code());
+                } else if cx.version < first_version_with(wanted.timestamp) {
+                    return result.with_error_code(ResponseError::UnsupportedVersion.code());
+                }
+                result
                     .with_error_code(match listed.error {
                         ErrorCode::OffsetNotAvailable if cx.version < 5 => ErrorCode::LeaderNotAvailable as i16,
                         error => error as i16,

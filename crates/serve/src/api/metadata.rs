@@ -6,7 +6,7 @@ use base64::Engine as _;
 use kafka_protocol::ResponseError;
 use kafka_protocol::messages::describe_cluster_response::DescribeClusterBroker;
 use kafka_protocol::messages::describe_topic_partitions_response::{
-    DescribeTopicPartitionsResponsePartition, DescribeTopicPartitionsResponseTopic,
+    Cursor, DescribeTopicPartitionsResponsePartition, DescribeTopicPartitionsResponseTopic,
 };
 use kafka_protocol::messages::find_coordinator_response::Coordinator;
 use kafka_protocol::messages::metadata_request::MetadataRequestTopic;
@@ -16,7 +16,7 @@ use kafka_protocol::messages::metadata_response::{
 use kafka_protocol::messages::{
     self, DescribeClusterRequest, DescribeClusterResponse, DescribeTopicPartitionsRequest,
     DescribeTopicPartitionsResponse, FindCoordinatorRequest, FindCoordinatorResponse, MetadataRequest,
-    MetadataResponse, TopicName,
+    MetadataResponse,
 };
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{BrokerId, ErrorCode, TopicId};
@@ -30,10 +30,24 @@ use std::collections::BTreeSet;
 pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<MetadataResponse> {
     // In version 0, an empty list asks for all topics.
     let mut wanted = request.topics.filter(|topics| cx.version > 0 || !topics.is_empty());
+    let has_id = |topic: &MetadataRequestTopic| !topic.topic_id.is_nil();
+    if let Some(topics) =
+        wanted.take_if(|topics| cx.version < 12 && topics.iter().any(|own| has_id(own) || own.name.is_none()))
+    {
+        let refused = topics.into_iter().map(|own| {
+            MetadataResponseTopic::default()
+                .with_error_code(ResponseError::InvalidRequest.code())
+                .with_topic_id(own.topic_id)
+                .with_name(Some(own.name.unwrap_or_default()))
+        });
+        return Call::answered(MetadataResponse::default().with_topics(refused.collect()));
+    }
+    // With one id in a request, Kafka overlooks the topics that have only a name.
+    let has_ids = wanted.iter().flatten().any(has_id);
     let mut seen = BTreeSet::new();
-    wanted
-        .iter_mut()
-        .for_each(|topics| topics.retain(|topic| seen.insert((topic.name.clone(), topic.topic_id))));
+    wanted.iter_mut().for_each(|topics| {
+        topics.retain(|topic| has_id(topic) == has_ids && seen.insert((topic.name.clone(), topic.topic_id)))
+    });
     let named = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
     let missing = named.filter(|name| request.allow_auto_topic_creation && cx.topic(name).is_none());
     let asked = ExternalRequest::TopicMetadata(missing.map(|name| shared(name)).collect());
@@ -148,7 +162,7 @@ fn wanted_topic(wanted: MetadataRequestTopic, image: &MetadataImage, cx: &Contex
             Some(id) => known_topic(id, image, cx),
             None => missing
                 .with_topic_id(wanted.topic_id)
-                .with_name((cx.version < 12).then(TopicName::default))
+                .with_name(None)
                 .with_error_code(error.code()),
         };
     }
@@ -189,18 +203,27 @@ fn known_topic(id: TopicId, image: &MetadataImage, cx: &Context) -> MetadataResp
         )
 }
 
-/// All partitions come in one response, so it never has a cursor.
+/// `max.request.partition.size.limit`.
+const MOST_DESCRIBED: i32 = 2_000;
+
+/// A response that is full has a cursor, with which the client asks for the rest (KIP-966).
 pub(super) fn describe_topic_partitions(
     request: DescribeTopicPartitionsRequest,
     _: &mut Context,
 ) -> Call<DescribeTopicPartitionsResponse> {
     Call::from_image(move |image, cx| {
         let mut names: BTreeSet<&str> = request.topics.iter().map(|topic| topic.name.as_str()).collect();
-        if names.is_empty() {
+        let (first, start) =
+            (request.cursor.as_ref()).map_or(("", 0), |own| (own.topic_name.as_str(), own.partition_index));
+        let is_invalid = start < 0 || request.cursor.is_some() && !names.is_empty() && !names.contains(first);
+        if names.is_empty() && !is_invalid {
             names.extend(image.topics.values().map(|topic| &*topic.name));
         }
         let topic = |name: &str| {
             let topic = DescribeTopicPartitionsResponseTopic::default().with_name(Some(text(name).into()));
+            if is_invalid {
+                return topic.with_error_code(ResponseError::InvalidRequest.code());
+            }
             let Some((id, _)) = image.topic(name) else {
                 return topic.with_error_code(missing_topic(name, image, cx));
             };
@@ -222,14 +245,35 @@ pub(super) fn describe_topic_partitions(
                 .with_is_internal(is_internal_topic(name))
                 .with_partitions(partitions.collect())
         };
-        DescribeTopicPartitionsResponse::default().with_topics(names.into_iter().map(topic).collect())
+        let mut response = DescribeTopicPartitionsResponse::default();
+        let mut room = request.response_partition_limit.clamp(1, MOST_DESCRIBED) as usize;
+        for name in names.into_iter().filter(|name| is_invalid || *name >= first) {
+            let mut topic = topic(name);
+            topic
+                .partitions
+                .retain(|own| name != first || own.partition_index >= start);
+            if let Some(next) = topic.partitions.get(room) {
+                let cursor = Cursor::default().with_topic_name(text(name).into());
+                response.next_cursor = Some(cursor.with_partition_index(next.partition_index));
+                topic.partitions.truncate(room);
+                response.topics.extend((room > 0).then_some(topic));
+                break;
+            }
+            room -= topic.partitions.len();
+            response.topics.push(topic);
+        }
+        response
     })
 }
 
 pub(super) fn describe_cluster(request: DescribeClusterRequest, _: &mut Context) -> Call<DescribeClusterResponse> {
     Call::from_image(move |image, cx| {
         if request.endpoint_type != 1 {
-            return DescribeClusterResponse::default().with_error_code(ResponseError::MismatchedEndpointType.code());
+            let error = match request.endpoint_type {
+                2 => ResponseError::MismatchedEndpointType,
+                _ => ResponseError::UnsupportedEndpointType,
+            };
+            return DescribeClusterResponse::default().with_error_code(error.code());
         }
         let listed = image
             .brokers

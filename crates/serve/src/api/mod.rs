@@ -14,6 +14,7 @@ macro_rules! next {
 }
 
 mod acls;
+mod broker_configs;
 mod classic_group;
 mod config_resources;
 mod configs;
@@ -25,6 +26,7 @@ mod describe_transactions;
 mod features;
 mod fetch;
 mod fetch_session;
+mod form;
 mod log_dirs;
 mod metadata;
 mod offsets;
@@ -94,6 +96,16 @@ impl<R> Call<R> {
         Self::new([], |_, _| Ok(response))
     }
 
+    /// A call that closes its connection. Kafka has no error of its own for such a request.
+    fn closing(why: String) -> Self {
+        Self {
+            requests: Vec::new(),
+            answer: Box::new(|_, _| Err(String::new())),
+            then_close: Some(why),
+            injected: None,
+        }
+    }
+
     /// A call that the broker's metadata answers.
     fn from_image(answer: impl FnOnce(&MetadataImage, &Context) -> R + 'static) -> Self {
         Self::new([ExternalRequest::Metadata], |mut responses, cx| {
@@ -157,7 +169,7 @@ apis! {
     DeleteGroups 0..=2 => describe_groups::delete,
     ElectLeaders 0..=2 => topics::elect_leaders,
     IncrementalAlterConfigs 0..=1 => configs::alter_incrementally,
-    AlterPartitionReassignments 0..=0 => topics::reassign,
+    AlterPartitionReassignments 0..=1 => topics::reassign,
     ListPartitionReassignments 0..=0 => topics::list_reassignments,
     OffsetDelete 0..=0 => offsets::delete,
     DescribeClientQuotas 0..=1 => quotas::describe,

@@ -98,12 +98,26 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<Off
         generation: optional(request.generation_id_or_member_epoch),
         offsets: Vec::new(),
     };
-    let requests = offsets.into_requests(commit).map(ExternalRequest::OffsetCommit);
-    Call::new(requests, move |mut responses, _| {
-        let mut error = 0;
+    // Only version 9 has the epoch of a member of KIP-848.
+    let is_too_old = cx.version < 9
+        && (cx.group(&request.group_id)).is_some_and(|group| {
+            group.uses_consumer_protocol() && group.members().any(|(_, id, _)| *id == commit.member)
+        });
+    let requests = offsets.into_requests(commit).filter(|_| !is_too_old);
+    Call::new(requests.map(ExternalRequest::OffsetCommit), move |mut responses, cx| {
+        let mut error = if is_too_old {
+            ErrorCode::UnsupportedVersion as i16
+        } else {
+            0
+        };
         for topic in &mut response.topics {
-            if responses.len() > 0 {
-                error = next!(responses, OffsetCommit).error as i16;
+            if responses.len() > 0 && !is_too_old {
+                error = match next!(responses, OffsetCommit).error {
+                    ErrorCode::IllegalGeneration if cx.version >= 9 && cx.group(&request.group_id).is_none() => {
+                        ErrorCode::GroupIdNotFound
+                    }
+                    error => error,
+                } as i16;
             }
             let passed = topic.partitions.iter_mut().filter(|own| own.error_code == 0);
             passed.for_each(|own| own.error_code = error);
@@ -116,9 +130,10 @@ pub(super) fn commit(request: OffsetCommitRequest, cx: &mut Context) -> Call<Off
 type Wanted = Option<Vec<(TopicName, Vec<i32>)>>;
 
 pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Call<OffsetFetchResponse> {
-    let groups: Vec<(GroupId, Wanted)> = if cx.version < 8 {
+    let groups: Vec<(GroupId, ErrorCode, Wanted)> = if cx.version < 8 {
         vec![(
             request.group_id,
+            ErrorCode::None,
             request
                 .topics
                 .map(|all| all.into_iter().map(|own| (own.name, own.partition_indexes)).collect()),
@@ -127,8 +142,16 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Call<Offse
         let groups = request.groups.into_iter();
         groups
             .map(|group| {
+                let is_named = group.member_id.is_some() || group.member_epoch >= 0;
+                let of_member = cx
+                    .group(&group.group_id)
+                    .filter(|_| is_named)
+                    .map_or(ErrorCode::None, |own| {
+                        own.check_fetching_member(group.member_id.as_deref().unwrap_or_default(), group.member_epoch)
+                    });
                 (
                     group.group_id,
+                    of_member,
                     group
                         .topics
                         .map(|all| all.into_iter().map(|own| (own.name, own.partition_indexes)).collect()),
@@ -136,11 +159,14 @@ pub(super) fn fetch(request: OffsetFetchRequest, cx: &mut Context) -> Call<Offse
             })
             .collect()
     };
-    let requests = Vec::from_iter(groups.iter().map(|(id, _)| ExternalRequest::OffsetFetch(shared(id))));
+    let requests = Vec::from_iter(groups.iter().map(|(id, ..)| ExternalRequest::OffsetFetch(shared(id))));
     Call::new(requests, move |mut responses, cx| {
         let mut response = OffsetFetchResponse::default();
-        for (id, wanted) in groups {
+        for (id, of_member, wanted) in groups {
             let mut found = next!(responses, OffsetFetch);
+            if found.error == ErrorCode::None {
+                found.error = of_member;
+            }
             found.unstable.retain(|_| request.require_stable);
             // Version 1 has errors only for partitions.
             let has_topics = found.error == ErrorCode::None || cx.version < 2;
@@ -230,13 +256,16 @@ pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Call<Off
                 .collect()
         })
         .collect();
+    // Without topics, the coordinator still looks for the group.
+    let ids = if ids.is_empty() { vec![Vec::new()] } else { ids };
     let deletions = Vec::from_iter(
         ids.iter()
             .map(|ids| ExternalRequest::OffsetDelete(Box::new((shared(&request.group_id), ids.clone())))),
     );
     Call::new(deletions, move |mut responses, _| {
         let mut response = OffsetDeleteResponse::default();
-        for (topic, ids) in request.topics.into_iter().zip(ids) {
+        let mut topics = request.topics.into_iter();
+        for ids in ids {
             let error = next!(responses, OffsetDelete);
             if !matches!(
                 error,
@@ -244,6 +273,7 @@ pub(super) fn delete(request: OffsetDeleteRequest, cx: &mut Context) -> Call<Off
             ) {
                 return Ok(OffsetDeleteResponse::default().with_error_code(error as i16));
             }
+            let Some(topic) = topics.next() else { break };
             let partitions = topic.partitions.iter().zip(ids).map(|(own, id)| {
                 let error = if id == UNKNOWN {
                     ErrorCode::UnknownTopicOrPartition

@@ -1,7 +1,10 @@
 //! The requests that create, change and delete topics and partitions.
 
 use super::configs::{source_code, topic_configs};
-use super::context::{by_topic, code, shared, text};
+use super::context::{by_topic, code, shared};
+use super::form::{
+    Change, Outcome, check_timeout, forward_all, invalid, keep_last, keep_last_of_all, outcome_of, refusal,
+};
 use super::operations::needing;
 use super::{Call, Context, Responses};
 use kafka_protocol::ResponseError;
@@ -12,6 +15,7 @@ use kafka_protocol::messages::create_partitions_response::CreatePartitionsTopicR
 use kafka_protocol::messages::create_topics_request::CreatableTopic as WantedTopic;
 use kafka_protocol::messages::create_topics_response::{CreatableTopicConfigs, CreatableTopicResult};
 use kafka_protocol::messages::delete_records_response::{DeleteRecordsPartitionResult, DeleteRecordsTopicResult};
+use kafka_protocol::messages::delete_topics_request::DeleteTopicState;
 use kafka_protocol::messages::delete_topics_response::DeletableTopicResult;
 use kafka_protocol::messages::elect_leaders_response::{PartitionResult, ReplicaElectionResult};
 use kafka_protocol::messages::list_partition_reassignments_response::{
@@ -23,55 +27,68 @@ use kafka_protocol::messages::{
     DeleteTopicsRequest, DeleteTopicsResponse, ElectLeadersRequest, ElectLeadersResponse,
     ListPartitionReassignmentsRequest, ListPartitionReassignmentsResponse, TopicName,
 };
-use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::ErrorCode;
 use partitura_engine::wire::{
-    AdminApi, AdminRefusal, CreatableTopic, Envelope, ExternalRequest, ForwardedRequest, check_topic_config,
+    AdminApi, AdminRefusal, CreatableTopic, Envelope, ExternalRequest, ForwardedRequest, check_new_partitions,
+    check_topic_config,
 };
+use std::collections::BTreeMap;
 
 pub(super) fn forwarded(request: ForwardedRequest, validate_only: bool) -> ExternalRequest {
     ExternalRequest::Envelope(Box::new(Envelope { request, validate_only }))
 }
 
 /// The error code and the message of the next forwarded request.
-pub(super) fn outcome(responses: &mut Responses) -> Result<(i16, Option<StrBytes>), String> {
+pub(super) fn outcome(responses: &mut Responses) -> Result<Outcome, String> {
     Ok(on_wire(next!(responses, Envelope)))
 }
 
 /// The error code and the message of a result.
-pub(super) fn on_wire(result: Result<(), AdminRefusal>) -> (i16, Option<StrBytes>) {
-    // A message can quote the request, and a text on the wire is short.
-    let shorten = |message: String| text(&message[..message.floor_char_boundary(1_000)]);
-    result.err().map_or((0, None), |refusal| {
-        (refusal.error as i16, refusal.message.map(shorten))
-    })
+pub(super) fn on_wire(result: Result<(), AdminRefusal>) -> Outcome {
+    result.err().map_or((0, None), outcome_of)
+}
+
+const NAME_TWICE: &str = "Duplicate topic name.";
+
+fn creation(topic: &mut WantedTopic, cx: &Context) -> Change {
+    let misplaced = |message: &str| Err(refusal(ResponseError::InvalidReplicaAssignment, message));
+    if let Some(index) = keep_last(&mut topic.assignments, |own| own.partition_index).first() {
+        return misplaced(&format!(
+            "Found multiple manual partition assignments for partition {index}"
+        ));
+    }
+    topic.assignments.sort_by_key(|own| own.partition_index);
+    if (topic.assignments.iter().zip(0..)).any(|(own, place)| own.partition_index != place) {
+        return misplaced("partitions should be a consecutive 0-based integer sequence");
+    }
+    keep_last(&mut topic.configs, |config| config.name.clone());
+    let configs = topic.configs.iter().map(|config| {
+        let message = || format!("Null value not supported for topic configs: {}", config.name);
+        let value = (config.value.as_ref()).ok_or_else(|| refusal(ResponseError::InvalidConfig, &message()))?;
+        Ok((shared(&config.name), shared(value)))
+    });
+    Ok(ForwardedRequest::CreateTopic(CreatableTopic {
+        name: shared(&topic.name),
+        partitions: (topic.num_partitions != -1).then(|| topic.num_partitions.clamp(0, u16::MAX.into()) as u16),
+        replication_factor: (topic.replication_factor != -1)
+            .then(|| topic.replication_factor.clamp(0, u8::MAX.into()) as u8),
+        replicas: Vec::from_iter(topic.assignments.iter().map(|own| cx.brokers(&own.broker_ids))),
+        configs: configs.collect::<Result<_, Outcome>>()?,
+    }))
 }
 
 pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Call<CreateTopicsResponse> {
-    let creations = request.topics.iter_mut().map(|topic| {
-        topic.assignments.sort_by_key(|own| own.partition_index);
-        let new = CreatableTopic {
-            name: shared(&topic.name),
-            partitions: (topic.num_partitions != -1).then(|| topic.num_partitions.clamp(0, u16::MAX.into()) as u16),
-            replication_factor: (topic.replication_factor != -1)
-                .then(|| topic.replication_factor.clamp(0, u8::MAX.into()) as u8),
-            replicas: topic
-                .assignments
-                .iter()
-                .map(|own| cx.brokers(&own.broker_ids))
-                .collect(),
-            configs: topic
-                .configs
-                .iter()
-                .filter_map(|config| Some((shared(&config.name), shared(config.value.as_ref()?))))
-                .collect(),
-        };
-        forwarded(ForwardedRequest::CreateTopic(new), request.validate_only)
-    });
-    Call::new(Vec::from_iter(creations), move |mut responses, cx| {
+    let twice = keep_last(&mut request.topics, |topic| topic.name.clone());
+    let creations = request
+        .topics
+        .iter_mut()
+        .map(|topic| match twice.contains(&topic.name) {
+            true => Err(invalid(NAME_TWICE)),
+            false => check_timeout(request.timeout_ms).and_then(|()| creation(topic, cx)),
+        });
+    forward_all(Vec::from_iter(creations), request.validate_only, move |outcomes, cx| {
         let mut response = CreateTopicsResponse::default();
-        for topic in request.topics {
-            let (error, message) = outcome(&mut responses)?;
+        for (topic, (error, message)) in request.topics.into_iter().zip(outcomes) {
             let mut result = CreatableTopicResult::default()
                 .with_error_code(error)
                 .with_error_message(message);
@@ -86,7 +103,7 @@ pub(super) fn create(mut request: CreateTopicsRequest, cx: &mut Context) -> Call
             }
             response.topics.push(result.with_name(topic.name));
         }
-        Ok(response)
+        response
     })
 }
 
@@ -130,75 +147,90 @@ fn with_details(result: CreatableTopicResult, wanted: &WantedTopic, cx: &Context
 }
 
 pub(super) fn delete(request: DeleteTopicsRequest, cx: &mut Context) -> Call<DeleteTopicsResponse> {
-    let named = request
-        .topic_names
-        .into_iter()
-        .map(|name| DeletableTopicResult::default().with_name(Some(name)));
-    let mut results: Vec<DeletableTopicResult> = named.collect();
-    for topic in request.topics {
-        let by_id = || {
-            cx.topic_with(topic.topic_id)
-                .filter(|id| cx.world.metadata().topics.contains_key(id))
-                .map(|id| cx.topic_name(id))
+    let named = request.topic_names.into_iter();
+    let mut topics = request.topics;
+    topics.extend(named.map(|name| DeleteTopicState::default().with_name(Some(name))));
+    let twice = keep_last(&mut topics, |topic| (topic.name.clone(), topic.topic_id));
+    let (mut results, mut deletions, mut places) = (Vec::new(), Vec::new(), BTreeMap::new());
+    for topic in topics {
+        let is_twice = twice.contains(&(topic.name.clone(), topic.topic_id));
+        let id = match &topic.name {
+            Some(name) => cx.topic(name),
+            None => (cx.topic_with(topic.topic_id)).filter(|id| cx.world.metadata().topics.contains_key(id)),
         };
-        results.push(
-            DeletableTopicResult::default()
-                .with_name(topic.name.or_else(by_id))
-                .with_topic_id(topic.topic_id),
-        );
-    }
-    for result in &mut results {
-        if let Some(id) = result.name.as_ref().and_then(|name| cx.topic(name)) {
-            result.topic_id = cx.uuid(id);
+        let name = topic.name.clone().or(id.map(|id| cx.topic_name(id)));
+        let deletion = match (&topic.name, topic.topic_id.is_nil()) {
+            (None, true) => Err(invalid("Neither topic name nor id were specified.")),
+            (Some(_), false) => Err(invalid("You may not specify both topic name and topic id.")),
+            (Some(_), true) if is_twice => Err(invalid(NAME_TWICE)),
+            (None, false) if is_twice => Err(invalid("Duplicate topic id.")),
+            _ => check_timeout(request.timeout_ms).and(match &name {
+                Some(name) => Ok(ForwardedRequest::DeleteTopic(shared(name))),
+                None => Err((ResponseError::UnknownTopicId.code(), None)),
+            }),
+        };
+        if let Ok(ForwardedRequest::DeleteTopic(name)) = &deletion
+            && let Some(place) = places.insert(name.clone(), deletions.len())
+        {
+            deletions[place] = Err(invalid(
+                "The provided topic name maps to an ID that was already supplied.",
+            ));
+            continue;
         }
+        let result = DeletableTopicResult::default().with_name(name);
+        results.push(result.with_topic_id(id.map_or(topic.topic_id, |id| cx.uuid(id))));
+        deletions.push(deletion);
     }
-    let names = results.iter().filter_map(|result| result.name.as_ref());
-    let deletions = Vec::from_iter(names.map(|name| forwarded(ForwardedRequest::DeleteTopic(shared(name)), false)));
-    Call::new(deletions, move |mut responses, _| {
-        for result in &mut results {
-            (result.error_code, result.error_message) = match result.name {
-                Some(_) => outcome(&mut responses)?,
-                None => (ResponseError::UnknownTopicId.code(), None),
-            };
+    forward_all(deletions, false, move |outcomes, _| {
+        for (result, outcome) in results.iter_mut().zip(outcomes) {
+            (result.error_code, result.error_message) = outcome;
         }
-        Ok(DeleteTopicsResponse::default().with_responses(results))
+        DeleteTopicsResponse::default().with_responses(results)
     })
 }
 
-pub(super) fn create_partitions(request: CreatePartitionsRequest, cx: &mut Context) -> Call<CreatePartitionsResponse> {
-    let requests = request.topics.iter().map(|topic| {
-        let replicas = topic
-            .assignments
-            .iter()
-            .flatten()
-            .map(|own| cx.brokers(&own.broker_ids))
-            .collect();
-        let count = topic.count.clamp(0, u16::MAX.into()) as u16;
-        forwarded(
-            ForwardedRequest::CreatePartitions {
-                topic: shared(&topic.name),
-                count,
-                replicas,
-            },
-            request.validate_only,
-        )
+pub(super) fn create_partitions(
+    mut request: CreatePartitionsRequest,
+    cx: &mut Context,
+) -> Call<CreatePartitionsResponse> {
+    let twice = keep_last(&mut request.topics, |topic| topic.name.clone());
+    let changes = request.topics.iter().map(|topic| {
+        if twice.contains(&topic.name) {
+            return Err(invalid(NAME_TWICE));
+        }
+        check_timeout(request.timeout_ms)?;
+        // The controller takes an empty list for none.
+        if topic.assignments.as_ref().is_some_and(Vec::is_empty)
+            && cx.authorize(AdminApi::CreatePartitions, &topic.name).is_ok()
+        {
+            check_new_partitions(&topic.name, topic.count.into(), Some(&[]), cx.world.metadata())
+                .map_err(outcome_of)?;
+        }
+        let lists = topic.assignments.iter().flatten();
+        Ok(ForwardedRequest::CreatePartitions {
+            topic: shared(&topic.name),
+            count: topic.count.clamp(0, u16::MAX.into()) as u16,
+            replicas: lists.map(|own| cx.brokers(&own.broker_ids)).collect(),
+        })
     });
-    Call::new(Vec::from_iter(requests), move |mut responses, _| {
-        let mut response = CreatePartitionsResponse::default();
-        for topic in request.topics {
-            let (error, message) = outcome(&mut responses)?;
-            response.results.push(
+    forward_all(Vec::from_iter(changes), request.validate_only, move |outcomes, _| {
+        let results = request
+            .topics
+            .into_iter()
+            .zip(outcomes)
+            .map(|(topic, (error, message))| {
                 CreatePartitionsTopicResult::default()
                     .with_name(topic.name)
                     .with_error_code(error)
-                    .with_error_message(message),
-            );
-        }
-        Ok(response)
+                    .with_error_message(message)
+            });
+        CreatePartitionsResponse::default().with_results(results.collect())
     })
 }
 
-pub(super) fn delete_records(request: DeleteRecordsRequest, cx: &mut Context) -> Call<DeleteRecordsResponse> {
+pub(super) fn delete_records(mut request: DeleteRecordsRequest, cx: &mut Context) -> Call<DeleteRecordsResponse> {
+    let lists = request.topics.iter_mut().map(|own| (&own.name, &mut own.partitions));
+    keep_last_of_all(lists, |own| own.partition_index);
     let all = request
         .topics
         .iter()
@@ -238,36 +270,46 @@ pub(super) fn elect_leaders(request: ElectLeadersRequest, cx: &mut Context) -> C
     let partitions = topics
         .iter()
         .flat_map(|(name, indexes)| indexes.iter().map(|index| cx.partition(cx.topic(name), *index)));
-    let elections = Vec::from_iter(
-        partitions.map(|partition| forwarded(ForwardedRequest::ElectLeader { partition, unclean }, false)),
-    );
-    Call::new(elections, move |mut responses, cx| {
-        let mut response = ElectLeadersResponse::default();
-        if let Err(error) = cx.authorize(AdminApi::ElectLeaders, "") {
-            // Version 0 has only the errors of partitions.
-            response.error_code = if cx.version > 0 { error as i16 } else { 0 };
-            // The answer must not list the cluster's topics.
-            if is_for_all {
-                return Ok(response);
-            }
-        }
-        for (name, indexes) in topics {
-            let mut result = ReplicaElectionResult::default().with_topic(name);
-            for index in indexes {
-                let (error, message) = outcome(&mut responses)?;
-                if !is_for_all || error != ErrorCode::ElectionNotNeeded as i16 {
-                    result.partition_result.push(
-                        PartitionResult::default()
-                            .with_partition_id(index)
-                            .with_error_code(error)
-                            .with_error_message(message),
-                    );
+    let checked = match request.election_type {
+        0 | 1 => check_timeout(request.timeout_ms),
+        other => Err(invalid(&format!("Unknown election type {other}"))),
+    };
+    let election = |partition| {
+        checked
+            .clone()
+            .map(|()| ForwardedRequest::ElectLeader { partition, unclean })
+    };
+    forward_all(
+        Vec::from_iter(partitions.map(election)),
+        false,
+        move |mut outcomes, cx| {
+            let mut response = ElectLeadersResponse::default();
+            let allowed = cx.authorize(AdminApi::ElectLeaders, "").map_err(|error| error as i16);
+            if let Err(error) = allowed.and(checked.map_err(|(error, _)| error)) {
+                // Version 0 has only the errors of partitions.
+                response.error_code = if cx.version > 0 { error } else { 0 };
+                // The answer must not list the cluster's topics.
+                if is_for_all {
+                    return response;
                 }
             }
-            response.replica_election_results.push(result);
-        }
-        Ok(response)
-    })
+            for (name, indexes) in topics {
+                let mut result = ReplicaElectionResult::default().with_topic(name);
+                for (index, (error, message)) in indexes.into_iter().zip(&mut outcomes) {
+                    if !is_for_all || error != ErrorCode::ElectionNotNeeded as i16 {
+                        result.partition_result.push(
+                            PartitionResult::default()
+                                .with_partition_id(index)
+                                .with_error_code(error)
+                                .with_error_message(message),
+                        );
+                    }
+                }
+                response.replica_election_results.push(result);
+            }
+            response
+        },
+    )
 }
 
 pub(super) fn reassign(
@@ -279,21 +321,22 @@ pub(super) fn reassign(
         .iter()
         .flat_map(|topic| topic.partitions.iter().map(move |own| (topic, own)));
     let moves = all.map(|(topic, own)| {
-        let (partition, replicas) = (
-            cx.partition(cx.topic(&topic.name), own.partition_index),
-            own.replicas.as_deref().map(|ids| cx.brokers(ids)),
-        );
-        forwarded(ForwardedRequest::Reassign { partition, replicas }, false)
+        check_timeout(request.timeout_ms).map(|()| ForwardedRequest::Reassign {
+            partition: cx.partition(cx.topic(&topic.name), own.partition_index),
+            replicas: own.replicas.as_deref().map(|ids| cx.brokers(ids)),
+            allows_other_factor: request.allow_replication_factor_change,
+        })
     });
-    Call::new(Vec::from_iter(moves), move |mut responses, cx| {
-        let mut response = AlterPartitionReassignmentsResponse::default().with_error_message(None);
+    forward_all(Vec::from_iter(moves), false, move |mut outcomes, cx| {
+        let mut response = AlterPartitionReassignmentsResponse::default()
+            .with_allow_replication_factor_change(request.allow_replication_factor_change);
+        (response.error_code, response.error_message) = check_timeout(request.timeout_ms).err().unwrap_or_default();
         if let Err(error) = cx.authorize(AdminApi::AlterPartitionReassignments, "") {
             (response.error_code, response.error_message) = (error as i16, Some(needing("ALTER").into()));
         }
         for topic in request.topics {
             let mut result = ReassignableTopicResponse::default().with_name(topic.name);
-            for own in topic.partitions {
-                let (error, message) = outcome(&mut responses)?;
+            for (own, (error, message)) in topic.partitions.into_iter().zip(&mut outcomes) {
                 result.partitions.push(
                     ReassignablePartitionResponse::default()
                         .with_partition_index(own.partition_index)
@@ -303,7 +346,7 @@ pub(super) fn reassign(
             }
             response.responses.push(result);
         }
-        Ok(response)
+        response
     })
 }
 

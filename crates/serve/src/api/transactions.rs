@@ -16,6 +16,7 @@ use kafka_protocol::messages::{
     TxnOffsetCommitResponse,
 };
 use partitura_engine::base::ErrorCode;
+use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::wire::{self, AclOperation, ExternalRequest, ResourceType, Transactional};
 
 /// From this version on, EndTxn and TxnOffsetCommit are those of `transaction.version` 2 (KIP-890).
@@ -48,7 +49,7 @@ fn numbers(error: ErrorCode, producer_id: u64, epoch: u16) -> (ProducerId, i16) 
     }
 }
 
-pub(super) fn init_producer_id(request: InitProducerIdRequest, _: &mut Context) -> Call<InitProducerIdResponse> {
+pub(super) fn init_producer_id(request: InitProducerIdRequest, cx: &mut Context) -> Call<InitProducerIdResponse> {
     let answer = |error, producer_id, epoch, cx: &Context| {
         let (producer_id, epoch) = numbers(error, producer_id, epoch);
         InitProducerIdResponse::default()
@@ -56,6 +57,9 @@ pub(super) fn init_producer_id(request: InitProducerIdRequest, _: &mut Context) 
             .with_producer_id(producer_id)
             .with_producer_epoch(epoch)
     };
+    if (request.producer_id.0 == -1) != (request.producer_epoch == -1) {
+        return Call::answered(answer(ErrorCode::InvalidRequest, 0, 0, cx));
+    }
     let Some(id) = request.transactional_id else {
         return Call::new([ExternalRequest::InitProducerId], move |mut responses, cx| {
             let given = next!(responses, InitProducerId);
@@ -98,7 +102,7 @@ pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Contex
         request.v3_and_below_producer_epoch,
         false,
     );
-    let are_known = !partitions.contains(&UNKNOWN);
+    let are_known = !partitions.contains(&UNKNOWN) && !topics.iter().any(|topic| is_internal_topic(&topic.name));
     let add = wire::AddPartitionsRequest {
         producer,
         partitions: partitions.clone(),
@@ -115,7 +119,9 @@ pub(super) fn add_partitions(request: AddPartitionsToTxnRequest, cx: &mut Contex
             let mut ids = partitions.into_iter();
             let topics = topics.into_iter().map(|topic| {
                 let results = topic.partitions.iter().zip(&mut ids).map(|(index, id)| {
-                    let error = if id == UNKNOWN {
+                    let error = if is_internal_topic(&topic.name) {
+                        ErrorCode::TopicAuthorizationFailed as i16
+                    } else if id == UNKNOWN {
                         ErrorCode::UnknownTopicOrPartition as i16
                     } else if error == ErrorCode::TopicAuthorizationFailed as i16 && may_write(&topic.name, cx) {
                         ResponseError::OperationNotAttempted.code()
@@ -199,7 +205,11 @@ pub(super) fn commit_offsets(request: TxnOffsetCommitRequest, cx: &mut Context) 
         let mut error = 0;
         for topic in &mut response.topics {
             if responses.len() > 0 {
-                error = code_in(next!(responses, TxnOffsetCommit), cx.version >= 4, false);
+                error = match next!(responses, TxnOffsetCommit) {
+                    // A producer does not know the errors of KIP-848.
+                    ErrorCode::StaleMemberEpoch => ErrorCode::IllegalGeneration as i16,
+                    error => code_in(error, cx.version >= 4, false),
+                };
             }
             let passed = topic.partitions.iter_mut().filter(|own| own.error_code == 0);
             passed.for_each(|own| own.error_code = error);

@@ -61,6 +61,9 @@ impl Unpacking {
             HeaderError::SeveralBatches => BatchRefusal::invalid("A write can have one batch for each partition."),
         });
         let (header, packed) = header?;
+        if header.base_offset != 0 {
+            return Err(BatchRefusal::invalid("The base offset of a new batch must be 0."));
+        }
         if header.has(BatchHeader::CONTROL) {
             return Err(BatchRefusal::invalid(
                 "Clients are not allowed to write control records.",

@@ -48,7 +48,14 @@ fn a_topic_cannot_shrink() {
         count: 1,
         assignments: None
     });
-    let response = Cluster::new(&[]).call(1, &with!(m::CreatePartitionsRequest { topics: [grown] }), 3);
+    let response = Cluster::new(&[]).call(
+        1,
+        &with!(m::CreatePartitionsRequest {
+            timeout_ms: 5_000,
+            topics: [grown]
+        }),
+        3,
+    );
     let message = response.unwrap().results.remove(0).error_message.unwrap();
     assert_eq!(message.as_str(), "Topic already has 1 partition(s).");
 }
@@ -136,6 +143,71 @@ fn a_broker_names_the_configs_of_its_file_and_the_types_of_the_others() {
         ],
         [5, 7]
     );
+}
+
+#[test]
+fn a_broker_lists_all_configs_of_kafka_and_hides_unknown_values() {
+    let mut cluster = Cluster::new(&[("log.cleaner.backoff.ms", "700")]);
+    assert_eq!(set(&mut cluster, (4, "1"), "plugin.token", "open-sesame"), "0 ");
+    cluster.wait_ms(600);
+    let resource = with!(m::describe_configs_request::DescribeConfigsResource {
+        resource_type: 4,
+        resource_name: "1"
+    });
+    let request = with!(m::DescribeConfigsRequest {
+        resources: [resource],
+        include_documentation: true
+    });
+    let configs = cluster.call(1, &request, 4).unwrap().results.remove(0).configs;
+    assert_eq!(configs.len(), 350 + 1);
+    assert!(configs.iter().all(|own| own.documentation.is_some()));
+    let named = |name: &str| configs.iter().find(|own| *own.name == *name).unwrap();
+    let values = ["log.cleaner.backoff.ms", "fetch.max.bytes", "node.id", "plugin.token"];
+    assert_eq!(
+        values.map(|name| named(name).value.as_deref()),
+        [Some("700"), Some("57671680"), Some("1"), None]
+    );
+    assert_eq!(
+        named("log.retention.ms").documentation.as_deref(),
+        Some(partitura_engine::setup::Setting::RETENTION_MS.about)
+    );
+    let journal = cluster.gateway.journal(0, u64::MAX).unwrap();
+    assert!(!String::from_utf8_lossy(&journal).contains("open-sesame"));
+}
+
+#[test]
+fn a_reassignment_can_insist_on_the_replication_factor() {
+    use m::alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
+    let partition = with!(ReassignablePartition {
+        replicas: vec![m::BrokerId(1)]
+    });
+    let moved = with!(ReassignableTopic {
+        name: topic(),
+        partitions: [partition]
+    });
+    let request = with!(m::AlterPartitionReassignmentsRequest { topics: [moved] });
+    let mut cluster = Cluster::new(&[]);
+    let errors = [false, true].map(|allows| {
+        let request = request.clone().with_allow_replication_factor_change(allows);
+        cluster.call(1, &request, 1).unwrap().responses[0].partitions[0].error_code
+    });
+    assert_eq!(errors, [38, 0]);
+}
+
+#[test]
+fn a_pattern_fits_an_internal_topic() {
+    let (mut cluster, group) = (Cluster::new(&[]), StrBytes::from("g"));
+    let coordinator = cluster.coordinator(0, &group);
+    let join = with!(m::ConsumerGroupHeartbeatRequest {
+        group_id: group,
+        member_id: "m",
+        rebalance_timeout_ms: 1_000,
+        subscribed_topic_regex: StrBytes::from("__consumer_.*"),
+        topic_partitions: Vec::new(),
+    });
+    let assignment = cluster.call(coordinator, &join, 1).unwrap().assignment.unwrap();
+    assert_eq!(assignment.topic_partitions.len(), 1);
+    cluster.finish();
 }
 
 #[test]

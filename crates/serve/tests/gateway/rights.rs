@@ -100,7 +100,7 @@ fn send(c: &mut Cluster, call: &str, request: &str) -> i16 {
         "LIST_GROUPS" | "DESCRIBE_CLUSTER" => 0,
         "DESCRIBE_TOPIC_PARTITIONS" => refusal(c, &with!(m::DescribeTopicPartitionsRequest { topics: [with!(m::describe_topic_partitions_request::TopicRequest { name: topic() })] }), 0),
         "CREATE_TOPICS" => refusal(c, &with!(m::CreateTopicsRequest { validate_only: true, topics: [with!(m::create_topics_request::CreatableTopic { name: name("u"), num_partitions: 1, replication_factor: 1i16 })] }), 7),
-        "DELETE_TOPICS" => refusal(c, &with!(m::DeleteTopicsRequest { topic_names: [name("u")] }), 5),
+        "DELETE_TOPICS" => refusal(c, &with!(m::DeleteTopicsRequest { timeout_ms: 5_000, topic_names: [name("u")] }), 5),
         "DELETE_RECORDS" => refusal(c, &with!(m::DeleteRecordsRequest { topics: [with!(m::delete_records_request::DeleteRecordsTopic { name: topic(), partitions: [Default::default()] })] }), 2),
         "LIST_OFFSETS" => refusal(c, &with!(m::ListOffsetsRequest { replica_id: -1, topics: [with!(m::list_offsets_request::ListOffsetsTopic { name: topic(), partitions: [Default::default()] })] }), 7),
         "DESCRIBE_CONFIGS" => refusal(c, &with!(m::DescribeConfigsRequest { resources: [with!(m::describe_configs_request::DescribeConfigsResource { resource_type: kind, resource_name: resource })] }), 4),

@@ -219,38 +219,15 @@ fn check_broker(call: &Call, id: &str, changes: &Fields) -> Outcome {
             .into());
     }
     listeners::check_level(id, changes)?;
-    check_threads(call, id, changes)?;
+    for config in broker_configs(call, id) {
+        let wanted = changes.get(&config.name).unwrap_or_default();
+        wire::check_thread_count(&config.name, wanted, &config.value)
+            .map_err(|refusal| Thrown::from_refusal(refusal).in_future())?;
+    }
     let has_elr = call.world().features().has(Feature::EligibleLeaders);
     let minimum = changes
         .iter()
         .find(|(name, _)| *name == Setting::MIN_INSYNC_REPLICAS.name && has_elr);
     let checked = minimum.map_or(Ok(()), |(_, value)| check_minimum_with_elr(id, value.is_none()));
     Ok(checked.map_err(|refusal| Thrown::from_refusal(refusal).in_future())?)
-}
-
-/// A pool of threads can at most be doubled or halved at once (`DynamicThreadPool.validateReconfiguration`).
-fn check_threads(call: &Call, id: &str, changes: &Fields) -> Outcome {
-    let pools = [
-        "num.io.threads",
-        "num.replica.fetchers",
-        "num.recovery.threads.per.data.dir",
-        "background.threads",
-    ];
-    for config in broker_configs(call, id)
-        .iter()
-        .filter(|config| pools.contains(&&*config.name))
-    {
-        let (name, now) = (&config.name, config.value.parse::<u64>().unwrap_or(1));
-        let (wanted, rule) = match changes.number(name) {
-            Some(wanted) if wanted > 2 * now => (wanted, "should not be greater than double"),
-            Some(wanted @ 1..) if wanted < now / 2 => (wanted, "should be at least half"),
-            _ => continue,
-        };
-        let cause = Thrown::config(&format!(
-            "Dynamic thread count update validation failed for {name}={wanted}, value {rule} the current value {now}"
-        ));
-        let message = format!("Invalid value {cause} for configuration Invalid dynamic configuration");
-        return Err(Thrown::api("InvalidRequest", &message).in_future().into());
-    }
-    Ok(())
 }

@@ -1,13 +1,14 @@
 //! The requests of administrators that brokers have forwarded (KIP-590, `ControllerApis`).
 
 use super::Controller;
+use super::configs::MINIMUM;
 use crate::base::{BrokerId, ErrorCode, Limits};
 use crate::node::{Ctx, NewTopic, ReplyTo};
 use crate::server::coordinator::is_internal_topic;
 use crate::wire::{
     AdminRefusal, AdminRequest, ConfigChange, ConfigDefinition, ConfigEntry, Configs, CreatableTopic, Envelope,
-    ForwardedRequest, ResponseBody, check_configs, check_minimum_with_elr, check_new_partitions, check_new_topic,
-    check_topic_config,
+    ForwardedRequest, PartitionState, ResponseBody, check_configs, check_minimum_with_elr, check_new_partitions,
+    check_new_topic, check_topic_config,
 };
 use std::sync::Arc;
 
@@ -61,8 +62,15 @@ impl Controller {
             ForwardedRequest::ElectLeader { partition, unclean } => {
                 return Ok(self.elect_among(&|id| id == *partition, *unclean, ctx)?);
             }
-            ForwardedRequest::Reassign { partition, replicas } => {
+            ForwardedRequest::Reassign {
+                partition,
+                replicas,
+                allows_other_factor,
+            } => {
                 self.check_registered(replicas.iter().flatten())?;
+                if !allows_other_factor && let Some(state) = self.image.partitions.get(partition) {
+                    check_same_factor(state, replicas.as_deref())?;
+                }
                 match (replicas, self.image.topics.get(&partition.topic)) {
                     (Some(replicas), Some(topic)) => AdminRequest::Reassign {
                         topic: topic.name.clone(),
@@ -81,8 +89,14 @@ impl Controller {
         check_new_topic(&topic.name, &self.image)?;
         check_not_internal(&topic.name)?;
         if !topic.replicas.is_empty() && (topic.partitions.is_some() || topic.replication_factor.is_some()) {
-            let message = "With a manual partition assignment, partitions and replication factor must be -1.";
+            let field = topic
+                .replication_factor
+                .map_or("numPartitions", |_| "replication factor");
+            let message = format!("A manual partition assignment was specified, but {field} was not set to -1.");
             return Err(AdminRefusal::new(ErrorCode::InvalidRequest, message));
+        } else if topic.replication_factor == Some(0) {
+            let message = "Replication factor must be larger than 0, or -1 to use the default value.";
+            return Err(AdminRefusal::new(ErrorCode::InvalidReplicationFactor, message));
         }
         if topic.replicas.iter().any(|list| list.len() != topic.replicas[0].len()) {
             return Err(ErrorCode::InvalidReplicaAssignment.into());
@@ -137,8 +151,15 @@ impl Controller {
         for (name, change) in changes {
             entries.push(entry(name, self.changed_value(resource, name, change)?));
         }
-        if let Some(broker) = resource.strip_prefix("brokers/") {
-            self.check_for_broker(broker, &entries)?;
+        if let Some(broker) = resource.strip_prefix("brokers/")
+            && self.keeps_eligible_leaders()
+        {
+            match entries.iter().find(|entry| *entry.name == *MINIMUM) {
+                Some(entry) => check_minimum_with_elr(broker, entry.value.is_none())?,
+                // The cluster always has a minimum, even if no entry says so.
+                None if replaces_all && broker.is_empty() => check_minimum_with_elr(broker, true)?,
+                None => {}
+            }
         }
         self.check_entries(&entries)?;
         self.alter_dynamic_configs(&entries, ctx)?;
@@ -168,7 +189,11 @@ impl Controller {
         };
         let list = ConfigDefinition::of_topics()
             .find(|definition| definition.kind == "LIST" && (definition.name == name || definition.synonym() == name))
-            .ok_or_else(|| AdminRefusal::new(ErrorCode::InvalidConfig, format!("{name} is not a list.")))?;
+            .ok_or_else(|| {
+                let verb = if adds { "APPEND" } else { "SUBTRACT" };
+                let message = format!("Can't {verb} to key {name} because its type is not LIST.");
+                AdminRefusal::new(ErrorCode::InvalidConfig, message)
+            })?;
         let before = self.image.configs.get(resource, name).unwrap_or(list.default);
         let mut all: Vec<&str> = before.split_terminator(',').collect();
         for item in items.split(',').map(str::trim) {
@@ -203,20 +228,6 @@ impl Controller {
         Err(AdminRefusal::new(ErrorCode::PolicyViolation, message))
     }
 
-    /// Kafka stores a name that it does not know, because a plugin may read it. Here nothing would.
-    fn check_for_broker(&self, broker: &str, entries: &[ConfigEntry]) -> Result<(), AdminRefusal> {
-        let is_dynamic = |name: &str| ConfigDefinition::of_brokers().any(|definition| definition.synonym() == name);
-        let set = entries.iter().filter(|entry| entry.value.is_some());
-        let fixed: Vec<&str> = set.map(|entry| &*entry.name).filter(|name| !is_dynamic(name)).collect();
-        if !fixed.is_empty() {
-            return Err(AdminRefusal::of_static_configs(&fixed.join(", ")));
-        }
-        match entries.iter().find(|entry| &*entry.name == "min.insync.replicas") {
-            Some(entry) if self.keeps_eligible_leaders() => check_minimum_with_elr(broker, entry.value.is_none()),
-            _ => Ok(()),
-        }
-    }
-
     fn check_registered<'a>(&self, mut brokers: impl Iterator<Item = &'a BrokerId>) -> Result<(), AdminRefusal> {
         match brokers.all(|broker| self.image.brokers.contains_key(broker)) {
             true => Ok(()),
@@ -236,6 +247,17 @@ impl Controller {
         };
         Err(AdminRefusal::new(ErrorCode::PolicyViolation, message))
     }
+}
+
+/// Checks that a reassignment, or its cancellation, keeps the number of replicas that a partition is to have (KIP-860).
+fn check_same_factor(state: &PartitionState, wanted: Option<&[BrokerId]>) -> Result<(), AdminRefusal> {
+    let now = state.replicas.len().saturating_sub(state.removing.len());
+    let then = wanted.map_or(state.replicas.len().saturating_sub(state.adding.len()), <[_]>::len);
+    if now == then {
+        return Ok(());
+    }
+    let message = format!("The replication factor is changed from {now} to {then}");
+    Err(AdminRefusal::new(ErrorCode::InvalidReplicationFactor, message))
 }
 
 /// Kafka lets an administrator do this, and then loses its groups or transactions.

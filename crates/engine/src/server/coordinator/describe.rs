@@ -1,7 +1,8 @@
-//! ListGroups, DescribeGroups and ConsumerGroupDescribe (`GroupMetadataManager.describeGroups`).
+//! ListGroups, DescribeGroups and ConsumerGroupDescribe (`GroupMetadataManager.describeGroups`), and the checks that
+//! only read a group.
 
 use super::group::{Group, Member};
-use crate::base::{Assignment, CONSUMER_PROTOCOL_TYPE, Subscription};
+use crate::base::{Assignment, CONSUMER_PROTOCOL_TYPE, ErrorCode, Subscription};
 use crate::wire::{GroupDescription, MemberDescription};
 
 impl Group {
@@ -38,5 +39,23 @@ impl Group {
             assignment_epoch: self.assignment_epoch(),
             members,
         }
+    }
+
+    /// Checks the member that an OffsetFetch names (`ConsumerGroup.validateOffsetFetch`). Only real clients name one.
+    pub fn check_fetching_member(&self, member: &str, epoch: i32) -> ErrorCode {
+        let Some(group) = &self.consumer_protocol else {
+            return ErrorCode::None;
+        };
+        match group.members().find(|own| *own.id == *member) {
+            None => ErrorCode::UnknownMemberId,
+            Some(own) if own.epoch != epoch => ErrorCode::StaleMemberEpoch,
+            Some(_) => ErrorCode::None,
+        }
+    }
+
+    /// Whether a member of this generation names another protocol than the group has (`validateSyncGroup`, KIP-559).
+    pub fn has_other_protocol(&self, member: &str, generation: u32, protocol_type: &str, name: &str) -> bool {
+        let is_current = generation == self.generation && self.members.iter().any(|own| *own.id == *member);
+        is_current && (*self.protocol_type != *protocol_type || self.protocol.as_deref() != Some(name))
     }
 }

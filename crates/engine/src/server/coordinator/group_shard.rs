@@ -47,7 +47,14 @@ impl Shard for GroupShard {
     fn on_request(&mut self, partition: PartitionId, reply_to: ReplyTo, body: RequestBody, turn: &mut Turn) {
         let Some((id, creates)) = group_of(&body) else { return };
         // Only offsets can have an empty group id, for the sake of old clients (`GroupCoordinatorService`).
-        if id.is_empty() && matches!(body, RequestBody::JoinGroup(_) | RequestBody::ConsumerGroupHeartbeat(_)) {
+        let may_be_empty = matches!(
+            body,
+            RequestBody::OffsetCommit(_)
+                | RequestBody::OffsetFetch(_)
+                | RequestBody::DescribeGroups(_)
+                | RequestBody::DeleteGroups(_)
+        );
+        if id.is_empty() && !may_be_empty {
             return turn.reply(reply_to, self.refusal(&body, ErrorCode::InvalidGroupId));
         }
         let place = self.all.iter().position(|group| group.id == *id);

@@ -273,7 +273,10 @@ impl TransactionShard {
     fn next_for(&mut self, id: &TransactionalId, body: &RequestBody, turn: &mut Turn) -> rules::Next {
         let entry = self.ids.get(id);
         let known = entry.and_then(|entry| entry.metadata.as_ref());
-        if matches!(body, RequestBody::InitTransactions(init) if init.timeout_us > self.config.max_timeout_us) {
+        let timeouts = 1..=self.config.max_timeout_us;
+        if id.is_empty() {
+            return Err(ErrorCode::InvalidRequest);
+        } else if matches!(body, RequestBody::InitTransactions(init) if !timeouts.contains(&init.timeout_us)) {
             return Err(ErrorCode::InvalidTransactionTimeout);
         } else if entry.is_some_and(|entry| entry.is_writing) || known.is_some_and(|known| known.decision().is_some()) {
             return Err(ErrorCode::ConcurrentTransactions);

@@ -1,0 +1,158 @@
+//! All configs of a broker of Kafka 4.4.0 (`KafkaConfig`), and the checks of a change (`DynamicBrokerConfig`).
+
+use super::Context;
+use super::form::{Outcome, invalid, outcome_of};
+use partitura_engine::observe::{ConfigSources, DescribedConfig};
+use partitura_engine::server::broker::log_dir;
+use partitura_engine::setup::{Scope, Setting};
+use partitura_engine::wire::{AdminRefusal, ConfigChange, ConfigDefinition, MetadataImage, check_thread_count};
+use std::collections::BTreeMap;
+use std::sync::{Arc, LazyLock};
+
+const STATIC: &str = "STATIC_BROKER_CONFIG";
+/// Kafka stores these, but lists them only where they are set.
+const UNLISTED: [&str; 3] = [".throttled.rate", ".offload.enable", ".dirs.io.max.bytes.per.second"];
+
+/// A line of `broker_configs.txt`, which has the configs that [`ConfigDefinition::of_brokers`] lacks, as DescribeConfigs
+/// shows them: name, type, default (`_` if it is empty), and `dynamic` if a running broker takes a change.
+struct Listed {
+    name: &'static str,
+    kind: &'static str,
+    default: &'static str,
+    is_dynamic: bool,
+}
+
+fn table() -> impl Iterator<Item = Listed> {
+    include_str!("broker_configs.txt").lines().map(|line| {
+        let mut fields = line.split(' ').map(|field| if field == "_" { "" } else { field });
+        let [name, kind, default, dynamic] = [(); 4].map(|()| fields.next().unwrap_or_default());
+        Listed {
+            name,
+            kind,
+            default,
+            is_dynamic: !dynamic.is_empty(),
+        }
+    })
+}
+
+/// The `ConfigDef.Type` of a config, and whether it can be changed. `None` for a name that Kafka does not know.
+pub(super) fn definition(name: &str) -> Option<(&'static str, bool)> {
+    static ALL: LazyLock<BTreeMap<String, (&str, bool)>> = LazyLock::new(|| {
+        let of_engine = ConfigDefinition::of_brokers().map(|own| (own.synonym(), (own.kind, true)));
+        let listed = table().map(|own| (own.name.to_owned(), (own.kind, own.is_dynamic)));
+        of_engine.chain(listed).collect()
+    });
+    ALL.get(name).copied()
+}
+
+/// Kafka hides the value of a password, and that of a name which it does not know.
+pub(super) fn is_sensitive(name: &str) -> bool {
+    definition(name).is_none_or(|(kind, _)| kind == "PASSWORD")
+}
+
+/// What the file of the answering broker would have.
+fn static_value(name: &str, image: &MetadataImage, cx: &Context) -> Option<String> {
+    let (broker, setup) = (cx.state.endpoint.broker, cx.world.setup());
+    match name {
+        "node.id" | "broker.id" => Some(cx.node_id(broker).0.to_string()),
+        "broker.rack" => Some(image.brokers.get(&broker)?.rack.as_deref()?.to_owned()),
+        "log.dirs" => Some(log_dir(cx.node_id(broker).0)),
+        "listeners" | "advertised.listeners" => Some(format!("PLAINTEXT://{}:{}", cx.host(), cx.port(broker))),
+        "process.roles" => Some(Setting::PROCESS_ROLES.read(setup)).map(|roles| match &*roles {
+            "controller" => "broker".to_owned(),
+            _ => roles,
+        }),
+        "authorizer.class.name" => cx
+            .permissions()
+            .map(|_| "org.apache.kafka.metadata.authorizer.StandardAuthorizer".to_owned()),
+        // A setting of topics or groups with such a name is one of their clients.
+        _ => Setting::find(name)
+            .filter(|setting| setting.scope() == Scope::Run)
+            .and_then(|setting| Some(setting.read(setup)).filter(|value| *value != setting.default())),
+    }
+}
+
+/// The configs of the answering broker, whose id is `id`. Without an id, those that were set for all brokers.
+pub(super) fn all(id: &str, image: &MetadataImage, cx: &Context) -> Vec<DescribedConfig> {
+    let setup = cx.world.setup();
+    let mut configs = ConfigSources { image, setup }.of_broker(id);
+    let without_value = |name: &str| DescribedConfig {
+        name: name.to_owned(),
+        value: "null".to_owned(),
+        synonyms: Vec::new(),
+    };
+    let stored = [
+        ("DYNAMIC_BROKER_CONFIG", format!("brokers/{id}")),
+        ("DYNAMIC_DEFAULT_BROKER_CONFIG", "brokers/".to_owned()),
+    ];
+    let stored = &stored[usize::from(id.is_empty())..];
+    let mut others = Vec::from_iter(table().map(|own| (own.name, own.default)));
+    for (name, _) in stored.iter().flat_map(|(_, resource)| image.configs.of(resource)) {
+        if definition(name).is_none() && others.iter().all(|(other, _)| *other != name) {
+            others.push((name, "null"));
+        }
+    }
+    for (name, default) in others {
+        let set = stored
+            .iter()
+            .map(|(source, resource)| (*source, image.configs.get(resource, name)));
+        let all = set.chain([("DEFAULT_CONFIG", Some(default).filter(|value| *value != "null"))]);
+        let synonyms = all.filter_map(|(source, value)| Some((source, name.to_owned(), value?.to_owned())));
+        configs.push(DescribedConfig {
+            synonyms: synonyms.collect(),
+            ..without_value(name)
+        });
+    }
+    for config in &mut configs {
+        let (name, synonyms) = (&config.name, &mut config.synonyms);
+        let place = synonyms.partition_point(|(source, ..)| source.starts_with("DYNAMIC"));
+        if let Some(value) = static_value(name, image, cx)
+            && synonyms.get(place).is_none_or(|(source, ..)| *source != STATIC)
+        {
+            synonyms.insert(place, (STATIC, name.clone(), value));
+        }
+        match synonyms.first() {
+            Some((_, own, value)) if own == name => config.value.clone_from(value),
+            _ => *config = without_value(name),
+        }
+    }
+    configs.retain(|config| match id {
+        "" => config.source().starts_with("DYNAMIC"),
+        _ => !config.is_default() || !UNLISTED.iter().any(|end| config.name.ends_with(end)),
+    });
+    configs
+}
+
+/// Checks the new values for the answering broker, or for all if `id` is empty. The controller checks the rest.
+pub(super) fn check(id: &str, changes: &[(Arc<str>, ConfigChange)], cx: &Context) -> Result<(), Outcome> {
+    let set = changes.iter().filter(|(_, change)| *change != ConfigChange::Delete);
+    let those = |is_wrong: &dyn Fn(&str) -> bool| {
+        let names = Vec::from_iter(set.clone().map(|(name, _)| &**name).filter(|name| is_wrong(name)));
+        (!names.is_empty()).then(|| names.join(", "))
+    };
+    let is_of_store = |name: &str| {
+        ["ssl.key.", "ssl.keystore.", "ssl.truststore."]
+            .iter()
+            .any(|start| name.starts_with(start))
+    };
+    let of_security = Vec::from_iter(table().filter(|own| own.is_dynamic).map(|own| own.name));
+    let is_of_one =
+        |name: &str| of_security.contains(&name) || name.starts_with("listener.name.") && name.contains(".ssl.");
+    if let Some(names) = those(&|name| definition(name).is_some_and(|(_, is_dynamic)| !is_dynamic)) {
+        return Err(outcome_of(AdminRefusal::of_static_configs(&names)));
+    } else if let Some(names) = those(&is_of_store) {
+        let start = "These security configs can be dynamically updated only per-listener using the listener prefix";
+        return Err(invalid(&format!("{start}: [{names}]")));
+    } else if let Some(names) = those(&is_of_one).filter(|_| id.is_empty()) {
+        let start = "Cannot update these configs at default cluster level, broker id must be specified";
+        return Err(invalid(&format!("{start}: [{names}]")));
+    }
+    let (image, setup) = (cx.world.metadata(), cx.world.setup());
+    let now = ConfigSources { image, setup }.of_broker(id);
+    for (name, change) in changes {
+        if let (ConfigChange::Set(value), Some(now)) = (change, now.iter().find(|own| *own.name == **name)) {
+            check_thread_count(name, value, &now.value).map_err(outcome_of)?;
+        }
+    }
+    Ok(())
+}
