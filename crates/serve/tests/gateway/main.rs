@@ -14,3 +14,4 @@ mod share;
 mod sign_in;
 mod test_cluster;
 mod verdict;
+mod wrong_input;
