@@ -14,13 +14,14 @@ pub(super) const BROKER: i8 = 4;
 const BROKER_LOGGER: i8 = 8;
 const CLIENT_METRICS: i8 = 16;
 pub(super) const GROUP: i8 = 32;
+pub(super) const ALL_TYPES: [i8; 5] = [TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP];
 
 pub(super) fn list(request: ListConfigResourcesRequest, _: &mut Context) -> Call<ListConfigResourcesResponse> {
     Call::from_image(move |image, cx| {
         let (response, types) = (ListConfigResourcesResponse::default(), &request.resource_types);
         if let Err(error) = cx.authorize(AdminApi::DescribeClusterConfigs, "") {
             return response.with_error_code(error as i16);
-        } else if !(types.iter()).all(|kind| [TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP].contains(kind)) {
+        } else if !(types.iter()).all(|kind| ALL_TYPES.contains(kind)) {
             return response.with_error_code(ErrorCode::UnsupportedVersion as i16);
         }
         let groups = image

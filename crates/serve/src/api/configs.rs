@@ -1,6 +1,6 @@
 //! DescribeConfigs, AlterConfigs and IncrementalAlterConfigs.
 
-use super::config_resources::{BROKER, GROUP, TOPIC};
+use super::config_resources::{ALL_TYPES, BROKER, GROUP, TOPIC};
 use super::context::{shared, text};
 use super::form::{Change, Outcome, forward_all, invalid, refusal, repeated};
 use super::{Call, Context, broker_configs};
@@ -22,9 +22,6 @@ use partitura_engine::wire::{
     AdminApi, ConfigChange, ConfigDefinition, ForwardedRequest, MetadataImage, check_topic_name,
 };
 use std::sync::Arc;
-
-/// The types of resources, with those of loggers and of client metrics, which Partitura lacks.
-const ALL_TYPES: [i8; 5] = [TOPIC, BROKER, 8, 16, GROUP];
 
 /// The controller refuses the resource of any other type.
 fn resource(kind: i8, name: &str) -> Arc<str> {

@@ -1,6 +1,7 @@
 //! DescribeLogDirs and AlterReplicaLogDirs. `kafka-reassign-partitions` asks for the first before it moves anything.
 
 use super::context::{code, text};
+use super::form::keep_last_of_all;
 use super::{Call, Context};
 use kafka_protocol::messages::alter_replica_log_dirs_response::{
     AlterReplicaLogDirPartitionResult, AlterReplicaLogDirTopicResult,
@@ -48,7 +49,9 @@ pub(super) fn describe(request: DescribeLogDirsRequest, _: &mut Context) -> Call
 }
 
 /// A broker has one folder, so a replica is where it should be, or cannot get there.
-pub(super) fn alter(request: AlterReplicaLogDirsRequest, _: &mut Context) -> Call<AlterReplicaLogDirsResponse> {
+pub(super) fn alter(mut request: AlterReplicaLogDirsRequest, _: &mut Context) -> Call<AlterReplicaLogDirsResponse> {
+    let topics = request.dirs.iter_mut().flat_map(|dir| &mut dir.topics);
+    keep_last_of_all(topics.map(|own| (&own.name, &mut own.partitions)), |index| *index);
     Call::new([], move |_, cx| {
         let check = |path: &str, topic: &str, index| {
             cx.authorize(AdminApi::AlterReplicaLogDirs, "")?;

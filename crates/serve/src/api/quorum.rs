@@ -16,10 +16,11 @@ pub(super) fn describe(request: DescribeQuorumRequest, _: &mut Context) -> Call<
         if let Err(error) = cx.authorize(AdminApi::DescribeMetadataQuorum, "") {
             return Ok(response.with_error_code(error as i16));
         }
+        let is_alone = matches!(&request.topics[..], [only] if only.partitions.len() == 1);
         let topics = request.topics.into_iter().map(|topic| {
             let partitions = topic.partitions.iter().map(|own| {
                 let found = match (topic.topic_name.as_str(), own.partition_index) {
-                    (METADATA_TOPIC, 0) => metadata_log(cx).ok_or(ErrorCode::NotLeaderOrFollower),
+                    (METADATA_TOPIC, 0) if is_alone => metadata_log(cx).ok_or(ErrorCode::NotLeaderOrFollower),
                     _ => Err(ErrorCode::UnknownTopicOrPartition),
                 };
                 let refused = |error| PartitionData::default().with_error_code(error as i16);

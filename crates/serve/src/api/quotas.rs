@@ -1,7 +1,8 @@
 //! DescribeClientQuotas and AlterClientQuotas (KIP-546). The engine keeps a quota as a config of `users/a/clients/b`.
 
 use super::context::{shared, text};
-use super::topics::{forwarded, on_wire, outcome};
+use super::form::{forward_all, keep_last, outcome_of};
+use super::topics::on_wire;
 use super::{Call, Context};
 use kafka_protocol::messages::{
     AlterClientQuotasRequest, AlterClientQuotasResponse, DescribeClientQuotasRequest, DescribeClientQuotasResponse,
@@ -138,6 +139,15 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
     {
         return invalid(format!("The key {} is no quota, or is there twice.", op.key));
     }
+    // These are whole numbers in Kafka, although the wire has a double.
+    let is_wrong = |op: &asked::OpData| match op.key.as_str() {
+        _ if op.remove => false,
+        "connection_creation_rate" => op.value.fract() != 0.0 || op.value > i32::MAX.into(),
+        key => key.ends_with("_byte_rate") && op.value > 2_f64.powi(63),
+    };
+    if entry.ops.iter().any(is_wrong) {
+        return Err(ErrorCode::InvalidRequest.into());
+    }
     let changes = entry.ops.iter().map(|op| match op.remove {
         true => (shared(&op.key), ConfigChange::Delete),
         false => (shared(&op.key), ConfigChange::Set(op.value.to_string().into())),
@@ -149,17 +159,21 @@ fn change(entry: &asked::EntryData, cx: &Context) -> Result<ForwardedRequest, Ad
     })
 }
 
-pub(super) fn alter(request: AlterClientQuotasRequest, cx: &mut Context) -> Call<AlterClientQuotasResponse> {
-    let changes = Vec::from_iter(request.entries.iter().map(|entry| change(entry, cx)));
-    let valid = changes.iter().flatten().cloned();
-    let requests = Vec::from_iter(valid.map(|change| forwarded(change, request.validate_only)));
-    Call::new(requests, move |mut responses, _| {
+pub(super) fn alter(mut request: AlterClientQuotasRequest, cx: &mut Context) -> Call<AlterClientQuotasResponse> {
+    for entry in &mut request.entries {
+        keep_last(&mut entry.entity, |own| own.entity_type.clone());
+    }
+    let key = |entry: &asked::EntryData| {
+        BTreeSet::from_iter((entry.entity.iter()).map(|own| (own.entity_type.clone(), own.entity_name.clone())))
+    };
+    let twice = keep_last(&mut request.entries, key);
+    let changes = request.entries.iter().map(|entry| match twice.contains(&key(entry)) {
+        true => Err((ErrorCode::InvalidRequest as i16, None)),
+        false => change(entry, cx).map_err(outcome_of),
+    });
+    forward_all(Vec::from_iter(changes), request.validate_only, move |outcomes, _| {
         let mut response = AlterClientQuotasResponse::default();
-        for (entry, change) in request.entries.into_iter().zip(changes) {
-            let (error, message) = match change {
-                Ok(_) => outcome(&mut responses)?,
-                Err(refusal) => on_wire(Err(refusal)),
-            };
+        for (entry, (error, message)) in request.entries.into_iter().zip(outcomes) {
             let entity = entry.entity.into_iter().map(|own| {
                 altered::EntityData::default()
                     .with_entity_type(own.entity_type)
@@ -172,6 +186,6 @@ pub(super) fn alter(request: AlterClientQuotasRequest, cx: &mut Context) -> Call
                     .with_entity(entity.collect()),
             );
         }
-        Ok(response)
+        response
     })
 }
