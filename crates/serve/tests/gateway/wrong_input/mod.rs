@@ -11,6 +11,7 @@ mod acls;
 mod configs;
 mod groups;
 mod records;
+mod tools;
 mod topics;
 mod transactions;
 
@@ -101,6 +102,7 @@ impl Probe {
         records::play(self);
         groups::play(self);
         transactions::play(self);
+        tools::play(self);
     }
 }
 
