@@ -1,7 +1,7 @@
 //! The verdict of a server, for a person.
 
 use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
-use partitura_engine::trace::RecordFate;
+use partitura_engine::trace::{RecordFate, Repeat};
 use partitura_run::real_client;
 use partitura_serve::ServeVerdict;
 use partitura_words::counted;
@@ -13,13 +13,12 @@ const NAMED: usize = 5;
 pub(super) fn of(verdict: &ServeVerdict) -> String {
     let (report, figures) = (&verdict.report, verdict.report.figures);
     let mut lines = vec![line("acknowledged", figures.acknowledged)];
-    for (fate, records) in [
-        (RecordFate::Lost, &report.lost_records),
-        (RecordFate::StoredTwice, &report.records_stored_twice),
-    ] {
-        lines.push(line(fate.words(), figures.fates[fate]));
-        lines.extend(named(records, figures.fates[fate]));
-    }
+    let repeats = |how: Repeat| line(how.words(), format!("{} ({})", figures.repeats(how), how.about()));
+    lines.push(line(RecordFate::Lost.words(), figures.fates.lost));
+    lines.extend(named(&report.lost_records, figures.fates.lost));
+    lines.push(repeats(Repeat::Retry));
+    lines.extend(named(&report.records_stored_twice, figures.fates.stored_twice));
+    lines.extend([Repeat::SameTimestamp, Repeat::NewTimestamp].map(repeats));
     lines.push(line("never fetched", figures.never_fetched));
     if figures.sent_without_acks > 0 {
         let (sent, missing) = (figures.sent_without_acks, figures.missing_without_acks);

@@ -177,6 +177,11 @@ impl Batch {
         own.copied().unwrap_or(self.sent_us(place).cast_signed())
     }
 
+    /// The same for all records, in order.
+    pub(crate) fn create_times(&self) -> impl Iterator<Item = Timestamp> {
+        (0..self.records.len()).map(|place| self.create_time_at(place))
+    }
+
     /// The largest timestamp of its records.
     #[inline]
     pub fn max_timestamp(&self) -> Timestamp {

@@ -41,7 +41,7 @@ pub struct ExternalRecord {
     /// `None` for a tombstone.
     value_bytes: Option<u32>,
     timestamp_delta_ms: i64,
-    /// A hash of key and value.
+    /// A hash of key, value and headers.
     fingerprint: u64,
 }
 
@@ -55,6 +55,14 @@ impl ExternalRecord {
             timestamp_delta_ms,
             fingerprint: value.map_or(!of_key, |value| xxh3_64_with_seed(value, of_key)),
         }
+    }
+
+    /// The same record with one more header. Only its fingerprint changes.
+    #[must_use]
+    pub fn with_header(self, name: &[u8], value: Option<&[u8]>) -> Self {
+        let of_name = xxh3_64_with_seed(name, self.fingerprint);
+        let fingerprint = value.map_or(!of_name, |value| xxh3_64_with_seed(value, of_name));
+        Self { fingerprint, ..self }
     }
 }
 

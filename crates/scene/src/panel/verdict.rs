@@ -5,7 +5,7 @@ use crate::real_clients::{LONG_NAME, client_name};
 use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{ExternalFigures, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
-use partitura_engine::trace::RecordFate;
+use partitura_engine::trace::{RecordFate, Repeat};
 use partitura_run::real_client;
 
 /// The verdict of `partitura serve`, at the moment of the picture.
@@ -88,6 +88,7 @@ fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
         records,
         ..line(id, fate.words(), fate.about(), figures.fates[fate])
     };
+    let suspected = |id, how: Repeat| line(id, how.words(), how.about(), figures.repeats(how));
     let mut lines = vec![
         line(
             "acknowledged",
@@ -96,7 +97,12 @@ fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
             figures.acknowledged,
         ),
         fault("lost", RecordFate::Lost, lost),
-        fault("stored_again", RecordFate::StoredTwice, twice),
+        VerdictLine {
+            about: Repeat::Retry.about(),
+            ..fault("stored_again", RecordFate::StoredTwice, twice)
+        },
+        suspected("equal_same_timestamp", Repeat::SameTimestamp),
+        suspected("equal_new_timestamp", Repeat::NewTimestamp),
         line(
             "never_fetched",
             "not fetched",

@@ -8,6 +8,10 @@ use crate::ServeLimits;
 use kafka_protocol::ResponseError;
 use partitura_engine::log::{BatchSequence, ExternalBatch, ExternalRecord, PayloadId};
 
+/// These headers say which attempt has sent a record, so a repeat has other values: those of W3C Trace Context and of
+/// Zipkin, and the id that Debezium makes at each start.
+const HEADERS_OF_ATTEMPT: [&[u8]; 4] = [b"traceparent", b"tracestate", b"b3", b"__debezium.context.runId"];
+
 /// Why a batch does not get to its broker.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct BatchRefusal {
@@ -109,7 +113,9 @@ impl Unpacking {
             let record = RecordBytes::take(&mut plain).filter(|record| record.offset_delta == place as i64);
             let record =
                 record.ok_or_else(|| BatchRefusal::invalid(&format!("Record {place} of the batch is damaged.")))?;
-            records.push(ExternalRecord::new(record.key, record.value, record.timestamp_delta_ms));
+            let bare = ExternalRecord::new(record.key, record.value, record.timestamp_delta_ms);
+            let headers = record.headers().filter(|(name, _)| !HEADERS_OF_ATTEMPT.contains(name));
+            records.push(headers.fold(bare, |own, (name, value)| own.with_header(name, value)));
         }
         if !plain.is_empty() {
             return Err(BatchRefusal::invalid("The batch has bytes after its last record."));

@@ -7,6 +7,16 @@ use kafka_protocol::protocol::StrBytes;
 use kafka_protocol::records::Record;
 use partitura_serve::ActionError;
 
+/// The records that are stored twice, and the equal ones with the same timestamp and with a new one.
+fn repeats(cluster: Cluster) -> [u64; 3] {
+    let figures = cluster.finish().report.figures;
+    [
+        figures.fates.stored_twice,
+        figures.equal_same_timestamp,
+        figures.equal_new_timestamp,
+    ]
+}
+
 #[test]
 fn what_an_isolated_leader_acknowledges_alone_is_lost() {
     let mut cluster = Cluster::new(&[]);
@@ -65,13 +75,65 @@ fn a_retry_after_a_lost_answer_is_stored_again_unless_it_is_idempotent() {
 }
 
 #[test]
-fn the_same_value_at_another_time_or_in_the_same_batch_is_no_repeat() {
+fn without_a_retry_an_equal_record_of_another_batch_is_only_suspected() {
     let mut cluster = Cluster::new(&[]);
     cluster.write(1, -1, &[record(b"k", "v", 0), record(b"k", "v", 0)]);
-    cluster.write(1, -1, &[record(b"k", "v", 1)]);
-    assert_eq!(cluster.read(1).len(), 3);
-    let figures = cluster.finish().report.figures;
-    assert_eq!((figures.fates.stored_twice, figures.never_fetched), (0, 0));
+    for after_ms in [0, 1, 1, 0] {
+        cluster.write(1, -1, &[record(b"k", "v", after_ms)]);
+    }
+    assert_eq!(cluster.read(1).len(), 6);
+    assert_eq!(cluster.gateway.verdict().report.figures.never_fetched, 0);
+    assert_eq!(repeats(cluster), [0, 3, 1]);
+}
+
+#[test]
+fn the_events_that_connect_sends_again_after_a_restart_have_new_timestamps() {
+    // Only a header tells these events apart.
+    let event = |id: i64, run: i64| Record {
+        headers: [("id", id), ("__debezium.context.runId", run)]
+            .map(|(name, value)| (name.into(), Some(value.to_string().into())))
+            .into(),
+        ..record(b"order", "paid", run)
+    };
+    let mut cluster = Cluster::new(&[]);
+    for (ids, run) in [(0..100, 1), (100..159, 1), (0..250, 2)] {
+        cluster.write(1, -1, &Vec::from_iter(ids.map(|id| event(id, run))));
+    }
+    assert_eq!(repeats(cluster), [0, 0, 159]);
+}
+
+#[test]
+fn the_retry_of_a_refused_write_is_stored_once() {
+    let mut cluster = Cluster::new(&[]);
+    assert_ne!(cluster.write(2, -1, &[record(b"k", "v", 0)]).unwrap().error_code, 0);
+    for _ in 0..2 {
+        assert_eq!(cluster.write(1, -1, &[record(b"k", "v", 0)]).unwrap().error_code, 0);
+    }
+    assert_eq!(repeats(cluster), [0, 1, 0]);
+}
+
+#[test]
+fn each_stored_retry_counts_once_and_a_later_equal_record_is_none() {
+    let (mut cluster, equal) = (Cluster::new(&[]), [record(b"k", "v", 0), record(b"k", "v", 0)]);
+    for _ in 0..2 {
+        cluster.gateway.act("lose-answer").unwrap();
+        assert!(cluster.write(1, -1, &equal).is_none());
+    }
+    assert_ne!(cluster.write(2, -1, &equal).unwrap().error_code, 0);
+    cluster.write(1, -1, &equal);
+    cluster.write(1, -1, &[record(b"k", "v", 5)]);
+    assert_eq!(repeats(cluster), [4, 0, 1]);
+}
+
+#[test]
+fn a_retry_counts_also_if_it_comes_before_the_first_attempt_is_committed() {
+    let mut cluster = Cluster::new(&[]);
+    cluster.gateway.act("pause:b3").unwrap();
+    for after_ms in [0, 1_000] {
+        assert!(cluster.write(1, -1, &[record(b"k", "v", after_ms)]).is_none());
+    }
+    cluster.gateway.act("resume:b3").unwrap();
+    assert_eq!(repeats(cluster), [1, 0, 0]);
 }
 
 #[test]
@@ -148,7 +210,7 @@ fn equal_records_are_a_repeat_only_in_two_transactions() {
         });
         assert_eq!(cluster.call(coordinator, &end, 5).unwrap().error_code, 0);
         cluster.wait_ms(1_000);
-        cluster.gateway.verdict().report.figures.fates.stored_twice
+        cluster.gateway.verdict().report.figures.equal_same_timestamp
     });
     assert_eq!(again, [0, 2]);
 }
@@ -200,4 +262,19 @@ fn an_idempotent_producer_may_write_the_same_value_after_a_lost_answer() {
     }
     let figures = cluster.finish().report.figures;
     assert_eq!((figures.acknowledged, figures.fates.stored_twice), (3, 0));
+}
+
+#[test]
+fn another_idempotent_producer_may_write_the_value_of_a_refused_write() {
+    let of = |producer_id| Record {
+        producer_id,
+        producer_epoch: 0,
+        sequence: 0,
+        ..record(b"k", "v", producer_id)
+    };
+    let mut cluster = Cluster::new(&[]);
+    for (broker, producer_id) in [(2, 7), (1, 8), (1, 7)] {
+        cluster.write(broker, -1, &[of(producer_id)]);
+    }
+    assert_eq!(repeats(cluster), [0, 0, 1]);
 }

@@ -128,7 +128,7 @@ impl World {
         for ((partition, batch), result) in write.batches.iter().zip(&response.partitions) {
             let (partition, base_offset) = (*partition, result.base_offset);
             if result.error != ErrorCode::None {
-                self.externals.recent.unconfirmed(partition.topic, batch);
+                self.externals.recent.retries.doubt(partition, batch);
                 if !result.error.is_retriable() {
                     self.externals.client(number).stalls.given_up(partition);
                 }
@@ -144,10 +144,7 @@ impl World {
             let is_new = self.with_ledger(partition, |ledger, _, log| {
                 ledger.acknowledge(base_offset, batch, event, log.map(|(log, _)| log))
             });
-            // A client without idempotence may have given up on this answer, and may still send the records again.
-            if batch.sequence.is_some() {
-                self.externals.recent.confirm(partition, base_offset, batch);
-            }
+            self.externals.recent.retries.acknowledged(partition, batch);
             let client = self.externals.client(number);
             client.acknowledged += if is_new { u64::from(batch.len()) } else { 0 };
             client.stalls.acknowledged(partition, write.sent_us, self.now);
@@ -205,7 +202,7 @@ impl Externals {
             for write in old.filter(|write| !write.is_overdue) {
                 write.is_overdue = true;
                 for (partition, batch) in &write.batches {
-                    self.recent.unconfirmed(partition.topic, batch);
+                    self.recent.retries.doubt(*partition, batch);
                 }
             }
         }

@@ -289,6 +289,7 @@ impl World {
             if produce.acks == Acks::None {
                 ledger.sent_unacknowledged(batch);
             } else {
+                externals.recent.retries.sent(*partition, batch);
                 externals.client(number).stalls.sent(*partition, now);
             }
         }
@@ -305,7 +306,7 @@ impl World {
             return;
         };
         for (partition, batch) in socket.writes.iter().flat_map(|write| &write.batches) {
-            self.externals.recent.unconfirmed(partition.topic, batch);
+            self.externals.recent.retries.doubt(*partition, batch);
         }
         let (from, to) = (NodeId::External(socket.client), socket.broker.into());
         let fact = match socket.is_closed {

@@ -5,7 +5,7 @@ use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap}
 use crate::log::{Batch, LogEntry};
 use crate::sim::World;
 use crate::sim::ledger::PartitionLedger;
-use crate::trace::FateCounts;
+use crate::trace::{FateCounts, Repeat};
 use serde::{Serialize, Serializer};
 use std::ops::AddAssign;
 
@@ -14,15 +14,31 @@ use std::ops::AddAssign;
 pub struct ExternalFigures {
     /// Their acknowledgement has reached the client.
     pub acknowledged: u64,
-    /// Those that are lost or stored twice. Only a committed record counts as stored twice.
+    /// Those that are lost or stored twice. Only a committed [`Repeat::Retry`] counts as stored twice.
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
     pub fates: FateCounts,
+    /// See [`Repeat::SameTimestamp`].
+    pub equal_same_timestamp: u64,
+    /// See [`Repeat::NewTimestamp`].
+    pub equal_new_timestamp: u64,
     /// Committed, and never sent to a real consumer. Aborted records do not count.
     pub never_fetched: u64,
     /// Sent with `acks=0`. The client takes them as stored.
     pub sent_without_acks: u64,
     /// Those of them that are not committed.
     pub missing_without_acks: u64,
+}
+
+impl ExternalFigures {
+    /// Number of the records that repeat another in that way.
+    #[must_use]
+    pub fn repeats(&self, repeat: Repeat) -> u64 {
+        match repeat {
+            Repeat::Retry => self.fates.stored_twice,
+            Repeat::SameTimestamp => self.equal_same_timestamp,
+            Repeat::NewTimestamp => self.equal_new_timestamp,
+        }
+    }
 }
 
 /// The fates that a broker can know, with the keys that scripts read in the verdict's JSON.
@@ -34,6 +50,8 @@ impl AddAssign for ExternalFigures {
     fn add_assign(&mut self, more: Self) {
         self.acknowledged += more.acknowledged;
         self.fates += more.fates;
+        self.equal_same_timestamp += more.equal_same_timestamp;
+        self.equal_new_timestamp += more.equal_new_timestamp;
         self.never_fetched += more.never_fetched;
         self.sent_without_acks += more.sent_without_acks;
         self.missing_without_acks += more.missing_without_acks;

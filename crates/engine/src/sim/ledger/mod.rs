@@ -6,7 +6,7 @@
 //! | --- | --- | --- | --- |
 //! | simulated producers | their ordinal | `audit` | `audit` |
 //! | applications and systems | subject and number | `audit` | `application_repeats` |
-//! | real clients | offset and digest | `real_clients` | `real_repeats` |
+//! | real clients | offset and digest | `real_clients` | `real_retries`, `real_repeats` |
 //!
 //! This file adds them up.
 
@@ -14,10 +14,12 @@ mod application_repeats;
 mod audit;
 mod real_clients;
 mod real_repeats;
+mod real_retries;
 
 pub(super) use audit::Audit;
 pub(super) use real_clients::PartitionLedger;
 pub(super) use real_repeats::RecentRecords;
+use real_retries::Retries;
 
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
 use crate::sim::queue::Due;

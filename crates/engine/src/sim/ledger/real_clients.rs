@@ -6,7 +6,7 @@ use super::real_repeats::RecentRecords;
 use crate::base::{EventId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::log::{Batch, Log};
 use crate::sim::ExternalFigures;
-use crate::trace::FateCounts;
+use crate::trace::{FateCounts, Repeat};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -25,8 +25,11 @@ pub(in crate::sim) struct PartitionLedger {
     stored_unacknowledged: Intervals,
     /// The offsets that were sent to a real consumer.
     fetched: Intervals,
-    /// The records that were stored before, each with its client.
+    /// The records that another attempt has stored before, each with its client.
     again: BTreeMap<Offset, NodeId>,
+    /// The other records that are equal to an earlier one, with its timestamp and with a new one.
+    same_timestamp: Intervals,
+    new_timestamp: Intervals,
     /// The end of what `stored` has, and the leader epoch of the last batch there.
     read_to: (Offset, Option<LeaderEpoch>),
 }
@@ -154,14 +157,23 @@ impl PartitionLedger {
                 self.stored_unacknowledged.add(offsets.clone());
             }
             self.stored.add(offsets);
-            let again = recent.store(partition, entry).into_iter();
-            self.again.extend(again.map(|offset| (offset, entry.batch.producer)));
+            recent.commit(partition, entry, |offset, repeat| match repeat {
+                Repeat::Retry => _ = self.again.insert(offset, entry.batch.producer),
+                Repeat::SameTimestamp => _ = self.same_timestamp.add(narrow(offset..offset + 1)),
+                Repeat::NewTimestamp => _ = self.new_timestamp.add(narrow(offset..offset + 1)),
+            });
         }
     }
 
     /// Forgets what was read from an offset on, because the new leader has other records there.
     fn truncate(&mut self, to: Offset, epoch: Option<LeaderEpoch>) {
-        for set in [&mut self.stored, &mut self.stored_unacknowledged, &mut self.fetched] {
+        for set in [
+            &mut self.stored,
+            &mut self.stored_unacknowledged,
+            &mut self.fetched,
+            &mut self.same_timestamp,
+            &mut self.new_timestamp,
+        ] {
             set.truncate(narrow(0..to).end);
         }
         self.again.split_off(&to);
@@ -175,6 +187,8 @@ impl PartitionLedger {
                 stored_twice: self.again.len() as u64,
                 ..self.figures.fates
             },
+            equal_same_timestamp: self.same_timestamp.count(),
+            equal_new_timestamp: self.new_timestamp.count(),
             never_fetched: never_fetched
                 .map(|offsets| u64::from(offsets.end - offsets.start))
                 .sum(),

@@ -1,154 +1,133 @@
-//! Recognizes a record that a real client has stored before.
+//! Recognizes a record of a real client that is equal to an earlier one of its topic.
 //!
-//! It has the key, the value and the timestamp of an earlier record of its topic. Some clients, such as kafkajs, give
-//! each attempt a new timestamp. So equal key and value are enough if the client never learned that the earlier record
-//! is stored. Equal records of one transaction are no repeat: its producer cannot store a retry twice.
+//! That is only a suspicion: a process may have sent it again after a restart, or may have meant both. Equal records
+//! of one batch or of one transaction are meant.
 
-use crate::base::{Offset, PartitionId, ProducerEpoch, ProducerId, TopicId};
+use super::Retries;
+use crate::base::{Offset, PartitionId, TopicId};
 use crate::log::{Batch, LogEntry, Timestamp};
-use std::collections::BTreeMap;
+use crate::trace::Repeat;
+use std::collections::HashMap;
+use std::hash::{BuildHasherDefault, Hasher};
+use xxhash_rust::xxh3::xxh3_64_with_seed;
 
-/// A record by its topic, the hash of its key and value, and its timestamp.
-type Content = (u64, TopicId, Timestamp);
+/// A record is compared with at least this many before it.
+const KEPT: usize = 50_000;
 
-/// The batch that has a record.
-#[derive(Debug, Clone, Copy, Default)]
-struct Place {
-    partition: u16,
-    base_offset: Offset,
-    /// The producer, if it is idempotent.
-    producer: Option<(ProducerId, ProducerEpoch)>,
-    is_transactional: bool,
-}
-
-impl Place {
-    /// Whether an equal record there comes from another write.
-    fn is_apart_from(self, other: Self) -> bool {
-        (self.partition, self.base_offset) != (other.partition, other.base_offset)
-            && !(self.is_transactional && self.has_producer_of(other))
-    }
-
-    /// The broker recognizes the retries of an idempotent producer, as long as its epoch stays.
-    fn has_producer_of(self, other: Self) -> bool {
-        self.producer.is_some() && self.producer == other.producer
-    }
+/// The first of some equal records.
+#[derive(Debug, Clone, Copy)]
+struct First {
+    partition: PartitionId,
+    /// The base offset of its batch. No partition gets four billion records.
+    offset: u32,
+    /// Stands for its transaction, or else for its batch.
+    write: u64,
+    timestamp: Timestamp,
+    /// The largest timestamp of all of them.
+    latest: Timestamp,
 }
 
 /// The records that a new one is compared with.
 #[derive(Debug, Clone, Default)]
 pub(in crate::sim) struct RecentRecords {
-    /// The last committed records.
-    stored: Generations<Place>,
-    /// The last records whose write has failed, or has had no response for long. Each has its place once it is known
-    /// to be stored, so a retry is recognized however many other records have come since.
-    unconfirmed: Generations<Option<Place>>,
-}
-
-/// A map that forgets its older half when it is full.
-#[derive(Debug, Clone, Default)]
-struct Generations<V>([BTreeMap<Content, V>; 2]);
-
-impl<V> Generations<V> {
-    /// At least this many entries are kept.
-    const KEPT: usize = 50_000;
-
-    fn insert(&mut self, content: Content, value: V) {
-        if self.0[0].len() >= Self::KEPT {
-            self.0[1] = std::mem::take(&mut self.0[0]);
-        }
-        self.0[0].insert(content, value);
-    }
-
-    fn get(&self, content: &Content) -> Option<&V> {
-        self.0.iter().find_map(|map| map.get(content))
-    }
+    pub(in crate::sim) retries: Retries,
+    /// The last committed records, the newer half first. The key is a hash of fingerprint and topic. A record with
+    /// another timestamp than the first has a second entry, whose key is a hash of that timestamp, too.
+    ///
+    /// Each record comes through here, and a B-tree took half of a server's time. Nothing depends on the order.
+    committed: [HashMap<u64, First, BuildHasherDefault<KeyAsHash>>; 2],
 }
 
 impl RecentRecords {
-    /// Notes a batch whose client has not learned whether it is stored.
-    pub(in crate::sim) fn unconfirmed(&mut self, topic: TopicId, batch: &Batch) {
-        for (_, content) in contents(topic, batch) {
-            let known = self.unconfirmed.get(&content).copied().flatten();
-            let place = known.or(self.stored.get(&content).copied());
-            self.unconfirmed.insert(content, place);
-        }
-    }
-
-    /// Notes that a client has learned where its batch is stored, also if an earlier answer was lost.
-    pub(in crate::sim) fn confirm(&mut self, partition: PartitionId, base_offset: Offset, batch: &Batch) {
-        let is_here = |there: Place| (there.partition, there.base_offset) == (partition.index, base_offset);
-        for map in self.unconfirmed.0.iter_mut().filter(|map| !map.is_empty()) {
-            for (_, last @ (fingerprint, topic, _)) in contents(partition.topic, batch) {
-                let mut alike = map.range((fingerprint, topic, Timestamp::MIN)..=last).rev().take(100);
-                if let Some((&content, _)) = alike.find(|(_, there)| there.is_some_and(is_here)) {
-                    map.remove(&content);
-                }
-            }
-        }
-    }
-
-    /// Notes a committed batch. Returns the offsets of the records in it that an earlier batch has.
-    pub(in crate::sim) fn store(&mut self, partition: PartitionId, entry: &LogEntry) -> Vec<Offset> {
-        let here = Place {
-            partition: partition.index,
-            base_offset: entry.base_offset,
-            producer: entry.batch.sequence.map(|own| (own.producer_id, own.epoch)),
-            is_transactional: entry.batch.transaction().is_some(),
+    /// Notes a committed batch. Calls `found` for each record in it that repeats another, by ascending offset.
+    pub(super) fn commit(&mut self, partition: PartitionId, entry: &LogEntry, mut found: impl FnMut(Offset, Repeat)) {
+        let mut retried = self.retries.commit(partition, entry).into_iter().peekable();
+        let write = match entry.batch.sequence.filter(|_| entry.batch.transaction().is_some()) {
+            Some(own) => hash(own.producer_id, own.epoch.into()),
+            None => hash(entry.base_offset, !u64::from(partition.index)),
         };
-        let mut again = Vec::new();
-        for (place, content) in contents(partition.topic, &entry.batch) {
-            let is_equal = self.stored.get(&content).is_some_and(|there| there.is_apart_from(here));
-            if self.take_unconfirmed(content, here) || is_equal {
-                again.push(entry.offset_at(place));
-            }
-            if !is_equal {
-                self.stored.insert(content, here);
-            }
-            if self.unconfirmed.get(&content).is_some() {
-                self.unconfirmed.insert(content, Some(here));
+        for (place, (key, timestamp)) in contents(partition.topic, &entry.batch).enumerate() {
+            let own = First {
+                partition,
+                offset: entry.base_offset as u32,
+                write,
+                timestamp,
+                latest: timestamp,
+            };
+            let (offset, equal) = (entry.offset_at(place), self.compare(key, own));
+            if let Some(repeat) = retried.next_if_eq(&offset).map(|_| Repeat::Retry).or(equal) {
+                found(offset, repeat);
             }
         }
-        again
     }
 
-    /// Whether the topic has key and value of each of the batch's records, with the same timestamp or a later one.
+    fn compare(&mut self, key: u64, own: First) -> Option<Repeat> {
+        let first = self.add(key, own);
+        let twin = match first.timestamp == own.timestamp {
+            true => first,
+            false => self.add(hash(key, own.timestamp.cast_unsigned()), own),
+        };
+        if twin.write != own.write {
+            return Some(Repeat::SameTimestamp);
+        }
+        (first.write != own.write).then_some(Repeat::NewTimestamp)
+    }
+
+    /// Returns the first record with that key, which may be this one.
+    fn add(&mut self, key: u64, own: First) -> First {
+        if self.committed[0].len() >= KEPT {
+            self.committed.swap(0, 1);
+            self.committed[0].clear();
+        }
+        let [newer, older] = &mut self.committed;
+        let first = newer.entry(key).or_insert_with(|| *older.get(&key).unwrap_or(&own));
+        first.latest = first.latest.max(own.timestamp);
+        *first
+    }
+
+    /// Whether the topic has each of the batch's records, with the same timestamp or a later one.
     pub(in crate::sim) fn has_retry_of(&self, topic: TopicId, batch: &Batch) -> bool {
-        contents(topic, batch).all(|(_, first @ (fingerprint, ..))| {
-            let later = || first..=(fingerprint, topic, Timestamp::MAX);
-            self.stored.0.iter().any(|map| map.range(later()).next().is_some())
-        })
-    }
-
-    /// Removes an unconfirmed record with that key and value that is stored in another batch, if there is one.
-    fn take_unconfirmed(&mut self, (fingerprint, topic, _): Content, here: Place) -> bool {
-        self.unconfirmed.0.iter_mut().filter(|map| !map.is_empty()).any(|map| {
-            let alike = map.range((fingerprint, topic, Timestamp::MIN)..=(fingerprint, topic, Timestamp::MAX));
-            // An application that writes the same key and value all the time must not make this slow.
-            let is_first_try = |there: Place| there.is_apart_from(here) && !there.has_producer_of(here);
-            let stored = alike.rev().take(100).find(|(_, there)| there.is_some_and(is_first_try));
-            let first = stored.map(|(content, _)| *content);
-            first.is_some_and(|content| map.remove(&content).is_some())
+        contents(topic, batch).all(|(key, timestamp)| {
+            let first = self.committed.iter().find_map(|map| map.get(&key));
+            first.is_some_and(|first| first.latest >= timestamp)
         })
     }
 
     /// Forgets the records of a partition from an offset on, because its new leader does not have them.
-    pub(in crate::sim) fn truncate(&mut self, partition: PartitionId, to: Offset) {
-        let is_gone = |content: &Content, there: Place| {
-            content.1.partition_at(there.partition) == partition && there.base_offset >= to
-        };
-        for map in &mut self.stored.0 {
-            map.retain(|content, there| !is_gone(content, *there));
-        }
-        for (content, there) in self.unconfirmed.0.iter_mut().flatten() {
-            there.take_if(|there| is_gone(content, *there));
+    pub(super) fn truncate(&mut self, partition: PartitionId, to: Offset) {
+        self.retries.truncate(partition, to);
+        for map in &mut self.committed {
+            map.retain(|_, first| first.partition != partition || u64::from(first.offset) < to);
         }
     }
 }
 
-/// The records of a real batch, each with its place.
-fn contents(topic: TopicId, batch: &Batch) -> impl Iterator<Item = (usize, Content)> {
-    (0..batch.records().len()).filter_map(move |place| {
-        let fingerprint = *batch.payload()?.fingerprints.get(batch.offset_delta(place) as usize)?;
-        Some((place, (fingerprint, topic, batch.create_time_at(place))))
+/// The key and the timestamp of each record of a real batch.
+fn contents(topic: TopicId, batch: &Batch) -> impl Iterator<Item = (u64, Timestamp)> {
+    let fingerprints = batch.payload().map_or(&[][..], |payload| &payload.fingerprints);
+    let of_topic = hash(topic.0.into(), 0);
+    batch.create_times().enumerate().map_while(move |(place, timestamp)| {
+        let fingerprint = fingerprints.get(batch.offset_delta(place) as usize)?;
+        Some((fingerprint ^ of_topic, timestamp))
     })
+}
+
+fn hash(one: u64, other: u64) -> u64 {
+    xxh3_64_with_seed([one, other].map(u64::to_le_bytes).as_flattened(), 0)
+}
+
+/// For keys that are hashes already.
+#[derive(Default)]
+struct KeyAsHash(u64);
+
+impl Hasher for KeyAsHash {
+    fn finish(&self) -> u64 {
+        self.0
+    }
+    fn write(&mut self, bytes: &[u8]) {
+        self.0 = xxh3_64_with_seed(bytes, self.0);
+    }
+    fn write_u64(&mut self, key: u64) {
+        self.0 = key;
+    }
 }

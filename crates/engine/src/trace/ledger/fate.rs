@@ -44,6 +44,40 @@ impl RecordFate {
     }
 }
 
+/// How a record of a real client repeats an earlier one of its topic. A record counts in one way, the first that fits.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Repeat {
+    /// Its client got an error or no answer for the earlier one, and has sent it again: [`RecordFate::StoredTwice`].
+    Retry,
+    /// It has the same key, value, headers and timestamp. MirrorMaker does that after a restart, and so does a test
+    /// that writes one value twice in a millisecond.
+    SameTimestamp,
+    /// It has the same key, value and headers. Connect does that after a restart, and so does a heartbeat.
+    NewTimestamp,
+}
+
+impl Repeat {
+    /// Its name on the screen and in the terminal.
+    #[must_use]
+    pub const fn words(self) -> &'static str {
+        self.row().0
+    }
+
+    /// What it counts, in a few words that stand beside its name.
+    #[must_use]
+    pub const fn about(self) -> &'static str {
+        self.row().1
+    }
+
+    const fn row(self) -> (&'static str, &'static str) {
+        match self {
+            Self::Retry => (RecordFate::StoredTwice.words(), "a retry after an error or no answer"),
+            Self::SameTimestamp => ("equal, same timestamp", "maybe a repeat, but no retry was seen"),
+            Self::NewTimestamp => ("equal, new timestamp", "maybe a repeat: same key, value and headers"),
+        }
+    }
+}
+
 /// Number of records with each [`RecordFate`]. What a bookkeeper cannot know is 0: no broker knows what is processed.
 ///
 /// Its keys in JSON are those of `partitura run --json`.

@@ -7,7 +7,7 @@
 mod fate;
 mod identities;
 
-pub use fate::{FateCounts, RecordFate};
+pub use fate::{FateCounts, RecordFate, Repeat};
 pub(crate) use identities::Identities;
 
 use super::{Event, Fact};

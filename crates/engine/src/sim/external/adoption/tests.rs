@@ -186,7 +186,7 @@ fn the_first_topic_replaces_the_placeholder_and_gets_the_figures_of_its_records(
             ledger.fates.stored_twice,
             ledger.fates.lost
         ),
-        (3, 3, 1, 0)
+        (3, 3, 0, 0)
     );
     let keys: Vec<_> = topic.real_keys().collect();
     let found = client.0.find_real_records(keys[1], 1);
