@@ -1,9 +1,11 @@
 //! Batches: Kafka stores, sends and replicates records only in batches.
 
+use super::records::Records;
 use super::size::{NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, record_bytes};
 use super::{BatchFormat, Codec, Content, CoordinatorRecord, Marker, Payload, Record, RetryHeaders, Timestamp};
 use crate::base::{Dictionary, Micros, NodeId, ProducerEpoch, ProducerId, Sequence};
 use serde::{Deserialize, Serialize};
+use std::borrow::Cow;
 use std::rc::Rc;
 
 /// An immutable batch of records. The replicas of a partition, the retries of a producer and the clones of
@@ -21,7 +23,7 @@ pub struct Batch {
     pub base_timestamp_us: Micros,
     /// When `send()` took the last record.
     pub max_timestamp_us: Micros,
-    pub(super) records: Box<[Record]>,
+    pub(super) records: Records,
     pub(super) offsets: u32,
     pub(super) size_bytes: u32,
     pub(super) plain_bytes: u32,
@@ -77,7 +79,7 @@ impl Batch {
             }),
             base_timestamp_us: now,
             max_timestamp_us: now,
-            records: Box::default(),
+            records: Records::Plain(Box::default()),
             offsets: 1,
             size_bytes: Marker::BYTES,
             plain_bytes: Marker::BYTES,
@@ -89,9 +91,16 @@ impl Batch {
     }
 
     /// The records, in order. A control batch has none, and neither has a batch that compaction has emptied.
+    ///
+    /// Those of a real client take 24 bytes each from then on. So count them with [`Batch::len`].
     #[inline]
     pub fn records(&self) -> &[Record] {
         &self.records
+    }
+
+    /// The same for one look, after which they take no more memory than before.
+    pub(crate) fn peek_records(&self) -> Cow<'_, [Record]> {
+        self.records.peek()
     }
 
     /// The records at these offsets, which are relative to the batch.
@@ -132,7 +141,7 @@ impl Batch {
 
     /// Whether it has no records.
     pub fn is_empty(&self) -> bool {
-        self.records.is_empty()
+        self.len() == 0
     }
 
     /// Number of offsets that it takes: that of its records before compaction, and 1 for a marker.
@@ -174,12 +183,17 @@ impl Batch {
     /// The timestamp that the producer gave the record at that place, even if `LogAppendTime` has replaced it.
     pub fn create_time_at(&self, place: usize) -> Timestamp {
         let own = self.extras.as_ref().and_then(|extras| extras.timestamps.get(place));
-        own.copied().unwrap_or(self.sent_us(place).cast_signed())
+        own.copied().unwrap_or_else(|| self.sent_us(place).cast_signed())
     }
 
     /// The same for all records, in order.
     pub(crate) fn create_times(&self) -> impl Iterator<Item = Timestamp> {
-        (0..self.records.len()).map(|place| self.create_time_at(place))
+        let own = self.extras.as_ref().map_or(&[][..], |extras| &extras.timestamps);
+        let records = self.peek_records();
+        (0..records.len()).map(move |place| {
+            let sent_us = self.base_timestamp_us + u64::from(records[place].timestamp_delta_us);
+            own.get(place).copied().unwrap_or(sent_us.cast_signed())
+        })
     }
 
     /// The largest timestamp of its records.
@@ -298,7 +312,7 @@ impl Batch {
             );
         }
         Rc::new(Self {
-            records: places.iter().map(|place| self.records[*place]).collect(),
+            records: Records::Plain(places.iter().map(|place| self.records[*place]).collect()),
             size_bytes: self.codec.bytes_of_records(self.content, plain_bytes, places.len()),
             plain_bytes,
             extras: Some(Box::new(extras)),

@@ -1,6 +1,7 @@
 //! Builds a batch, record by record (`MemoryRecordsBuilder`).
 
 use super::batch::Extras;
+use super::records::Records;
 use super::size::{
     NO_HEADER_BYTES, RECORD_BATCH_OVERHEAD, estimate_upper_bound, has_room_for, is_full, record_bytes, write_limit,
 };
@@ -205,7 +206,7 @@ impl BatchBuilder {
             base_timestamp_us: self.base_timestamp_us,
             max_timestamp_us: self.max_timestamp_us,
             // A copy: shrinking the list in place would leave many small holes in the heap.
-            records: self.records.as_slice().into(),
+            records: Records::Plain(self.records.as_slice().into()),
             offsets: self.count(),
             size_bytes: self.compressed_bytes(),
             plain_bytes: self.size_bytes,

@@ -45,7 +45,7 @@ impl LogEntry {
     /// The number of records from a place on whose offsets follow each other without a gap.
     #[inline]
     pub(crate) fn stretch_from(&self, place: usize) -> usize {
-        let records = self.batch.records().len();
+        let records = self.batch.len() as usize;
         if self.batch.len() == self.batch.offsets() {
             return records.saturating_sub(place);
         }

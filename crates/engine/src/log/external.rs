@@ -1,6 +1,7 @@
 //! The batches of real clients. Their bytes stay outside of the engine, which gets keys, sizes and timestamps.
 
 use super::batch::Extras;
+use super::records::Records;
 use super::{Batch, BatchSequence, Codec, Content, Record, Timestamp};
 use crate::base::murmur2::murmur2;
 use crate::base::{KeyId, Micros, NodeId, ValueId};
@@ -196,7 +197,7 @@ impl ExternalBatch {
             base_timestamp_us: first_us,
             max_timestamp_us: last_us,
             offsets: records.len() as u32,
-            records: records.into(),
+            records: Records::pack(&records),
             size_bytes: self.size_bytes,
             plain_bytes: self.plain_bytes,
             codec: self.codec,

@@ -17,6 +17,7 @@ mod page_cache;
 mod partition_log;
 mod producer_state;
 mod record;
+mod records;
 mod remote_store;
 mod retention;
 mod retry_headers;

@@ -46,7 +46,7 @@ impl Log {
             if entry.batch.marker().is_some() {
                 return Some((entry.base_offset, entry.batch.max_timestamp()));
             }
-            for place in entry.place_of(start)..entry.batch.records().len() {
+            for place in entry.place_of(start)..entry.batch.len() as usize {
                 if entry.batch.timestamp_at(place) >= from {
                     return Some((entry.offset_at(place), entry.batch.timestamp_at(place)));
                 }

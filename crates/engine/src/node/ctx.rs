@@ -124,7 +124,7 @@ impl<'w> Ctx<'w> {
     /// one, so a reader that comes too late misses it.
     pub fn deleted(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>, is_aborted: bool) {
         if !is_aborted {
-            self.trace.accounts.deleted(partition, batch.records_at(places.clone()));
+            self.trace.accounts.deleted(partition, batch, places.clone());
         }
         self.expired(partition, batch, places);
     }

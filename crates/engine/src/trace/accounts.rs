@@ -246,9 +246,9 @@ impl Accounts {
     }
 
     /// Reports records that retention or DeleteRecords has removed, and that were not aborted.
-    pub(crate) fn deleted(&mut self, partition: PartitionId, records: &[Record]) {
+    pub(crate) fn deleted(&mut self, partition: PartitionId, batch: &Batch, deltas: Range<u32>) {
         if let Some(topic) = self.mirrored.filter(|topic| self.ids[*topic] == Some(partition.topic)) {
-            for record in records {
+            for record in batch.records_at(deltas) {
                 self.writes[topic]
                     .identities
                     .deleted

@@ -127,7 +127,7 @@ impl Log {
             return self.end - self.start;
         }
         self.entries_from(self.start)
-            .map(|entry| entry.batch.records().len() as u64)
+            .map(|entry| u64::from(entry.batch.len()))
             .sum()
     }
 

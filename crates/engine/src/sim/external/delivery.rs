@@ -174,7 +174,7 @@ impl Externals {
             ledger.fetched(fetched.fetch_offset..last.end_offset());
             let records = fetched.entries.iter().map(|entry| {
                 let skipped = entry.place_of(fetched.fetch_offset);
-                entry.batch.records().len().saturating_sub(skipped) as u64
+                u64::from(entry.batch.len()).saturating_sub(skipped as u64)
             });
             self.client(client).fetched += records.sum::<u64>();
         }

@@ -243,7 +243,7 @@ impl World {
         for &(partition, ref external) in &produce.batches {
             let (names, dictionary) = (&mut self.externals.names, &mut self.dictionary);
             let batch = external.to_batch(arrival, |key| names.identify(partition.topic, key, dictionary));
-            for record in batch.records() {
+            for record in &*batch.peek_records() {
                 let fact = Fact::RecordSent {
                     partition,
                     key: record.key,

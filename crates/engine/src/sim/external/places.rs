@@ -41,8 +41,10 @@ impl World {
         let in_log = |partition: PartitionId| {
             let (_, log) = self.speaker(partition, self.image().partitions.get(&partition)?)?;
             log.entries_backwards().find_map(|entry| {
-                let mut records = entry.batch.records().iter();
-                let place = records.position(|record| (record.subject, record.sequence) == (subject, sequence))?;
+                let records = entry.batch.peek_records();
+                let place = records
+                    .iter()
+                    .position(|record| (record.subject, record.sequence) == (subject, sequence))?;
                 RealRecordPlace::new(partition, entry.offset_at(place), &entry.batch, place)
             })
         };
