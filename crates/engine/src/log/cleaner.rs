@@ -151,7 +151,7 @@ impl Log {
 enum Key {
     Text(KeyId),
     /// A real key that the dictionary does not have.
-    Hash(u128),
+    Hash(u64),
     Coordinator(CoordinatorKey),
 }
 

@@ -111,7 +111,7 @@ fn length(bytes: &[u8]) -> u32 {
     u32::try_from(bytes.len()).unwrap_or(u32::MAX)
 }
 
-/// What a [`Batch`] keeps of a real one. Its lists are in the order before compaction.
+/// What a [`Batch`] keeps of a real one. Its list is in the order before compaction.
 #[derive(Debug)]
 pub struct Payload {
     /// Its bytes.
@@ -120,15 +120,15 @@ pub struct Payload {
     pub(crate) digest: u64,
     /// Whether it came with `acks=0`.
     pub(crate) is_unacknowledged: bool,
-    pub(crate) fingerprints: Box<[u64]>,
     /// The hashes of the keys for which the dictionary had no room, and 0 for the others. Empty if it had room for all.
-    /// Kafka's cleaner knows keys only by such a hash, too (`SkimpyOffsetMap`).
-    other_keys: Box<[u128]>,
+    /// Kafka's cleaner knows keys only by such a hash, too (`SkimpyOffsetMap`). Two of five million keys have the same
+    /// 64 bits in less than one of a million runs.
+    other_keys: Box<[u64]>,
 }
 
 impl Payload {
     /// The hash of a record's key, if the dictionary does not have that key.
-    pub(super) fn other_key(&self, offset_delta: u32) -> Option<u128> {
+    pub(super) fn other_key(&self, offset_delta: u32) -> Option<u64> {
         let hash = self.other_keys.get(offset_delta as usize);
         hash.copied().filter(|hash| *hash != 0)
     }
@@ -167,7 +167,7 @@ impl ExternalBatch {
             let identity = identify(record.key.as_ref());
             if let Some(key) = record.key.as_ref().filter(|_| identity.is_other_key) {
                 other_keys.resize(self.records.len(), 0);
-                other_keys[records.len()] = xxh3_128(key.text.as_bytes());
+                other_keys[records.len()] = xxh3_64(key.text.as_bytes());
             }
             records.push(Record {
                 key: record.key.as_ref().map(|_| identity.subject),
@@ -182,7 +182,6 @@ impl ExternalBatch {
             id: self.payload,
             digest: self.digest(),
             is_unacknowledged: arrival.is_unacknowledged,
-            fingerprints: self.records.iter().map(|record| record.fingerprint).collect(),
             other_keys: other_keys.into(),
         };
         let mut extras = Box::<Extras>::default();
@@ -205,6 +204,11 @@ impl ExternalBatch {
             is_transactional: self.is_transactional,
             extras: Some(extras),
         })
+    }
+
+    /// A hash of each record's key, value and headers.
+    pub(crate) fn fingerprints(&self) -> Rc<[u64]> {
+        self.records.iter().map(|record| record.fingerprint).collect()
     }
 
     /// A broker knows a retry only by its numbers, so only they count. Its timestamps may be new.

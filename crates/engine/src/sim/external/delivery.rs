@@ -125,10 +125,10 @@ impl World {
         cause: EventId,
     ) {
         let is_late = write.sent_us + OVERDUE_US <= self.now;
-        for ((partition, batch), result) in write.batches.iter().zip(&response.partitions) {
-            let (partition, base_offset) = (*partition, result.base_offset);
+        for (real, result) in write.batches.iter().zip(&response.partitions) {
+            let (partition, batch, base_offset) = (real.partition, &real.batch, result.base_offset);
             if result.error != ErrorCode::None {
-                self.externals.recent.retries.doubt(partition, batch);
+                self.externals.recent.retries.doubt(real);
                 if !result.error.is_retriable() {
                     self.externals.client(number).stalls.given_up(partition);
                 }
@@ -144,7 +144,7 @@ impl World {
             let is_new = self.with_ledger(partition, |ledger, _, log| {
                 ledger.acknowledge(base_offset, batch, event, log.map(|(log, _)| log))
             });
-            self.externals.recent.retries.acknowledged(partition, batch);
+            self.externals.recent.retries.acknowledged(real);
             let client = self.externals.client(number);
             client.acknowledged += if is_new { u64::from(batch.len()) } else { 0 };
             client.stalls.acknowledged(partition, write.sent_us, self.now);
@@ -153,9 +153,8 @@ impl World {
             }
             if is_new && is_late {
                 self.externals.late_answers.push(LateAnswer {
-                    partition,
+                    write: real.clone(),
                     base_offset,
-                    batch: batch.clone(),
                     at_us: self.now,
                 });
             }
@@ -201,9 +200,7 @@ impl Externals {
                 .take_while(|write| write.sent_us + OVERDUE_US <= now);
             for write in old.filter(|write| !write.is_overdue) {
                 write.is_overdue = true;
-                for (partition, batch) in &write.batches {
-                    self.recent.retries.doubt(*partition, batch);
-                }
+                write.batches.iter().for_each(|real| self.recent.retries.doubt(real));
             }
         }
     }

@@ -3,10 +3,9 @@
 //! A leader that wakes up acknowledges the writes that have waited for it, and these are lost. One client takes that as
 //! stored. Another has ignored the answer, and sends the records again. Only the retry tells them apart.
 
-use crate::base::{Micros, Offset, PartitionId};
-use crate::log::Batch;
+use crate::base::{Micros, Offset};
 use crate::sim::World;
-use std::rc::Rc;
+use crate::sim::ledger::RealWrite;
 
 /// How long after the answer a retry counts: the default of `delivery.timeout.ms`.
 const RETRIED_WITHIN_US: Micros = 120_000_000;
@@ -14,9 +13,8 @@ const RETRIED_WITHIN_US: Micros = 120_000_000;
 /// The acknowledgement of an overdue write.
 #[derive(Debug, Clone)]
 pub(super) struct LateAnswer {
-    pub(super) partition: PartitionId,
+    pub(super) write: RealWrite,
     pub(super) base_offset: Offset,
-    pub(super) batch: Rc<Batch>,
     pub(super) at_us: Micros,
 }
 
@@ -25,18 +23,18 @@ impl World {
     pub(super) fn withdraw_late_answers(&mut self) {
         let (externals, now) = (&mut *self.externals, self.now);
         externals.late_answers.retain(|late| {
-            let Some(ledger) = externals.ledgers.get_mut(&late.partition) else {
+            let RealWrite { partition, batch, .. } = &late.write;
+            let Some(ledger) = externals.ledgers.get_mut(partition) else {
                 return false;
             };
-            if !ledger.is_lost(late.base_offset, &late.batch) {
+            if !ledger.is_lost(late.base_offset, batch) {
                 return false;
             }
-            if !externals.recent.has_retry_of(late.partition.topic, &late.batch) {
+            if !externals.recent.has_retry_of(&late.write) {
                 return now < late.at_us + RETRIED_WITHIN_US;
             }
-            ledger.withdraw(late.base_offset, &late.batch);
-            externals.clients[usize::from(late.batch.producer.number()) - 1].acknowledged -=
-                u64::from(late.batch.len());
+            ledger.withdraw(late.base_offset, batch);
+            externals.clients[usize::from(batch.producer.number()) - 1].acknowledged -= u64::from(batch.len());
             false
         });
     }

@@ -25,12 +25,12 @@ pub use report::{
     InjectedErrorReport,
 };
 
-use super::ledger::{PartitionLedger, RecentRecords};
+use super::ledger::{PartitionLedger, RealWrite, RecentRecords};
 use super::network::Network;
 use super::network::link::Parcel;
 use super::{Focus, World};
 use crate::base::{BrokerId, Dictionary, EventId, Micros, NodeId, Offset, PartitionId, ShortMap, TopicId};
-use crate::log::{Arrival, Batch};
+use crate::log::Arrival;
 use crate::sim::access::learn_names;
 use crate::trace::{Fact, Sent};
 use crate::wire::{
@@ -43,7 +43,6 @@ use names::RecordNames;
 use outputs::Outputs;
 use stalls::Stalls;
 use std::collections::{BTreeMap, VecDeque};
-use std::rc::Rc;
 use std::sync::Arc;
 use vacancies::Adopted;
 
@@ -109,7 +108,7 @@ struct Socket {
 struct OpenWrite {
     correlation: u32,
     sent_us: Micros,
-    batches: Vec<(PartitionId, Rc<Batch>)>,
+    batches: Vec<RealWrite>,
     /// Whether its client may have given up on it.
     is_overdue: bool,
 }
@@ -200,10 +199,10 @@ impl World {
         self.note_outputs(client, request);
         let before = self.trace.count();
         let mut body = request.to_body(|produce| self.produce_request(client, produce));
-        match &mut body {
-            RequestBody::Produce(produce) => self.note_write(id, produce),
-            RequestBody::ShareFetch(request) => request.member.node = NodeId::External(client),
-            RequestBody::ShareGroupHeartbeat(request) => request.member.node = NodeId::External(client),
+        match (&mut body, request) {
+            (RequestBody::Produce(produce), ExternalRequest::Produce(external)) => self.note_write(id, produce, external),
+            (RequestBody::ShareFetch(request), _) => request.member.node = NodeId::External(client),
+            (RequestBody::ShareGroupHeartbeat(request), _) => request.member.node = NodeId::External(client),
             _ => {}
         }
         if let Some(failure) = injected.map(|injected| self.fail(&mut body, correlation, injected))
@@ -262,9 +261,15 @@ impl World {
         }
     }
 
-    fn note_write(&mut self, id: SocketId, produce: &ProduceRequest) {
-        let exists = |(partition, _): &&(PartitionId, Rc<Batch>)| self.image().partitions.contains_key(partition);
-        let known: Vec<_> = produce.batches.iter().filter(exists).collect();
+    fn note_write(&mut self, id: SocketId, produce: &ProduceRequest, external: &ExternalProduce) {
+        let both = produce.batches.iter().zip(&external.batches);
+        let writes = Vec::from_iter(both.map(|((partition, batch), (_, external))| RealWrite {
+            partition: *partition,
+            batch: batch.clone(),
+            fingerprints: external.fingerprints(),
+        }));
+        let exists = |real: &&RealWrite| self.image().partitions.contains_key(&real.partition);
+        let known: Vec<_> = writes.iter().filter(exists).collect();
         let (externals, now) = (&mut *self.externals, self.now);
         let Some(socket) = externals.sockets.get_mut(&id) else {
             return;
@@ -274,14 +279,15 @@ impl World {
             socket.writes.push_back(OpenWrite {
                 correlation: socket.correlation,
                 sent_us: now,
-                batches: produce.batches.clone(),
+                batches: writes.clone(),
                 is_overdue: false,
             });
         }
         externals.note_overdue_writes(number, now);
         let is_first = externals.last_written.is_none() && !known.is_empty();
         let mut has_other_acks = false;
-        for (partition, batch) in known {
+        for real @ RealWrite { partition, batch, .. } in known {
+            externals.recent.sent(real, produce.acks);
             externals.last_written = Some(*partition);
             has_other_acks |= externals.acks.insert(partition.topic, produce.acks) != Some(produce.acks);
             externals.client(number).sent += u64::from(batch.len());
@@ -289,7 +295,6 @@ impl World {
             if produce.acks == Acks::None {
                 ledger.sent_unacknowledged(batch);
             } else {
-                externals.recent.retries.sent(*partition, batch);
                 externals.client(number).stalls.sent(*partition, now);
             }
         }
@@ -305,8 +310,8 @@ impl World {
         let Some(socket) = self.externals.sockets.remove(&id) else {
             return;
         };
-        for (partition, batch) in socket.writes.iter().flat_map(|write| &write.batches) {
-            self.externals.recent.retries.doubt(*partition, batch);
+        for real in socket.writes.iter().flat_map(|write| &write.batches) {
+            self.externals.recent.retries.doubt(real);
         }
         let (from, to) = (NodeId::External(socket.client), socket.broker.into());
         let fact = match socket.is_closed {

@@ -15,11 +15,12 @@ mod audit;
 mod real_clients;
 mod real_repeats;
 mod real_retries;
+mod real_write;
 
 pub(super) use audit::Audit;
 pub(super) use real_clients::PartitionLedger;
 pub(super) use real_repeats::RecentRecords;
-use real_retries::Retries;
+pub(super) use real_write::RealWrite;
 
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
 use crate::sim::queue::Due;

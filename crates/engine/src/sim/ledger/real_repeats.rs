@@ -3,16 +3,21 @@
 //! That is only a suspicion: a process may have sent it again after a restart, or may have meant both. Equal records
 //! of one batch or of one transaction are meant.
 
-use super::Retries;
+use super::real_retries::Retries;
+use super::real_write::{RealWrite, WriteId, write_id};
 use crate::base::{Offset, PartitionId, TopicId};
 use crate::log::{Batch, LogEntry, Timestamp};
 use crate::trace::Repeat;
-use std::collections::HashMap;
+use crate::wire::Acks;
+use std::collections::{BTreeMap, HashMap};
 use std::hash::{BuildHasherDefault, Hasher};
+use std::rc::Rc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
 /// A record is compared with at least this many before it.
 const KEPT: usize = 50_000;
+/// A write may never be committed. So it is forgotten after this many later records, or up to twice as many.
+const AWAITED: usize = 1_000_000;
 
 /// The first of some equal records.
 #[derive(Debug, Clone, Copy)]
@@ -31,6 +36,10 @@ struct First {
 #[derive(Debug, Clone, Default)]
 pub(in crate::sim) struct RecentRecords {
     pub(in crate::sim) retries: Retries,
+    /// The fingerprints of the writes that are not committed yet, the newer half first.
+    uncommitted: [BTreeMap<WriteId, Rc<[u64]>>; 2],
+    /// Number of the records that have come into the newer half.
+    sent: usize,
     /// The last committed records, the newer half first. The key is a hash of fingerprint and topic. A record with
     /// another timestamp than the first has a second entry, whose key is a hash of that timestamp, too.
     ///
@@ -39,14 +48,33 @@ pub(in crate::sim) struct RecentRecords {
 }
 
 impl RecentRecords {
-    /// Notes a committed batch. Calls `found` for each record in it that repeats another, by ascending offset.
+    /// Notes a batch that a client has sent.
+    pub(in crate::sim) fn sent(&mut self, real: &RealWrite, acks: Acks) {
+        if self.sent >= AWAITED {
+            (self.uncommitted[1], self.sent) = (std::mem::take(&mut self.uncommitted[0]), 0);
+        }
+        self.sent += real.fingerprints.len();
+        self.uncommitted[0]
+            .entry(real.id())
+            .or_insert(real.fingerprints.clone());
+        if acks != Acks::None {
+            self.retries.sent(real);
+        }
+    }
+
+    /// Notes a committed batch. Calls `found` for each record in it that repeats another.
     pub(super) fn commit(&mut self, partition: PartitionId, entry: &LogEntry, mut found: impl FnMut(Offset, Repeat)) {
-        let mut retried = self.retries.commit(partition, entry).into_iter().peekable();
+        let retried = self.retries.commit(partition, entry);
+        retried.iter().for_each(|offset| found(*offset, Repeat::Retry));
+        let id = write_id(partition, &entry.batch);
+        let Some(fingerprints) = self.uncommitted.iter_mut().find_map(|map| map.remove(&id)) else {
+            return;
+        };
         let write = match entry.batch.sequence.filter(|_| entry.batch.transaction().is_some()) {
             Some(own) => hash(own.producer_id, own.epoch.into()),
             None => hash(entry.base_offset, !u64::from(partition.index)),
         };
-        for (place, (key, timestamp)) in contents(partition.topic, &entry.batch).enumerate() {
+        for (place, (key, timestamp)) in contents(partition.topic, &entry.batch, &fingerprints).enumerate() {
             let own = First {
                 partition,
                 offset: entry.base_offset as u32,
@@ -55,7 +83,7 @@ impl RecentRecords {
                 latest: timestamp,
             };
             let (offset, equal) = (entry.offset_at(place), self.compare(key, own));
-            if let Some(repeat) = retried.next_if_eq(&offset).map(|_| Repeat::Retry).or(equal) {
+            if let Some(repeat) = equal.filter(|_| !retried.contains(&offset)) {
                 found(offset, repeat);
             }
         }
@@ -86,8 +114,8 @@ impl RecentRecords {
     }
 
     /// Whether the topic has each of the batch's records, with the same timestamp or a later one.
-    pub(in crate::sim) fn has_retry_of(&self, topic: TopicId, batch: &Batch) -> bool {
-        contents(topic, batch).all(|(key, timestamp)| {
+    pub(in crate::sim) fn has_retry_of(&self, real: &RealWrite) -> bool {
+        contents(real.partition.topic, &real.batch, &real.fingerprints).all(|(key, timestamp)| {
             let first = self.committed.iter().find_map(|map| map.get(&key));
             first.is_some_and(|first| first.latest >= timestamp)
         })
@@ -103,8 +131,7 @@ impl RecentRecords {
 }
 
 /// The key and the timestamp of each record of a real batch.
-fn contents(topic: TopicId, batch: &Batch) -> impl Iterator<Item = (u64, Timestamp)> {
-    let fingerprints = batch.payload().map_or(&[][..], |payload| &payload.fingerprints);
+fn contents(topic: TopicId, batch: &Batch, fingerprints: &[u64]) -> impl Iterator<Item = (u64, Timestamp)> {
     let of_topic = hash(topic.0.into(), 0);
     batch.create_times().enumerate().map_while(move |(place, timestamp)| {
         let fingerprint = fingerprints.get(batch.offset_delta(place) as usize)?;

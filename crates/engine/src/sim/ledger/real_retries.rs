@@ -3,17 +3,14 @@
 //! A record is in doubt once its client has got an error for it, or no answer. The next record of that client with the
 //! same fingerprint is its retry. Timestamps do not count, because kafkajs gives each attempt a new one.
 
-use crate::base::{NodeId, Offset, PartitionId, ProducerEpoch, ProducerId, TopicId};
-use crate::log::{Batch, LogEntry};
-use std::collections::BTreeMap;
+use super::real_write::{Content, RealWrite, WriteId, write_id};
+use crate::base::{Offset, PartitionId, ProducerEpoch, ProducerId};
+use crate::log::LogEntry;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
-/// A batch by its partition and its digest. The retries of an idempotent producer are the same write.
-type WriteId = (PartitionId, u64);
 /// A record in doubt has a number, and its retries get the same.
 type RecordNumber = u64;
-/// A record by its fingerprint, its topic and its client.
-type Content = (u64, TopicId, NodeId);
 
 /// The writes that real clients may send again, and those that they have.
 #[derive(Debug, Clone, Default)]
@@ -37,22 +34,22 @@ struct OpenWrite {
 
 impl Retries {
     /// Notes a batch that a client has sent and wants an answer for.
-    pub(in crate::sim) fn sent(&mut self, partition: PartitionId, batch: &Batch) {
-        let Some((id, contents)) = write_of(partition, batch) else {
-            return;
-        };
+    pub(super) fn sent(&mut self, real: &RealWrite) {
+        let id = real.id();
         if let Some(write) = self.open.get_mut(&id) {
             if std::mem::take(&mut write.is_in_doubt) {
-                self.end_doubt(id, contents);
+                self.end_doubt(real);
             }
             return;
         }
         self.open.insert(id, OpenWrite::default());
-        if self.in_doubt.is_empty() {
+        let (topic, client) = (real.partition.topic, real.batch.producer);
+        let own = ((topic, client, 0), 0)..=((topic, client, u64::MAX), u64::MAX);
+        if self.in_doubt.range(own).next().is_none() {
             return;
         }
-        let producer = producer_of(batch);
-        for (place, content) in contents {
+        let producer = real.producer();
+        for (place, content) in real.contents() {
             // An idempotent producer keeps the numbers of a retry, so other numbers in its epoch are other records. The
             // bound is for one that writes the same value all the time.
             let mut alike = self.in_doubt.range((content, 0)..=(content, u64::MAX)).take(100);
@@ -67,42 +64,39 @@ impl Retries {
     }
 
     /// Notes that the client of a batch has got an error for it, or no answer.
-    pub(in crate::sim) fn doubt(&mut self, partition: PartitionId, batch: &Batch) {
-        let Some((id, contents)) = write_of(partition, batch) else {
-            return;
-        };
+    pub(in crate::sim) fn doubt(&mut self, real: &RealWrite) {
+        let id = real.id();
         let Some(write) = self.open.get_mut(&id).filter(|write| !write.is_in_doubt) else {
             return;
         };
         write.is_in_doubt = true;
         let committed_at = write.committed_at;
-        for (place, content) in contents {
+        for (place, content) in real.contents() {
             let number = self.attempts.get(&(id, place)).copied().unwrap_or_else(|| {
                 self.last_number += 1;
                 self.attempts.insert((id, place), self.last_number);
                 if let Some(offset) = committed_at {
-                    self.stored.insert(self.last_number, (partition, offset));
+                    self.stored.insert(self.last_number, (real.partition, offset));
                 }
                 self.last_number
             });
-            self.in_doubt.insert((content, number), producer_of(batch));
+            self.in_doubt.insert((content, number), real.producer());
         }
     }
 
     /// Notes an acknowledgement. It ends only the doubt of an idempotent producer. Another one may have given up on a
     /// late answer, and may still send the records again.
-    pub(in crate::sim) fn acknowledged(&mut self, partition: PartitionId, batch: &Batch) {
-        let Some((id, contents)) = write_of(partition, batch) else {
-            return;
-        };
-        if self.open.remove(&id).is_some_and(|write| write.is_in_doubt) && batch.sequence.is_some() {
-            self.end_doubt(id, contents);
+    pub(in crate::sim) fn acknowledged(&mut self, real: &RealWrite) {
+        let id = real.id();
+        if self.open.remove(&id).is_some_and(|write| write.is_in_doubt) && real.producer().is_some() {
+            self.end_doubt(real);
         }
     }
 
     /// An idempotent producer has kept to its write. So an equal record that has come in between was no retry of it.
-    fn end_doubt(&mut self, id: WriteId, contents: impl Iterator<Item = (u32, Content)>) {
-        for (place, content) in contents {
+    fn end_doubt(&mut self, real: &RealWrite) {
+        let id = real.id();
+        for (place, content) in real.contents() {
             if let Some(&number) = self.attempts.get(&(id, place))
                 && self.in_doubt.remove(&(content, number)).is_none()
             {
@@ -111,18 +105,15 @@ impl Retries {
         }
     }
 
-    /// Notes a committed batch. Returns the offsets of the records in it that are stored by another attempt, too.
-    pub(super) fn commit(&mut self, partition: PartitionId, entry: &LogEntry) -> Vec<Offset> {
-        let mut again = Vec::new();
-        let Some((id, _)) = write_of(partition, &entry.batch) else {
-            return again;
-        };
+    /// Notes a committed batch. Returns the offsets of its records that another attempt has stored, too.
+    pub(super) fn commit(&mut self, partition: PartitionId, entry: &LogEntry) -> BTreeSet<Offset> {
+        let (id, mut again) = (write_id(partition, &entry.batch), BTreeSet::new());
         if let Some(write) = self.open.get_mut(&id) {
             write.committed_at = Some(entry.base_offset);
         }
         for ((_, place), number) in self.attempts.range((id, 0)..=(id, u32::MAX)) {
             match self.stored.get(number) {
-                Some(_) => again.push(entry.base_offset + u64::from(*place)),
+                Some(_) => _ = again.insert(entry.base_offset + u64::from(*place)),
                 None => self.stored.insert(*number, (partition, entry.base_offset)),
             }
         }
@@ -142,18 +133,6 @@ impl Retries {
     }
 }
 
-/// The id of a real batch, and its records with their places.
-fn write_of(partition: PartitionId, batch: &Batch) -> Option<(WriteId, impl Iterator<Item = (u32, Content)>)> {
-    let payload = batch.payload()?;
-    let contents = payload.fingerprints.iter();
-    let contents = contents.map(move |fingerprint| (*fingerprint, partition.topic, batch.producer));
-    Some(((partition, payload.digest), (0..).zip(contents)))
-}
-
-fn producer_of(batch: &Batch) -> Option<(ProducerId, ProducerEpoch)> {
-    batch.sequence.map(|own| (own.producer_id, own.epoch))
-}
-
 /// A map that forgets its older half when it is full.
 #[derive(Debug, Clone)]
 struct Bounded<K, V>([BTreeMap<K, V>; 2]);
@@ -167,10 +146,6 @@ impl<K, V> Default for Bounded<K, V> {
 impl<K: Ord + Copy, V> Bounded<K, V> {
     /// At least this many entries are kept.
     const KEPT: usize = 100_000;
-
-    fn is_empty(&self) -> bool {
-        self.0.iter().all(BTreeMap::is_empty)
-    }
 
     /// The map must not have the key.
     fn insert(&mut self, key: K, value: V) {
