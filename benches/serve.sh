@@ -7,7 +7,7 @@ set -euo pipefail
 shopt -s inherit_errexit
 
 root=$(cd "$(dirname "$0")/.." && pwd)
-records=${1:-2000000}
+records=${1:-5000000}
 port=${PORT:-19092}
 PARTITURA=${PARTITURA:-$(cd "$root" && cargo build --quiet --release -p partitura-cli && echo target/release/partitura)}
 PARTITURA=$(cd "$root" && realpath "$PARTITURA")
@@ -46,20 +46,23 @@ start_partitura() {
   servers+=($!)
 }
 
-# Writes ms until the first topic, records a second, and resident MB to the file NAME.figures.
+# Writes ms until the first record is read back, records a second, and resident MB to the file NAME.figures.
 measure() {
-  local name=$1 servers=() probe began created
+  local name=$1 servers=() probe began steps
   # The client is running before the clock starts, so that its own start does not count.
-  exec {probe}< <(python3 "$root/benches/first_topic.py" "$port")
+  exec {probe}< <(python3 "$root/benches/first_record.py" "$port")
   read -r -u "$probe"
   began=$(date +%s%N)
   "start_$name" 2> "$name.log"
-  read -r -u "$probe" created || { cat "$name.log" >&2; exit 1; }
+  # Each step, with the ms from the start until it was done.
+  steps=$(while read -r -u "$probe" step at; do echo "$step $(((at - began) / 1000000))"; done)
+  paste -sd , <<< "$steps"
+  grep -q '^read ' <<< "$steps" || { cat "$name.log" >&2; exit 1; }
   java -Xmx512M -cp "$jars" org.apache.kafka.tools.ProducerPerformance --topic bench --num-records "$records" \
     --record-size 100 --throughput -1 --bootstrap-server "127.0.0.1:$port" --command-property acks=all > perf.log 2>&1
   # The tool ends well even if writes have failed.
   grep "^$records records sent.*99.9th" perf.log | tee summary || { tail perf.log "$name.log" >&2; exit 1; }
-  echo $(((created - began) / 1000000)) "$(awk '{ print int($4) }' summary)" \
+  echo "${steps##* }" "$(awk '{ print int($4) }' summary)" \
     "$(ps -o rss= -p "${servers[*]}" | awk '{ sum += $1 } END { print int(sum / 1024) }')" > "$name.figures"
   kill -9 "${servers[@]}"
   wait "${servers[@]}" 2>/dev/null || true
@@ -69,7 +72,7 @@ measure kafka
 measure partitura
 paste kafka.figures partitura.figures | awk '{
   print "\n| | Kafka 4.4.0 | Partitura | ratio | aim |\n| --- | --- | --- | --- | --- |"
-  printf "| until the first topic is created | %d ms | %d ms | 1/%.1f | 1/50 |\n", $1, $4, $1 / $4
+  printf "| until the first record is read back in a group | %d ms | %d ms | 1/%.1f | 1/50 |\n", $1, $4, $1 / $4
   printf "| records a second | %d | %d | %.1f times | 3 times |\n", $2, $5, $5 / $2
-  printf "| resident memory after that | %d MB | %d MB | 1/%.1f | 1/10 |\n", $3, $6, $3 / $6
+  printf "| resident memory after these records | %d MB | %d MB | 1/%.1f | 1/10 |\n", $3, $6, $3 / $6
 }'
