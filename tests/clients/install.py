@@ -20,6 +20,7 @@ def call(*words, folder=ROOT):
     done = subprocess.run(words, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=600)
     if done.returncode != 0:
         raise RuntimeError(f"`{words[0]}` has failed:\n{done.stdout}")
+    return done.stdout
 
 
 def installed(name, pins, install):

@@ -63,8 +63,8 @@ class Program:
 class Server:
     """A cluster on free ports. The end of `with` ends it, and all programs that it has started."""
 
-    def __init__(self, *options):
-        self.programs = [Program([PARTITURA, "serve", "--port", "0", *options])]
+    def __init__(self, *options, port=0):
+        self.programs = [Program([PARTITURA, "serve", "--port", str(port), *options])]
 
     def __enter__(self):
         try:

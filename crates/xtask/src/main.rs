@@ -42,6 +42,8 @@ cargo xtask test [native | page]
                      all tests; or only the native ones, or those of the whole page in Chromium
 cargo xtask test clients [NAME…]
                      `partitura serve` with Java, Kafka's tools, librdkafka, Go and Spring
+cargo xtask test suites [--all] [NAME…]
+                     `partitura serve` under the test suites of franz-go, sarama and kafka-go, beside a real Kafka
 cargo xtask monkey [SEED [ACTIONS | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside
@@ -84,6 +86,7 @@ fn main() -> ExitCode {
         ["test", "native"] => test::only_native(),
         ["test", "page"] => test::only_page(),
         ["test", "clients", names @ ..] => test::only_clients(names),
+        ["test", "suites", arguments @ ..] => test::suites(arguments).map(|()| true),
         ["monkey", arguments @ ..] => test::monkey(arguments),
         ["bench"] => bench::bench(None).map(|()| true),
         ["bench", other] => bench::bench(Some(other)).map(|()| true),

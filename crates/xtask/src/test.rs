@@ -36,6 +36,14 @@ pub(crate) fn only_clients(names: &[&str]) -> Outcome<bool> {
     Ok(parts.close())
 }
 
+/// Runs the test suites of three client libraries. They take minutes and start a real Kafka, so they are no part of `ci`.
+pub(crate) fn suites(arguments: &[&str]) -> Outcome {
+    build_cli()?;
+    let mut script = Command::new("python3");
+    script.arg("tests/clients/suites.py").args(arguments);
+    run(&mut script, "The suites have failed: see above.")
+}
+
 /// Builds the page, and lets a monkey use it. Its timers are real, so it is no part of `test`.
 pub(crate) fn monkey(arguments: &[&str]) -> Outcome<bool> {
     let built = build::build()?;
