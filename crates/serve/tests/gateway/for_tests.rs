@@ -2,6 +2,7 @@
 
 use crate::client::{Cluster, START_MS, batch, produce, record, topic};
 use crate::samples::{Known, sample, with};
+use crate::share;
 use kafka_protocol::messages::{self as m, ApiKey};
 use kafka_protocol::protocol::StrBytes;
 use partitura_serve::{Condition, ErrorOrder, Outgoing, offered_versions};
@@ -46,6 +47,10 @@ fn an_error_hits_its_partition_and_its_client_so_many_times() {
 #[test]
 fn each_request_that_takes_an_error_carries_it() {
     let (mut cluster, mut taken) = (Cluster::new(&[]), 0);
+    let topic = share::topic_id(&mut cluster);
+    // A share session lasts as long as its connection.
+    let socket = cluster.connect(1);
+    cluster.call_on(socket, &share::fetch("m", 0, topic, &[]), 1);
     for (key, versions) in offered_versions() {
         // No sample has the bytes of this error, which is 43.
         let order = ErrorOrder::new(&format!("{key:?}"), "UNSUPPORTED_FOR_MESSAGE_FORMAT");
@@ -57,7 +62,13 @@ fn each_request_that_takes_an_error_carries_it() {
             ApiKey::DeleteTopics | ApiKey::TxnOffsetCommit | ApiKey::AddPartitionsToTxn => 3,
             _ => *versions.end(),
         };
-        let outgoing = cluster.exchange(1, sample(key, version, &Known::default()));
+        let known = Known {
+            topic,
+            // The epochs of the share session, whose first request has 0.
+            sequence: 2 + i32::from(key == ApiKey::ShareAcknowledge),
+            ..Known::default()
+        };
+        let outgoing = cluster.exchange_on(socket, sample(key, version, &known));
         let has_error = |frame: &[u8]| frame[8..].windows(2).any(|bytes| bytes == [0, 43]);
         assert!(
             matches!(&outgoing, Some(Outgoing::Response(frame)) if has_error(frame)),
