@@ -201,7 +201,7 @@ impl World {
         let mut body = request.to_body(|produce| self.produce_request(client, produce));
         match (&mut body, request) {
             (RequestBody::Produce(produce), ExternalRequest::Produce(external)) => {
-                self.note_write(id, produce, external)
+                self.note_write(id, produce, external);
             }
             (RequestBody::ShareFetch(request), _) => request.member.node = NodeId::External(client),
             (RequestBody::ShareGroupHeartbeat(request), _) => request.member.node = NodeId::External(client),
