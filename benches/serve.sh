@@ -2,14 +2,14 @@
 # Measures `partitura serve` beside three nodes of Kafka 4.4.0, one after the other. It is no part of CI.
 #
 # Usage: serve.sh [RECORDS]. Needs Java 17, Maven, Python 3, and six free ports from PORT (default 19092).
-# PARTITURA names the program; without it, this makes a release build.
+# PARTITURA names the program; without it, this builds the one that `cargo xtask install` installs.
 set -euo pipefail
 shopt -s inherit_errexit
 
 root=$(cd "$(dirname "$0")/.." && pwd)
 records=${1:-5000000}
 port=${PORT:-19092}
-PARTITURA=${PARTITURA:-$(cd "$root" && cargo build --quiet --release -p partitura-cli && echo target/release/partitura)}
+PARTITURA=${PARTITURA:-$(cd "$root" && cargo build --quiet --profile program -p partitura-cli && echo target/program/partitura)}
 PARTITURA=$(cd "$root" && realpath "$PARTITURA")
 (cd "$root/tests/clients" && python3 -c 'import install; install.java()')
 jars="$root/target/clients/kafka/*"
