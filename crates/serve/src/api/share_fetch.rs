@@ -61,6 +61,9 @@ pub(super) fn acknowledge(request: ShareAcknowledgeRequest, cx: &mut Context) ->
     })
 }
 
+/// The length of a UUID as text.
+const LONGEST_MEMBER_ID: usize = 36;
+
 /// A response names no new leader and no epoch. The client asks for metadata.
 const NO_LEADER: (i32, i32) = (-1, -1);
 
@@ -110,7 +113,7 @@ fn for_broker(
 ) -> Result<(wire::ShareFetchRequest, BTreeMap<Key, PartitionData>), ResponseError> {
     let names = request.group_id.as_ref().zip(request.member_id.as_ref());
     let (group, id) = names
-        .filter(|(group, id)| !group.is_empty() && !id.is_empty())
+        .filter(|(group, id)| !group.is_empty() && (1..=LONGEST_MEMBER_ID).contains(&id.len()))
         .ok_or(ResponseError::InvalidRequest)?;
     let mut said: BTreeMap<Key, Vec<&AcknowledgementBatch>> = BTreeMap::new();
     for topic in &request.topics {

@@ -25,6 +25,7 @@ fn mistake(request: &ShareGroupHeartbeatRequest) -> Option<&'static str> {
     Some(match request.member_epoch {
         _ if request.member_id.trim().is_empty() => "MemberId can't be empty.",
         _ if request.group_id.trim().is_empty() => "GroupId can't be empty.",
+        _ if request.rack_id.as_ref().is_some_and(|rack| rack.trim().is_empty()) => "RackId can't be empty.",
         JOIN_EPOCH if has_no_topic => "SubscribedTopicNames must be set in first request.",
         epoch if epoch < LEAVE_EPOCH => "MemberEpoch is invalid.",
         _ => return None,
