@@ -46,7 +46,7 @@ pub(super) fn metadata(request: MetadataRequest, cx: &mut Context) -> Call<Metad
     let has_ids = wanted.iter().flatten().any(has_id);
     let mut seen = BTreeSet::new();
     wanted.iter_mut().for_each(|topics| {
-        topics.retain(|topic| has_id(topic) == has_ids && seen.insert((topic.name.clone(), topic.topic_id)))
+        topics.retain(|topic| has_id(topic) == has_ids && seen.insert((topic.name.clone(), topic.topic_id)));
     });
     let named = wanted.iter().flatten().filter_map(|topic| topic.name.as_ref());
     let missing = named.filter(|name| request.allow_auto_topic_creation && cx.topic(name).is_none());

@@ -118,7 +118,7 @@ fn play(seed: u64) {
             8..12 => {
                 _ = cluster
                     .gateway
-                    .inject_error(ErrorOrder::new(&format!("{key:?}"), "REQUEST_TIMED_OUT"))
+                    .inject_error(ErrorOrder::new(&format!("{key:?}"), "REQUEST_TIMED_OUT"));
             }
             1..5 => _ = cluster.gateway.act("recover"),
             5..8 => cluster.wait_ms(5_000),
