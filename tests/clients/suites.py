@@ -112,6 +112,8 @@ def run(suite, test, place, bootstrap=f"localhost:{PORT}", limit_s=LIMIT_S):
     """Runs one function in a process of its own. Returns PASS, FAIL or SKIP for it, and for each of its subtests."""
     log = suite.folder / place / f"{test}.log"
     log.parent.mkdir(exist_ok=True)
+    if log.exists():
+        log.replace(log.with_suffix(".earlier.log"))
     environment = {**os.environ, **suite.environment, "KAFKA_BOOTSTRAP_SERVERS": bootstrap, "KGO_SEEDS": bootstrap}
     # In this form, Go prints the result of a subtest at once. So a crash or a timeout does not hide it.
     words = [suite.folder / "tests", "-test.v=test2json", f"-test.parallel={AT_ONCE}", f"-test.run=^{test}$", *suite.flags]
