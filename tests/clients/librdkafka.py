@@ -11,9 +11,9 @@ SERVERS = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]}
 SERVERS.update(line.split("=", 1) for line in os.environ.get("LIBRDKAFKA_SECURITY", "").splitlines())
 
 
-def create(topic, partitions):
+def create(topic, partitions, config=None):
     admin = AdminClient(SERVERS)
-    admin.create_topics([NewTopic(topic, partitions, 3)])[topic].result()
+    admin.create_topics([NewTopic(topic, partitions, 3, config=config or {})])[topic].result()
 
 
 def member(group, topic, settings=None):
@@ -44,6 +44,18 @@ def codecs():
         producer.flush()
     got = [(m.key(), m.value(), m.headers(), m.timestamp()[1]) for m in read(member("readers", "bytes"), len(sent))]
     assert got == sent, got
+
+
+def large_record():
+    most, value, errors = 50_000_000, os.urandom(40_000_000), {}
+    create("films", 1, {"max.message.bytes": str(most)})
+    create("letters", 1)
+    producer = Producer({**SERVERS, "message.max.bytes": most})
+    for topic in ["films", "letters"]:
+        producer.produce(topic, value, on_delivery=lambda error, sent: errors.update({sent.topic(): error and error.name()}))
+        producer.flush()
+    assert errors == {"films": None, "letters": "MSG_SIZE_TOO_LARGE"}, errors
+    assert read(member("viewers", "films"), 1)[0].value() == value
 
 
 def group(settings):

@@ -36,7 +36,7 @@ def own_check(client, words, name):
 
 for name in ["codecs", "classic_group", "consumer_group", "share_group", "transactions", "crash", "streams"]:
     own_check("java", lambda: [*java(), "Checks"], name)
-for name in ["codecs", "classic_group", "consumer_group", "transactions"]:
+for name in ["codecs", "large_record", "classic_group", "consumer_group", "transactions"]:
     own_check("librdkafka", lambda: [*python(), HERE / "librdkafka.py"], name)
 for name in ["codecs", "group", "transactions"]:
     own_check("go", go, name)

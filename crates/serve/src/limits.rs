@@ -22,8 +22,8 @@ impl Default for ServeLimits {
 }
 
 impl ServeLimits {
-    /// The largest request, in bytes. A larger one closes its connection, as above `socket.request.max.bytes`.
-    pub const REQUEST_BYTES: usize = 32 << 20;
+    /// The largest request, in bytes. It is Kafka's `socket.request.max.bytes`. A larger one closes its connection.
+    pub const REQUEST_BYTES: usize = 100 << 20;
     /// The most requests of a connection without a response. The server reads no more from it until one is answered.
     pub const OPEN_REQUESTS: usize = 64;
     /// The most connections of all brokers together.
@@ -33,7 +33,7 @@ impl ServeLimits {
     /// The most topics, groups or partitions that one request of an administrator can change.
     pub(crate) const PARTS_OF_REQUEST: usize = 5_000;
     /// The most bytes of all batches of a write, after they are unpacked.
-    pub(crate) const UNPACKED_BYTES: usize = 64 << 20;
+    pub(crate) const UNPACKED_BYTES: usize = Self::REQUEST_BYTES;
     /// The most records of a write.
     pub(crate) const RECORDS_OF_REQUEST: usize = 500_000;
     /// `fetch.max.bytes` of the brokers.
