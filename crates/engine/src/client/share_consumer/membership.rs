@@ -101,9 +101,9 @@ impl ShareConsumer {
                 }
                 member.wake_at(ctx.now() + answer.interval_us, ctx);
             }
-            // The coordinator does not know the member, which joins again immediately
+            // The coordinator does not know the member or its epoch, so it joins again immediately
             // (`ShareMembershipManager.transitionToFenced`).
-            ErrorCode::UnknownMemberId => {
+            ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch => {
                 member.epoch = 0;
                 member.assignment = Arc::from([]);
                 member.is_due = true;

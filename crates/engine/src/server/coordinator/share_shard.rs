@@ -123,7 +123,7 @@ impl ShareShard {
         let place = self.place(partition, id, if ready.is_empty() { 0 } else { until })?;
         let (_, group) = &mut self.groups[place];
         let has_changed = if request.epoch < 0 {
-            group.leave(request.member)
+            group.leave(request.member, now)?
         } else {
             group.heartbeat(request, &ready, now, &config)?
         };

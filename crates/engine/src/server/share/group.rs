@@ -83,7 +83,8 @@ impl ShareGroup {
     /// group has changed.
     ///
     /// # Errors
-    /// `UNKNOWN_MEMBER_ID` for a member that was removed. It has to join again. `GROUP_MAX_SIZE_REACHED`.
+    /// `UNKNOWN_MEMBER_ID` for a member that was removed, and `FENCED_MEMBER_EPOCH` for an epoch that the group has not
+    /// reached. Such a member has to join again. `GROUP_MAX_SIZE_REACHED`.
     pub(crate) fn heartbeat(
         &mut self,
         request: &ShareGroupHeartbeatRequest,
@@ -97,6 +98,7 @@ impl ShareGroup {
         let is_adopted = place.is_none() && request.epoch > 0;
         let needs_no_delay = self.members.is_empty() || is_adopted;
         match (place, &request.topics) {
+            (Some(_), _) if request.epoch > self.assignment_epoch() => return Err(ErrorCode::FencedMemberEpoch),
             (Some(place), topics) => {
                 let known = &mut self.members[place];
                 known.session_until_us = session_until_us;
@@ -136,14 +138,19 @@ impl ShareGroup {
     }
 
     /// Removes a member. Returns whether it was in the group.
-    pub fn leave(&mut self, member: ShareMember) -> bool {
+    ///
+    /// # Errors
+    /// `UNKNOWN_MEMBER_ID` if it was not, and cannot be a member of the previous coordinator.
+    pub(crate) fn leave(&mut self, member: ShareMember, now: Micros) -> Result<bool, ErrorCode> {
         let before = self.members.len();
         self.members.retain(|known| known.member != member);
         let left = self.members.len() < before;
         if left {
             self.raise_epoch();
+        } else if now >= self.adopts_until_us {
+            return Err(ErrorCode::UnknownMemberId);
         }
-        left
+        Ok(left)
     }
 
     /// Removes members whose session has expired.

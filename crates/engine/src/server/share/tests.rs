@@ -359,7 +359,8 @@ fn a_joining_member_gets_partitions_at_its_second_heartbeat() {
     assert_eq!(read(&group, BEN), 0, "partitions were shared out a moment ago");
     assert_eq!(group.heartbeat(&beat_of(BEN, 3), &all, 10 * SECOND, &config), Ok(false));
     assert_eq!([ANNA, BEN].map(|member| read(&group, member)), [1, 1]);
-    assert!(group.leave(ANNA) && !group.leave(ANNA) && group.leave(BEN));
+    let left = [ANNA, ANNA, BEN].map(|member| group.leave(member, 10 * SECOND));
+    assert_eq!(left, [Ok(true), Err(ErrorCode::UnknownMemberId), Ok(true)]);
     group
         .heartbeat(&beat_of(ANNA, 0), &all, 10 * SECOND + 1, &config)
         .unwrap();
@@ -382,5 +383,6 @@ fn a_new_coordinator_accepts_the_members_of_the_previous_one() {
     let mut beat = |member, epoch, at| group.heartbeat(&beat_of(member, epoch), &all, at, &ShareConfig::default());
     assert_eq!((beat(ANNA, 7, 1), beat(BEN, 7, 2)), (Ok(true), Ok(true)));
     assert_eq!(beat(ANNA, 8, 5 * SECOND), Ok(false));
+    assert_eq!(beat(ANNA, 99, 6 * SECOND), Err(ErrorCode::FencedMemberEpoch));
     assert_eq!([ANNA, BEN].map(|member| group.assignment(member).len()), [1, 1]);
 }

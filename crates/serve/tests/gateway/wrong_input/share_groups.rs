@@ -19,8 +19,8 @@ pub(super) fn play(probe: &mut Probe) {
         .case("epoch -2", |r| r.member_epoch = -2)
         .case("~a classic group", |r| r.group_id = s("g"))
         .case("an unknown member", |r| r.member_epoch = 1)
-        .case("!an unknown member leaves", |r| r.member_epoch = -1)
-        .case("!a future epoch", |r| (r.member_id, r.member_epoch) = (s("m"), 9));
+        .case("an unknown member leaves", |r| r.member_epoch = -1)
+        .case("a future epoch", |r| (r.member_id, r.member_epoch) = (s("m"), 9));
 
     probe.vary(1, m::ShareGroupDescribeRequest::default())
         .case("an empty group id", |r| r.group_ids = vec![s("")])
