@@ -5,6 +5,7 @@ use kafka_protocol::messages::{MetadataRequest, SaslHandshakeRequest};
 use partitura_serve::{Certificate, Condition, ErrorOrder, ServeOptions, TestCluster};
 use std::io::{Read, Write};
 use std::net::TcpStream;
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio_rustls::rustls::pki_types::{CertificateDer, pem::PemObject};
@@ -52,23 +53,50 @@ async fn it_takes_faults_and_is_as_new_after_a_reset() {
     assert_eq!(cluster.verdict().unwrap().not_injected, []);
 }
 
+/// A connection with TLS, of a client that trusts only the certificate in this file.
+fn connect_securely(cluster: &TestCluster, trusted: &Path) -> impl Read + Write + use<> {
+    let mut roots = RootCertStore::empty();
+    roots.add(CertificateDer::from_pem_file(trusted).unwrap()).unwrap();
+    #[expect(deprecated, reason = "there is only one provider")]
+    let config = ClientConfig::builder()
+        .with_root_certificates(roots)
+        .with_no_client_auth();
+    let session = ClientConnection::new(Arc::new(config), "localhost".try_into().unwrap()).unwrap();
+    StreamOwned::new(session, connect(cluster).unwrap())
+}
+
 #[test]
 fn with_tls_it_answers_only_a_client_that_speaks_it() {
     let mut options = ServeOptions::for_test(&["brokers=1"]).unwrap();
     options.tls = Some(Certificate::Made);
     options.users.add("anna", "made-up").unwrap();
-    let (cluster, mut trusted) = (TestCluster::with_options(options).unwrap(), RootCertStore::empty());
+    let cluster = TestCluster::with_options(options).unwrap();
     let authority = cluster.ready().authority.clone().unwrap();
-    trusted.add(CertificateDer::from_pem_file(&authority).unwrap()).unwrap();
-    #[expect(deprecated, reason = "there is only one provider")]
-    let config = ClientConfig::builder()
-        .with_root_certificates(trusted)
-        .with_no_client_auth();
-    let session = ClientConnection::new(Arc::new(config), "localhost".try_into().unwrap()).unwrap();
     let handshake = frame(&SaslHandshakeRequest::default().with_mechanism("PLAIN".into()), 1).unwrap();
-    let mut secure = StreamOwned::new(session, connect(&cluster).unwrap());
+    let mut secure = connect_securely(&cluster, &authority);
     assert!(ask(&mut secure, &handshake).unwrap().contains("SCRAM-SHA-512"));
     assert_eq!(ask(&mut connect(&cluster).unwrap(), &handshake), None);
     drop(cluster);
     assert!(!authority.exists());
+}
+
+#[test]
+fn it_takes_a_given_certificate_and_names_a_wrong_file() {
+    let folder = tempfile::tempdir().unwrap();
+    let [chain, key] = ["chain.pem", "key.pem"].map(|name| folder.path().join(name));
+    let made = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
+    std::fs::write(&chain, made.cert.pem()).unwrap();
+    std::fs::write(&key, made.signing_key.serialize_pem()).unwrap();
+    let start = |chain: &Path, key: &Path| {
+        let (chain, key) = (chain.to_owned(), key.to_owned());
+        let mut options = ServeOptions::for_test(&["brokers=1"]).unwrap();
+        options.tls = Some(Certificate::Given { chain, key });
+        TestCluster::with_options(options)
+    };
+    let cluster = start(&chain, &key).unwrap();
+    let metadata = frame(&MetadataRequest::default(), 4).unwrap();
+    assert!(ask(&mut connect_securely(&cluster, &chain), &metadata).is_some());
+    let refusal = |chain, key| start(chain, key).err().unwrap();
+    assert!(refusal(&key, &key).contains("key.pem: it has no certificate"));
+    assert!(refusal(&chain, &chain).contains("chain.pem: it has no private key"));
 }
