@@ -294,6 +294,25 @@ fn the_offsets_in_a_transaction_join_its_producer_to_a_group_also_if_all_have_on
 }
 
 #[test]
+fn the_log_claims_no_isolation_level_for_a_real_group() {
+    let mut live = streams();
+    let init = InitTransactionsRequest {
+        id: "count".into(),
+        timeout_us: 10_000_000,
+        current: None,
+    };
+    let find = ExternalRequest::FindTransactionCoordinator("count".into());
+    live.ask("count", BrokerId(1), find);
+    // At the first try, the coordinator has no producer ids yet.
+    for broker in [1, 2, 3, 1, 2, 3].map(BrokerId) {
+        live.ask("count", broker, ExternalRequest::InitTransactions(init.clone()));
+    }
+    assert_eq!((live.world.transactions().count(), live.shown()), (1, "clicks"));
+    let log = drawing(&live.page, ViewId::Log, WIDE);
+    assert!(log.says("count") && !log.says("read_uncommitted"));
+}
+
+#[test]
 fn clients_and_keys_keep_the_part_that_differs() {
     let mut live = connect();
     live.shown();

@@ -18,7 +18,7 @@ use partitura_words::grouped;
 pub(crate) struct Reader {
     /// Its `group.id`.
     pub(crate) group: String,
-    /// `isolation.level`, if the run has transactions.
+    /// `isolation.level`, if the run has transactions. That of real clients is not in the setup.
     pub(crate) level: &'static str,
     /// The consumer that owns the partition.
     pub(crate) owner: Option<u8>,
@@ -91,6 +91,7 @@ impl Reader {
             group: group.id.clone(),
             level: match focus.transactions().next() {
                 None => "",
+                Some(_) if focus.is_real_group() => "",
                 Some(_) if hides => "read_committed",
                 Some(_) => "read_uncommitted",
             },
