@@ -40,7 +40,7 @@ pub(super) fn describe(
         for (user, times) in times {
             let result = DescribeUserScramCredentialsResult::default().with_user(text(user));
             let refused = |error: ErrorCode, what: &str| {
-                let message = format!("Attempt to describe a user credential {what}: {user}");
+                let message = format!("{what}: {user}");
                 (result.clone().with_error_code(error as i16)).with_error_message(Some(message.into()))
             };
             let info = |(mechanism, own): (&Scram, &Credential)| {
@@ -49,8 +49,14 @@ pub(super) fn describe(
                     .with_iterations(own.iterations.cast_signed())
             };
             response.results.push(match cx.users.scram.get(user) {
-                _ if times > 1 => refused(ErrorCode::DuplicateResource, "twice in the same request"),
-                None => refused(ErrorCode::ResourceNotFound, "that does not exist"),
+                _ if times > 1 => refused(
+                    ErrorCode::DuplicateResource,
+                    "Cannot describe SCRAM credentials for the same user twice in a single request",
+                ),
+                None => refused(
+                    ErrorCode::ResourceNotFound,
+                    "Attempt to describe a user credential that does not exist",
+                ),
                 Some(own) => (result.with_error_message(None)).with_credential_infos(own.iter().map(info).collect()),
             });
         }

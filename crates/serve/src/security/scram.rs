@@ -85,15 +85,17 @@ impl<'m> ClientFirst<'m> {
     /// Reads `n,,n=user,r=nonce`. A delegation token is no password, so its extension is refused.
     pub(super) fn read(message: &'m str) -> Option<Self> {
         let name = |text: &str| text.replace("=2C", ",").replace("=3D", "=");
+        let is_nonce = |text: &&str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_graphic());
         let (acts_as, bare) = message.strip_prefix("n,")?.split_once(',')?;
         let mut fields = bare.split(',');
         let first = Self {
             user: name(fields.next()?.strip_prefix("n=")?),
             acts_as: name(acts_as.strip_prefix("a=").or(acts_as.is_empty().then_some(""))?),
-            nonce: fields.next()?.strip_prefix("r=").filter(|nonce| !nonce.is_empty())?,
+            nonce: fields.next()?.strip_prefix("r=").filter(is_nonce)?,
             bare,
         };
-        fields.all(|extension| extension != "tokenauth=true").then_some(first)
+        let is_harmless = |extension: &str| extension.contains('=') && extension != "tokenauth=true";
+        fields.all(is_harmless).then_some(first)
     }
 }
 

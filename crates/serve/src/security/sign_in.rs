@@ -130,13 +130,19 @@ fn next(
     };
     match stage {
         Stage::Begun(None) => match message.split('\0').collect::<Vec<_>>()[..] {
+            [_, "", _] => Err("Authentication failed: username not specified".to_owned()),
+            [_, _, ""] => Err("Authentication failed: password not specified".to_owned()),
             [acts_as, user, password] if users.has_password(user, password) => match acts_as {
                 _ if acts_as.is_empty() || acts_as == user => {
                     Ok((Stage::Done(ends_us), Some(user.into()), String::new()))
                 }
                 _ => Err(OTHER_USER.to_owned()),
             },
-            _ => Err("Authentication failed: Invalid username or password".to_owned()),
+            [_, _, _] => Err("Authentication failed: Invalid username or password".to_owned()),
+            ref parts => Err(format!(
+                "Invalid SASL/PLAIN response: expected 3 tokens, got {}",
+                parts.len()
+            )),
         },
         Stage::Begun(Some(scram)) => {
             let first = ClientFirst::read(message).ok_or_else(|| invalid(scram))?;

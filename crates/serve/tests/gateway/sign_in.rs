@@ -7,7 +7,7 @@ use kafka_protocol::messages::{self as m, ApiKey};
 use partitura_engine::wire::SocketId;
 use partitura_serve::{Outgoing, Users, offered_versions};
 
-const PASSWORD: &str = "made-up-password";
+pub(crate) const PASSWORD: &str = "made-up-password";
 
 pub(crate) fn with_users(settings: &[(&str, &str)]) -> Cluster {
     let (mut cluster, mut users) = (Cluster::new(settings), Users::default());

@@ -5,7 +5,7 @@
 //! Where Kafka closes the connection or has no error of its own, any refusal will do.
 //!
 //! To record again, format and start a new node with `kafka.properties`, and run
-//! `KAFKA=127.0.0.1:9092 cargo test -p partitura-serve record_kafka -- --ignored`.
+//! `KAFKA=127.0.0.1:9092 KAFKA_SASL=127.0.0.1:9094 cargo test -p partitura-serve record_kafka -- --ignored`.
 
 mod acls;
 mod configs;
@@ -15,6 +15,7 @@ mod share_groups;
 mod tools;
 mod topics;
 mod transactions;
+mod users;
 
 use crate::client::{Cluster, frame};
 use bytes::Bytes;
@@ -47,26 +48,43 @@ enum Broker {
 /// A broker, and a line for each case that it has answered.
 struct Probe {
     broker: Broker,
+    /// The frames that each connection starts with.
+    opening: Vec<Vec<u8>>,
     lines: Vec<String>,
 }
 
 impl Probe {
+    fn new(broker: Broker) -> Self {
+        let (opening, lines) = Default::default();
+        Self { broker, opening, lines }
+    }
+
     /// Sends a request on a new connection. `None` if the broker closes it.
     fn call<Q: Request>(&mut self, version: i16, request: &Q) -> Option<Q::Response> {
         let address = match &mut self.broker {
-            Broker::Ours(cluster) => return cluster.call(1, request, version),
+            Broker::Ours(cluster) => {
+                let socket = cluster.connect(1);
+                for frame in &self.opening {
+                    cluster.exchange_on(socket, frame.clone());
+                }
+                let response = cluster.call_on(socket, request, version);
+                cluster.gateway.close(socket, None);
+                return response;
+            }
             Broker::Kafka(address) => address,
         };
-        let (mut stream, frame) = (TcpStream::connect(&*address).unwrap(), frame(request, version).unwrap());
+        let (mut stream, mut bytes) = (TcpStream::connect(&*address).unwrap(), Vec::new());
         stream.set_read_timeout(Some(Duration::from_secs(20))).unwrap();
-        let mut size = (frame.len() as u32).to_be_bytes();
-        stream.write_all(&[&size[..], &frame].concat()).unwrap();
-        if let Err(error) = stream.read_exact(&mut size) {
-            assert_eq!(error.kind(), ErrorKind::UnexpectedEof, "after {:?}", self.lines.last());
-            return None;
+        for frame in self.opening.iter().chain([&frame(request, version).unwrap()]) {
+            let mut size = (frame.len() as u32).to_be_bytes();
+            stream.write_all(&[&size[..], frame].concat()).unwrap();
+            if let Err(error) = stream.read_exact(&mut size) {
+                assert_eq!(error.kind(), ErrorKind::UnexpectedEof, "after {:?}", self.lines.last());
+                return None;
+            }
+            bytes = vec![0; u32::from_be_bytes(size) as usize];
+            stream.read_exact(&mut bytes).unwrap();
         }
-        let mut bytes = vec![0; u32::from_be_bytes(size) as usize];
-        stream.read_exact(&mut bytes).unwrap();
         let mut bytes = Bytes::from(bytes);
         ResponseHeader::decode(&mut bytes, Q::Response::header_version(version)).unwrap();
         Some(Q::Response::decode(&mut bytes, version).unwrap())
@@ -92,7 +110,7 @@ impl Probe {
         }
     }
 
-    /// Plays all cases but those of ACLs.
+    /// Plays all cases but those of ACLs and of signing in.
     fn play(&mut self) {
         for key_type in [0, 1, 0, 1] {
             let request = FindCoordinatorRequest::default().with_key(s("g"));
@@ -105,6 +123,7 @@ impl Probe {
         transactions::play(self);
         tools::play(self);
         share_groups::play(self);
+        users::play_credentials(self);
     }
 }
 
@@ -175,13 +194,12 @@ fn one_broker(more: &[(&str, &str)]) -> Cluster {
 
 #[test]
 fn wrong_requests_get_the_answers_of_kafka() {
-    let mut probe = Probe {
-        broker: Broker::Ours(one_broker(&[]).into()),
-        lines: Vec::new(),
-    };
+    let mut probe = Probe::new(Broker::Ours(one_broker(&[]).into()));
     probe.play();
     probe.broker = Broker::Ours(acls::secured().into());
     acls::play(&mut probe);
+    probe.broker = Broker::Ours(crate::sign_in::with_users(&[]).into());
+    users::play_signing_in(&mut probe);
     let recorded: Vec<&str> = include_str!("kafka.txt").lines().collect();
     assert_eq!(recorded.len(), probe.lines.len(), "record again");
     let parts = |line: &str| Vec::from_iter(line.splitn(4, '|').map(|part| part.trim().to_owned()));
@@ -201,11 +219,11 @@ fn wrong_requests_get_the_answers_of_kafka() {
 #[test]
 #[ignore = "needs a new node of Kafka"]
 fn record_kafka() {
-    let mut probe = Probe {
-        broker: Broker::Kafka(std::env::var("KAFKA").expect("KAFKA is the host and the port")),
-        lines: Vec::new(),
-    };
+    let listener = |name| Broker::Kafka(std::env::var(name).expect("KAFKA and KAFKA_SASL are a host and a port"));
+    let mut probe = Probe::new(listener("KAFKA"));
     probe.play();
     acls::play(&mut probe);
+    probe.broker = listener("KAFKA_SASL");
+    users::play_signing_in(&mut probe);
     std::fs::write("tests/gateway/wrong_input/kafka.txt", probe.lines.join("\n") + "\n").unwrap();
 }
