@@ -6,6 +6,7 @@ use crate::panel::verdict::Verdict;
 use crate::playing::WIDE;
 use crate::shown::ShownRun;
 use crate::topic_bar::TopicBar;
+use crate::views::log::writers::writers;
 use partitura_engine::base::{BrokerId, OffsetAndMetadata, PartitionId};
 use partitura_engine::log::{Codec, ExternalBatch, ExternalRecord, PayloadId};
 use partitura_engine::sim::{Selection, World};
@@ -294,22 +295,41 @@ fn the_offsets_in_a_transaction_join_its_producer_to_a_group_also_if_all_have_on
 }
 
 #[test]
-fn the_log_claims_no_isolation_level_for_a_real_group() {
+fn the_log_claims_no_isolation_level_and_no_end_for_real_clients() {
     let mut live = streams();
-    let init = InitTransactionsRequest {
-        id: "count".into(),
-        timeout_us: 10_000_000,
-        current: None,
-    };
-    let find = ExternalRequest::FindTransactionCoordinator("count".into());
-    live.ask("count", BrokerId(1), find);
-    // At the first try, the coordinator has no producer ids yet.
-    for broker in [1, 2, 3, 1, 2, 3].map(BrokerId) {
-        live.ask("count", broker, ExternalRequest::InitTransactions(init.clone()));
+    for thread in [1, 2] {
+        let id = format!("count-454c4d12-f0d1-4289-a581-5eb9cb9accd1-{thread}");
+        let find = ExternalRequest::FindTransactionCoordinator(id.as_str().into());
+        live.ask("count", BrokerId(1), find);
+        let coordinator = live.world.transaction_coordinator(&id).unwrap();
+        let init = InitTransactionsRequest {
+            id: id.as_str().into(),
+            timeout_us: 10_000_000,
+            current: None,
+        };
+        // At the first try, the coordinator may have no producer ids.
+        for _ in 0..2 {
+            live.ask("count", coordinator, ExternalRequest::InitTransactions(init.clone()));
+        }
+        let (_, state) = live.world.transactions().find(|(own, _)| ***own == *id).unwrap();
+        let add = AddPartitionsRequest {
+            producer: Transactional {
+                producer_id: state.producer_id,
+                epoch: state.epoch,
+                ..transactional(&id)
+            },
+            partitions: vec![live.partition("counts")],
+            verify_only: false,
+        };
+        live.ask("count", coordinator, ExternalRequest::AddPartitionsToTxn(add));
     }
-    assert_eq!((live.world.transactions().count(), live.shown()), (1, "clicks"));
+    assert_eq!(live.shown(), "clicks");
     let log = drawing(&live.page, ViewId::Log, WIDE);
     assert!(log.says("count") && !log.says("read_uncommitted"));
+    let writers = writers(live.page.run().focus());
+    let is_gone = Vec::from_iter(writers.iter().map(|writer| writer.is_gone));
+    assert_eq!(is_gone, [false, false]);
+    assert!(log.says("count-454c4d12-f0…1") && log.says("count-454c4d12-f0…2"));
 }
 
 #[test]

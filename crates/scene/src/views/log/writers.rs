@@ -20,8 +20,10 @@ pub struct Writer {
     pub name: String,
     /// The commands that a person can give it, each with the text of its button.
     pub commands: Vec<(String, Command)>,
-    /// `None` for a transactional id that is not used any more.
+    /// `None` for a transactional id that no simulated process uses.
     pub(super) process: Option<(NodeId, ProcessStatus)>,
+    /// Whether it is known to be gone. No broker knows that of a real client.
+    pub(crate) is_gone: bool,
     pub(super) transaction: Option<Transaction>,
     /// The names of the topics that it writes to.
     pub(super) topics: Vec<String>,
@@ -51,6 +53,7 @@ pub fn writers(world: Focus) -> Vec<Writer> {
             NodeId::Relay(consumer) => NodeId::Consumer(consumer),
             producer => producer,
         });
+        let process = owner.map(|owner| (owner, ProcessStatus::of(owner, world.world())));
         let own = all
             .iter()
             .position(|writer| writer.process.is_some_and(|(node, _)| Some(node) == owner));
@@ -61,7 +64,8 @@ pub fn writers(world: Focus) -> Vec<Writer> {
             None => all.push_mut(Writer {
                 name: id.to_string(),
                 commands: owner.map(|owner| calls(owner, world)).unwrap_or_default(),
-                process: owner.map(|owner| (owner, ProcessStatus::of(owner, world.world()))),
+                process,
+                is_gone: process.map_or(!world.has_external_clients(), |(_, status)| status.is_gone()),
                 transaction: None,
                 topics: Vec::from_iter(
                     owner.and_then(|owner| Some(world.setup().topics[world.topic_of(owner)?].name.clone())),
@@ -82,7 +86,7 @@ pub fn writers(world: Focus) -> Vec<Writer> {
             waiting,
         };
         writer.words += &describe(id, state, &transaction, world);
-        if owner.is_none() {
+        if owner.is_none() && writer.is_gone {
             writer.words += " Its producer is gone.";
         }
         writer.transaction = Some(transaction);
@@ -180,6 +184,7 @@ fn applications(topic: Focus) -> Vec<Writer> {
                     false => application.calls().iter().copied().map(kill).collect(),
                 },
                 process: Some((consumer.node, status)),
+                is_gone: status.is_gone(),
                 transaction: None,
                 topics: topics.clone(),
             });

@@ -2,6 +2,7 @@
 
 use super::places::PlacedLog;
 use crate::drawing::{Click, Sheet};
+use crate::real_clients::SHORT_NAME;
 use crate::target::Target;
 use crate::views::log::writers::Writer;
 use partitura_draw::signs::{self, Consumer};
@@ -9,13 +10,14 @@ use partitura_draw::{Course, Ink, Point, Rect, Shape, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::log::TransactionState;
 use partitura_lesson::Symptom;
-use partitura_words::{grouped, time_up};
+use partitura_words::{grouped, shortened_among, time_up};
 
 /// The distance between two cards, at least and at most.
 const PITCH: (f64, f64) = (64.0, 190.0);
 
 pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], room: Rect) {
     let count = writers.len() as f64;
+    let names = Vec::from_iter(writers.iter().map(|writer| writer.name.as_str()));
     let pitch = (room.h / count.max(1.0)).clamp(PITCH.0, PITCH.1);
     sheet.grow_to(pitch * count);
     let is_written = |log: &&PlacedLog| writers.iter().any(|writer| writer.topics.contains(&log.topic.name));
@@ -56,7 +58,10 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], ro
             }
         }
         let id = format!("writer-{}", writer.name);
-        sheet.layer(&id, card(sheet, writer, rect));
+        sheet.layer(
+            &id,
+            card(sheet, writer, &shortened_among(&writer.name, &names, SHORT_NAME), rect),
+        );
         sheet.keep_clear(rect);
         let target = writer.process.map(|(node, _)| match node {
             NodeId::Consumer(number) => Target::Consumer(number),
@@ -73,7 +78,7 @@ pub(super) fn draw(sheet: &mut Sheet, writers: &[Writer], logs: &[PlacedLog], ro
     }
 }
 
-fn card(sheet: &Sheet, writer: &Writer, rect: Rect) -> Vec<Shape> {
+fn card(sheet: &Sheet, writer: &Writer, label: &str, rect: Rect) -> Vec<Shape> {
     let (transaction, font) = (writer.transaction.as_ref(), sheet.font);
     let (ink, word) = match transaction.map(|own| own.state) {
         Some(TransactionState::Ongoing) => (Ink::Warn, "open"),
@@ -83,8 +88,7 @@ fn card(sheet: &Sheet, writer: &Writer, rect: Rect) -> Vec<Shape> {
         Some(TransactionState::CompleteAbort) => (sheet.shown.ink_of(Symptom::Aborted), "aborted"),
         Some(TransactionState::Empty) | None => (Ink::Soft, ""),
     };
-    let is_down = writer.process.is_none_or(|(_, status)| status.is_gone());
-    let mut shapes = signs::card(rect, is_down, (ink == Ink::Warn).then_some(ink));
+    let mut shapes = signs::card(rect, writer.is_gone, (ink == Ink::Warn).then_some(ink));
     let line = |from_below: f64, text: &str| {
         words_at(
             rect.centre().x,
@@ -116,7 +120,7 @@ fn card(sheet: &Sheet, writer: &Writer, rect: Rect) -> Vec<Shape> {
             shapes.extend(signs::producer(centre, -0.62 * radius, Ink::Soft));
         }
     }
-    let name = line(1.0, &writer.name);
+    let name = line(1.0, label);
     let name = name
         .clone()
         .size((font * (rect.w - 3.0) / name.clone().strong().width()).clamp(9.0, font));
@@ -125,7 +129,7 @@ fn card(sheet: &Sheet, writer: &Writer, rect: Rect) -> Vec<Shape> {
         .process
         .and_then(|(_, status)| status.notice().filter(|_| !status.runs()));
     let state = match (notice, transaction) {
-        (Some(notice), _) => line(0.0, &notice).ink(if is_down { Ink::Bad } else { Ink::Warn }),
+        (Some(notice), _) => line(0.0, &notice).ink(if writer.is_gone { Ink::Bad } else { Ink::Warn }),
         (None, Some(own)) if own.waiting > 0 => line(0.0, &format!("holds {}", grouped(own.waiting))).ink(Ink::Warn),
         // The time could be the answer to an open question.
         _ => match left.filter(|_| !sheet.playback.is_asking()) {
