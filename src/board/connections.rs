@@ -4,7 +4,7 @@ use super::{BoardState, apply, change_card};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::context::RunContext;
-use partitura_design::board::{Board, Direction, Edit, Offer, PartId, PartKind};
+use partitura_board::{Board, Direction, Edit, Offer, PartId, PartKind};
 use yew::prelude::*;
 
 /// A line for each side of the part.

@@ -3,7 +3,7 @@
 use super::card::PartCard;
 use super::{BoardState, close_card};
 use crate::context::{Pace, use_run};
-use partitura_design::board::{Offer, PartId};
+use partitura_board::{Offer, PartId};
 use partitura_draw::Rect;
 use yew::prelude::*;
 use yewdux::use_store_value;

@@ -10,7 +10,7 @@ pub use marks::BoardMarks;
 pub use tools::BoardTools;
 
 use crate::context::{PageState, RunContext};
-use partitura_design::board::{Direction, Edit, Offer, PartId};
+use partitura_board::{Direction, Edit, Offer, PartId};
 use partitura_lesson::ViewId;
 use std::rc::Rc;
 use yew::Callback;

@@ -3,7 +3,7 @@
 use super::open_card;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
-use partitura_design::board::{Board, Edit, PartKind};
+use partitura_board::{Board, Edit, PartKind};
 use partitura_words::counted;
 use yew::prelude::*;
 

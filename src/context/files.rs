@@ -2,7 +2,7 @@
 
 use super::{Problems, RunContext};
 use crate::browser::{file_text, save};
-use partitura_design::board::plan_with_design;
+use partitura_board::plan_with_design;
 use partitura_lesson::challenge::{CHALLENGES, challenge_of_design};
 use partitura_lesson::{Draft, ScenarioError, ScenarioErrors};
 use partitura_run::link::Origin;

@@ -1,6 +1,6 @@
 //! Each challenge has designs that pass, and for each demand a plausible one that fails on it. They are in `designs/`.
 
-use partitura_design::board::plan_with_design;
+use partitura_board::plan_with_design;
 use partitura_design::judge::{
     DemandState, DemandVerdict, Design, Examination, Examiner, HINTS, Hint, Objection, TestRun,
 };

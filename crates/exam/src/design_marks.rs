@@ -2,7 +2,7 @@
 
 use crate::hand_in::plain;
 use crate::is_challenge;
-use partitura_design::board::plan_with_design;
+use partitura_board::plan_with_design;
 use partitura_design::judge::{DemandVerdict, Design, Examination};
 use partitura_engine::setup::Scope;
 use partitura_lesson::Scenario;

@@ -5,7 +5,7 @@ use super::things::Choice;
 use crate::board;
 use crate::context::{MenuOf, RunContext};
 use crate::panel::events::show_causes_by_id;
-use partitura_design::board::PartId;
+use partitura_board::PartId;
 use partitura_draw::Rect;
 use partitura_keys::KeyEncoding;
 use partitura_run::{RecordName, Side};

@@ -6,7 +6,7 @@ use super::hint::{Cause, Hint};
 use super::playing::Playing;
 use super::way::{Way, has_broken_record, read, the_group, the_topic};
 use super::words::retry_waits;
-use crate::board::{PartId, PartKind};
+use partitura_board::{PartId, PartKind};
 use partitura_engine::apps::application::{CommitStrategy, Emit, FailurePolicy, Operation, Restore};
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Measure;

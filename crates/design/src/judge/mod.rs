@@ -36,7 +36,7 @@ pub use partitura_advisor::Objection;
 pub use terms::{demand_terms, given_terms};
 pub use verdict::{DemandState, DemandVerdict, Replay, flaw_figure};
 
-use crate::board::{Board, PartId, PartKind};
+use partitura_board::{Board, PartId, PartKind};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::Acks;

@@ -24,7 +24,7 @@ use crate::choices::Choices;
 use crate::marks::MarkPlace;
 use crate::shown::ShownRun;
 use edge::Stream;
-use partitura_design::board::PartId;
+use partitura_board::PartId;
 use partitura_draw::{ArrowKey, Dot, Layer, Point, Rect, Shape, Sprites, Still, Tile, around, draw_tiles};
 use partitura_run::playback::Playback;
 use partitura_run::{Run, Side};

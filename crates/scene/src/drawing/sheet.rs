@@ -6,7 +6,7 @@ use crate::palette::tile_id;
 use crate::shown::ShownRun;
 use crate::target::Target;
 use crate::trouble_marks::TroubleMark;
-use partitura_design::board::PartId;
+use partitura_board::PartId;
 use partitura_draw::{Colour, Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;

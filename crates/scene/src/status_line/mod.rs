@@ -1,7 +1,7 @@
 //! The line above the picture: the worst [trouble](partitura_run::trouble) while there is one, and else the last
 //! [event](partitura_run::headline) worth a line.
 
-use partitura_design::board::Board;
+use partitura_board::Board;
 use partitura_engine::base::Micros;
 use partitura_lesson::Symptom;
 use partitura_run::Side;

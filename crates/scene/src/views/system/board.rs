@@ -4,7 +4,7 @@ use super::card::{Card, Heading};
 use super::graph::{Graph, Node, Part};
 use super::layout::MapLayout;
 use crate::drawing::{Click, Sheet};
-use partitura_design::board::{Board, Connection, PartId, PartKind};
+use partitura_board::{Board, Connection, PartId, PartKind};
 use partitura_draw::{Ink, Rect, signs};
 use partitura_engine::base::System;
 use partitura_engine::sim::World;

@@ -1,6 +1,6 @@
 //! A run to which the board has added a second topic.
 
-use crate::board::{Connection, Edit, PartId, PartKind};
+use crate::{Connection, Edit, PartId, PartKind};
 use partitura_engine::setup::{Scope, Setting, parse_action};
 use partitura_engine::sim::{Command, Selection};
 use partitura_lesson::Scenario;
