@@ -1,6 +1,6 @@
 //! The habits of nine libraries, beside what they did on a real cluster (`measured/client_habits.json`).
 //!
-//! `UPDATE=1 cargo test -p partitura-engine --test all client_habits` writes the handbook's tables of them.
+//! `UPDATE=1 cargo test -p partitura-engine-tests --test all client_habits` writes the handbook's tables of them.
 
 use crate::played::{figure, play, setup};
 use partitura_engine::client::defaults::ClientLibrary;
@@ -280,8 +280,9 @@ fn tables() -> String {
 
 #[test]
 fn the_handbook_has_the_table_of_habits() {
-    const START: &str = "<!-- written by `UPDATE=1 cargo test -p partitura-engine --test all client_habits` -->\n";
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/handbook/clients.md");
+    const START: &str =
+        "<!-- written by `UPDATE=1 cargo test -p partitura-engine-tests --test all client_habits` -->\n";
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/handbook/clients.md");
     let text = std::fs::read_to_string(path).unwrap();
     let (before, rest) = text.split_once(START).unwrap();
     let (written, after) = rest.split_once("<!-- end -->").unwrap();

@@ -1,6 +1,6 @@
 //! Readable traces: each file has settings and commands above a line, and the resulting events below it.
 //!
-//! `UPDATE=1 cargo test -p partitura-engine --test all traces` rewrites the events. Commit a rewrite only if you
+//! `UPDATE=1 cargo test -p partitura-engine-tests --test all traces` rewrites the events. Commit a rewrite only if you
 //! can explain each difference.
 //!
 //! | above the line | |
@@ -113,7 +113,7 @@ impl Story {
 }
 
 fn stories() -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/traces");
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("traces");
     let mut files: Vec<PathBuf> = std::fs::read_dir(folder)
         .unwrap()
         .map(|entry| entry.unwrap().path())

@@ -87,7 +87,7 @@ fn each_file_of_tests_is_run() {
             read(path.with_file_name("all.rs")),
             read(path.with_file_name("../Cargo.toml")),
         );
-        let is_named = all.contains(&format!("mod {name};")) || manifest.contains(&format!("name = \"{name}\""));
+        let is_named = name == "all" || all.contains(&format!("mod {name};"));
         if manifest.contains("autotests = false") && !is_named {
             forgotten.push(file);
         }

@@ -57,7 +57,7 @@ fn main() -> ExitCode {
     let wanted = arguments.iter().find(|argument| !argument.starts_with('-'));
     let own = env::var_os("PARTITURA_STORIES").filter(|folder| !folder.is_empty());
     let folder = own.map_or_else(
-        || PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/stories/recorded")),
+        || PathBuf::from(concat!(env!("CARGO_MANIFEST_DIR"), "/stories/recorded")),
         PathBuf::from,
     );
     let mut stories = match file::read_all(&folder) {

@@ -10,7 +10,7 @@ pub(crate) type Row = BTreeMap<String, String>;
 
 fn path(file: &str) -> PathBuf {
     let folder = std::env::var_os("PARTITURA_VECTORS").map_or_else(
-        || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests").join("vectors"),
+        || PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("vectors"),
         PathBuf::from,
     );
     folder.join(file)
