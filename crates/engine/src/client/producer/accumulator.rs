@@ -15,6 +15,8 @@ const USUAL_RECORDS: usize = 32;
 #[derive(Debug, Clone, Default)]
 pub(super) struct Accumulator {
     queues: Vec<VecDeque<QueuedBatch>>,
+    /// The partitions whose queues have batches, ascending. The sender looks only at these.
+    waiting: Vec<u32>,
     /// For each partition, the number of records that have left its queue for the first time.
     left: Vec<u32>,
     /// Whether the partition has ever had a batch. Kafka creates its queue at that moment.
@@ -139,8 +141,21 @@ impl Accumulator {
         let ordinal = self.next_ordinal(partition);
         let mut batch = QueuedBatch::open(builder, ordinal, held_bytes, now);
         batch.compressed_at_us = self.compressor.compress(self.format.codec, appended.bytes, true, now);
-        self.queues[partition as usize].push_back(batch);
+        self.queue_to_fill(partition).push_back(batch);
         (appended, ordinal)
+    }
+
+    /// Returns a queue that is about to get a batch.
+    fn queue_to_fill(&mut self, partition: u32) -> &mut VecDeque<QueuedBatch> {
+        if let Err(index) = self.waiting.binary_search(&partition) {
+            self.waiting.insert(index, partition);
+        }
+        &mut self.queues[partition as usize]
+    }
+
+    /// Returns the partitions whose queues have batches, ascending.
+    pub(super) fn waiting_partitions(&self) -> impl Iterator<Item = u32> {
+        self.waiting.iter().copied()
     }
 
     /// Like [`Accumulator::append_to_tail`], for a record with headers or a timestamp. Returns its ordinal too.
@@ -252,7 +267,11 @@ impl Accumulator {
 
     /// Removes the queue's first batch.
     pub(super) fn pop(&mut self, partition: u32) -> Option<QueuedBatch> {
-        let batch = self.queues[partition as usize].pop_front()?;
+        let queue = &mut self.queues[partition as usize];
+        let batch = queue.pop_front()?;
+        if queue.is_empty() {
+            self.waiting.retain(|waiting| *waiting != partition);
+        }
         self.records -= u64::from(batch.records());
         if let BatchState::Open(builder) | BatchState::Closed(builder) = &batch.state {
             self.format
@@ -275,14 +294,14 @@ impl Accumulator {
     /// Puts a batch back at the front of its queue, so that it is the next to be sent.
     pub(super) fn push_front(&mut self, partition: u32, batch: QueuedBatch) {
         self.records += u64::from(batch.records());
-        self.queues[partition as usize].push_front(batch);
+        self.queue_to_fill(partition).push_front(batch);
     }
 
     /// Puts a batch back at its place by sequence number (`RecordAccumulator.insertInSequenceOrder`). The order of
     /// ordinals is the same.
     pub(super) fn insert_in_order(&mut self, partition: u32, batch: QueuedBatch) {
         self.records += u64::from(batch.records());
-        let queue = &mut self.queues[partition as usize];
+        let queue = self.queue_to_fill(partition);
         let place = queue.iter().position(|other| other.ordinal > batch.ordinal);
         queue.insert(place.unwrap_or(queue.len()), batch);
     }
@@ -300,11 +319,8 @@ impl Accumulator {
 
     /// Creation time of the oldest batch in the queues.
     pub(super) fn oldest_us(&self) -> Option<Micros> {
-        self.queues
-            .iter()
-            .filter_map(|queue| queue.front())
-            .map(|head| head.created_us)
-            .min()
+        let heads = self.waiting_partitions().filter_map(|partition| self.head(partition));
+        heads.map(|head| head.created_us).min()
     }
 
     /// Reserves memory for a batch that was split off another one.

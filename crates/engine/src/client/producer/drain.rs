@@ -18,26 +18,26 @@ impl Producer {
         let start = *self.sender.drain_index(broker) % partitions.max(1);
         let mut drained: Vec<(u32, QueuedBatch)> = Vec::new();
         let (mut bytes, mut because) = (0u32, None);
-        for place in (start..partitions).chain(0..start) {
+        let places = (start..partitions).chain(0..start);
+        let mut stopped_at = None;
+        for place in places.clone() {
             let partition = self.metadata.order()[place];
-            if self.metadata.leader(partition) != Some(broker) {
-                continue;
-            }
-            *self.sender.drain_index(broker) = place;
-            if self.is_muted(partition) {
-                continue;
-            }
             let Some(head) = self.accumulator.head(partition) else {
                 continue;
             };
+            if self.metadata.leader(partition) != Some(broker) || self.is_muted(partition) {
+                continue;
+            }
             if head.backs_off(now, self.metadata.leader_epoch(partition)) || now < head.compressed_at_us {
                 continue;
             }
             if !drained.is_empty() && bytes.saturating_add(head.size_bytes()) > self.config.max_request_size {
+                stopped_at = Some(place);
                 break;
             }
             // Kafka ends the round here, and begins the next one here, too. So the partitions that follow wait as well.
             if self.config.is_idempotent() && !self.idempotence.may_drain(partition, head.ordinal) {
+                stopped_at = Some(place);
                 break;
             }
             let why = match self.readiness(partition, now) {
@@ -57,6 +57,11 @@ impl Producer {
                 because = Some(event);
             }
             drained.push((partition, batch));
+        }
+        // A whole round ends at the broker's last partition, whether or not that had a batch.
+        let is_led = |place: &usize| self.metadata.leader(self.metadata.order()[*place]) == Some(broker);
+        if let Some(place) = stopped_at.or_else(|| places.rev().find(is_led)) {
+            *self.sender.drain_index(broker) = place;
         }
         ctx.set_cause(trigger);
         (drained, because.unwrap_or(trigger))

@@ -23,6 +23,8 @@ pub(super) struct Identity {
 pub(super) struct Idempotence {
     identity: Option<Identity>,
     partitions: Vec<Numbers>,
+    /// The partitions that may have an unresolved sequence number (`partitionsWithUnresolvedSequences`).
+    in_doubt: Vec<u32>,
     /// Whether the next call of `turn` begins a new epoch.
     bump_required: bool,
     /// Whether only the transaction coordinator begins new epochs.
@@ -216,6 +218,9 @@ impl Idempotence {
         if let Some(last) = numbers.last_of(ordinal) {
             let after = sequence_after(last, 1);
             numbers.unresolved = Some(numbers.unresolved.map_or(after, |known| known.max(after)));
+            if !self.in_doubt.contains(&partition) {
+                self.in_doubt.push(partition);
+            }
         }
     }
 
@@ -279,7 +284,8 @@ impl Idempotence {
     /// (`bumpIdempotentEpochAndResetIdIfNeeded`). If there is no identity afterwards, the producer must request a new
     /// id.
     pub(super) fn turn(&mut self) -> Option<ProducerEpoch> {
-        for numbers in &mut self.partitions {
+        self.in_doubt.retain(|partition| {
+            let numbers = &mut self.partitions[*partition as usize];
             if numbers.unresolved.is_some() && numbers.open.is_empty() {
                 numbers.unresolved = None;
                 // If later batches were written, so was the batch in doubt.
@@ -288,7 +294,8 @@ impl Idempotence {
                     self.bump_required = true;
                 }
             }
-        }
+            numbers.unresolved.is_some()
+        });
         if !std::mem::take(&mut self.bump_required) || self.is_transactional {
             return None;
         }

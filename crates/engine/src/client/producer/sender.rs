@@ -133,10 +133,7 @@ impl Producer {
     pub(super) fn ready(&mut self, now: Micros) -> Ready {
         self.rebuild_load();
         let mut ready = Ready::default();
-        for partition in 0..self.accumulator.partitions() {
-            if self.accumulator.head(partition).is_none() {
-                continue;
-            }
+        for partition in self.accumulator.waiting_partitions() {
             let readiness = self.readiness(partition, now);
             let Some(leader) = self.metadata.leader(partition) else {
                 ready.leaderless = true;
@@ -222,7 +219,10 @@ impl Producer {
     }
 
     fn has_ready(&self, broker: BrokerId, now: Micros) -> bool {
-        let mut led = (0..self.accumulator.partitions()).filter(|p| self.metadata.leader(*p) == Some(broker));
+        let mut led = self
+            .accumulator
+            .waiting_partitions()
+            .filter(|p| self.metadata.leader(*p) == Some(broker));
         led.any(|partition| matches!(self.readiness(partition, now), Readiness::Now(_)) && !self.is_muted(partition))
     }
 
