@@ -52,11 +52,6 @@ impl<V> PartitionMap<V> {
         topic.get_mut(usize::from(id.index))?.take()
     }
 
-    /// Removes all partitions.
-    pub(crate) fn clear(&mut self) {
-        self.topics.clear();
-    }
-
     /// The partitions with their values, ascending.
     pub(crate) fn iter(&self) -> impl Iterator<Item = (PartitionId, &V)> {
         self.topics.iter().zip(0..).flat_map(|(partitions, topic)| {
@@ -69,15 +64,6 @@ impl<V> PartitionMap<V> {
     /// The values, mutable.
     pub(crate) fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         self.topics.iter_mut().flatten().flatten()
-    }
-}
-
-#[cfg(test)]
-impl<V> std::ops::Index<&PartitionId> for PartitionMap<V> {
-    type Output = V;
-
-    fn index(&self, id: &PartitionId) -> &V {
-        self.get(*id).expect("the partition has a value")
     }
 }
 
@@ -106,7 +92,5 @@ mod tests {
             map.iter().collect::<Vec<_>>(),
             [(id((0, 3)), &12), (id((2, 0)), &6), (id((4, 0)), &14)]
         );
-        map.clear();
-        assert_eq!(map.iter().count(), 0);
     }
 }

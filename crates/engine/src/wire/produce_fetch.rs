@@ -92,8 +92,12 @@ pub struct FetchRequest {
     pub min_bytes: u32,
     /// The most bytes in the response. The first batch may be larger.
     pub max_bytes: u32,
-    /// The requested partitions.
-    pub partitions: Vec<FetchPartition>,
+    /// The requested partitions. A follower shares the list with its next request.
+    pub partitions: Arc<[FetchPartition]>,
+    /// Whether a follower's list is that of its last request, in which only the partitions of the last response have
+    /// changed (KIP-227). The leader then skips the partitions that are idle in the follower's fetch session.
+    #[serde(skip)]
+    pub is_incremental: bool,
 }
 
 /// A follower with its broker epoch, so that a leader does not count a restarted follower as in sync (KIP-903).
@@ -120,8 +124,8 @@ pub struct FetchPartition {
     pub log_start: Offset,
     /// The most bytes for this partition.
     pub max_bytes: u32,
-    /// The follower knows that its whole log is committed. The response leaves the partition out if it has nothing
-    /// new, as in a fetch session (KIP-227).
+    /// Whether the sender knows that all before the fetch offset is committed, and knows of nothing after it. The
+    /// response leaves the partition out if that is still so, as in a fetch session (KIP-227).
     pub is_idle: bool,
 }
 

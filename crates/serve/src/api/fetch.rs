@@ -77,7 +77,8 @@ pub(super) fn fetch(mut request: FetchRequest, cx: &mut Context) -> Call<FetchRe
         max_wait_us: if is_replica { 0 } else { micros(request.max_wait_ms) },
         min_bytes: bytes(request.min_bytes),
         max_bytes: bytes(request.max_bytes).min(ServeLimits::FETCH_BYTES),
-        partitions,
+        partitions: partitions.into(),
+        is_incremental: false,
     };
     Call::new([ExternalRequest::Fetch(fetch)], move |mut responses, cx| {
         let fetched = next!(responses, Fetch);

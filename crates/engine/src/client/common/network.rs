@@ -3,7 +3,7 @@
 //! There is no handshake: the first request opens a connection, and the first response shows that it is open.
 
 use super::{ClientConfig, ClientKind};
-use crate::base::{BrokerId, EventId, Micros, ShortMap};
+use crate::base::{BrokerId, BrokerSet, EventId, Micros, ShortMap};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{Acks, Api, CONNECTION_SETUP_TIMEOUT_US, Channel, Login, Message, Request, RequestBody};
@@ -40,6 +40,14 @@ struct Connection {
     throttled_until: Micros,
     /// Whether a request without a response was sent (`acks=0`).
     was_written: bool,
+}
+
+impl Connection {
+    /// Whether a consumer can send a request now: the connection exists or may be opened, and is not throttled.
+    fn can_send(&self, now: Micros) -> bool {
+        let exists = self.state != ConnectionState::Closed || self.not_before <= now;
+        exists && self.throttled_until <= now
+    }
 }
 
 /// State of a connection, in order of preference for a request that any broker can answer.
@@ -350,11 +358,19 @@ impl NetworkClient {
         self.can_send(to, channel_of(api), now) && self.in_flight_to(to, api) == 0
     }
 
-    /// Whether a consumer can send a request on that channel now: there is a connection, or it may be opened.
+    /// Returns the brokers that a consumer [cannot ask](Self::can_ask) with a request of this kind now.
+    pub(crate) fn busy_brokers(&self, api: Api, now: Micros) -> BrokerSet {
+        let channel = channel_of(api);
+        let connections = self.connections.iter();
+        let blocked = connections.filter(|((_, of), connection)| *of == channel && !connection.can_send(now));
+        let asked = self.in_flight.iter().filter(|request| request.api == api);
+        let brokers = blocked.map(|((broker, _), _)| *broker);
+        brokers.chain(asked.map(|request| request.to)).collect()
+    }
+
+    /// Whether a consumer can send a request on that channel now.
     pub(crate) fn can_send(&self, to: BrokerId, channel: Channel, now: Micros) -> bool {
-        let connection = self.connection(to, channel);
-        let exists = connection.state != ConnectionState::Closed || connection.not_before <= now;
-        exists && connection.throttled_until <= now
+        self.connection(to, channel).can_send(now)
     }
 
     /// Chooses a broker for a request that any broker can answer (`NetworkClient.leastLoadedNode`): the connected one

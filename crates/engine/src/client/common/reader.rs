@@ -211,6 +211,7 @@ impl Reader {
                 min_bytes: 1,
                 max_bytes: u32::MAX,
                 partitions: partitions.map(|(_, fetch)| fetch).collect(),
+                is_incremental: false,
             };
             if self.asked.iter().all(|(broker, ..)| *broker != leader) {
                 self.send(leader, RequestBody::Fetch(request), ctx);

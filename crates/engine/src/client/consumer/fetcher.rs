@@ -205,45 +205,42 @@ impl Fetcher {
         })
     }
 
-    /// The partitions that can be fetched now, by broker. A partition is fetched only when its buffer is empty.
-    fn fetchable(
-        &self,
-        requests: &NetworkClient,
-        config: &ConsumerConfig,
-        ctx: &Ctx,
-    ) -> Vec<(BrokerId, Vec<FetchPartition>)> {
-        let (now, max_bytes) = (ctx.now(), config.max_partition_fetch_bytes);
-        // Before KIP-320, consumers did not send the epoch of the last fetched record.
-        let says_epoch = config.truncation_detection != TruncationDetection::Never && !ctx.has_bug(Bug::NoFetchFencing);
-        let idle = |owned: &&Owned| {
+    /// Returns the partitions that can be fetched now, each with its broker. They are sorted by broker, and then in
+    /// the order of the request. A partition is fetched only when its buffer is empty.
+    fn fetchable(&self, requests: &NetworkClient, now: Micros) -> Vec<(BrokerId, &Owned)> {
+        let busy = requests.busy_brokers(Api::Fetch, now);
+        let is_due = |owned: &Owned| {
             owned.place == PositionState::Known
                 && owned.fetched == owned.position
                 && owned.retry_at <= now
                 && owned.paused_until <= now
         };
-        let mut ready: Vec<(BrokerId, &Owned)> = self
+        let by_broker = self
             .owned
             .iter()
-            .filter(idle)
-            .filter_map(|owned| Some((owned.read_replica()?, owned)))
-            .filter(|(broker, _)| requests.can_ask(*broker, Api::Fetch, now))
+            .filter_map(|owned| Some((owned.read_replica()?, owned)));
+        let mut ready: Vec<(BrokerId, &Owned)> = by_broker
+            .filter(|(broker, owned)| !busy.contains(*broker) && is_due(owned))
             .collect();
         sort_by_key(&mut ready, |(broker, owned)| (*broker, owned.turn));
         ready
-            .chunk_by(|(a, _), (b, _)| a == b)
-            .map(|chunk| {
-                let ask = |(_, owned): &(BrokerId, &Owned)| FetchPartition {
-                    last_fetched_epoch: owned.last_epoch.filter(|_| says_epoch),
-                    partition: owned.id,
-                    fetch_offset: owned.position,
-                    current_leader_epoch: Some(owned.leader_epoch),
-                    max_bytes,
-                    log_start: 0,
-                    is_idle: false,
-                };
-                (chunk[0].0, chunk.iter().map(ask).collect())
-            })
-            .collect()
+    }
+}
+
+impl Owned {
+    /// Returns what a fetch asks of this partition now.
+    fn request(&self, config: &ConsumerConfig, ctx: &Ctx) -> FetchPartition {
+        // Before KIP-320, consumers did not send the epoch of the last fetched record.
+        let says_epoch = config.truncation_detection != TruncationDetection::Never && !ctx.has_bug(Bug::NoFetchFencing);
+        FetchPartition {
+            partition: self.id,
+            fetch_offset: self.position,
+            current_leader_epoch: Some(self.leader_epoch),
+            last_fetched_epoch: self.last_epoch.filter(|_| says_epoch),
+            log_start: 0,
+            max_bytes: config.max_partition_fetch_bytes,
+            is_idle: self.knows_end && self.high_watermark == self.position && self.last_stable == self.position,
+        }
     }
 }
 
@@ -258,8 +255,10 @@ impl Consumer {
         if rack.is_some() {
             self.check_preferred_replicas(ctx);
         }
-        let fetches = self.fetcher.fetchable(&self.requests, &self.config, ctx);
-        for (broker, partitions) in fetches {
+        let fetchable = self.fetcher.fetchable(&self.requests, ctx.now());
+        for of_broker in fetchable.chunk_by(|(one, _), (next, _)| one == next) {
+            let broker = of_broker[0].0;
+            let partitions = of_broker.iter().map(|(_, owned)| owned.request(&self.config, ctx));
             let fetch = FetchRequest {
                 replica: None,
                 rack: rack.clone(),
@@ -267,7 +266,8 @@ impl Consumer {
                 max_wait_us: self.config.fetch_max_wait_us,
                 min_bytes: self.config.fetch_min_bytes,
                 max_bytes: self.config.fetch_max_bytes,
-                partitions,
+                partitions: partitions.collect(),
+                is_incremental: false,
             };
             let round = self.membership.round;
             self.requests.send(broker, round, RequestBody::Fetch(fetch), ctx);

@@ -6,7 +6,6 @@
 
 use super::Broker;
 use super::isr::Follower;
-use super::replica::ReplicaRole;
 use crate::base::{BrokerId, PartitionId};
 use crate::node::Ctx;
 
@@ -21,9 +20,7 @@ impl Broker {
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };
-        if let ReplicaRole::Leader(leading) = &mut replica.role
-            && let Some(known) = leading.followers.iter_mut().find(|known| known.broker == follower)
-        {
+        if let Some(known) = replica.follower_mut(follower) {
             *known = Follower::new(follower);
         }
         if let Some(proposal) = replica.shrink_isr(&around) {

@@ -4,9 +4,9 @@ use super::Broker;
 use super::purgatory::ParkedFetch;
 use super::remote_read::RemoteResult;
 use super::replica::{Readable, Replica};
-use crate::base::{ErrorCode, Offset, PartitionId};
+use crate::base::{BrokerId, ErrorCode, Offset, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
-use crate::wire::{FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ServedBy};
+use crate::wire::{FetchPartition, FetchRequest, FetchResponse, FetchedPartition, IsolationLevel, ServedBy};
 
 /// The result of a read.
 struct Read {
@@ -18,6 +18,14 @@ struct Read {
     needs_store: bool,
 }
 
+impl Read {
+    /// Counts the partitions of the request that the response leaves out.
+    fn count_unchanged(&mut self, request: &FetchRequest) {
+        let unchanged = request.partitions.len() - self.response.partitions.len();
+        self.response.unchanged = u32::try_from(unchanged).unwrap_or(u32::MAX);
+    }
+}
+
 impl Broker {
     /// Reads, records the follower's progress, and parks the request if fewer than `min_bytes` are available
     /// (`ReplicaManager.fetchMessages`).
@@ -25,8 +33,10 @@ impl Broker {
     pub(super) fn fetch(&mut self, to: ReplyTo, mut request: FetchRequest, ctx: &mut Ctx) {
         request.max_bytes = self.fetch_max_bytes(to, &request);
         request.min_bytes = request.min_bytes.min(request.max_bytes);
-        let mut read = self.read(&request, &[], ctx.bug);
-        self.note_follower(&request, &mut read, ctx);
+        self.replicas.begin_fetch(to, &request, ctx);
+        let mut read = self.read(to, &request, &[], ctx.bug);
+        self.note_follower(to, &request, &mut read, ctx);
+        read.count_unchanged(&request);
         let enough = read.bytes >= u64::from(request.min_bytes) && read.bytes > 0;
         let is_ready = enough || read.has_news || request.max_wait_us == 0 || request.partitions.is_empty();
         if is_ready && !read.needs_store {
@@ -50,33 +60,30 @@ impl Broker {
 
     /// Reads the partitions, with the high watermark from before this fetch counts. A partition whose records are only
     /// in the store stays empty, unless it is in `remote`.
-    fn read(&self, request: &FetchRequest, remote: &[RemoteResult], bug: Option<Bug>) -> Read {
+    fn read(&self, to: ReplyTo, request: &FetchRequest, remote: &[RemoteResult], bug: Option<Bug>) -> Read {
         let follower = request.replica.map(|replica| replica.broker);
         let mut left = u64::from(request.max_bytes);
         let mut read = Read {
-            response: FetchResponse {
-                partitions: Vec::new(),
-                unchanged: 0,
-                throttle_ms: 0,
-            },
+            response: FetchResponse::default(),
             bytes: 0,
             has_news: false,
             needs_store: false,
         };
-        for wanted in &request.partitions {
+        for (_, wanted) in self.replicas.active(to, request) {
             let replica = self
                 .replicas
                 .get(wanted.partition)
                 .ok_or_else(|| self.not_here(wanted.partition));
             let found = replica.and_then(|replica| Ok((replica, replica.readable(wanted, follower, bug)?)));
-            // Most partitions of `__consumer_offsets` never get a record.
+            let served_by = match found {
+                Ok((replica, readable)) if follower.is_none() => self.served_by(replica, readable, request, wanted),
+                _ => ServedBy::Leader,
+            };
             if let Ok((replica, Readable::UpTo(end))) = found
-                && wanted.is_idle
-                && wanted.fetch_offset == end
-                && replica.high_watermark == end
-                && replica.log.start() == 0
+                && end == wanted.fetch_offset
+                && replica.is_unchanged_for(wanted, follower)
+                && !matches!(served_by, ServedBy::PreferredReplica(_))
             {
-                read.response.unchanged += 1;
                 continue;
             }
             let mut fetched = FetchedPartition::without_records(wanted.partition, ErrorCode::None);
@@ -86,9 +93,7 @@ impl Broker {
                     fetched.last_stable = replica.log.last_stable(replica.high_watermark);
                     fetched.high_watermark = replica.high_watermark;
                     (fetched.log_start, fetched.log_end) = (replica.log.start(), replica.log.end());
-                    if follower.is_none() {
-                        fetched.served_by = self.served_by(replica, readable, request, wanted);
-                    }
+                    fetched.served_by = served_by;
                     match readable {
                         _ if matches!(fetched.served_by, ServedBy::PreferredReplica(_)) => read.has_news = true,
                         Readable::UpTo(_) if follower.is_some() && replica.is_only_remote(wanted.fetch_offset) => {
@@ -140,11 +145,13 @@ impl Broker {
 
     /// Records that the follower has everything before its fetch offset. This happens when the request arrives, not
     /// when it is answered, and not for diverging logs (`Partition.fetchRecords`).
-    fn note_follower(&mut self, request: &FetchRequest, read: &mut Read, ctx: &mut Ctx) {
+    fn note_follower(&mut self, to: ReplyTo, request: &FetchRequest, read: &mut Read, ctx: &mut Ctx) {
         let Some(follower) = request.replica else { return };
         let response = &mut read.response;
         let mut next = 0;
-        for wanted in &request.partitions {
+        // A partition can become active or idle in this loop.
+        let active: Vec<(usize, &FetchPartition)> = self.replicas.active(to, request).collect();
+        for (index, wanted) in active {
             let partition = wanted.partition;
             let fetched = response.partitions.get_mut(next).filter(|p| p.partition == partition);
             if let Some(fetched) = &fetched {
@@ -154,7 +161,7 @@ impl Broker {
                 }
             }
             let around = surroundings!(self, partition, ctx);
-            let Some(replica) = self.replicas.get_mut(partition) else {
+            let Some(replica) = self.replicas.fetched_mut(partition) else {
                 continue;
             };
             match replica.note_fetch(follower, wanted.fetch_offset, ctx.cause(), &around) {
@@ -167,6 +174,8 @@ impl Broker {
                     }
                     if is_news {
                         self.advance_high_watermark(partition, ctx);
+                    } else if fetched.is_none() && self.is_idle(wanted, follower.broker) {
+                        self.replicas.deactivate(partition, follower.broker, index);
                     }
                 }
                 Err(error) => {
@@ -175,13 +184,22 @@ impl Broker {
                         *fetched = refused;
                     } else {
                         response.partitions.insert(next, refused);
-                        response.unchanged -= 1;
                         next += 1;
                     }
                     read.has_news = true;
                 }
             }
         }
+    }
+
+    /// Whether a follower's fetches of a partition have no effect until the leader's replica changes. A follower outside
+    /// the ISR is never idle, because each of its fetches may propose to add it.
+    fn is_idle(&self, wanted: &FetchPartition, follower: BrokerId) -> bool {
+        self.replicas.get(wanted.partition).is_some_and(|replica| {
+            replica.log.end() == wanted.fetch_offset
+                && replica.is_unchanged_for(wanted, Some(follower))
+                && replica.leading().is_some_and(|leading| leading.is_in_sync(follower))
+        })
     }
 
     /// Answers parked fetches that now have enough data, or an error. Called when the partition has more to read or
@@ -191,11 +209,13 @@ impl Broker {
             self.complete_share_fetches(partition, ctx);
         }
         loop {
-            let satisfied = self
-                .purgatory
-                .fetches_of(partition)
-                .find(|(_, parked)| self.has_enough(parked, ctx.bug));
-            let Some((index, _)) = satisfied else { return };
+            let is_satisfied = |parked: &ParkedFetch| {
+                let mut active = self.replicas.active(parked.to, &parked.request);
+                active.any(|(_, wanted)| wanted.partition == partition) && self.has_enough(parked, ctx.bug)
+            };
+            let Some(index) = self.purgatory.fetches().iter().position(is_satisfied) else {
+                return;
+            };
             let parked = self.purgatory.take_fetch(index);
             self.answer_parked(&parked, &[], ctx);
         }
@@ -204,7 +224,8 @@ impl Broker {
     /// Reads again, and answers with what there is.
     #[inline]
     pub(super) fn answer_parked(&mut self, parked: &ParkedFetch, remote: &[RemoteResult], ctx: &mut Ctx) {
-        let read = self.read(&parked.request, remote, ctx.bug);
+        let mut read = self.read(parked.to, &parked.request, remote, ctx.bug);
+        read.count_unchanged(&parked.request);
         self.answer_fetch(parked.to, parked.request.replica.is_some(), read.response, ctx);
     }
 
@@ -212,7 +233,7 @@ impl Broker {
         let enough = u64::from(parked.request.min_bytes.max(1));
         let follower = parked.request.replica.map(|replica| replica.broker);
         let mut bytes = 0;
-        for wanted in &parked.request.partitions {
+        for (_, wanted) in self.replicas.active(parked.to, &parked.request) {
             let Some(replica) = self.replicas.get(wanted.partition) else {
                 return true;
             };
@@ -235,6 +256,19 @@ impl Broker {
             self.answer_parked(&parked, &[], ctx);
         }
         self.drain_held(ctx);
+    }
+}
+
+impl Replica {
+    /// Whether a reader at the end of the log knows all offsets that a response would tell it.
+    #[inline]
+    fn is_unchanged_for(&self, wanted: &FetchPartition, follower: Option<BrokerId>) -> bool {
+        wanted.is_idle
+            && self.high_watermark == wanted.fetch_offset
+            && match follower {
+                Some(_) => self.log.start() <= wanted.log_start,
+                None => self.log.last_stable(self.high_watermark) == wanted.fetch_offset,
+            }
     }
 }
 

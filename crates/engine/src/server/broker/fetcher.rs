@@ -11,14 +11,18 @@ use crate::wire::{
     Channel, FetchPartition, FetchRequest, FetchResponse, FetchedPartition, FetchingReplica, IsolationLevel,
     RequestBody,
 };
+use std::sync::Arc;
 
 /// Fetches from one leader, one request at a time (`ReplicaFetcherThread`; `num.replica.fetchers` is 1).
 #[derive(Debug, Clone, Default)]
 pub(super) struct Fetcher {
     partitions: ShortMap<PartitionId, Following>,
     in_flight: Option<InFlight>,
-    /// The partitions of the request in flight, in its order.
-    asked: Vec<RequestedFetch>,
+    /// The partitions of the last request, ascending.
+    asked: Arc<[FetchPartition]>,
+    /// Whether the next request can be an incremental one (KIP-227): `asked` has all partitions that are to be fetched,
+    /// and only the last response has changed any of them.
+    is_incremental: bool,
     correlation: u32,
     /// Rings when the next delayed partition is due.
     delayed: Alarm,
@@ -46,17 +50,43 @@ struct InFlight {
     answered: bool,
 }
 
-#[derive(Debug, Clone, Copy)]
-struct RequestedFetch {
-    partition: PartitionId,
-    offset: Offset,
-    leader_epoch: LeaderEpoch,
+impl Following {
+    /// Returns what a fetch asks of this partition now.
+    fn request(&self, partition: PartitionId, replica: &Replica, max_bytes: u32, ctx: &Ctx) -> FetchPartition {
+        FetchPartition {
+            partition,
+            fetch_offset: replica.log.end(),
+            current_leader_epoch: Some(replica.leader_epoch),
+            last_fetched_epoch: self.last_fetched_epoch(replica, ctx),
+            log_start: replica.log.start(),
+            max_bytes,
+            is_idle: self.answered && replica.high_watermark == replica.log.end(),
+        }
+    }
+
+    /// The epoch of the log's last record, from which the leader detects a divergence (KIP-595). The built-in bugs
+    /// restore older versions of Kafka, which sent none, or only one in the first fetch.
+    fn last_fetched_epoch(&self, replica: &Replica, ctx: &Ctx) -> Option<LeaderEpoch> {
+        let is_silent = ctx.has_bug(Bug::NoTruncation)
+            || ctx.has_bug(Bug::TruncateToHighWatermark)
+            || (ctx.has_bug(Bug::SingleEpochLookup) && self.answered);
+        replica.log.latest_epoch().filter(|_| !is_silent)
+    }
 }
 
 impl Fetcher {
     fn delay(&mut self, partition: PartitionId, until: Micros) {
         if let Some(following) = self.partitions.get_mut(&partition) {
             following.delayed_until = until;
+            self.is_incremental = false;
+        }
+    }
+
+    /// Stops fetching the partition until metadata brings a new epoch.
+    fn fail(&mut self, partition: PartitionId) {
+        if let Some(following) = self.partitions.get_mut(&partition) {
+            following.has_failed = true;
+            self.is_incremental = false;
         }
     }
 }
@@ -66,6 +96,15 @@ impl Broker {
     pub(super) fn unfollow(&mut self, partition: PartitionId) {
         for fetcher in self.fetchers.values_mut() {
             fetcher.partitions.remove(&partition);
+            fetcher.is_incremental = false;
+        }
+    }
+
+    /// Makes the next fetch to each leader a full one. Call this when a replica or its throttle may have changed by
+    /// other means than a fetch.
+    pub(super) fn reset_fetch_sessions(&mut self) {
+        for fetcher in self.fetchers.values_mut() {
+            fetcher.is_incremental = false;
         }
     }
 
@@ -94,6 +133,7 @@ impl Broker {
             because: ctx.cause(),
         };
         fetcher.partitions.insert(partition, following);
+        fetcher.is_incremental = false;
     }
 
     /// Sends a fetch to every leader that has none in flight.
@@ -104,52 +144,53 @@ impl Broker {
         }
     }
 
-    /// Sends the next fetch to a leader, unless one is in flight.
-    fn ask(&mut self, leader: BrokerId, ctx: &mut Ctx) {
+    /// Lists the partitions for a full fetch from a leader: all that are neither delayed, throttled nor failed. Sets a
+    /// timer if all of them have to wait.
+    #[inline(never)]
+    fn list_partitions(&mut self, leader: BrokerId, ctx: &mut Ctx) {
         let Some(fetcher) = self.fetchers.get_mut(&leader) else {
             return;
         };
-        if fetcher.in_flight.is_some() {
-            return;
-        }
         let now = ctx.now();
-        let mut partitions = Vec::with_capacity(fetcher.asked.len());
-        fetcher.asked.clear();
+        let mut partitions = Vec::with_capacity(fetcher.partitions.len());
         let mut next_due: Option<Micros> = None;
+        let mut is_throttled = false;
         for (&partition, following) in fetcher.partitions.iter().filter(|(_, following)| !following.has_failed) {
             let rate = self.throttle.rate(partition, self.id, &self.image);
+            is_throttled |= rate.is_some();
             let held = rate.and_then(|rate| self.throttle.holds_until(rate, now));
             let due = held.unwrap_or(0).max(following.delayed_until);
             if due > now {
                 next_due = Some(next_due.map_or(due, |next| next.min(due)));
-                continue;
+            } else if let Some(replica) = self.replicas.get(partition) {
+                partitions.push(following.request(partition, replica, self.config.replica_fetch_max_bytes, ctx));
             }
-            let Some(replica) = self.replicas.get(partition) else {
-                continue;
-            };
-            let asked = RequestedFetch {
-                partition,
-                offset: replica.log.end(),
-                leader_epoch: replica.leader_epoch,
-            };
-            fetcher.asked.push(asked);
-            partitions.push(FetchPartition {
-                partition: asked.partition,
-                fetch_offset: asked.offset,
-                current_leader_epoch: Some(asked.leader_epoch),
-                last_fetched_epoch: last_fetched_epoch(replica, following, ctx),
-                log_start: replica.log.start(),
-                max_bytes: self.config.replica_fetch_max_bytes,
-                is_idle: following.answered && replica.high_watermark == asked.offset,
-            });
         }
-        if partitions.is_empty() {
-            if let Some(at) = next_due {
-                fetcher.delayed.arm(at, BrokerTimer::Fetcher(leader.0), ctx);
-            }
+        if let Some(at) = next_due.filter(|_| partitions.is_empty()) {
+            fetcher.delayed.arm(at, BrokerTimer::Fetcher(leader.0), ctx);
+        }
+        // With a delay or a throttle, time alone changes the list.
+        fetcher.is_incremental = next_due.is_none() && !is_throttled && !partitions.is_empty();
+        fetcher.asked = partitions.into();
+    }
+
+    /// Sends the next fetch to a leader, unless one is in flight.
+    fn ask(&mut self, leader: BrokerId, ctx: &mut Ctx) {
+        let free = self.fetchers.get(&leader).filter(|fetcher| fetcher.in_flight.is_none());
+        let Some(is_incremental) = free.map(|fetcher| fetcher.is_incremental) else {
             return;
+        };
+        if !is_incremental {
+            self.list_partitions(leader, ctx);
         }
-        let deadline_us = now + self.config.replica_socket_timeout_us;
+        let Some(fetcher) = self
+            .fetchers
+            .get_mut(&leader)
+            .filter(|fetcher| !fetcher.asked.is_empty())
+        else {
+            return;
+        };
+        let deadline_us = ctx.now() + self.config.replica_socket_timeout_us;
         fetcher.in_flight = Some(InFlight {
             deadline_us,
             answered: false,
@@ -168,7 +209,8 @@ impl Broker {
             max_wait_us: self.config.replica_fetch_wait_max_us,
             min_bytes: self.config.replica_fetch_min_bytes,
             max_bytes: self.config.replica_fetch_response_max_bytes,
-            partitions,
+            partitions: fetcher.asked.clone(),
+            is_incremental,
         };
         let correlation = fetcher.correlation;
         ctx.request(leader.into(), Channel::Data, correlation, RequestBody::Fetch(request));
@@ -215,7 +257,8 @@ impl Broker {
         let cause = ctx.cause();
         ctx.record_as_cause(Fact::ConnectionLost { with: leader.into() });
         let until = ctx.now() + self.config.replica_fetch_backoff_us;
-        for asked in std::mem::take(&mut fetcher.asked) {
+        fetcher.is_incremental = false;
+        for asked in std::mem::take(&mut fetcher.asked).iter() {
             fetcher.delay(asked.partition, until);
         }
         self.ask(leader, ctx);
@@ -244,35 +287,47 @@ impl Broker {
             return;
         };
         fetcher.in_flight = None;
-        let asked = std::mem::take(&mut fetcher.asked);
-        let mut rest = asked.iter();
         for fetched in response.partitions {
-            let Some(asked) = rest.find(|asked| asked.partition == fetched.partition) else {
-                break;
-            };
-            let Some(replica) = self.replicas.get(asked.partition) else {
+            let Some(index) = self.index_as_asked(leader, fetched.partition) else {
                 continue;
             };
-            let as_asked = replica.leader() == Some(leader)
-                && replica.leader_epoch == asked.leader_epoch
-                && replica.log.end() == asked.offset;
-            if as_asked {
-                self.take_fetched(leader, fetched, ctx);
-            }
-        }
-        if let Some(fetcher) = self.fetchers.get_mut(&leader) {
-            fetcher.asked = asked; // keeps its capacity
+            self.take_fetched(leader, fetched, ctx);
+            self.update_asked(leader, index, ctx);
         }
         self.ask(leader, ctx);
     }
 
+    /// Returns the index of a partition in the last request to a leader; `None` if it was not in that request, or its
+    /// leader, its epoch or its log end has changed since.
+    fn index_as_asked(&self, leader: BrokerId, partition: PartitionId) -> Option<usize> {
+        let asked = &self.fetchers.get(&leader)?.asked;
+        let index = asked.binary_search_by_key(&partition, |asked| asked.partition).ok()?;
+        let replica = self.replicas.get(partition)?;
+        let is_same = replica.leader() == Some(leader)
+            && Some(replica.leader_epoch) == asked[index].current_leader_epoch
+            && replica.log.end() == asked[index].fetch_offset;
+        is_same.then_some(index)
+    }
+
+    /// Brings one partition of the last request up to date, for the next incremental fetch.
+    fn update_asked(&mut self, leader: BrokerId, index: usize, ctx: &Ctx) {
+        let Some(fetcher) = self.fetchers.get_mut(&leader) else {
+            return;
+        };
+        let FetchPartition {
+            partition, max_bytes, ..
+        } = fetcher.asked[index];
+        if let (Some(following), Some(replica)) = (fetcher.partitions.get(&partition), self.replicas.get(partition)) {
+            Arc::make_mut(&mut fetcher.asked)[index] = following.request(partition, replica, max_bytes, ctx);
+        }
+    }
+
     fn take_fetched(&mut self, leader: BrokerId, fetched: FetchedPartition, ctx: &mut Ctx) {
         let until = ctx.now() + self.config.replica_fetch_backoff_us;
-        let Some(following) = self
-            .fetchers
-            .get_mut(&leader)
-            .and_then(|fetcher| fetcher.partitions.get_mut(&fetched.partition))
-        else {
+        let Some(fetcher) = self.fetchers.get_mut(&leader) else {
+            return;
+        };
+        let Some(following) = fetcher.partitions.get_mut(&fetched.partition) else {
             return;
         };
         match fetched.error {
@@ -293,14 +348,17 @@ impl Broker {
                             self.throttle.count(bytes.sum(), rate, ctx.now());
                         }
                         let log = self.replicas.get(fetched.partition).map(|replica| &replica.log);
-                        following.has_failed |= log
+                        if log
                             .zip(fetched.entries.first())
-                            .is_some_and(|(log, first)| !log.can_follow(first));
+                            .is_some_and(|(log, first)| !log.can_follow(first))
+                        {
+                            fetcher.fail(fetched.partition);
+                        }
                         self.append_as_follower(fetched, ctx);
                     }
                 }
             }
-            ErrorCode::FencedLeaderEpoch => following.has_failed = true,
+            ErrorCode::FencedLeaderEpoch => fetcher.fail(fetched.partition),
             // After an unclean election the follower can be ahead, with no epoch to compare
             // (`AbstractFetcherThread.fetchOffsetAndTruncate`).
             ErrorCode::OffsetOutOfRange if fetched.log_end < fetched.fetch_offset => {
@@ -314,7 +372,7 @@ impl Broker {
                     self.fetchers.or_default(leader).delay(fetched.partition, until);
                 }
             }
-            _ => following.delayed_until = until,
+            _ => fetcher.delay(fetched.partition, until),
         }
     }
 
@@ -406,13 +464,4 @@ impl Broker {
         }
         ctx.set_cause(cause);
     }
-}
-
-/// The epoch of the log's last record, from which the leader detects a divergence (KIP-595). The built-in bugs restore
-/// older versions of Kafka, which sent none, or only one in the first fetch.
-fn last_fetched_epoch(replica: &Replica, following: &Following, ctx: &Ctx) -> Option<LeaderEpoch> {
-    let is_silent = ctx.has_bug(Bug::NoTruncation)
-        || ctx.has_bug(Bug::TruncateToHighWatermark)
-        || (ctx.has_bug(Bug::SingleEpochLookup) && following.answered);
-    replica.log.latest_epoch().filter(|_| !is_silent)
 }

@@ -1,5 +1,6 @@
 //! What a leader knows of its followers: their progress, the ISR, and open proposals to the controller (KIP-497).
 
+use super::fetch_session::LastFetch;
 use super::replica::{Replica, ReplicaRole, Surroundings};
 use crate::base::{BrokerEpoch, BrokerId, BrokerSet, ErrorCode, EventId, LeaderEpoch, Micros, Offset, PartitionId};
 use crate::node::Bug;
@@ -39,6 +40,9 @@ pub(super) struct Follower {
     epoch: Option<BrokerEpoch>,
     /// The event of the follower's last fetch.
     pub(super) heard: EventId,
+    /// Set while the partition is idle in the follower's fetch session: its index there. The follower then has the
+    /// whole log, and the times of its fetches are recorded only when the partition becomes active again.
+    pub(super) idle_index: Option<usize>,
 }
 
 /// A leader's proposal for another ISR.
@@ -95,6 +99,7 @@ impl Follower {
             last_fetch_us: None,
             epoch: None,
             heard: 0,
+            idle_index: None,
         }
     }
 
@@ -127,6 +132,18 @@ impl Follower {
         self.log_end = Some(offset);
         self.last_fetch_us = Some(now);
         self.epoch = Some(epoch);
+    }
+
+    /// Records the last fetch of a session that has skipped this partition, in which the follower has the whole log.
+    pub(super) fn fetched_while_idle(&mut self, leader_end: Offset, fetch: LastFetch) {
+        debug_assert_eq!(
+            self.log_end,
+            Some(leader_end),
+            "the log of an idle partition does not change"
+        );
+        self.last_caught_up_us = Some(fetch.at_us);
+        self.last_fetch_us = Some(fetch.at_us);
+        self.heard = fetch.event;
     }
 
     /// Whether the follower has the whole log, or had it within `replica.lag.time.max.ms` (`Replica.isCaughtUp`).
@@ -194,6 +211,14 @@ impl Leading {
 }
 
 impl Replica {
+    /// Returns what this replica knows of a follower; `None` if it does not lead, or has no such follower.
+    pub(super) fn follower_mut(&mut self, broker: BrokerId) -> Option<&mut Follower> {
+        let ReplicaRole::Leader(leading) = &mut self.role else {
+            return None;
+        };
+        leading.followers.iter_mut().find(|known| known.broker == broker)
+    }
+
     /// Records a follower's valid fetch from `offset`. Returns whether the follower's log end has changed
     /// (`Partition.updateFollowerFetchState`). `heard` is the event of the fetch.
     ///

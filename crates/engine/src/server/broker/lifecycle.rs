@@ -1,7 +1,7 @@
 //! How a broker process starts, stops and dies, as far as its replicas are concerned.
 
 use super::share::Sharing;
-use super::{Broker, Connections, Fetcher, Proposals, Purgatory, Quotas};
+use super::{Broker, Connections, Fetcher, Proposals, Purgatory, Quotas, Replicas};
 use crate::base::ShortMap;
 use crate::node::{Alarm, BrokerTimer, Ctx};
 use crate::server::broker::producer_ids::ProducerIds;
@@ -63,9 +63,7 @@ impl Broker {
     /// The logs stay complete, because the page cache survives a killed process. The high watermarks are those of the
     /// last checkpoint.
     pub fn killed(&mut self, clean: bool) {
-        for replica in self.replicas.values_mut() {
-            *replica = replica.restarted();
-        }
+        self.replicas.restart();
         self.image = Arc::default();
         self.connections = Connections::default();
         self.purgatory = Purgatory::default();
@@ -92,7 +90,7 @@ impl Broker {
 
     /// Deletes the log directories. The metadata log has its own disk (`metadata.log.dir`) and stays.
     pub(crate) fn lose_disk(&mut self) {
-        self.replicas.clear();
+        self.replicas = Replicas::default();
         self.disk.erase();
         self.controller.lose_disk();
     }

@@ -84,6 +84,7 @@ impl Broker {
                 self.delete_old_segments(partition, breach, ctx);
             }
         }
+        self.reset_fetch_sessions();
         self.drain_held(ctx);
     }
 

@@ -18,6 +18,9 @@ impl Broker {
     pub(super) fn apply_metadata(&mut self, entries: &[MetadataEntry], ctx: &mut Ctx) {
         let mut changed: ShortMap<PartitionId, EventId> = ShortMap::new();
         let mut has_new_configs = false;
+        if !entries.is_empty() {
+            self.reset_fetch_sessions();
+        }
         for entry in entries {
             match &entry.record {
                 MetadataRecord::Partition { partition, because, .. } => {

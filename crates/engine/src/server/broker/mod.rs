@@ -27,6 +27,7 @@ mod coordinator;
 mod disk;
 mod fall_behind;
 mod fetch;
+mod fetch_session;
 mod fetcher;
 mod flush;
 mod high_watermark;
@@ -45,6 +46,7 @@ mod read_replica;
 mod remote_log;
 mod remote_read;
 mod replica;
+mod replicas;
 mod security;
 mod share;
 #[cfg(test)]
@@ -63,9 +65,7 @@ pub(crate) use isr::ProposalOutcome;
 pub(crate) use replica::Truncation;
 pub use replica::{Readable, Replica, Surroundings};
 
-use crate::base::{
-    BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, PartitionMap, ShortMap, TopicId,
-};
+use crate::base::{BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, ShortMap, TopicId};
 use crate::node::{Alarm, Ctx, Input, NodeCommand, ReplyTo};
 use crate::server::coordinator::{Coordinator, CoordinatorEvent};
 use crate::wire::{Channel, Message, MetadataImage, Request, RequestBody, Response, ResponseBody};
@@ -77,6 +77,7 @@ use fetcher::Fetcher;
 use producer_ids::ProducerIds;
 use purgatory::Purgatory;
 use quota::Quotas;
+use replicas::Replicas;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -88,7 +89,7 @@ pub struct Broker {
     image: Arc<MetadataImage>,
     /// The last levels that it has read in the metadata log. They stay on its disk.
     features: Option<crate::wire::FeatureLevels>,
-    replicas: PartitionMap<Replica>,
+    replicas: Replicas,
     connections: Connections,
     purgatory: Purgatory,
     fetchers: ShortMap<BrokerId, Fetcher>,
@@ -139,7 +140,7 @@ impl Broker {
             id,
             image: Arc::default(),
             features: None,
-            replicas: PartitionMap::default(),
+            replicas: Replicas::default(),
             connections: Connections::default(),
             purgatory: Purgatory::default(),
             fetchers: ShortMap::new(),

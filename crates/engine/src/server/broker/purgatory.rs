@@ -113,10 +113,9 @@ impl Purgatory {
         self.fetches.push(parked);
     }
 
-    /// Parked fetches of a partition, with their index.
-    pub(super) fn fetches_of(&self, partition: PartitionId) -> impl Iterator<Item = (usize, &ParkedFetch)> {
-        let asks = move |parked: &ParkedFetch| parked.request.partitions.iter().any(|p| p.partition == partition);
-        self.fetches.iter().enumerate().filter(move |(_, parked)| asks(parked))
+    /// Returns the parked fetches, the oldest first.
+    pub(super) fn fetches(&self) -> &[ParkedFetch] {
+        &self.fetches
     }
 
     pub(super) fn take_fetch(&mut self, index: usize) -> ParkedFetch {

@@ -6,7 +6,7 @@
 
 use super::Broker;
 use super::isr::Follower;
-use super::replica::{Readable, Replica, ReplicaRole};
+use super::replica::{Readable, Replica};
 use crate::base::{BrokerId, ErrorCode, Offset};
 use crate::wire::{FetchPartition, FetchRequest, ServedBy};
 
@@ -70,9 +70,7 @@ impl Replica {
 
     /// Records the log start offset in a follower's fetch (`Replica.updateFetchStateOrThrow`).
     pub(super) fn note_log_start(&mut self, broker: BrokerId, log_start: Offset) {
-        if let ReplicaRole::Leader(leading) = &mut self.role
-            && let Some(follower) = leading.followers.iter_mut().find(|known| known.broker == broker)
-        {
+        if let Some(follower) = self.follower_mut(broker) {
             follower.log_start = log_start;
         }
     }

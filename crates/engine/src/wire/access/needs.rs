@@ -2,7 +2,7 @@
 
 use super::{Acl, AclOperation, AdminApi, Permissions, ResourceType};
 use crate::base::PartitionId;
-use crate::wire::{ForwardedRequest, RequestBody};
+use crate::wire::{FetchPartition, ForwardedRequest, RequestBody};
 use AclOperation::{ClusterAction, Create, Delete, Describe, IdempotentWrite, Read, Write};
 
 /// A right without which a whole request is refused.
@@ -144,7 +144,12 @@ impl RequestBody {
     pub(crate) fn leave_out(&mut self, is_refused: &dyn Fn(PartitionId) -> bool) -> bool {
         match self {
             Self::Produce(request) => request.batches.retain(|(id, _)| !is_refused(*id)),
-            Self::Fetch(request) => request.partitions.retain(|one| !is_refused(one.partition)),
+            Self::Fetch(request) => {
+                let allowed = request.partitions.iter().filter(|one| !is_refused(one.partition));
+                // The errors of the others are inserted by their places, so the response must leave out no partition.
+                request.partitions = allowed.map(|one| FetchPartition { is_idle: false, ..*one }).collect();
+                request.is_incremental = false;
+            }
             Self::ShareFetch(request) => request.partitions.retain(|one| !is_refused(one.partition)),
             Self::ListOffsets(request) => request.partitions.retain(|one| !is_refused(one.partition)),
             Self::OffsetForLeaderEpoch(queries) => queries.retain(|one| !is_refused(one.partition)),

@@ -260,6 +260,7 @@ impl<'a> Player<'a> {
             min_bytes: number("min_bytes", 1) as u32,
             max_bytes: number("max_bytes", 50 << 20) as u32,
             partitions: fields(&step["offsets"]).map(wanted).collect::<Result<_, Needs>>()?,
+            is_incremental: false,
         };
         let broker = self.broker(&step["broker"])?;
         let ResponseBody::Fetch(response) = self.request(broker, ExternalRequest::Fetch(request))? else {

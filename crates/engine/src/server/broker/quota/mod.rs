@@ -144,8 +144,10 @@ impl Broker {
             let rate = self.rate(of, to);
             let bytes = i64::try_from(bytes).unwrap_or(i64::MAX / 2);
             rate.record(-bytes, window, ctx.now() / 1_000);
-            response.partitions.clear();
-            response.throttle_ms = throttle_ms;
+            response = FetchResponse {
+                throttle_ms,
+                ..FetchResponse::default()
+            };
         }
         self.answer_throttled(to, ResponseBody::Fetch(response), throttle_ms, ctx);
     }

@@ -92,7 +92,8 @@ fn a_parked_fetch_is_released_when_the_leader_changes() {
             max_wait_us: 10 * SECOND,
             min_bytes: 1,
             max_bytes: 1000,
-            partitions: vec![FetchPartition {
+            is_incremental: false,
+            partitions: [FetchPartition {
                 partition: PARTITION,
                 fetch_offset: 0,
                 current_leader_epoch: Some(0),
@@ -100,7 +101,8 @@ fn a_parked_fetch_is_released_when_the_leader_changes() {
                 max_bytes: 1000,
                 log_start: 0,
                 is_idle: false,
-            }],
+            }]
+            .into(),
         }),
     );
     lab.run(SECOND);

@@ -1,5 +1,6 @@
 //! Tests of the replica rules alone, and of brokers that replicate without a controller.
 
+mod fetch_session;
 mod isr;
 mod lab;
 mod leader_change;

@@ -104,7 +104,8 @@ impl Client {
             max_wait_us: 0,
             min_bytes: 0,
             max_bytes: 1_000_000,
-            partitions: vec![wanted],
+            partitions: [wanted].into(),
+            is_incremental: false,
         };
         self.ask_leader(partition, ExternalRequest::Fetch(fetch));
     }
