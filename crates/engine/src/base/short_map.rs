@@ -7,6 +7,9 @@ use std::borrow::Borrow;
 use std::fmt;
 use std::ops::{Index, RangeInclusive};
 
+/// The largest number of entries that a lookup goes through one by one.
+const MAX_LINEAR_SEARCH: usize = 16;
+
 /// A map sorted by key. Inserting and removing shift all later entries, so the map suits up to a few hundred entries.
 #[derive(Clone, PartialEq, Eq)]
 pub struct ShortMap<K, V> {
@@ -95,13 +98,26 @@ impl<K: Ord, V> ShortMap<K, V> {
         self.entries.binary_search_by(|(at, _)| at.borrow().cmp(key))
     }
 
+    /// Returns the index of the key, if it has a value.
+    fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Option<usize>
+    where
+        K: Borrow<Q>,
+    {
+        // Most maps have an entry for each broker or connection. For so few, equality is cheaper than a binary search.
+        if self.entries.len() <= MAX_LINEAR_SEARCH {
+            self.entries.iter().position(|(at, _)| at.borrow() == key)
+        } else {
+            self.place(key).ok()
+        }
+    }
+
     /// Whether the key has a value.
     #[must_use]
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
     {
-        self.place(key).is_ok()
+        self.find(key).is_some()
     }
 
     /// The key's value.
@@ -110,7 +126,7 @@ impl<K: Ord, V> ShortMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &self.entries[place].1)
+        self.find(key).map(|place| &self.entries[place].1)
     }
 
     /// The key's value, mutable.
@@ -118,12 +134,12 @@ impl<K: Ord, V> ShortMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &mut self.entries[place].1)
+        self.find(key).map(|place| &mut self.entries[place].1)
     }
 
     /// Sets the key's value. Returns the previous one.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
+        match self.find(&key).map_or_else(|| self.place(&key), Ok) {
             Ok(place) => Some(std::mem::replace(&mut self.entries[place].1, value)),
             Err(place) => {
                 self.entries.insert(place, (key, value));
@@ -137,12 +153,12 @@ impl<K: Ord, V> ShortMap<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| self.entries.remove(place).1)
+        self.find(key).map(|place| self.entries.remove(place).1)
     }
 
     /// The key's value. Inserts `value()` if there is none.
     pub fn or_insert_with(&mut self, key: K, value: impl FnOnce() -> V) -> &mut V {
-        let place = match self.place(&key) {
+        let place = match self.find(&key).map_or_else(|| self.place(&key), Ok) {
             Ok(place) => place,
             Err(place) => {
                 self.entries.insert(place, (key, value()));
