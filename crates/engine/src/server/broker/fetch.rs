@@ -210,8 +210,8 @@ impl Broker {
         }
         loop {
             let is_satisfied = |parked: &ParkedFetch| {
-                let mut active = self.replicas.active(parked.to, &parked.request);
-                active.any(|(_, wanted)| wanted.partition == partition) && self.has_enough(parked, ctx.bug)
+                let changed = self.replicas.find_active(parked.to, &parked.request, partition);
+                changed.is_some_and(|changed| self.has_enough(parked, changed, ctx.bug))
             };
             let Some(index) = self.purgatory.fetches().iter().position(is_satisfied) else {
                 return;
@@ -229,25 +229,29 @@ impl Broker {
         self.answer_fetch(parked.to, parked.request.replica.is_some(), read.response, ctx);
     }
 
-    fn has_enough(&self, parked: &ParkedFetch, bug: Option<Bug>) -> bool {
-        let enough = u64::from(parked.request.min_bytes.max(1));
-        let follower = parked.request.replica.map(|replica| replica.broker);
-        let mut bytes = 0;
-        for (_, wanted) in self.replicas.active(parked.to, &parked.request) {
+    /// Whether a parked fetch has an error or `min_bytes` now. `changed` is the partition that has just changed.
+    fn has_enough(&self, parked: &ParkedFetch, changed: &FetchPartition, bug: Option<Bug>) -> bool {
+        let request = &parked.request;
+        let enough = u64::from(request.min_bytes.max(1));
+        let follower = request.replica.map(|replica| replica.broker);
+        let available = |wanted: &FetchPartition| {
             let Some(replica) = self.replicas.get(wanted.partition) else {
-                return true;
+                return enough;
             };
             let Ok(Readable::UpTo(up_to)) = replica.readable(wanted, follower, bug) else {
-                return true;
+                return enough;
             };
-            let up_to = visible(replica, up_to, parked.request.isolation, bug);
-            let available = replica.log.bytes_between(wanted.fetch_offset, up_to, enough);
-            bytes += available.min(u64::from(wanted.max_bytes.max(1)));
-            if bytes >= enough {
-                return true;
-            }
-        }
-        false
+            let up_to = visible(replica, up_to, request.isolation, bug);
+            let bytes = replica.log.bytes_between(wanted.fetch_offset, up_to, enough);
+            bytes.min(u64::from(wanted.max_bytes.max(1)))
+        };
+        let all = || {
+            self.replicas
+                .active(parked.to, request)
+                .map(|(_, wanted)| available(wanted))
+        };
+        // One batch is enough for most fetches, so the other partitions need no look then.
+        available(changed) >= enough || all().sum::<u64>() >= enough
     }
 
     pub(super) fn on_fetch_timeout(&mut self, ctx: &mut Ctx) {

@@ -78,11 +78,29 @@ impl Replicas {
         to: ReplyTo,
         request: &'r FetchRequest,
     ) -> impl Iterator<Item = (usize, &'r FetchPartition)> {
-        let session = request.replica.and_then(|follower| self.sessions.get(&follower.broker));
-        let active = session.and_then(|session| session.active_in(to));
+        let active = self.active_indexes(to, request);
         let count = active.map_or(request.partitions.len(), <[usize]>::len);
         let indexes = (0..count).map(move |position| active.map_or(position, |active| active[position]));
         indexes.map(|index| (index, &request.partitions[index]))
+    }
+
+    /// Returns what a fetch asks of a partition; `None` if the partition is idle or not in the fetch.
+    pub(super) fn find_active<'r>(
+        &self,
+        to: ReplyTo,
+        request: &'r FetchRequest,
+        partition: PartitionId,
+    ) -> Option<&'r FetchPartition> {
+        let is_it = |wanted: &&FetchPartition| wanted.partition == partition;
+        match self.active_indexes(to, request) {
+            Some(active) => active.iter().map(|index| &request.partitions[*index]).find(is_it),
+            None => request.partitions.iter().find(is_it),
+        }
+    }
+
+    #[inline]
+    fn active_indexes(&self, to: ReplyTo, request: &FetchRequest) -> Option<&[usize]> {
+        self.sessions.get(&request.replica?.broker)?.active_in(to)
     }
 
     /// Returns a replica in which a follower's fetch is to be recorded. The partition stays idle for the other
