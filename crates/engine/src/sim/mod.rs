@@ -266,11 +266,12 @@ impl World {
                 self.audit();
                 return true;
             }
-            let sent = self.send_records(moment, inputs);
-            if sent == 0 {
+            if self.queue.is_arrival_next() {
+                inputs -= self.send_records(moment, inputs);
+            } else {
                 self.handle_due();
+                inputs -= 1;
             }
-            inputs -= sent.max(1);
         }
         self.audit();
         false

@@ -149,16 +149,18 @@ impl Queue {
         arrivals[free] = arrival;
     }
 
+    /// Whether the next event is an arrival.
+    #[inline]
+    pub(super) fn is_arrival_next(&self) -> bool {
+        let is_first = |arrival: &Arrival| self.heap.peek().is_none_or(|Reverse(place)| arrival.place < *place);
+        self.arrivals.last().is_some_and(is_first)
+    }
+
     /// Removes and returns the next arrival, if it is due by `moment` and no other event comes before it.
     #[inline]
     pub(super) fn pop_arrival(&mut self, moment: Micros) -> Option<Arrival> {
-        let next = self.arrivals.last()?.place;
-        let is_first = self.heap.peek().is_none_or(|Reverse(place)| next < *place);
-        if is_first && next.at() <= moment {
-            self.arrivals.pop()
-        } else {
-            None
-        }
+        let is_next = self.is_arrival_next();
+        self.arrivals.pop_if(|arrival| is_next && arrival.place.at() <= moment)
     }
 
     #[inline]
