@@ -120,7 +120,7 @@ impl AdminClient {
     pub(crate) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         match input {
             Input::Message { from, message } => match (from, message) {
-                (_, Message::Response(response)) => self.on_response(response, ctx),
+                (_, Message::Response(response)) => self.on_response(*response, ctx),
                 (NodeId::Broker(broker), Message::Disconnect(channel)) => {
                     let lost = self.requests.disconnected(BrokerId(broker), channel, ctx);
                     self.on_lost(&lost.unwrap_or_default(), ctx);

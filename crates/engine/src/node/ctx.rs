@@ -223,7 +223,7 @@ impl<'w> Ctx<'w> {
             client_id: None,
             body,
         };
-        self.send(to, Message::Request(request))
+        self.send(to, Message::from(request))
     }
 
     /// Sends a request to a broker of the other region.
@@ -235,7 +235,7 @@ impl<'w> Ctx<'w> {
             client_id: None,
             body,
         };
-        self.outbox.remote.push((to, Message::Request(request)));
+        self.outbox.remote.push((to, Message::from(request)));
     }
 
     /// Sends a request of a system's admin client to the active controller. There is no response.
@@ -262,7 +262,7 @@ impl<'w> Ctx<'w> {
             channel,
             body,
         };
-        self.send(to.node, Message::Response(response));
+        self.send(to.node, Message::from(response));
     }
 
     /// Sends a message to the work queue or a worker. Kafka's counters ignore it.

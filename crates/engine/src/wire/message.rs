@@ -164,13 +164,13 @@ pub enum Channel {
     Socket(SocketId),
 }
 
-/// A message from one node to another.
+/// A message from one node to another. It is moved a dozen times on its way, so its large parts are boxed.
 #[derive(Debug, Clone)]
 pub enum Message {
     /// A request.
-    Request(Request),
+    Request(Box<Request>),
     /// A response.
-    Response(Response),
+    Response(Box<Response>),
     /// The sender has closed the connection. Arrives after everything sent on it before, as in TCP.
     Disconnect(Channel),
     /// A message that is not of Kafka's protocol.
@@ -180,16 +180,28 @@ pub enum Message {
 impl Message {
     /// The connection that carries it, if that belongs to a real client.
     pub fn socket(&self) -> Option<SocketId> {
-        match self {
-            Message::Request(Request { channel, .. })
-            | Message::Response(Response { channel, .. })
-            | Message::Disconnect(channel)
-                if let Channel::Socket(socket) = channel =>
-            {
-                Some(*socket)
-            }
+        let channel = match self {
+            Message::Request(request) => request.channel,
+            Message::Response(response) => response.channel,
+            Message::Disconnect(channel) => *channel,
+            Message::Work(_) => return None,
+        };
+        match channel {
+            Channel::Socket(socket) => Some(socket),
             _ => None,
         }
+    }
+}
+
+impl From<Request> for Message {
+    fn from(request: Request) -> Self {
+        Self::Request(Box::new(request))
+    }
+}
+
+impl From<Response> for Message {
+    fn from(response: Response) -> Self {
+        Self::Response(Box::new(response))
     }
 }
 

@@ -132,7 +132,7 @@ impl ConsumerApp {
             Input::Message {
                 message: Message::Response(response),
                 ..
-            } => self.consumer.on_response(response, ctx),
+            } => self.consumer.on_response(*response, ctx),
             Input::Message {
                 from: NodeId::Broker(broker),
                 message: Message::Disconnect(channel),

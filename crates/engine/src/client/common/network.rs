@@ -135,7 +135,7 @@ impl NetworkClient {
             client_id: self.client_id.clone(),
             body,
         };
-        let cause = ctx.send(to.into(), Message::Request(request));
+        let cause = ctx.send(to.into(), Message::from(request));
 
         let connection = self.connections.or_default((to, channel));
         let opens = connection.state != ConnectionState::Open && is_answered_at_once;

@@ -11,7 +11,7 @@ use crate::log::{Record, Timestamp};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::wire::{
     Channel, FetchPartition, FetchRequest, FetchedPartition, IsolationLevel, Login, Message, MetadataImage, Request,
-    RequestBody, Response, ResponseBody,
+    RequestBody, ResponseBody,
 };
 use std::sync::Arc;
 
@@ -232,20 +232,17 @@ impl Reader {
                 client_id: None,
                 body,
             };
-            ctx.send(to.into(), Message::Request(request));
+            ctx.send(to.into(), Message::from(request));
         }
     }
 
     /// Whether a message belongs to a reader's connection.
     pub(crate) fn owns(message: &Message) -> bool {
-        matches!(
-            message,
-            Message::Disconnect(Channel::Reader)
-                | Message::Response(Response {
-                    channel: Channel::Reader,
-                    ..
-                })
-        )
+        match message {
+            Message::Disconnect(channel) => *channel == Channel::Reader,
+            Message::Response(response) => response.channel == Channel::Reader,
+            Message::Request(_) | Message::Work(_) => false,
+        }
     }
 
     /// Handles such a message. Returns its records, without markers and aborted records.

@@ -156,12 +156,12 @@ impl Producer {
 
     fn on_message(&mut self, from: BrokerId, message: Message, caller: &mut dyn Caller, ctx: &mut Ctx) {
         match message {
-            Message::Response(Response {
-                channel,
-                body: ResponseBody::SaslAuthenticate(failure),
-                ..
-            }) => self.on_sign_in_failed((from, channel), failure, caller, ctx),
-            Message::Response(response) => self.on_response(response, caller, ctx),
+            Message::Response(response) => match response.body {
+                ResponseBody::SaslAuthenticate(failure) => {
+                    self.on_sign_in_failed((from, response.channel), failure, caller, ctx);
+                }
+                _ => self.on_response(*response, caller, ctx),
+            },
             Message::Disconnect(channel) => self.on_disconnect(from, channel, ctx),
             Message::Request(_) | Message::Work(_) => {}
         }

@@ -113,7 +113,7 @@ impl ShareConsumer {
             Input::Message {
                 message: Message::Response(response),
                 ..
-            } => self.on_response(response, ctx),
+            } => self.on_response(*response, ctx),
             Input::Message {
                 from: NodeId::Broker(broker),
                 message: Message::Disconnect(channel),

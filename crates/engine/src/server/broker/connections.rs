@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 /// A request that waits until the one before it is answered.
 #[derive(Debug, Clone)]
 pub(super) struct Held {
-    pub(super) request: Request,
+    pub(super) request: Box<Request>,
     pub(super) cause: EventId,
 }
 
@@ -38,7 +38,7 @@ struct State {
 
 impl Connections {
     /// Returns the request if it may be handled now, and holds it otherwise.
-    pub(super) fn receive(&mut self, from: NodeId, request: Request, ctx: &mut Ctx) -> Option<Request> {
+    pub(super) fn receive(&mut self, from: NodeId, request: Box<Request>, ctx: &mut Ctx) -> Option<Box<Request>> {
         let state = self.channels.or_default((from, request.channel));
         if !state.muted {
             state.muted = true;

@@ -194,7 +194,7 @@ impl Broker {
             Input::Message {
                 from,
                 message: Message::Response(response),
-            } => self.on_response(from, response, ctx),
+            } => self.on_response(from, *response, ctx),
             Input::Message {
                 from,
                 message: Message::Disconnect(channel),
@@ -219,14 +219,14 @@ impl Broker {
     }
 
     /// Handles a request and, as long as each is answered at once, those held behind it.
-    fn on_request(&mut self, from: NodeId, request: Request, ctx: &mut Ctx) {
+    fn on_request(&mut self, from: NodeId, request: Box<Request>, ctx: &mut Ctx) {
         if !self.is_open() {
             self.connections.close(from, request.channel);
             ctx.disconnect(from, request.channel);
             return;
         }
         if let Some(request) = self.connections.receive(from, request, ctx) {
-            self.handle(from, request, ctx);
+            self.handle(from, *request, ctx);
             self.drain_held(ctx);
         }
     }
@@ -236,7 +236,7 @@ impl Broker {
     fn drain_held(&mut self, ctx: &mut Ctx) {
         while let Some((from, held)) = self.connections.next_released() {
             ctx.set_cause(held.cause);
-            self.handle(from, held.request, ctx);
+            self.handle(from, *held.request, ctx);
         }
     }
 

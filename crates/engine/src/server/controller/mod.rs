@@ -106,8 +106,8 @@ impl Controller {
 
     fn on_message(&mut self, from: NodeId, message: Message, ctx: &mut Ctx) {
         match message {
-            Message::Request(request) => self.on_request(from, request, ctx),
-            Message::Response(response) => self.quorum.on_response(from, response, ctx),
+            Message::Request(request) => self.on_request(from, *request, ctx),
+            Message::Response(response) => self.quorum.on_response(from, *response, ctx),
             Message::Disconnect(_) => {
                 self.held.retain(|held| !held.is_for(from));
                 self.quorum.on_disconnect(from, ctx);

@@ -62,10 +62,10 @@ impl World {
             return;
         };
         let client = socket.client;
-        let output = if let Message::Response(Response {
-            correlation, mut body, ..
-        }) = message
-        {
+        let output = if let Message::Response(response) = message {
+            let Response {
+                correlation, mut body, ..
+            } = *response;
             if let Some(failure) = socket.failures.pop_front_if(|own| own.correlation == correlation) {
                 failure.apply(&mut body);
             }
@@ -208,11 +208,10 @@ impl Externals {
 
 /// Whether the message tells a producer that a batch is stored.
 fn is_acknowledgement(message: &Message) -> bool {
-    let Message::Response(Response {
-        body: ResponseBody::Produce(response),
-        ..
-    }) = message
-    else {
+    let Message::Response(response) = message else {
+        return false;
+    };
+    let ResponseBody::Produce(response) = &response.body else {
         return false;
     };
     response.partitions.iter().any(|result| result.error == ErrorCode::None)

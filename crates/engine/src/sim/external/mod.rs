@@ -217,7 +217,7 @@ impl World {
             learn_names(&mut self.dictionary, &user, &body);
             Arc::new(Login { user, proof })
         });
-        let message = Message::Request(Request {
+        let message = Message::from(Request {
             correlation,
             channel: Channel::Socket(id),
             login,

@@ -44,7 +44,7 @@ fn state(world: &World, node: NodeId) -> ProcessState {
 fn ask(world: &mut World, from: NodeId, to: NodeId) {
     world.outbox.messages.push((
         to,
-        Message::Request(Request {
+        Message::from(Request {
             correlation: 1,
             login: None,
             client_id: None,

@@ -18,7 +18,7 @@ fn network(setup: impl FnOnce(&mut Setup)) -> Network {
 }
 
 fn request(correlation: u32) -> Message {
-    Message::Request(Request {
+    Message::from(Request {
         correlation,
         login: None,
         client_id: None,
@@ -28,7 +28,7 @@ fn request(correlation: u32) -> Message {
 }
 
 fn response(correlation: u32) -> Message {
-    Message::Response(Response {
+    Message::from(Response {
         correlation,
         channel: Channel::Data,
         body: ResponseBody::Metadata(std::sync::Arc::default()),

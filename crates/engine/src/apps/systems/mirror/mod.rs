@@ -99,7 +99,7 @@ impl Mirror {
             _ if Reader::owns(&message) && self.stop.has_begun() => {}
             _ if Reader::owns(&message) => self.task.copy(from, message, ctx),
             Message::Response(response) if response.channel == Channel::Coordinator => {
-                self.on_admin_response(from, response, ctx);
+                self.on_admin_response(from, *response, ctx);
             }
             // The call begins again after its timeout.
             Message::Disconnect(Channel::Coordinator) => {}

@@ -149,7 +149,7 @@ impl LittleWorld {
             self.lose_next = None;
             return;
         }
-        self.later(LATENCY, Due::ToConsumer(id, from.into(), Message::Response(response)));
+        self.later(LATENCY, Due::ToConsumer(id, from.into(), Message::from(response)));
     }
 
     pub(super) fn coordinate(&mut self, event: CoordinatorEvent) {

@@ -312,7 +312,7 @@ impl LittleWorld {
         }
         for (to, message, _, _) in outbox.messages {
             if let (NodeId::Broker(broker), Message::Request(request)) = (to, message) {
-                self.later(LATENCY, Due::ToBroker(BrokerId(broker), me, request));
+                self.later(LATENCY, Due::ToBroker(BrokerId(broker), me, *request));
             }
         }
     }

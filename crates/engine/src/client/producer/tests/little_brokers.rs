@@ -254,7 +254,7 @@ impl LittleBrokers {
         match message {
             Message::Request(_) if self.dead.contains(&broker) => self.close(broker),
             Message::Request(request) => {
-                self.connection(broker).waiting.push_back(request);
+                self.connection(broker).waiting.push_back(*request);
                 self.work(broker);
             }
             Message::Disconnect(_) => self.forget(broker),
@@ -322,7 +322,7 @@ impl LittleBrokers {
                 _ => panic!("a producer does not ask that"),
             };
             let number = self.connection(broker).number;
-            let message = Message::Response(Response {
+            let message = Message::from(Response {
                 correlation: request.correlation,
                 channel: request.channel,
                 body,

@@ -38,7 +38,7 @@ impl Harness {
         act(&mut self.broker, &mut ctx);
         for (to, message, ..) in std::mem::take(&mut self.bench.outbox.messages) {
             if let Message::Request(request) = message {
-                self.sent.push((to, request));
+                self.sent.push((to, *request));
             }
         }
         self.timers
@@ -82,7 +82,7 @@ impl Harness {
     /// Answers the last request of the body's API.
     fn answer(&mut self, body: ResponseBody) -> NodeId {
         let (from, request) = self.last(body.api());
-        let message = Message::Response(Response {
+        let message = Message::from(Response {
             correlation: request.correlation,
             channel: Channel::Data,
             body,

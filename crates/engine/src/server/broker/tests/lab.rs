@@ -148,7 +148,7 @@ impl Lab {
             channel: Channel::Data,
             body,
         };
-        let message = Message::Request(request);
+        let message = Message::from(request);
         let input = Input::Message {
             from: NodeId::Producer(1),
             message,

@@ -110,7 +110,7 @@ impl Harness {
     /// Sends a broker's request and returns the response.
     pub(super) fn ask(&mut self, broker: u8, body: RequestBody) -> ResponseBody {
         let from = NodeId::Broker(broker);
-        let message = Message::Request(Request {
+        let message = Message::from(Request {
             correlation: 1,
             login: None,
             client_id: None,

@@ -48,7 +48,7 @@ impl Harness {
             channel: Channel::Data,
             body,
         };
-        let message = Message::Request(request);
+        let message = Message::from(request);
         self.tell(Input::Message { from, message })
     }
 
@@ -59,7 +59,7 @@ impl Harness {
         let mut sent = self.tell(Input::Timer(Timer::Controller(ControllerTimer::Quorum)));
         for _ in 0..2 {
             let asked = sent.iter().find_map(|(to, message)| match message {
-                Message::Request(request) if *to == CTRL2 => Some(request.clone()),
+                Message::Request(request) if *to == CTRL2 => Some((**request).clone()),
                 _ => None,
             });
             let asked = asked.expect("a request for a vote");
@@ -77,7 +77,7 @@ impl Harness {
                 channel: Channel::Data,
                 body,
             };
-            let message = Message::Response(response);
+            let message = Message::from(response);
             sent = self.tell(Input::Message { from: CTRL2, message });
         }
         assert_eq!(self.controller.role(), QuorumRole::Leader);
@@ -109,10 +109,10 @@ impl Harness {
 
 fn registered(sent: &[(NodeId, Message)]) -> Option<BrokerRegistrationResponse> {
     sent.iter().find_map(|(to, message)| match message {
-        Message::Response(Response {
-            body: ResponseBody::BrokerRegistration(response),
-            ..
-        }) if *to == B1 => Some(*response),
+        Message::Response(response) if *to == B1 => match response.body {
+            ResponseBody::BrokerRegistration(response) => Some(response),
+            _ => None,
+        },
         _ => None,
     })
 }

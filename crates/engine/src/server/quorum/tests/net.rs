@@ -224,7 +224,7 @@ impl Net {
                 };
                 quorum.on_request(to, &request.body, ctx);
             }
-            Message::Response(response) => quorum.on_response(from, response, ctx),
+            Message::Response(response) => quorum.on_response(from, *response, ctx),
             Message::Disconnect(_) => quorum.on_disconnect(from, ctx),
             Message::Work(_) => {}
         });
