@@ -6,6 +6,7 @@ use super::queued_batch::QueuedBatch;
 use crate::base::{BrokerId, EventId};
 use crate::node::Ctx;
 use crate::trace::{BatchWhy, Fact};
+use tiny_sort::stable::sort_by_key;
 
 impl Producer {
     /// Takes at most one batch per partition, starting where the last drain stopped, up to `max.request.size`
@@ -18,16 +19,12 @@ impl Producer {
         let start = *self.sender.drain_index(broker) % partitions.max(1);
         let mut drained: Vec<(u32, QueuedBatch)> = Vec::new();
         let (mut bytes, mut because) = (0u32, None);
-        let places = (start..partitions).chain(0..start);
         let mut stopped_at = None;
-        for place in places.clone() {
+        for place in self.places_with_batches(broker, start) {
             let partition = self.metadata.order()[place];
-            let Some(head) = self.accumulator.head(partition) else {
+            let Some(head) = self.accumulator.head(partition).filter(|_| !self.is_muted(partition)) else {
                 continue;
             };
-            if self.metadata.leader(partition) != Some(broker) || self.is_muted(partition) {
-                continue;
-            }
             if head.backs_off(now, self.metadata.leader_epoch(partition)) || now < head.compressed_at_us {
                 continue;
             }
@@ -60,11 +57,21 @@ impl Producer {
         }
         // A whole round ends at the broker's last partition, whether or not that had a batch.
         let is_led = |place: &usize| self.metadata.leader(self.metadata.order()[*place]) == Some(broker);
-        if let Some(place) = stopped_at.or_else(|| places.rev().find(is_led)) {
+        if let Some(place) = stopped_at.or_else(|| (start..partitions).chain(0..start).rfind(is_led)) {
             *self.sender.drain_index(broker) = place;
         }
         ctx.set_cause(trigger);
         (drained, because.unwrap_or(trigger))
+    }
+
+    /// Returns the places in the sender's order of the broker's partitions that have batches: those from `start` on,
+    /// and then those before it.
+    fn places_with_batches(&self, broker: BrokerId, start: usize) -> Vec<usize> {
+        let waiting = self.accumulator.waiting_partitions();
+        let led = waiting.filter(|partition| self.metadata.leader(*partition) == Some(broker));
+        let mut places: Vec<usize> = led.map(|partition| self.metadata.rank(partition)).collect();
+        sort_by_key(&mut places, |place| (*place < start, *place));
+        places
     }
 
     /// Records the drain. Its cause is the batch's first record after a linger, or the error before a retry; otherwise

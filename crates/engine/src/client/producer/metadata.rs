@@ -21,6 +21,8 @@ pub(super) struct ProducerMetadata {
     ids: Vec<PartitionId>,
     /// Order in which the sender visits the partitions: ascending. Kafka's client uses the order of a hash map.
     order: Vec<u32>,
+    /// By partition: its index in `order`.
+    ranks: Vec<u32>,
     /// Partitions with a leader, in the order of `order`.
     available: Vec<u32>,
     /// Time at which the topic became known.
@@ -48,6 +50,7 @@ impl ProducerMetadata {
             partitions: Vec::new(),
             ids: Vec::new(),
             order: Vec::new(),
+            ranks: Vec::new(),
             available: Vec::new(),
             known_since_us: None,
             refresh: Refresh::new(true, Some(max_age_us)),
@@ -80,10 +83,18 @@ impl ProducerMetadata {
         &self.order
     }
 
+    /// Returns the index of a partition in [`Self::order`].
+    pub(super) fn rank(&self, partition: u32) -> usize {
+        self.ranks[partition as usize] as usize
+    }
+
     /// Changes the order in which the sender visits the partitions.
     #[cfg(test)]
     pub(super) fn set_order(&mut self, order: &[u32]) {
         self.order = order.to_vec();
+        for (partition, rank) in order.iter().zip(0..) {
+            self.ranks[*partition as usize] = rank;
+        }
         self.find_available();
     }
 
@@ -178,6 +189,7 @@ impl ProducerMetadata {
             }
         }
         self.order.extend(known..self.partitions());
+        self.ranks.extend(known..self.partitions());
         self.find_available();
         self.refresh.is_requested |= self.available.len() < self.partitions.len();
         self.same_again
