@@ -37,6 +37,8 @@ pub(super) struct Fetcher {
     pub(super) owned: Vec<Owned>,
     completed: VecDeque<Completed>,
     turns: u64,
+    /// The slots in the order of a fetch, which is that of their turns.
+    order: Vec<usize>,
     pub(super) alarm: Alarm,
 }
 
@@ -55,6 +57,8 @@ impl Fetcher {
         }
         sort_by_key(&mut self.owned, |owned| owned.id);
         let owned = &self.owned;
+        self.order = (0..owned.len()).collect();
+        sort_by_key(&mut self.order, |slot| owned[*slot].turn);
         self.completed.retain_mut(|fetch| {
             let slot = owned.binary_search_by_key(&ids[fetch.slot], |owned| owned.id);
             fetch.slot = slot.unwrap_or(fetch.slot);
@@ -64,6 +68,7 @@ impl Fetcher {
 
     pub(super) fn give_up(&mut self) -> Vec<Owned> {
         self.completed.clear();
+        self.order.clear();
         std::mem::take(&mut self.owned)
     }
 
@@ -215,14 +220,19 @@ impl Fetcher {
                 && owned.retry_at <= now
                 && owned.paused_until <= now
         };
-        let by_broker = self
-            .owned
-            .iter()
-            .filter_map(|owned| Some((owned.read_replica()?, owned)));
-        let mut ready: Vec<(BrokerId, &Owned)> = by_broker
-            .filter(|(broker, owned)| !busy.contains(*broker) && is_due(owned))
-            .collect();
-        sort_by_key(&mut ready, |(broker, owned)| (*broker, owned.turn));
+        let mut ready = Vec::new();
+        for owned in self.order.iter().map(|slot| &self.owned[*slot]) {
+            if let Some(broker) = owned.read_replica()
+                && !busy.contains(broker)
+                && is_due(owned)
+            {
+                ready.push((broker, owned));
+            }
+        }
+        // Mostly only one broker has no fetch in flight.
+        if !ready.is_sorted_by_key(|(broker, _)| *broker) {
+            sort_by_key(&mut ready, |(broker, _)| *broker);
+        }
         ready
     }
 }
@@ -383,6 +393,8 @@ impl Consumer {
         owned.turn = self.fetcher.turns;
         owned.last_epoch = Some(last_epoch);
         owned.fetched = end;
+        self.fetcher.order.retain(|other| *other != slot);
+        self.fetcher.order.push(slot);
         self.fetcher.completed.push_back(Completed {
             slot,
             entries: fetched.entries,
