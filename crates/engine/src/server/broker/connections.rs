@@ -36,13 +36,30 @@ struct State {
     session: Option<Box<Session>>,
 }
 
+impl State {
+    /// Returns the return address of a request on this connection.
+    fn reply_to(&self, node: NodeId, request: &Request) -> ReplyTo {
+        ReplyTo {
+            node,
+            channel: request.channel,
+            connection: self.connection,
+            correlation: request.correlation,
+        }
+    }
+}
+
 impl Connections {
-    /// Returns the request if it may be handled now, and holds it otherwise.
-    pub(super) fn receive(&mut self, from: NodeId, request: Box<Request>, ctx: &mut Ctx) -> Option<Box<Request>> {
+    /// Returns the request with its return address if it may be handled now, and holds it otherwise.
+    pub(super) fn receive(
+        &mut self,
+        from: NodeId,
+        request: Box<Request>,
+        ctx: &mut Ctx,
+    ) -> Option<(ReplyTo, Box<Request>)> {
         let state = self.channels.or_default((from, request.channel));
         if !state.muted {
             state.muted = true;
-            return Some(request);
+            return Some((state.reply_to(from, &request), request));
         }
         let cause = ctx.record(Fact::RequestHeld {
             from,
@@ -51,17 +68,6 @@ impl Connections {
         state.waiting.push_back(Held { request, cause });
         self.held += 1;
         None
-    }
-
-    /// The return address of a request on the connection that is open now.
-    pub(super) fn reply_to(&self, node: NodeId, channel: Channel, correlation: u32) -> ReplyTo {
-        let state = self.channels.get(&(node, channel));
-        ReplyTo {
-            node,
-            channel,
-            connection: state.map_or(0, |state| state.connection),
-            correlation,
-        }
     }
 
     /// The place for the session of a connection; `None` if the connection is closed.
@@ -128,7 +134,7 @@ impl Connections {
     }
 
     /// The next held request that may be handled now.
-    pub(super) fn next_released(&mut self) -> Option<(NodeId, Held)> {
+    pub(super) fn next_released(&mut self) -> Option<(ReplyTo, Held)> {
         while let Some(key) = self.released.pop_front() {
             let Some(state) = self.channels.get_mut(&key) else {
                 continue;
@@ -139,7 +145,7 @@ impl Connections {
             if let Some(held) = state.waiting.pop_front() {
                 state.muted = true;
                 self.held -= 1;
-                return Some((key.0, held));
+                return Some((state.reply_to(key.0, &held.request), held));
             }
         }
         None

@@ -70,22 +70,12 @@ impl Broker {
             needs_store: false,
         };
         for (_, wanted) in self.replicas.active(to, request) {
-            let replica = self
-                .replicas
-                .get(wanted.partition)
-                .ok_or_else(|| self.not_here(wanted.partition));
-            let found = replica.and_then(|replica| Ok((replica, replica.readable(wanted, follower, bug)?)));
-            let served_by = match found {
-                Ok((replica, readable)) if follower.is_none() => self.served_by(replica, readable, request, wanted),
-                _ => ServedBy::Leader,
-            };
-            if let Ok((replica, Readable::UpTo(end))) = found
-                && end == wanted.fetch_offset
-                && replica.is_unchanged_for(wanted, follower)
-                && !matches!(served_by, ServedBy::PreferredReplica(_))
-            {
+            let replica = self.replicas.get(wanted.partition);
+            if replica.is_some_and(|replica| self.has_no_news(replica, request, wanted, bug)) {
                 continue;
             }
+            let replica = replica.ok_or_else(|| self.not_here(wanted.partition));
+            let found = replica.and_then(|replica| Ok((replica, replica.readable(wanted, follower, bug)?)));
             let mut fetched = FetchedPartition::without_records(wanted.partition, ErrorCode::None);
             fetched.fetch_offset = wanted.fetch_offset;
             match found {
@@ -93,7 +83,9 @@ impl Broker {
                     fetched.last_stable = replica.log.last_stable(replica.high_watermark);
                     fetched.high_watermark = replica.high_watermark;
                     (fetched.log_start, fetched.log_end) = (replica.log.start(), replica.log.end());
-                    fetched.served_by = served_by;
+                    if follower.is_none() {
+                        fetched.served_by = self.served_by(replica, readable, request, wanted);
+                    }
                     match readable {
                         _ if matches!(fetched.served_by, ServedBy::PreferredReplica(_)) => read.has_news = true,
                         Readable::UpTo(_) if follower.is_some() && replica.is_only_remote(wanted.fetch_offset) => {
@@ -141,6 +133,23 @@ impl Broker {
             read.response.partitions.push(fetched);
         }
         read
+    }
+
+    /// Whether a response can leave a partition out, because the reader knows all that it would say.
+    #[inline]
+    fn has_no_news(
+        &self,
+        replica: &Replica,
+        request: &FetchRequest,
+        wanted: &FetchPartition,
+        bug: Option<Bug>,
+    ) -> bool {
+        let follower = request.replica.map(|replica| replica.broker);
+        // A leader may name another replica to such a consumer.
+        let may_be_redirected = request.rack.is_some() && self.config.is_rack_aware;
+        replica.is_unchanged_for(wanted, follower)
+            && !may_be_redirected
+            && replica.readable(wanted, follower, bug) == Ok(Readable::UpTo(wanted.fetch_offset))
     }
 
     /// Records that the follower has everything before its fetch offset. This happens when the request arrives, not
@@ -208,16 +217,15 @@ impl Broker {
         if !self.sharing.is_idle() {
             self.complete_share_fetches(partition, ctx);
         }
-        loop {
-            let is_satisfied = |parked: &ParkedFetch| {
-                let changed = self.replicas.find_active(parked.to, &parked.request, partition);
-                changed.is_some_and(|changed| self.has_enough(parked, changed, ctx.bug))
-            };
-            let Some(index) = self.purgatory.fetches().iter().position(is_satisfied) else {
-                return;
-            };
-            let parked = self.purgatory.take_fetch(index);
-            self.answer_parked(&parked, &[], ctx);
+        let mut index = 0;
+        while let Some(parked) = self.purgatory.fetches().get(index) {
+            let changed = self.replicas.find_active(parked.to, &parked.request, partition);
+            if changed.is_some_and(|changed| self.has_enough(parked, changed, ctx.bug)) {
+                let parked = self.purgatory.take_fetch(index);
+                self.answer_parked(&parked, &[], ctx);
+            } else {
+                index += 1;
+            }
         }
     }
 

@@ -291,8 +291,7 @@ impl Broker {
             let Some(index) = self.index_as_asked(leader, fetched.partition) else {
                 continue;
             };
-            self.take_fetched(leader, fetched, ctx);
-            self.update_asked(leader, index, ctx);
+            self.take_fetched(leader, index, fetched, ctx);
         }
         self.ask(leader, ctx);
     }
@@ -310,19 +309,17 @@ impl Broker {
     }
 
     /// Brings one partition of the last request up to date, for the next incremental fetch.
-    fn update_asked(&mut self, leader: BrokerId, index: usize, ctx: &Ctx) {
-        let Some(fetcher) = self.fetchers.get_mut(&leader) else {
-            return;
-        };
-        let FetchPartition {
-            partition, max_bytes, ..
-        } = fetcher.asked[index];
-        if let (Some(following), Some(replica)) = (fetcher.partitions.get(&partition), self.replicas.get(partition)) {
-            Arc::make_mut(&mut fetcher.asked)[index] = following.request(partition, replica, max_bytes, ctx);
+    fn update_asked(&mut self, leader: BrokerId, index: usize, following: Following, ctx: &Ctx) {
+        if let Some(fetcher) = self.fetchers.get_mut(&leader) {
+            let asked = &mut Arc::make_mut(&mut fetcher.asked)[index];
+            if let Some(replica) = self.replicas.get(asked.partition) {
+                *asked = following.request(asked.partition, replica, asked.max_bytes, ctx);
+            }
         }
     }
 
-    fn take_fetched(&mut self, leader: BrokerId, fetched: FetchedPartition, ctx: &mut Ctx) {
+    /// Handles the response for the partition that has this index in the last request.
+    fn take_fetched(&mut self, leader: BrokerId, index: usize, fetched: FetchedPartition, ctx: &mut Ctx) {
         let until = ctx.now() + self.config.replica_fetch_backoff_us;
         let Some(fetcher) = self.fetchers.get_mut(&leader) else {
             return;
@@ -330,15 +327,17 @@ impl Broker {
         let Some(following) = fetcher.partitions.get_mut(&fetched.partition) else {
             return;
         };
+        // Anything but an append is rare, and a full fetch follows it.
+        fetcher.is_incremental &= fetched.error == ErrorCode::None && fetched.diverging.is_none();
         match fetched.error {
             ErrorCode::None => {
                 let answered_before = std::mem::replace(&mut following.answered, true);
-                let because = following.because;
+                let following = *following;
                 match fetched.diverging {
                     Some(end) => {
                         // The cause is the change of leader, not this fetch.
                         let cause = ctx.cause();
-                        ctx.set_cause(because);
+                        ctx.set_cause(following.because);
                         self.on_diverging(fetched.partition, end, answered_before, ctx);
                         ctx.set_cause(cause);
                     }
@@ -355,6 +354,7 @@ impl Broker {
                             fetcher.fail(fetched.partition);
                         }
                         self.append_as_follower(fetched, ctx);
+                        self.update_asked(leader, index, following, ctx);
                     }
                 }
             }

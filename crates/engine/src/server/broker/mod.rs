@@ -225,8 +225,8 @@ impl Broker {
             ctx.disconnect(from, request.channel);
             return;
         }
-        if let Some(request) = self.connections.receive(from, request, ctx) {
-            self.handle(from, *request, ctx);
+        if let Some((to, request)) = self.connections.receive(from, request, ctx) {
+            self.handle(to, *request, ctx);
             self.drain_held(ctx);
         }
     }
@@ -234,21 +234,19 @@ impl Broker {
     /// Handles held requests whose connection is free again. A loop instead of a recursion, so that a long queue cannot
     /// overflow the stack.
     fn drain_held(&mut self, ctx: &mut Ctx) {
-        while let Some((from, held)) = self.connections.next_released() {
+        while let Some((to, held)) = self.connections.next_released() {
             ctx.set_cause(held.cause);
-            self.handle(from, *held.request, ctx);
+            self.handle(to, *held.request, ctx);
         }
     }
 
-    fn handle(&mut self, from: NodeId, request: Request, ctx: &mut Ctx) {
+    fn handle(&mut self, to: ReplyTo, request: Request, ctx: &mut Ctx) {
         let Request {
-            correlation,
-            channel,
             login,
             client_id,
             mut body,
+            ..
         } = request;
-        let to = self.connections.reply_to(from, channel, correlation);
         self.note_client_id(to, client_id);
         if let Some(login) = login {
             let Some(admitted) = self.admitted(to, &login, body, ctx) else {
