@@ -137,14 +137,16 @@ fn Seeking() -> Html {
     let (done, whole) = (playback.run().now().saturating_sub(seek.from), seek.to - seek.from);
     let stop = on_intent.reform(|_| Intent::StopSeeking);
     html! {
-        <div class="seeking" role="status" data-screen-only="">
-            if let Some(sought) = playback.sought() {
-                <span>{ format!("Looking for {sought}") }</span>
-            } else {
-                <span>{ "Going to " }<span class="mono">{ clock_ms(seek.to) }</span></span>
-            }
-            <progress max={whole.to_string()} value={done.to_string()} aria-label="Progress"></progress>
-            { button("quiet", "").on(stop).text("Stop here") }
+        <div class="seeking-anchor">
+            <div class="seeking" role="status" data-screen-only="">
+                if let Some(sought) = playback.sought() {
+                    <span>{ format!("Looking for {sought}") }</span>
+                } else {
+                    <span>{ "Going to " }<span class="mono">{ clock_ms(seek.to) }</span></span>
+                }
+                <progress max={whole.to_string()} value={done.to_string()} aria-label="Progress"></progress>
+                { button("quiet", "").on(stop).text("Stop here") }
+            </div>
         </div>
     }
 }

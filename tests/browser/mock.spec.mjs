@@ -37,6 +37,8 @@ test("a candidate on a phone goes from one button to a report, which prints on o
   for (const next of ["Next", "Next", "See the report"]) {
     await page.locator(".answer").first().click();
     await expect(id(page, "watched")).toBeInViewport();
+    // No frame has passed, so the run is still on its way. Its progress must not cover the link.
+    await expect(page.locator(".seeking")).toBeVisible();
     await id(page, "watched").getByRole("link").click();
     await expect(id(page, "verdict")).toContainText("You said");
     await press(page, next);

@@ -51,10 +51,13 @@ export async function stopTime(context) {
   await context.addInitScript(endAnimations);
 }
 
-/** Makes each animation end at once. An endless animation would make the browser paint all the time. */
+/**
+ * Makes each animation start and end at once. An endless animation would make the browser paint all the time. A delay
+ * runs on the real clock, so a fast computer would click before an element appears, and a slow one after that.
+ */
 function endAnimations() {
-  const ended =
-    "animation-duration: 1ms !important; animation-iteration-count: 1 !important; transition-duration: 0s !important";
+  const rules = ["animation-delay: 0s", "animation-duration: 1ms", "animation-iteration-count: 1", "transition: none"];
+  const ended = rules.map((rule) => `${rule} !important;`).join(" ");
   const style = new CSSStyleSheet();
   style.replaceSync(`*, ::before, ::after { ${ended} }`);
   document.adoptedStyleSheets = [style];
