@@ -21,6 +21,11 @@ fn main() -> ExitCode {
     if std::env::args().any(|word| word == "security") {
         return ExitCode::from(u8::from(security::wrong() > 0));
     }
+    // The whole program is one test, named `console`. Like any other, it does not run if a filter excludes it.
+    let is_other_filter = |word: &String| !word.starts_with('-') && !"console".contains(word.as_str());
+    if shown.is_empty() && std::env::args().skip(1).any(|word| is_other_filter(&word)) {
+        return ExitCode::SUCCESS;
+    }
     let (mut all, mut matched, mut wrong) = (0, 0, 0);
     for (name, recordings) in Recording::by_cluster() {
         let mut cluster = Cluster::new(&name);

@@ -67,6 +67,10 @@ fn main() -> ExitCode {
             return ExitCode::FAILURE;
         }
     };
+    if stories.is_empty() {
+        eprintln!("{} has no stories.", folder.display());
+        return ExitCode::FAILURE;
+    }
     stories.retain(|story| wanted.is_none_or(|wanted| story.id.contains(wanted.as_str())));
     let results = play_all(&stories);
     if report(&stories, &results) {
@@ -133,6 +137,7 @@ fn report(stories: &[Recorded], results: &[Played]) -> bool {
                 for difference in differences {
                     println!("    {difference}");
                 }
+                println!("    To replay it: cargo test --test stories {}", story.id);
             }
         }
     }
@@ -146,5 +151,5 @@ fn report(stories: &[Recorded], results: &[Played]) -> bool {
     let passed = stories.len() - failed - needs.values().map(Vec::len).sum::<usize>();
     let result = if failed == 0 { "ok" } else { "FAILED" };
     println!("\ntest result: {result}. {passed} passed; {failed} failed; 0 ignored; 0 measured; 0 filtered out\n");
-    failed == 0 && !stories.is_empty()
+    failed == 0
 }
