@@ -5,19 +5,35 @@ use partitura_check::storm::{play, shrink};
 use partitura_engine::node::Bug;
 use partitura_lesson::Scenario;
 use rayon::prelude::*;
+use std::ops::Range;
 
-/// Number of seeds in each test run. For more: `partitura storm --seeds 0..20000`.
+/// Number of seeds in a full test run. For more: `partitura storm --seeds 0..20000`.
 const SEEDS: u64 = 500;
+/// Number of those seeds that are played without the sweeps, too.
+const SAMPLE: u64 = 40;
 /// Maximum number of storms until a bug must be detected.
 const PATIENCE: u64 = 3_000;
 
 /// Stops at the first failure, because `cargo xtask mutants` runs it for each change.
-#[test]
-fn every_storm_ends_without_a_violation() {
-    let seeds = (0..SEEDS).into_par_iter();
+fn assert_storms_pass(seeds: Range<u64>) {
+    let seeds = seeds.into_par_iter();
     let violation = seeds.find_map_any(|seed| Storm::run(seed, None).violation);
     if let Some(violation) = violation {
-        panic!("{violation}");
+        panic!("{violation}\nTo replay it: partitura storm --seed {}", violation.seed);
+    }
+}
+
+#[test]
+fn every_storm_ends_without_a_violation() {
+    assert_storms_pass(0..SAMPLE);
+}
+
+mod sweep {
+    use super::{SAMPLE, SEEDS, assert_storms_pass};
+
+    #[test]
+    fn every_storm_ends_without_a_violation() {
+        assert_storms_pass(SAMPLE..SEEDS);
     }
 }
 

@@ -9,13 +9,12 @@ use std::time::Instant;
 
 /// The number of changes, unless the command names one.
 const COUNT: usize = 60;
-/// The test that `.cargo/mutants.toml` names.
-const TEST: [&str; 6] = [
+/// The tests that `.cargo/mutants.toml` names: the sample of the storms, and their sweep.
+const TEST: [&str; 5] = [
     "test",
     "--package=partitura-check",
     "--test=storm",
     "--",
-    "--exact",
     "every_storm_ends_without_a_violation",
 ];
 /// A change with which the test takes this many times as long counts as noticed: it has made a run without an end.
@@ -83,6 +82,6 @@ mod tests {
     #[test]
     fn the_settings_name_the_same_test() {
         let settings = include_str!("../../../.cargo/mutants.toml");
-        assert!(settings.contains(TEST[2]) && settings.contains(TEST[5]));
+        assert!(settings.contains(TEST[2]) && settings.contains(TEST[4]));
     }
 }

@@ -259,12 +259,30 @@ fn problem_of(scenario: &Rc<Scenario>, step: usize, input: ControlInput) -> Opti
     (!is_of_story && figures(page.playback.run()) == figures(&story)).then(|| "it changes no figure".to_owned())
 }
 
+/// The lessons whose controls are tried without the sweeps, too.
+const SAMPLE: [&str; 3] = ["where-does-my-key-go", "broker-dies", "retry-topics"];
+
 #[test]
 fn every_control_of_every_lesson_changes_the_run_and_has_one_outcome() {
+    assert_controls_work(SAMPLE.into_iter());
+}
+
+mod sweep {
+    use super::{BUILT_IN, SAMPLE, assert_controls_work};
+
+    #[test]
+    fn every_control_of_every_lesson_changes_the_run_and_has_one_outcome() {
+        let lessons = BUILT_IN.iter().map(|(id, _)| *id);
+        assert_controls_work(lessons.filter(|id| !SAMPLE.contains(id)));
+    }
+}
+
+/// Tries each control of these lessons. Fails if one changes nothing, or does not have exactly one outcome.
+fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
     /// Of a longer slider, the ends and the values between them at equal distances.
     const MOST_TRIED: usize = 5;
     let (mut wrong, mut tried) = (Vec::new(), 0);
-    for (id, _) in BUILT_IN {
+    for id in lessons {
         let scenario = Rc::new(Scenario::built_in(id).unwrap());
         for (step, control) in scenario.steps.iter().map(|step| &step.control).enumerate() {
             let inputs = match control.as_ref().map(|control| &control.kind) {
