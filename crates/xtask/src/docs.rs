@@ -1,9 +1,9 @@
 //! Tests that the docs and the comments name only files that exist, and that no file of tests is left out.
 
-use crate::run::{enter_project, read};
+use crate::run::enter_project;
+use crate::source;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 /// A quoted path begins with one of these.
 const FOLDERS: [&str; 7] = [
@@ -19,9 +19,11 @@ const FOLDERS: [&str; 7] = [
 /// The files of the project with those endings, each with its text.
 fn files(patterns: &[&str]) -> Vec<(String, String)> {
     enter_project().unwrap();
-    let list = read(Command::new("git").arg("ls-files").args(patterns)).expect("git lists the files");
-    let with_text = |path: &str| (path.to_owned(), fs::read_to_string(path).unwrap());
-    list.lines().map(with_text).collect()
+    let with_text = |path: String| {
+        let text = fs::read_to_string(&path).unwrap();
+        (path, text)
+    };
+    source::list(patterns).unwrap().into_iter().map(with_text).collect()
 }
 
 /// The paths between backticks, without those that stand for many files or for an example.

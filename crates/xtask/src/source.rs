@@ -3,6 +3,7 @@
 use crate::Outcome;
 use crate::run::read;
 use std::fs;
+use std::path::Path;
 use std::process::Command;
 
 /// A Rust file.
@@ -13,11 +14,19 @@ pub(crate) struct Source {
     pub(crate) text: String,
 }
 
-/// Reads all Rust files that git knows, without those in `vendor/`.
+/// Lists the files that match one of these patterns of git: also new ones, but neither ignored nor deleted ones.
+pub(crate) fn list(patterns: &[&str]) -> Outcome<Vec<String>> {
+    let mut git = Command::new("git");
+    git.args(["ls-files", "--cached", "--others", "--exclude-standard"]);
+    let list = read(git.args(patterns)).ok_or("The files are listed by git, which is missing, or this is no clone.")?;
+    let existing = list.lines().filter(|path| Path::new(path).is_file());
+    Ok(existing.map(str::to_owned).collect())
+}
+
+/// Reads all Rust files of the project, without those in `vendor/`.
 pub(crate) fn all() -> Outcome<Vec<Source>> {
-    let list = read(Command::new("git").args(["ls-files", "*.rs"]));
-    let list = list.ok_or("The files are listed by git, which is missing, or this is no clone.")?;
-    let own = list.lines().filter(|path| !path.starts_with("vendor/"));
+    let list = list(&["*.rs"])?;
+    let own = list.iter().filter(|path| !path.starts_with("vendor/"));
     own.map(|path| {
         let text = fs::read_to_string(path).map_err(|e| format!("{path} cannot be read: {e}."))?;
         Ok(Source::new(path, &text))
