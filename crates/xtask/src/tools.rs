@@ -16,6 +16,8 @@ pub(crate) struct Tool {
     version: &'static str,
     /// How long it compiles on two cores.
     build_time: &'static str,
+    /// The crates in which it spends its time. Only these are optimised, if it is compiled here.
+    hot_crates: &'static [&'static str],
 }
 
 pub(crate) const TRUNK: Tool = Tool {
@@ -23,6 +25,7 @@ pub(crate) const TRUNK: Tool = Tool {
     package: "trunk",
     version: "0.21.14",
     build_time: "about three minutes",
+    hot_crates: &[],
 };
 
 /// Its version must be exactly that of the crate in the app.
@@ -31,6 +34,8 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     package: "wasm-bindgen-cli",
     version: "0.2.128",
     build_time: "about a minute",
+    // It runs after each change of the page, on programs of many megabytes.
+    hot_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
 };
 
 pub(crate) const CARGO_MUTANTS: Tool = Tool {
@@ -38,6 +43,7 @@ pub(crate) const CARGO_MUTANTS: Tool = Tool {
     package: "cargo-mutants",
     version: "27.1.0",
     build_time: "about two minutes",
+    hot_crates: &[],
 };
 
 /// Returns the file of a tool. It comes from the PATH, else ready-made from a package manager, else from its source.
@@ -134,6 +140,9 @@ impl Tool {
             ("STRIP", "symbols"),
         ] {
             install.env(format!("CARGO_PROFILE_RELEASE_{setting}"), value);
+        }
+        for name in self.hot_crates {
+            install.arg(format!("--config=profile.release.package.{name}.opt-level=1"));
         }
         install
     }
