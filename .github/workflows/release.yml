@@ -57,7 +57,7 @@ jobs:
         with:
           name: page
           path: dist
-      - run: cargo install --locked --path crates/cli --profile program --root installed
+      - run: cargo install --locked --path crates/cli --profile program --features compressed-page --root installed
       - name: Check that it starts, and has the page inside
         run: |
           mv installed/bin/partitura* "$NAME"

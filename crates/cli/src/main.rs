@@ -22,6 +22,10 @@ mod table;
 use clap::{Parser, Subcommand};
 use std::process::ExitCode;
 
+/// Each message of a run is a small allocation. With the system's allocator, those take a tenth of its instructions.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// A simulated Apache Kafka: the same engine as on the page, without a browser.
 ///
 /// Exit status: 0 when all is well, 1 when a scenario does not do what it promises, 2 when the input is wrong.

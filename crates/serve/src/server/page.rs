@@ -9,6 +9,7 @@ const NO_PAGE: &str = "This program has no page. `cargo xtask install` builds on
 #[derive(Embed)]
 #[folder = "../../dist"]
 #[allow_missing = true]
+#[cfg_attr(feature = "compressed-page", compression = "zstd")]
 struct Page;
 
 pub(super) async fn file(address: Uri) -> Response {
