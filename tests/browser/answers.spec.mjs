@@ -1,6 +1,6 @@
 // After a wrong guess, the right answer, one reply and the sentence to say are in sight: for every question.
 
-import { lessonsWith, press } from "./lessons.mjs";
+import { lessonsWith, press, tagsOf } from "./lessons.mjs";
 import { expect, expectAccessibleInBothThemes, frames, id, phone, test, visit } from "./support.mjs";
 
 const sizes = [{ width: 1440, height: 900 }, { width: 1280, height: 720 }, phone];
@@ -33,7 +33,7 @@ function faultsOfText(isPhone) {
 const lessons = lessonsWith(/^\[step\.ask\]/m);
 
 for (const [lesson, steps] of lessons) {
-  test(`${lesson} has its answers in sight`, async ({ page }) => {
+  test(`${lesson} has its answers in sight`, tagsOf(lesson), async ({ page }) => {
     const faults = [];
     await visit(page, `./#v1;scenario=${lesson}`);
     await expect(id(page, "step-title")).toBeVisible();

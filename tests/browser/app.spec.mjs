@@ -14,6 +14,7 @@ import {
   set,
   test,
 } from "./support.mjs";
+import { smoke } from "./tags.mjs";
 
 const GRID = "./#v1;scenario=world-cup;room=brokers";
 
@@ -21,7 +22,7 @@ const text = (page, name) => id(page, name).innerText();
 const digest = async (page) => (await text(page, "digest")).match(/[0-9a-f]{16}/)[0];
 const events = async (page) => Number((await text(page, "events")).replace(/\D/g, ""));
 
-test("a run plays: the clock advances, records are in flight, and tiles fill the cells", async ({ page }) => {
+test("a run plays: the clock advances, records are in flight, and tiles fill the cells", smoke, async ({ page }) => {
   await open(page, GRID);
   const before = await text(page, "clock");
   await playUntil(page, async (expect) => expect(await paintedPixels(page), "records in flight").toBeGreaterThan(50));
@@ -64,7 +65,7 @@ test("more partitions and more brokers appear on the stage", async ({ page }) =>
   await expect(id(page, "broker-B5")).toBeVisible();
 });
 
-test("a link opened in a new page replays the run with its changes and actions", async ({ page, context }) => {
+test("a link opened in a new page replays the run with its changes and actions", smoke, async ({ page, context }) => {
   await open(page);
   await set(page, "partitions", 6);
   await set(page, "rate", 300);
@@ -204,7 +205,7 @@ test("the stage is accessible, and the page cannot be scrolled sideways", async 
   await expectAccessibleEverywhere(page);
 });
 
-test("help, play and speed work from the keyboard, and the focus is visible", async ({ page }) => {
+test("help, play and speed work from the keyboard, and the focus is visible", smoke, async ({ page }) => {
   await open(page);
   await page.keyboard.press("?");
   await expect(id(page, "help-dialog")).toBeVisible();

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { press, saved } from "./handouts.mjs";
 import { arrive, expect, expectAccessibleEverywhere, id, open, pass, test, visit } from "./support.mjs";
+import { smoke, sweep } from "./tags.mjs";
 
 const inProject = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 const path = (name) => inProject(`crates/advisor/tests/${name}`);
@@ -43,7 +44,7 @@ const played = (page) =>
 const warning = (page, title) =>
   page.locator(".cluster-warnings > li", { has: page.getByText(title, { exact: true }) });
 
-test("one paste says what is broken now, and what stops with each broker and zone", async ({ page }) => {
+test("one paste says what is broken now, and what stops with each broker and zone", smoke, async ({ page }) => {
   await start(page);
   await paste(page, file("harbour/topics-describe-all.txt"));
   await expect(id(page, "cluster-read")).toContainText("40 topics with 370 partitions");
@@ -185,13 +186,26 @@ test("each run is played in the worker, and none without it", async ({ page, com
   await expect.poll(() => page.workers()).toEqual([]);
 });
 
-test("the page and the command line give equal answers", async ({ page }) => {
+const pastes = Object.entries(JSON.parse(file("pastes/answers.json")).files).map(([name, { paste_first }]) => [
+  "pastes",
+  [paste_first ?? [], name].flat(),
+]);
+const harbour = ["harbour", readdirSync(path("harbour")).filter((name) => !/README|versions/.test(name))];
+const SAMPLE = 3;
+
+test("the page and the command line give equal answers for a sample of the pastes", smoke, ({ page }) =>
+  expectEqualAnswers(page, pastes.slice(0, SAMPLE)),
+);
+
+test("the page and the command line give equal answers", sweep, async ({ page }) => {
   test.slow();
-  const answers = JSON.parse(file("pastes/answers.json")).files;
-  const lists = Object.entries(answers).map(([name, { paste_first }]) => [paste_first ?? [], name].flat());
-  const harbour = readdirSync(path("harbour")).filter((name) => !/README|versions/.test(name));
+  await expectEqualAnswers(page, [...pastes.slice(SAMPLE), harbour]);
+});
+
+/** Gives each list of files, with its folder, to the page and to `partitura advise`, and compares their answers. */
+async function expectEqualAnswers(page, lists) {
   await start(page);
-  for (const [folder, names] of [...lists.map((names) => ["pastes", names]), ["harbour", harbour]]) {
+  for (const [folder, names] of lists) {
     const command = spawnSync(inProject("target/debug/partitura"), ["advise", "--json", ...names], {
       cwd: path(folder),
       encoding: "utf8",
@@ -213,7 +227,7 @@ test("the page and the command line give equal answers", async ({ page }) => {
     }
     await press(page, "Forget all");
   }
-});
+}
 
 test("a cure and a compose file can be taken home, and have no key", async ({ page }) => {
   await start(page);

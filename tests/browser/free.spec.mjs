@@ -16,6 +16,7 @@ import {
   value,
   visit,
 } from "./support.mjs";
+import { smoke } from "./tags.mjs";
 
 const EMPTY = "./#v1;scenario=empty-cluster";
 const FREE = `${EMPTY};rate=20;room=system`;
@@ -80,7 +81,7 @@ test("a design that falls behind says why, and Result offers what helps", async 
   await expect(id(page, "behind")).toHaveCount(0);
 });
 
-test("a design is exported as files, each of which can be downloaded", async ({ page }) => {
+test("a design is exported as files, each of which can be downloaded", smoke, async ({ page }) => {
   await open(page, `${FREE};failure.policy=retry-topics;at=5`);
   await id(page, "more").click();
   await choose(page, /^Export to a real Kafka/);

@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import decodeQR from "qr/decode.js";
 import { field, partitura, press, saved } from "./handouts.mjs";
 import { arrive, expect, expectAccessible, id, open, openKeys, set, test, visit } from "./support.mjs";
+import { smoke } from "./tags.mjs";
 
 const mine = readFileSync(new URL("../../scenarios/broker-dies.toml", import.meta.url), "utf8").replace(
   /^question = .*/m,
@@ -69,7 +70,7 @@ test("a changed lesson is handed out with a task, and the command line plays the
   await expect(id(page, "digest")).toHaveText(digest);
 });
 
-test("the densest codes can be read from the back row, and a longer link gets none", async ({ page }) => {
+test("the densest codes can be read from the back row, and a longer link gets none", smoke, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await visit(page, "./#v1;scenario=empty-cluster;title=A;task=B");
   await id(page, "share").click();

@@ -2,18 +2,40 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { id } from "./support.mjs";
+import { smoke, sweep } from "./tags.mjs";
 
 const folder = new URL("../../scenarios/", import.meta.url);
+const names = readdirSync(folder).flatMap((file) => file.match(/^(.+)\.toml$/)?.[1] ?? []);
+const sourceOf = (lesson) => readFileSync(new URL(`${lesson}.toml`, folder), "utf8");
+
+/** The sample of each sweep over the lessons. */
+const CORE_LESSONS = ["where-does-my-key-go", "celebrity-ad", "compound-keys", "broker-dies", "retry-topics"];
 
 /** The lessons with a step whose source matches, each as its id and the numbers of those steps. */
 export function lessonsWith(pattern) {
-  const names = readdirSync(folder).flatMap((file) => file.match(/^(.+)\.toml$/)?.[1] ?? []);
   const matching = (name) => {
-    const steps = readFileSync(new URL(`${name}.toml`, folder), "utf8").split(/^\[\[step\]\]/m);
+    const steps = sourceOf(name).split(/^\[\[step\]\]/m);
     return steps.flatMap((step, number) => (pattern.test(step) ? [number] : []));
   };
   return names.map((name) => [name, matching(name)]).filter(([, steps]) => steps.length > 0);
 }
+
+/** The views that a lesson opens. A lesson that names none before its first table opens Brokers. */
+export function viewsOf(lesson) {
+  const source = sourceOf(lesson);
+  const named = [...source.matchAll(/^view = "(.+)"/gm)].map(([, view]) => view);
+  const hasOwnView = /^view = /m.test(source.split(/^\[/m)[0]);
+  return [...new Set(hasOwnView ? named : ["brokers", ...named])];
+}
+
+/** The tags of a lesson's test in a sweep. With `views`, a change in one of those views selects the test, too. */
+export const tagsOf = (lesson, views = []) => ({
+  tag: [
+    (CORE_LESSONS.includes(lesson) ? smoke : sweep).tag,
+    `@lesson-${lesson}`,
+    ...views.map((view) => `@view-${view}`),
+  ],
+});
 
 /** Presses each of these buttons that is there. A click of the page's own takes less time than one of the mouse. */
 export async function press(page, ...names) {

@@ -4,11 +4,12 @@ import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { dist } from "./server.mjs";
 import { expect, expectAccessible, holdWasm, id, open, playUntil, test } from "./support.mjs";
+import { production, smoke } from "./tags.mjs";
 
 const loading = (page) => page.locator("#loading");
 const trouble = (page) => page.getByRole("alert").filter({ visible: true });
 
-test("the app loads from a subfolder of a static host", async ({ page, site }) => {
+test("the app loads from a subfolder of a static host", smoke, async ({ page, site }) => {
   const asked = [];
   page.on("request", (request) => asked.push(request.url()));
   await open(page);
@@ -18,7 +19,7 @@ test("the app loads from a subfolder of a static host", async ({ page, site }) =
   expect(asked.filter((url) => url.endsWith(".wasm"))).toHaveLength(1);
 });
 
-test("no program has the names of its functions, which would be a large part of the download", async () => {
+test("no program has the names of its functions, which would be a large part of the download", production, async () => {
   const programs = (await readdir(dist, { recursive: true })).filter((name) => name.endsWith(".wasm"));
   expect(programs).toHaveLength(3);
   for (const name of programs) {
@@ -155,13 +156,17 @@ test("the policy allows the styles that the app sets", async ({ page }) => {
   expect(width).toBe("123px");
 });
 
-test("each file of the build has a hash in its name, so that a cache cannot return an old one", async () => {
-  const files = (await readdir(dist, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
-  const addresses = files.map((file) => relative(dist, join(file.parentPath, file.name)));
-  const plain = addresses.filter((address) => !/-[0-9a-f]{8,}[._/]/.test(address));
-  const isLinkedTo = /^(partitura\.html|sitemap\.xml|(lessons|handbook)\/([a-z0-9-]+\/)?(index\.html|preview\.png))$/;
-  expect(plain.filter((address) => !isLinkedTo.test(address)).sort()).toEqual(["index.html", "service-worker.js"]);
-});
+test(
+  "each file of the build has a hash in its name, so that a cache cannot return an old one",
+  production,
+  async () => {
+    const files = (await readdir(dist, { recursive: true, withFileTypes: true })).filter((entry) => entry.isFile());
+    const addresses = files.map((file) => relative(dist, join(file.parentPath, file.name)));
+    const plain = addresses.filter((address) => !/-[0-9a-f]{8,}[._/]/.test(address));
+    const isLinkedTo = /^(partitura\.html|sitemap\.xml|(lessons|handbook)\/([a-z0-9-]+\/)?(index\.html|preview\.png))$/;
+    expect(plain.filter((address) => !isLinkedTo.test(address)).sort()).toEqual(["index.html", "service-worker.js"]);
+  },
+);
 
 test("the server for these tests serves only the build", async ({ request, site }) => {
   for (const path of [

@@ -1,6 +1,6 @@
 // Each thing that a step of a built-in lesson marks is drawn and in view, on a small laptop and on a phone.
 
-import { lessonsWith, press } from "./lessons.mjs";
+import { lessonsWith, press, tagsOf, viewsOf } from "./lessons.mjs";
 import { unseenMarks } from "./marks.mjs";
 import { expect, frames, id, phone, test, visit } from "./support.mjs";
 
@@ -19,7 +19,7 @@ async function goToStep(page, number) {
 
 for (const [lesson, steps] of lessons) {
   for (const [device, size] of Object.entries(sizes)) {
-    test(`${lesson} shows what it marks on a ${device}`, async ({ page }) => {
+    test(`${lesson} shows what it marks on a ${device}`, tagsOf(lesson, viewsOf(lesson)), async ({ page }) => {
       const unseen = [];
       await page.setViewportSize(size);
       await visit(page, `./#v1;scenario=${lesson}`);

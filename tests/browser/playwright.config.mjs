@@ -1,9 +1,14 @@
 import { defineConfig } from "@playwright/test";
 import { launchOptions } from "./chromium.mjs";
+import { isProduction } from "./server.mjs";
+import { production } from "./tags.mjs";
 
 export default defineConfig({
   testDir: ".",
   testMatch: "*.spec.mjs",
+  // The development build has no articles, no offline copy and no single file.
+  testIgnore: isProduction ? [] : ["articles.spec.mjs", "offline.spec.mjs"],
+  grepInvert: isProduction ? [] : new RegExp(production.tag),
   outputDir: "../../target/browser/results",
   reporter: [["list"], ["json", { outputFile: "../../target/browser/report.json" }]],
   fullyParallel: true,

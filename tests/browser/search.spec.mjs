@@ -1,6 +1,7 @@
 // The search. `crates/library/tests/search.rs` has the tests of what it finds first.
 
 import { expect, expectAccessibleEverywhere, id, phone, test, visit } from "./support.mjs";
+import { smoke } from "./tags.mjs";
 
 const hits = (page, kind) => page.getByRole("list", { name: kind, exact: true }).getByRole("link");
 const expectStatus = (page, text) => expect(id(page, "search-status")).toHaveText(text, { timeout: 60_000 });
@@ -39,7 +40,7 @@ test("without a result it offers other words, and Escape brings the page back", 
   await expect(page.locator(".subjects")).toBeVisible();
 });
 
-test("in a lesson it is a dialog, from the menu or by its key", async ({ page }) => {
+test("in a lesson it is a dialog, from the menu or by its key", smoke, async ({ page }) => {
   await page.setViewportSize(phone);
   await visit(page, "./#v1;scenario=broker-dies");
   await id(page, "lessons").click();

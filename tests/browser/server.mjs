@@ -7,7 +7,10 @@ import { extname, join, normalize, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
-export const dist = fileURLToPath(new URL("../../dist", import.meta.url));
+/** Whether the tests open the production build. `cargo xtask test` can choose the development build instead. */
+export const isProduction = process.env.PARTITURA_BUILD !== "development";
+
+export const dist = fileURLToPath(new URL(isProduction ? "../../dist" : "../../target/browser/site", import.meta.url));
 
 const types = {
   ".css": "text/css; charset=utf-8",

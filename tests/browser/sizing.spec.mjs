@@ -1,6 +1,7 @@
 // The dialog "How big a cluster?". Its arithmetic is tested in `crates/advisor/src/sizing`.
 
 import { arrive, expect, expectAccessibleEverywhere, id, open, test } from "./support.mjs";
+import { smoke } from "./tags.mjs";
 
 async function openCalculator(page) {
   await open(
@@ -12,7 +13,7 @@ async function openCalculator(page) {
   return page.getByRole("dialog", { name: "How big a cluster?" });
 }
 
-test("the calculator starts with the run, follows each input, and closes with Escape", async ({ page }) => {
+test("the calculator starts with the run, follows each input, and closes with Escape", smoke, async ({ page }) => {
   const dialog = await openCalculator(page);
   const ofTheRun = {
     "Records/s": "200",

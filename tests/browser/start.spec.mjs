@@ -13,6 +13,7 @@ import {
   test,
   visit,
 } from "./support.mjs";
+import { smoke } from "./tags.mjs";
 
 const question = (page, name) => page.getByRole("link", { name });
 const sizes = [
@@ -25,7 +26,7 @@ for (const [width, height] of sizes) {
   test.describe(`at ${width}×${height}`, () => {
     test.use({ viewport: { width, height } });
 
-    test("the page explains itself, and lists questions by subject", async ({ page }) => {
+    test("the page explains itself, and lists questions by subject", smoke, async ({ page }) => {
       await visit(page);
       await expect(page.getByRole("heading", { level: 1 })).toHaveText(
         "See how Kafka works, and what happens when it breaks.",

@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { exported, field, press, saved } from "./handouts.mjs";
 import { arrive, expect, id, open, pass, test } from "./support.mjs";
+import { smoke } from "./tags.mjs";
 
 const RUN = "./#v1;scenario=empty-cluster;rate=5;at=5.000";
 const WASM = /partitura-worker_bg\.wasm$/;
@@ -90,7 +91,7 @@ test("a lesson that cannot be checked can be saved unfinished, and is checked th
   expect(readFileSync(await saved(page), "utf8")).toBe(unchecked);
 });
 
-test("an export shows its progress, and Cancel stops its worker", async ({ page }) => {
+test("an export shows its progress, and Cancel stops its worker", smoke, async ({ page }) => {
   const downloads = [];
   page.on("download", (download) => downloads.push(download.suggestedFilename()));
   await open(page, RUN);
