@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [lint, test native, test page, test clients]
+        command: [lint, test, test rest]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -36,7 +36,7 @@ jobs:
         with:
           key: ${{ matrix.command }}
       - name: Keep Trunk and wasm-bindgen
-        if: matrix.command == 'test page'
+        if: matrix.command != 'lint'
         uses: actions/cache@v4
         with:
           path: .tools

@@ -1,9 +1,10 @@
-//! Runs the tests and the benchmark of the whole page with Playwright, on the production build, in Chromium.
+//! Runs the tests and the benchmark of the whole page with Playwright, in Chromium.
 
 use crate::Outcome;
-use crate::chromium::Chromium;
+use crate::build::PageBuild;
+use crate::chromium::{self, Chromium};
 use crate::node::{self, FOLDER};
-use crate::run::{find, run, watch};
+use crate::run::{find, read, run, watch};
 use crate::tally::Tally;
 use serde_json::Value;
 use std::path::PathBuf;
@@ -13,18 +14,114 @@ use std::{env, fs};
 /// The file in which Playwright's configuration writes its report.
 const REPORT: &str = "target/browser/report.json";
 
-/// Runs all specs of `tests/browser`.
-pub(crate) fn run_specs(chromium: &Chromium) -> Outcome<Tally> {
-    node::ensure()?;
-    let _ = fs::remove_file(REPORT);
-    let mut playwright = in_node(chromium, &["node_modules/@playwright/test/cli.js", "test"]);
-    let status = watch(&mut playwright, |_| {})?;
-    if !status.success() {
-        println!("  To see each step of what failed: cd {FOLDER} && npx playwright test --last-failed --trace on");
+/// The environment variable that names the build for the browser tests.
+pub(crate) const BUILD_VARIABLE: &str = "PARTITURA_BUILD";
+
+/// The tag of the tests that the README's command runs. `tests/browser/tags.mjs` has all tags.
+pub(crate) const SMOKE_TAG: &str = "@smoke";
+/// The tag of the tests of a long sweep, but for those of its sample.
+pub(crate) const SWEEP_TAG: &str = "@sweep";
+
+/// A choice of the tests in `tests/browser`, and the build that they open.
+#[derive(Debug)]
+pub(crate) struct BrowserTests {
+    pub(crate) build: PageBuild,
+    /// A regular expression for the file, the title and the tags of a test; `None` for all tests.
+    pub(crate) pattern: Option<String>,
+}
+
+impl BrowserTests {
+    /// Chooses the tests that match `pattern`, on the development build unless one of them needs the production build.
+    /// Returns `None` if no test matches.
+    pub(crate) fn matching(pattern: &str) -> Outcome<Option<Self>> {
+        let on = |build| Self {
+            build,
+            pattern: Some(pattern.to_owned()),
+        };
+        let development = on(PageBuild::Development);
+        let production = on(PageBuild::Production);
+        Ok(match production.count()? {
+            0 => None,
+            count if count == development.count()? => Some(development),
+            _ => Some(production),
+        })
     }
-    let report = fs::read_to_string(REPORT).map_err(|_| "Playwright ended before any test: see above.".to_owned())?;
-    let report = serde_json::from_str(&report).map_err(|e| format!("{REPORT} is damaged: {e}."))?;
-    Ok(tally(&report).closed(status.success()))
+
+    /// Runs the tests. The page must be built.
+    pub(crate) fn run(&self) -> Outcome<Tally> {
+        let _ = fs::remove_file(REPORT);
+        let status = watch(&mut self.playwright()?, |_| {})?;
+        let report =
+            fs::read_to_string(REPORT).map_err(|_| "Playwright ended before any test: see above.".to_owned())?;
+        let report = serde_json::from_str(&report).map_err(|e| format!("{REPORT} is damaged: {e}."))?;
+        Ok(tally(&report).closed(status.success()))
+    }
+
+    /// Returns the shell command that runs the failed tests of the last run again, and records each of their steps.
+    pub(crate) fn replay_command(&self) -> String {
+        let build = self.build.name();
+        format!("cd {FOLDER} && {BUILD_VARIABLE}={build} npx playwright test --last-failed --trace on")
+    }
+
+    fn count(&self) -> Outcome<usize> {
+        let list = read(
+            self.playwright()?
+                .args(["--list", "--reporter=list", "--pass-with-no-tests"]),
+        );
+        let list =
+            list.ok_or_else(|| format!("The specs cannot be listed: cd {FOLDER} && npx playwright test --list"))?;
+        Ok(list.lines().filter(|line| line.contains(".spec.mjs:")).count())
+    }
+
+    fn playwright(&self) -> Outcome<Command> {
+        node::ensure()?;
+        let mut playwright = in_node(&chromium::ensure()?, &["node_modules/@playwright/test/cli.js", "test"]);
+        playwright.env(BUILD_VARIABLE, self.build.name());
+        playwright.args(self.pattern.iter().map(|pattern| format!("--grep={pattern}")));
+        Ok(playwright)
+    }
+}
+
+/// A file of browser tests.
+#[derive(Debug)]
+pub(crate) struct Spec {
+    /// The file's name, such as `flow.spec.mjs`.
+    pub(crate) file: String,
+    pub(crate) source: String,
+}
+
+impl Spec {
+    /// Reads all specs.
+    pub(crate) fn all() -> Outcome<Vec<Self>> {
+        let unreadable = |error| format!("{FOLDER} cannot be read: {error}.");
+        let mut specs = Vec::new();
+        for entry in fs::read_dir(FOLDER).map_err(unreadable)? {
+            let entry = entry.map_err(unreadable)?;
+            let file = entry.file_name().to_string_lossy().into_owned();
+            if file.ends_with(".spec.mjs") {
+                let source = fs::read_to_string(entry.path()).map_err(unreadable)?;
+                specs.push(Self { file, source });
+            }
+        }
+        Ok(specs)
+    }
+
+    /// Returns a regular expression for the tests of this file.
+    pub(crate) fn pattern(&self) -> String {
+        format!("(^| ){}", escape(&self.file))
+    }
+}
+
+/// Returns a regular expression of JavaScript that matches `text` literally.
+pub(crate) fn escape(text: &str) -> String {
+    let mut pattern = String::new();
+    for letter in text.chars() {
+        if r"\^$.|?*+()[]{}/".contains(letter) {
+            pattern.push('\\');
+        }
+        pattern.push(letter);
+    }
+    pattern
 }
 
 /// Measures the page of the engine's benchmark, which is in the folder `engine`, and the built page. Prints the results

@@ -6,31 +6,66 @@ use crate::tally::Tally;
 use crate::trunk::trunk;
 use crate::{Outcome, site};
 
+/// The folder of the development build for the browser tests. `tests/browser/server.mjs` names it, too.
+const DEVELOPMENT_SITE: &str = "target/browser/site";
+
+/// A build of the page.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PageBuild {
+    /// The programs of `cargo xtask serve`. The site has no articles, no offline copy and no single file.
+    Development,
+    /// The site in `dist/`, as it is published.
+    Production,
+}
+
+impl PageBuild {
+    /// Returns the name by which the browser tests know the build.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Development => "development",
+            Self::Production => "production",
+        }
+    }
+
+    /// Makes the build, and checks it if it is the production build. Returns whether there is a site to test.
+    pub(crate) fn run_parts(self, parts: &mut Parts) -> bool {
+        let build_with = |arguments: &[&str]| {
+            run(&mut trunk(arguments)?, "There is no site: see above.")?;
+            Ok(Tally::one(true))
+        };
+        if self == Self::Development {
+            return parts.run("development build", || {
+                build_with(&["build", "--dist", DEVELOPMENT_SITE])
+            });
+        }
+        let built = parts.run("production build", || build_with(&["build", "--release"]));
+        if built {
+            parts.run("hashed names, relative paths, strict policy", || site::check("dist"));
+        }
+        built
+    }
+}
+
 /// Builds the site, and checks it. Returns whether all parts passed.
 pub(crate) fn build() -> Outcome<bool> {
     let mut parts = Parts::default();
-    run_parts(&mut parts);
+    PageBuild::Production.run_parts(&mut parts);
     Ok(parts.close())
 }
 
-/// Builds the site, and then installs the program. Only this command uses the profile `program`, so Cargo never has a
-/// build of it from a time without the site.
+/// Builds the site, and then installs the program. Only this command uses the feature `compressed-page`, so Cargo never
+/// has a build of it from a time without the site.
 pub(crate) fn install(options: &[&str]) -> Outcome<bool> {
     if !build()? {
         return Ok(false);
     }
     let mut install = cargo("install --locked --path crates/cli --profile program".split(' '));
+    install.arg("--features=compressed-page");
     run(install.args(options), "The program is not installed: see above.").map(|()| true)
 }
 
-/// Runs the build and its check. Returns whether there is a build to test.
-pub(crate) fn run_parts(parts: &mut Parts) -> bool {
-    let built = parts.run("production build", || {
-        run(&mut trunk(&["build", "--release"])?, "There is no site: see above.")?;
-        Ok(Tally::one(true))
-    });
-    if built {
-        parts.run("hashed names, relative paths, strict policy", || site::check("dist"));
-    }
-    built
+/// Builds `target/debug/partitura` as the native tests do, so that nothing is compiled twice.
+pub(crate) fn build_cli() -> Outcome {
+    let mut cli = cargo(["build", "--quiet", "--profile=test", "--package=partitura-cli"]);
+    run(&mut cli, "The command line cannot be built: see above.")
 }

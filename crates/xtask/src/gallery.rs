@@ -9,7 +9,8 @@ const FOLDER: &str = "target/gallery";
 pub(crate) fn gallery(lessons: &[&str]) -> Outcome {
     say("Drawing the steps");
     // With the profile of the tests, all but the example is compiled already.
-    let mut example = cargo(["run", "--profile=test", "--example=gallery", "--", FOLDER]);
+    let mut example = cargo("run --profile=test --package=partitura-scene --example=gallery".split(' '));
+    example.args(["--", FOLDER]);
     run(example.args(lessons), "The gallery was not made: see above.")?;
     say(&format!("Open {FOLDER}/index.html"));
     Ok(())

@@ -4,11 +4,13 @@ mod bench;
 mod browser;
 mod build;
 mod chromium;
-mod ci;
 #[cfg(test)]
 mod docs;
+#[cfg(test)]
+mod features;
 mod format;
 mod gallery;
+mod lint;
 #[cfg(test)]
 mod modules;
 mod mutants;
@@ -27,6 +29,7 @@ mod tally;
 mod test;
 mod tools;
 mod trunk;
+mod workspace;
 
 use std::process::ExitCode;
 
@@ -38,8 +41,15 @@ cargo xtask serve [--port N] [--release] [--open]
 cargo xtask build    the production build in dist/, with the offline copy and the single file: checked, and weighed
 cargo xtask install [OPTION…]
                      build the program `partitura` with the page inside it; `cargo install` gets the options
-cargo xtask test [native | page]
-                     all tests; or only the native ones, or those of the whole page in Chromium
+cargo xtask test     the native tests and the smoke tests in Chromium, with a sample of each long sweep
+cargo xtask test changed [COMMIT]
+                     the tests that your changes can affect: those that are not pushed, or those since COMMIT
+cargo xtask test FILTER
+                     the native tests and the browser tests whose names contain FILTER
+cargo xtask test all | rest
+                     everything, with the browser tests on the production build; or only what `test` leaves out
+cargo xtask test native | page
+                     all native tests; or all browser tests, on the production build
 cargo xtask test clients [NAME…]
                      `partitura serve` with Java, Kafka's tools, librdkafka, Go and Spring
 cargo xtask test suites [--all] [NAME…]
@@ -47,6 +57,8 @@ cargo xtask test suites [--all] [NAME…]
 cargo xtask monkey [SEED [ACTIONS | steps]]
                      random clicks and keys on the built page, or a look at every step of every lesson
 cargo xtask bench    all benchmarks: native, and wasm in Chromium; `bench DIST` measures another build beside
+cargo xtask bench program [PROGRAM]
+                     only the instructions and the processor time of `partitura`, beside another such program
 cargo xtask mutants [COUNT [SAMPLE]]
                      change the simulated Kafka in 60 places, one at a time, and see which changes the storms notice
 cargo xtask gallery [LESSON…]
@@ -54,10 +66,11 @@ cargo xtask gallery [LESSON…]
 cargo xtask picture  make the animated picture of the README from the built page
 cargo xtask format   format the Rust code with rustfmt, and the JavaScript with Biome
 cargo xtask lint     check the format and the lints
-cargo xtask ci       the same, then all tests, also those with real clients
 
 Environment:
   CHROMIUM       a browser to use instead of the one on the PATH
+  PARTITURA_BUILD=production
+                 makes `test` run its smoke tests on the production build, and `test rest` leave them out
   PARTITURA_URL  where the built site will be, for its sitemap and the previews of its links
   UPDATE=1       makes tests with expected output on file rewrite it";
 
@@ -82,20 +95,17 @@ fn main() -> ExitCode {
         ["serve", options @ ..] => serve::serve(options).map(|()| true),
         ["build"] => build::build(),
         ["install", options @ ..] => build::install(options),
-        ["test"] => test::all(),
-        ["test", "native"] => test::only_native(),
-        ["test", "page"] => test::only_page(),
-        ["test", "clients", names @ ..] => test::only_clients(names),
-        ["test", "suites", arguments @ ..] => test::suites(arguments).map(|()| true),
+        ["test", arguments @ ..] => test::test(arguments),
         ["monkey", arguments @ ..] => test::monkey(arguments),
         ["bench"] => bench::bench(None).map(|()| true),
+        ["bench", "program"] => bench::program::bench(None).map(|()| true),
+        ["bench", "program", other] => bench::program::bench(Some(other.as_ref())).map(|()| true),
         ["bench", other] => bench::bench(Some(other)).map(|()| true),
         ["mutants", arguments @ ..] => mutants::mutants(arguments).map(|()| true),
         ["gallery", lessons @ ..] => gallery::gallery(lessons).map(|()| true),
         ["picture"] => picture::picture(),
         ["format"] => format::write().map(|()| true),
-        ["lint"] => ci::lint(),
-        ["ci"] => ci::ci(),
+        ["lint"] => Ok(lint::lint()),
         ["finish-site"] => site::finish().map(|()| true),
         other => {
             let command = other.join(" ");

@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 #[derive(Default)]
 pub(crate) struct Parts {
     done: Vec<Part>,
+    notes: Vec<String>,
 }
 
 struct Part {
@@ -38,9 +39,15 @@ impl Parts {
     /// Adds parts that have run beside these.
     pub(crate) fn append(&mut self, other: Self) {
         self.done.extend(other.done);
+        self.notes.extend(other.notes);
     }
 
-    /// Prints a line for each part, and the total as the last line. Returns whether all checks passed.
+    /// Adds a text to the summary.
+    pub(crate) fn note(&mut self, text: &str) {
+        self.notes.push(text.to_owned());
+    }
+
+    /// Prints a line for each part, then the notes, and the total as the last line. Returns whether all checks passed.
     pub(crate) fn close(self) -> bool {
         say("Summary");
         let mut sum = Tally::default();
@@ -53,6 +60,9 @@ impl Parts {
                 took.as_secs_f32()
             );
             sum.add(tally);
+        }
+        for note in self.notes {
+            println!("{note}");
         }
         println!("{sum}");
         sum.failed == 0

@@ -33,7 +33,7 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     program: "wasm-bindgen",
     package: "wasm-bindgen-cli",
     version: "0.2.128",
-    build_time: "about a minute",
+    build_time: "about two minutes",
     // It runs after each change of the page, on programs of many megabytes.
     hot_crates: &["walrus", "wasm-bindgen-cli-support", "wasm-encoder", "wasmparser"],
 };

@@ -6,7 +6,13 @@ use crate::run::{cargo, run};
 
 pub(super) fn write(site: &SiteFolder) -> Outcome {
     // With the profile of the tests, the two compile each crate only once.
-    let mut articles = cargo(["run", "--profile=test", "--example=articles", "--"]);
+    let mut articles = cargo([
+        "run",
+        "--profile=test",
+        "--package=partitura",
+        "--example=articles",
+        "--",
+    ]);
     run(articles.arg(site.path("")), "The articles were not written: see above.")
 }
 

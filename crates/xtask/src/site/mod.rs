@@ -30,6 +30,10 @@ pub(crate) fn finish() -> Outcome {
     if development::is_served(&site.text(PAGE)?) {
         return development::prepare(&site);
     }
+    // The rest takes minutes, and only a release needs it.
+    if env::var_os("TRUNK_PROFILE").is_some_and(|profile| profile == "debug") {
+        return Ok(());
+    }
     single_file::fill_shell(&site)?;
     release::hash_folders(&site)?;
     release::add_list(&site)?;

@@ -1,4 +1,6 @@
-//! `bench`: the benchmarks, natively, as wasm in Chromium, and of the built page.
+//! `bench`: the benchmarks, natively, of the program, as wasm in Chromium, and of the built page.
+
+pub(crate) mod program;
 
 use crate::run::{cargo, run, say};
 use crate::trunk::trunk;
@@ -9,6 +11,7 @@ use std::path::Path;
 const DIST: &str = "target/bench";
 
 /// Runs all benchmarks, natively first. `other` is the `dist/` of another build, whose page is measured in turns.
+/// If that project has built its program, the two programs are compared, too.
 pub(crate) fn bench(other: Option<&str>) -> Outcome {
     if let Some(dist) = other.filter(|dist| !Path::new(dist).join("index.html").is_file()) {
         return Err(format!("{dist} is not a built site: it has no index.html."));
@@ -18,6 +21,8 @@ pub(crate) fn bench(other: Option<&str>) -> Outcome {
         &mut cargo(["bench", "--workspace", "--bench", "*"]),
         "A native benchmark failed: see its message above.",
     )?;
+    let other_program = other.map(|dist| Path::new(dist).join("..").join(program::PROGRAM));
+    program::bench(other_program.as_deref().filter(|program| program.is_file()))?;
     say("The engine's benchmark as wasm");
     run(
         &mut trunk(&["build", "--config", "benches"])?,

@@ -1,32 +1,19 @@
-//! `ci`: checks the format, runs the lints for both targets and for the scripts, and then runs all tests.
+//! `lint`: checks the format, and runs the lints for both targets and for the scripts.
 
 use crate::part::Parts;
 use crate::run::{cargo, run};
 use crate::rust::{self, WASM};
 use crate::tally::Tally;
-use crate::{Outcome, format, test};
+use crate::{Outcome, format};
 
-/// Runs all checks. Returns whether all of them passed.
-pub(crate) fn ci() -> Outcome<bool> {
+/// Checks the format and the lints. Returns whether all of them passed.
+pub(crate) fn lint() -> bool {
     let mut parts = Parts::default();
-    lints(&mut parts);
-    test::run_parts(&mut parts);
-    test::clients(&mut parts, &[]);
-    Ok(parts.close())
-}
-
-/// Checks only the format and the lints.
-pub(crate) fn lint() -> Outcome<bool> {
-    let mut parts = Parts::default();
-    lints(&mut parts);
-    Ok(parts.close())
-}
-
-fn lints(parts: &mut Parts) {
     parts.run("format, Rust", format::check_rust);
     parts.run("format and lints, JavaScript", format::check_scripts);
     parts.run("clippy, native", clippy_native);
     parts.run("clippy, wasm", clippy_wasm);
+    parts.close()
 }
 
 fn clippy_native() -> Outcome<Tally> {
