@@ -1,0 +1,54 @@
+# Runs every test each night, and storms on seeds that no earlier night has played.
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Install Rust
+        run: &install-rust |
+          version=$(sed -n 's/^rust-version = "\(.*\)"/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal --component clippy,rustfmt
+          rustup default "$version"
+      # Each summary in its output has the commands that replay the failed tests.
+      - run: .ci/run
+
+  storms:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    env:
+      STORMS: 10000
+      # The test profile has the engine's assertions.
+      PARTITURA: cargo run --quiet --profile test --package partitura-cli --
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - name: Install Rust
+        run: *install-rust
+      - name: Play new storms
+        run: |
+          # The date gives each night its own seeds. Those of 2027-01-31 begin at 202701310000.
+          first=$(($(date --utc +%Y%m%d) * STORMS))
+          $PARTITURA storm --seeds "$first..$((first + STORMS))" --minutes 70 | tee storms.txt
+      - name: Print the commands that replay the failed storms
+        if: failure()
+        run: |
+          echo "Check out $GITHUB_SHA, and run:"
+          sed -nE "s|^ *([0-9]{12}) .*|$PARTITURA storm --seed \1 --shrink|p" storms.txt
