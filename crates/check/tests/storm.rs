@@ -378,7 +378,7 @@ macro_rules! noticed {
 noticed! {
     no_truncation: NoTruncation by "log-matching", "leader-completeness", "all-is-well-again";
     truncation_to_the_high_watermark: TruncateToHighWatermark by "leader-completeness", "log-matching";
-    a_single_lookup_of_the_epoch: SingleEpochLookup from 95 by "log-matching", "leader-completeness";
+    a_single_lookup_of_the_epoch: SingleEpochLookup from 264 by "log-matching", "leader-completeness";
     no_fencing_of_fetches: NoFetchFencing from 25 by "consumers-notice-truncation", "all-is-well-again";
     elections_outside_the_isr: ElectOutsideIsr by "leader-completeness", "acknowledged-survive";
     an_isr_that_never_shrinks: IsrNeverShrinks by "lagging-leaves-isr";
@@ -411,7 +411,7 @@ noticed! {
     retention_that_comes_early: RetentionTooEarly by "retention-keeps-records";
     a_cleaner_that_passes_open_transactions: CleanerPassesOpenTransactions by "compaction-keeps-latest";
     tombstones_and_markers_that_go_early: DeleteRetentionIgnored by "compaction-keeps-latest";
-    offsets_of_aborted_transactions: AbortedOffsetsApplied by "result-for-each-input", "nothing-passed-over";
+    offsets_of_aborted_transactions: AbortedOffsetsApplied from 44 by "result-for-each-input", "nothing-passed-over";
     transactional_commits_of_former_members: TransactionalCommitNotFenced from 420
         by "results-once", "commits-go-forward";
     a_coordinator_that_loads_too_little: LastBatchNotLoaded by "coordinator-loads-commits";
