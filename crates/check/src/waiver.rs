@@ -54,8 +54,6 @@ waivers! {
     ForgottenBatch = "forgotten batch",
     /// With `transaction.version` 1, a repeated request or marker may end up in the next transaction (KIP-890).
     LateRequest = "late request",
-    /// A generation was stored with two assignments, and its coordinator has moved.
-    SecondAssignment = "second assignment",
     /// An application has called `seek()`, or an administrator has reset the group's offsets.
     Moved = "seek or reset",
     /// A group with retry topics reads records again, which then follow later ones.

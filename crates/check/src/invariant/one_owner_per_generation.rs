@@ -1,6 +1,6 @@
 //! A partition has one owner per generation.
 
-use crate::{Broken, Invariant, Moment, Waiver};
+use crate::{Broken, Invariant, Moment};
 use partitura_engine::base::{GroupId, NodeId, PartitionId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, partition_of};
@@ -18,10 +18,6 @@ use std::collections::{BTreeMap, BTreeSet};
 /// confirmation and does not wait (`CurrentAssignmentBuilder.ownsRevokedPartitions`). Then both own it until the first
 /// member has revoked it.
 ///
-/// A leader that sends SyncGroup again while its first assignment is being stored may have computed another one. Both
-/// are written (`GroupMetadataManager.classicGroupSync`). The members get the first, and the next coordinator loads the
-/// second.
-///
 /// A new group with the id of a deleted one starts counting again (`GroupMetadataManager.getOrMaybeCreateClassicGroup`,
 /// `getOrMaybeCreateConsumerGroup`). Old members that do not know it yet belong to the deleted group.
 #[derive(Debug, Default)]
@@ -31,8 +27,6 @@ pub(super) struct Rule {
     members: BTreeSet<(GroupId, NodeId)>,
     /// The partitions of `__consumer_offsets` whose groups have moved to another coordinator.
     moved: BTreeSet<PartitionId>,
-    /// How many assignments the leader of each generation has computed.
-    assignments: BTreeMap<(GroupId, u32), u32>,
 }
 
 impl Invariant for Rule {
@@ -64,12 +58,6 @@ impl Invariant for Rule {
                     self.owners
                         .retain(|(of, _), (given_in, _)| of != group || *given_in < generation);
                 }
-                Fact::AssignmentComputed { .. } => {
-                    let consumer = moment.world.consumer(event.node.number());
-                    if let Some(key) = consumer.and_then(|own| Some((own.config().group.clone(), own.generation()?))) {
-                        *self.assignments.entry(key).or_default() += 1;
-                    }
-                }
                 Fact::PartitionAssigned { partition, generation } => {
                     self.note(event, (partition, generation), moment)?;
                 }
@@ -100,9 +88,7 @@ impl Rule {
         let before = self.owners.insert((group.clone(), partition), (generation, event.node));
         let before = before.filter(|(of, owner)| *of == generation && *owner != event.node);
         let still = || self.still_owns(moment, group, given, event.node);
-        let has_two = self.assignments.get(&(group.clone(), generation)) > Some(&1) && self.has_moved(group, moment);
-        let waiver = moment.history.group_loss(group, moment.world);
-        let applies = moment.applies(waiver.or(has_two.then_some(Waiver::SecondAssignment)));
+        let applies = moment.applies(moment.history.group_loss(group, moment.world));
         let Some(other) = before.map(|(_, owner)| owner).or_else(still).filter(|_| applies) else {
             return Ok(());
         };

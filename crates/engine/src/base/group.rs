@@ -54,15 +54,18 @@ impl From<Offset> for OffsetAndMetadata {
     }
 }
 
-/// A member's metadata for the leader (`ConsumerProtocolSubscription`, version 3). `owned` and `generation` also
-/// replace the user data of Kafka's sticky assignor.
+/// A member's metadata for the leader (`ConsumerProtocolSubscription`, version 3). `owned` and `assigned_in` also
+/// replace the user data of Kafka's sticky assignors.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subscription {
     /// The subscribed topics.
     pub topics: Arc<[TopicId]>,
     /// The owned partitions, ascending; empty after the member has revoked them.
     pub owned: Arc<[PartitionId]>,
-    /// The generation in which the member got them; `None` stands for Kafka's -1.
+    /// The generation of the member's last assignment; `None` before the first.
+    pub assigned_in: Option<u32>,
+    /// The generation that the member last joined; `None` stands for Kafka's -1 (`ConsumerCoordinator.metadata`). So a
+    /// member that joins again after a failed SyncGroup has new metadata, and starts a rebalance.
     pub generation: Option<u32>,
     /// The bytes of a real client, which the leader gets unchanged. The fields above are read from them, if the
     /// protocol type is `consumer`.
@@ -75,6 +78,7 @@ impl Subscription {
         Self {
             topics: topics.into(),
             owned: [].into(),
+            assigned_in: None,
             generation: None,
             bytes: None,
         }

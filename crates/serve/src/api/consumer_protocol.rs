@@ -42,6 +42,7 @@ pub(super) fn subscription(bytes: &Bytes, is_consumer: bool, cx: &Context) -> Su
                     .map(|own| (cx.topic(&own.topic), &own.partitions)),
             )
             .into(),
+        assigned_in: optional(said.generation_id),
         generation: optional(said.generation_id),
         bytes: Some(bytes[..].into()),
     }

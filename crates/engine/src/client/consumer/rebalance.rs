@@ -80,7 +80,8 @@ impl Consumer {
                     Strategy::Sticky => self.membership.assigned.clone(),
                     _ => owned(),
                 },
-                generation: self.membership.assigned_in,
+                assigned_in: self.membership.assigned_in,
+                generation: self.membership.generation,
                 bytes: None,
             },
         };
@@ -183,7 +184,10 @@ impl Consumer {
                 instance_id: member.instance.as_deref(),
                 topics: &member.metadata.topics,
                 owned,
-                generation: member.metadata.generation,
+                generation: match strategy {
+                    Strategy::CooperativeSticky => member.metadata.generation.or(member.metadata.assigned_in),
+                    _ => member.metadata.assigned_in,
+                },
             })
             .collect();
         ctx.record_as_cause(Fact::AssignmentComputed {
