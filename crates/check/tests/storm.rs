@@ -281,7 +281,7 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-duplicate-of-what-was-never-committed.toml"),
         // A leader with too few replicas in sync refused a batch for its timestamp, which Kafka checks only later.
         include_str!("storms/too-few-in-sync-and-too-old.toml"),
-        // A leader sent two assignments in one generation, and the next coordinator loaded the other one, as in Kafka.
+        // A leader sent two assignments in one generation, and the next coordinator loaded the other one.
         include_str!("storms/two-assignments-in-one-generation.toml"),
         // The retry of a stored batch was too old before that batch was committed.
         include_str!("storms/too-old-before-it-was-committed.toml"),
@@ -313,6 +313,14 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-producer-of-copies-without-its-id.toml"),
         // The last commit was refused for a right, and no record came after it: a false alarm.
         include_str!("storms/the-last-commit-had-no-right.toml"),
+        // A failed batch renumbered a retry in flight. The response was lost, so the broker stored it twice, as in Kafka.
+        include_str!("storms/a-retry-renumbered-in-flight.toml"),
+        // A deposed leader committed an offset at which its successor had committed another record: a false alarm.
+        include_str!("storms/a-late-commit-below-the-committed-end.toml"),
+        // A leader's SyncGroup timed out, and it joined again with unchanged metadata. Java's names the new generation.
+        include_str!("storms/a-rejoin-after-a-failed-sync.toml"),
+        // A leader's log ended in offsets without a batch, so a follower never joined the ISR, as in Kafka.
+        include_str!("storms/a-follower-in-a-gap.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

@@ -26,6 +26,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// - A leader checks the timestamps of a batch before it looks for a duplicate. So it refuses the retry of a stored
 ///   batch that has become too old, and the later ones are sent again in a new epoch
 ///   (`findings/stored-batch-is-refused-as-too-old.sh`).
+/// - A batch that fails for good begins a new epoch, and renumbers the retry of an earlier batch that is in flight. If
+///   that retry is stored and its response is lost, it is stored again (`findings/failed-record-duplicates-another.sh`).
 ///
 /// A refusal is excused only if one of these is true of the broker that refused.
 #[derive(Debug, Clone, Default)]
@@ -55,6 +57,11 @@ struct Known {
     /// Whether a stored batch was refused as too old. Those after it can be sent again in any later epoch, because each
     /// further refusal begins one.
     was_too_old: bool,
+    /// The ordinals of the batches that are being retried.
+    retried: BTreeSet<u32>,
+    /// The ordinals of the batches that were being retried when a later batch failed. Each excuses an epoch that begins
+    /// with it.
+    renumbered: BTreeSet<u32>,
 }
 
 /// How a committed batch relates to the producer's earlier ones.
@@ -81,6 +88,7 @@ impl Numbering {
         world: &World,
         partitions: &BTreeMap<PartitionId, PartitionHistory>,
     ) {
+        self.note_retries(event);
         let broker = BrokerId(event.node.number());
         match event.fact {
             Fact::BrokerStarted => {
@@ -126,6 +134,23 @@ impl Numbering {
                     self.producers.entry((partition, event.node)).or_default().was_too_old = true;
                 }
             }
+            _ => {}
+        }
+    }
+
+    /// Notes which retries a failed batch renumbers.
+    fn note_retries(&mut self, event: &Event) {
+        let (Fact::BatchRetried { partition, ordinal, .. }
+        | Fact::BatchAcknowledged { partition, ordinal, .. }
+        | Fact::RecordsFailed { partition, ordinal, .. }) = event.fact
+        else {
+            return;
+        };
+        let known = self.producers.entry((partition, event.node)).or_default();
+        known.retried.remove(&ordinal);
+        match event.fact {
+            Fact::BatchRetried { .. } => _ = known.retried.insert(ordinal),
+            Fact::RecordsFailed { .. } => known.renumbered.extend(known.retried.range(..ordinal)),
             _ => {}
         }
     }
@@ -183,7 +208,10 @@ impl Numbering {
             known.unchecked |= is_unknown;
         } else {
             let later = known.refused.split_off(&entry.base_offset);
-            may_repeat = known.unchecked || !known.refused.is_empty() || known.was_too_old;
+            may_repeat = known.unchecked
+                || !known.refused.is_empty()
+                || known.was_too_old
+                || known.renumbered.contains(&entry.batch.ordinal);
             known.unchecked =
                 sequence.base != 0 && (is_unknown || known.numbers.is_none_or(|(id, _)| id != sequence.producer_id));
             (known.numbers, known.refused) = (numbers, later);

@@ -242,7 +242,8 @@ impl PartitionHistory {
     /// may have lost its disk. Then they are lost, although no log of the new epoch ever had them.
     pub(super) fn commit_late(&mut self, former: &Replica, to: Offset, successor: Option<&Replica>, was_paused: bool) {
         let is_lost = |successor| {
-            let new = former.log.entries_from(self.committed_end());
+            // The successor may have committed other records at these offsets. The last batch shows that.
+            let new = former.log.entries_from(self.committed_end().min(to.saturating_sub(1)));
             new.take_while(|entry| entry.end_offset() <= to)
                 .any(|entry| !self.has(successor, entry))
         };

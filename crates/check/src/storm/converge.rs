@@ -3,7 +3,6 @@
 use super::retried::{unretried, unshared, unworked};
 use super::settled::unsettled;
 use crate::checker::reads_committed;
-use crate::history::partition::stored_at;
 use crate::invariant::commits::overtaken;
 use crate::{Checker, PartitionHistory, Waiver};
 use partitura_engine::apps::application::CopyConfig;
@@ -12,7 +11,7 @@ use partitura_engine::apps::workload::ProducerClock;
 use partitura_engine::base::{ErrorCode, EventId, Micros, NodeId, Offset, PartitionId};
 use partitura_engine::log::{LogConfig, TransactionMetadata, TransactionState};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupPartitionView};
-use partitura_engine::server::broker::Broker;
+use partitura_engine::server::broker::{Broker, Replica};
 use partitura_engine::server::coordinator::{OFFSETS_TOPIC, is_internal_topic, partition_of};
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::Fact;
@@ -39,7 +38,10 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
     let replicated = image
         .partitions
         .iter()
-        .filter(|(id, _)| checker.applies("replicas-catch-up", ends_inside_a_batch(**id, world, checker)))
+        .filter(|(id, _)| {
+            let waiver = ends_inside_a_batch(**id, world, checker).or_else(|| follower_in_a_gap(**id, world, checker));
+            checker.applies("replicas-catch-up", waiver)
+        })
         .find_map(|(id, state)| unreplicated(*id, state, world));
     let unfinished = |topic: Focus| {
         if is_deleted(topic, checker) {
@@ -102,7 +104,7 @@ pub(super) fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
         && application.copies != CopyConfig::default()
         && focus.own_apps().any(|(_, app)| app.failed_copies().next().is_some());
     hanging_transaction(focus, checker)
-        .or_else(|| gap_at_the_end(focus, checker))
+        .or_else(|| input_ends_in_a_gap(focus, checker))
         .or_else(|| {
             let (history, group) = (checker.history(), focus.group().name());
             let read_again = history.script().has_interrupted(group).then_some(Waiver::ReadAgain);
@@ -112,21 +114,34 @@ pub(super) fn standstill(focus: Focus, checker: &Checker) -> Option<Waiver> {
         .or_else(|| checker.history().topic_loss(SCHEMAS_TOPIC).filter(|_| waits_for_schema))
 }
 
-/// Why the group's input or changelog may end in offsets without a batch, which no fetch passes before a new record
+/// Why a leader's log may have no batch from `from` to its end. No fetch passes those offsets before a new record
 /// comes. A truncation leaves them if it ends where the cleaner has removed records
 /// (`findings/truncated-log-ends-without-a-batch.sh`).
-fn gap_at_the_end(focus: Focus, checker: &Checker) -> Option<Waiver> {
+fn gap_at_the_end(leader: &Replica, from: Offset, history: &PartitionHistory) -> Option<Waiver> {
+    let log = &leader.log;
+    let has_gap = (log.start()..log.end()).contains(&from) && log.entries_between(from, log.end()).next().is_none();
+    let is_compacted = history.script().log.cleanup.compact;
+    history.loss().filter(|_| leader.is_leader() && has_gap && is_compacted)
+}
+
+/// Why a group may never reach the end of its input or its changelog.
+fn input_ends_in_a_gap(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let changelog = focus.group().application.output_topics().next();
     let topics = [Some(focus.topic().name.as_str()), changelog];
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     replicas.find_map(|(id, replica)| {
-        let (log, history) = (&replica.log, checker.history().partition(id)?);
-        let has_gap = log.end() > log.start() && stored_at(replica, log.end() - 1).is_none();
-        let is_read = replica.is_leader() && topics.contains(&Some(history.topic()));
-        history
-            .loss()
-            .filter(|_| is_read && has_gap && history.script().log.cleanup.compact)
+        let history = checker.history().partition(id)?;
+        let waiver = gap_at_the_end(replica, replica.log.end().checked_sub(1)?, history);
+        waiver.filter(|_| topics.contains(&Some(history.topic())))
     })
+}
+
+/// Why a follower may never reach the end of its leader's log, and so stay outside the ISR.
+fn follower_in_a_gap(id: PartitionId, world: &World, checker: &Checker) -> Option<Waiver> {
+    let history = checker.history().partition(id)?;
+    let replicas = || world.brokers().filter_map(|broker| broker.replica(id));
+    let leader = replicas().find(|replica| replica.is_leader())?;
+    replicas().find_map(|follower| gap_at_the_end(leader, follower.log.end(), history))
 }
 
 /// Why a group may wait for a transaction that no coordinator ends, because its state or its marker was lost. The
