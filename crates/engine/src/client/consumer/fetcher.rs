@@ -220,7 +220,7 @@ impl Fetcher {
                 && owned.retry_at <= now
                 && owned.paused_until <= now
         };
-        let mut ready = Vec::new();
+        let mut ready = Vec::with_capacity(self.order.len());
         for owned in self.order.iter().map(|slot| &self.owned[*slot]) {
             if let Some(broker) = owned.read_replica()
                 && !busy.contains(broker)

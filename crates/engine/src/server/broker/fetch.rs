@@ -258,8 +258,9 @@ impl Broker {
                 .active(parked.to, request)
                 .map(|(_, wanted)| available(wanted))
         };
-        // One batch is enough for most fetches, so the other partitions need no look then.
-        available(changed) >= enough || all().sum::<u64>() >= enough
+        // The other partitions matter only if the changed one adds something, but not enough.
+        let added = available(changed);
+        added >= enough || added > 0 && all().sum::<u64>() >= enough
     }
 
     pub(super) fn on_fetch_timeout(&mut self, ctx: &mut Ctx) {
