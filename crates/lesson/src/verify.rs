@@ -106,7 +106,11 @@ impl Scenario {
             let from_here = later.filter(|checkpoint| checkpoint.since == Some(number));
             before.extend(from_here.map(|checkpoint| (checkpoint.place, checkpoint.observe(&world))));
             let seen = values(&step.checkpoints, &world, &before);
-            let wrong = broken(&seen).into_iter().chain(step.watch(&world, self.until_us));
+            // The run continues from the end of the clip, unless it is needed again before that.
+            let next_us = self.steps.get(number).map_or(self.until_us, |next| next.at_us);
+            let mut copy = (step.until_us() > next_us).then(|| world.clone());
+            let watched = step.watch(copy.as_mut().unwrap_or(&mut world), self.until_us);
+            let wrong = broken(&seen).into_iter().chain(watched);
             failures.extend(wrong.map(|(place, wrong)| Failure {
                 step: Some(number),
                 title: step.title.clone(),
@@ -172,15 +176,15 @@ fn broken(seen: &[(Checkpoint, u64)]) -> Vec<(FilePosition, FailureKind)> {
 }
 
 impl Step {
-    /// Plays the clip in a copy of the world. Checks whether its events are visible and its question has one answer.
-    fn watch(&self, world: &World, end: Micros) -> Vec<(FilePosition, FailureKind)> {
+    /// Plays the clip. Checks whether its events are visible and its question has one answer.
+    fn watch(&self, world: &mut World, end: Micros) -> Vec<(FilePosition, FailureKind)> {
         /// Short enough that the trace still has all events of the slice.
         const SLICE_US: Micros = 100_000;
         if self.shows.is_empty() && self.ask.is_none() {
             return Vec::new();
         }
-        let (mut world, mut seen) = (world.clone(), world.trace().count());
-        let before = self.ask.as_ref().map(|ask| ask.counts(&world));
+        let mut seen = world.trace().count();
+        let before = self.ask.as_ref().map(|ask| ask.counts(world));
         // For each event, the time of its first occurrence, and whether any occurrence is visible.
         let mut times: Vec<(Option<Micros>, bool)> = vec![(None, false); self.shows.len()];
         let mut wrong = Vec::new();
@@ -198,15 +202,15 @@ impl Step {
                 seen = world.trace().count();
             }
         };
-        play(&mut world, self.until_us(), &mut times);
+        play(world, self.until_us(), &mut times);
         if let (Some(ask), Some(before)) = (&self.ask, before) {
-            let right = ask.solutions(&before, &world).len();
+            let right = ask.solutions(&before, world).len();
             if right != 1 {
                 wrong.push((ask.place, FailureKind::RightChoices(right)));
             }
         }
         if times.iter().any(|(first, is_seen)| !is_seen && first.is_none()) {
-            play(&mut world, end, &mut times);
+            play(&mut world.clone(), end, &mut times);
         }
         let unseen = self.shows.iter().zip(times).filter(|(_, (_, is_seen))| !is_seen);
         wrong.extend(unseen.map(|(shown, (at_us, _))| {
