@@ -73,6 +73,8 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> impl Iterat
     let version = KafkaVersion::V4_4;
     let restarted = faults.iter().filter_map(|(_, fault)| match *fault {
         Command::Restart { node, version: own } if own < version => Some(node),
+        // An unregistered broker does not hold back finalizing, and is then refused with UNSUPPORTED_VERSION.
+        Command::RemoveBroker(broker) | Command::Unregister(broker) if setup.version < version => Some(broker.into()),
         _ => None,
     });
     let mut nodes: Vec<NodeId> = restarted.collect();
