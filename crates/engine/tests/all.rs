@@ -35,6 +35,7 @@ mod rebalances;
 mod refused_clients;
 mod retries;
 mod runs;
+mod setting_names;
 mod share_groups;
 mod tiered_storage;
 mod tool_fields;

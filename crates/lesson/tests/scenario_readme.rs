@@ -43,6 +43,7 @@ fn settings() -> String {
             format!("`{default}`")
         };
         let marks = [
+            (setting.is_simulator_only(), "**simulator only**"),
             (setting.scope() != Scope::Run, setting.scope().name()),
             (!setting.is_inherited(), "not inherited"),
             (setting.is_live(), "live"),
@@ -52,9 +53,13 @@ fn settings() -> String {
             .filter_map(|(has, mark)| has.then_some(mark))
             .collect();
         let marks = marks.join(", ");
+        let label = match setting.label() {
+            label if label == setting.name => String::new(),
+            label => format!(": {label}"),
+        };
         let _ = writeln!(
             table,
-            "| `{}` | {default} | {} | {marks} | {} |",
+            "| `{}`{label} | {default} | {} | {marks} | {} |",
             setting.name,
             in_a_cell(&setting.kind.allowed()),
             in_a_cell(setting.about)

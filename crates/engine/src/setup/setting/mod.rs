@@ -1,7 +1,8 @@
 //! Settings for the scenario file, the link, the page's panels and the command line.
 //!
-//! A setting has Kafka's name if Kafka has one, and a descriptive name otherwise. Its value is a text in files and
-//! links, and a field in the [`Setup`]. [`config`](crate::base::config) declares the setting together with the field.
+//! A setting has Kafka's name if Kafka has one, and a descriptive name otherwise (see [`Setting::label`]). Its value is
+//! a text in files and links, and a field in the [`Setup`]. [`config`](crate::base::config) declares the setting
+//! together with the field.
 
 mod catalogue;
 mod copy_forms;
@@ -14,6 +15,7 @@ mod needs;
 mod other_brokers;
 mod scoped;
 mod share_group;
+mod simulator_only;
 mod spelling;
 
 pub use forms::{MAX_KEY_BYTES, MAX_KEYS, check_key};

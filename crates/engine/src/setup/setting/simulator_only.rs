@@ -1,0 +1,171 @@
+//! The settings that only the simulator has, and their labels.
+//!
+//! Links and files name them like Kafka's settings: `sink.dedup`. A learner who said that name in an interview would
+//! not be understood, so the page shows the pattern instead: *idempotent consumer*.
+
+use super::Setting;
+
+impl Setting {
+    /// Whether neither Kafka nor the software around it has a setting with this name and meaning.
+    #[must_use]
+    pub fn is_simulator_only(&self) -> bool {
+        LABELS.iter().any(|(name, _)| *name == self.name)
+    }
+
+    /// The name to show: Kafka's name, or plain words if only the simulator has the setting.
+    #[must_use]
+    pub fn label(&self) -> &'static str {
+        let row = LABELS.iter().find(|(name, _)| *name == self.name);
+        row.map_or(self.name, |(_, label)| label)
+    }
+
+    /// The setting with a value, for a title: `acks=all`, or `idempotent consumer: on`.
+    #[must_use]
+    pub fn label_with(&self, value: &str) -> String {
+        match self.label() {
+            label if label == self.name => format!("{label}={value}"),
+            label => format!("{label}: {value}"),
+        }
+    }
+}
+
+/// Each setting's name with its label. A name of one plain word is its own label.
+const LABELS: &[(&str, &str)] = &[
+    ("brokers", "brokers"),
+    ("broker.ids", "broker ids"),
+    ("racks", "racks"),
+    ("more.topics", "more topics"),
+    ("group.topics", "topics of the group"),
+    ("records.max", "record limit"),
+    ("controllers", "controllers"),
+    ("broker.resign.delay.ms", "delay until a deposed leader resigns (ms)"),
+    ("producer.client", "producer library"),
+    ("broker.records.per.second", "broker capacity (records/s)"),
+    ("broker.bytes.per.second", "broker capacity (bytes/s)"),
+    ("disk.flush.ms", "duration of an fsync (ms)"),
+    ("group.client.id", "client.id of the consumers"),
+    ("rate", "rate"),
+    ("keys", "keys"),
+    ("own.keys", "list of keys"),
+    ("own.weights", "weights of the keys"),
+    ("value.bytes", "value size (bytes)"),
+    ("value.content", "value content"),
+    ("producer.clock", "producer clocks"),
+    ("start.producers.ms", "start of the producers (ms)"),
+    ("start.consumers.ms", "start of the consumers (ms)"),
+    ("network.latency.ms", "network latency (ms)"),
+    ("network.jitter.ms", "network jitter (ms)"),
+    ("network.bytes.per.second", "network bandwidth (bytes/s)"),
+    ("key", "key"),
+    ("subjects", "subjects"),
+    ("source", "source"),
+    ("send.await", "synchronous send"),
+    ("send.limit", "rate limit per key"),
+    ("order.repair", "resequencer"),
+    ("order.timeout.ms", "resequencer timeout (ms)"),
+    ("producers", "producers"),
+    ("retry.count.unreachable", "unreachable leader uses up retries"),
+    ("metadata.after.timeout", "metadata refresh after a timeout"),
+    ("consumers", "consumers"),
+    ("consumer.client", "consumer library"),
+    ("processing.ms", "processing time (ms)"),
+    ("workers", "workers"),
+    ("worker.order", "ordering among workers"),
+    ("poll.limit", "leave the group when polls stop"),
+    ("rebalance.waits.for.work", "finish work before a rebalance"),
+    ("heartbeats", "heartbeats"),
+    ("truncation.detection", "truncation detection"),
+    ("auto.commit.when", "moment of the auto-commit"),
+    ("committed.offset", "offset to commit"),
+    ("close.on.exception", "close on an exception"),
+    ("commit", "commit"),
+    ("poison", "poison"),
+    ("failure.percent", "transient failures (%)"),
+    ("downstream", "downstream"),
+    ("failure.policy", "error handling"),
+    ("retry.delays.ms", "retry backoff (ms)"),
+    ("retry.poison", "retry poison pills"),
+    ("retry.jitter.percent", "backoff jitter (%)"),
+    ("dead.letters", "dead-letter queue"),
+    ("retry.producer", "producer of retries"),
+    ("retry.keep.order", "ordered retries"),
+    ("retry.max.message.bytes", "max.message.bytes of retry topics"),
+    ("retry.consumers", "consumers per retry topic"),
+    ("retry.topics.shared", "shared retry topics"),
+    ("redrive.to", "redrive target"),
+    ("dead.letter.max.message.bytes", "max.message.bytes of the DLQ"),
+    ("sink.dedup", "idempotent consumer"),
+    ("sink.name", "database name"),
+    ("more.groups", "more groups"),
+    ("unconnected.parts", "unconnected parts"),
+    ("queue.workers", "workers of the queue"),
+    ("queue.topic", "topic of the queue"),
+    ("queue.visibility.timeout.ms", "visibility timeout of the queue (ms)"),
+    ("queue.max.receives", "delivery limit of the queue"),
+    ("share.groups", "share groups"),
+    ("log.compression.type", "compression.type of the topic"),
+    ("transaction.id.suffix", "suffix of the transactional id"),
+    ("transaction.interval.ms", "transaction length (ms)"),
+    ("transaction.abort.percent", "aborted transactions (%)"),
+    ("output.topic", "output topic"),
+    ("restart.transactional.id", "transactional id after a restart"),
+    ("stream.operation", "stream operation"),
+    ("kafka.streams", "built with Kafka Streams"),
+    ("state.restore", "state restoration"),
+    ("restore.ms", "restore time per record (ms)"),
+    ("window.size.ms", "window size (ms)"),
+    ("window.grace.ms", "grace period (ms)"),
+    ("window.emit", "emit strategy"),
+    ("late.percent", "late records (%)"),
+    ("late.ms", "lateness (ms)"),
+    ("join.table", "table of the join"),
+    ("topology.has.repartition", "topology with a repartition topic"),
+    ("leave.group.on.close", "leave the group on close"),
+    ("service.topic", "topic of the service"),
+    ("service.rate", "requests to the service (per s)"),
+    ("service.writes", "dual write or outbox"),
+    ("service.schema", "schema of the service"),
+    ("connect.workers", "Connect workers"),
+    ("outbox.rows", "outbox rows"),
+    ("schema.registry", "schema registry"),
+    ("consumer.schema", "schema of the consumer"),
+    ("mirror.topic", "mirrored topic"),
+    ("mirror.direction", "mirroring direction"),
+    ("mirror.latency.ms", "latency between regions (ms)"),
+    ("west.rate", "records in west (per s)"),
+    ("west.consumers", "consumers in west"),
+    ("alerts", "alerts"),
+    ("alert.lag.records", "lag alert threshold"),
+    ("restart.order", "pace of a rolling restart"),
+    ("restart.down.ms", "downtime per broker (ms)"),
+    ("credentials", "credentials"),
+    ("disk.bytes", "disk size (bytes)"),
+    ("script.start", "start of the script"),
+    ("created.by", "creator of the topic"),
+    ("rabbitmq.queue", "RabbitMQ queue"),
+    ("rabbitmq.type", "RabbitMQ queue type"),
+    ("rabbitmq.binding.key", "RabbitMQ binding key"),
+    ("rabbitmq.prefetch", "RabbitMQ prefetch"),
+    ("rabbitmq.max.priority", "RabbitMQ maximum priority"),
+    ("rabbitmq.priority.key", "RabbitMQ key with high priority"),
+    ("rabbitmq.delivery.limit", "RabbitMQ delivery limit"),
+    ("sqs.queue", "SQS queue"),
+    ("sqs.visibility.timeout.ms", "SQS visibility timeout (ms)"),
+    ("sqs.max.receive.count", "SQS maximum receive count"),
+    ("sqs.in.flight.max", "SQS in-flight limit"),
+    ("pulsar.subscription", "Pulsar subscription"),
+    ("pulsar.receiver.queue.size", "Pulsar receiver queue size"),
+    ("pulsar.negative.ack.delay.ms", "Pulsar redelivery delay (ms)"),
+    ("pulsar.retention", "Pulsar retention"),
+    ("delivery.delay.ms", "delayed delivery (ms)"),
+    ("migration.step", "migration step"),
+    ("migration.switch", "migration cutover"),
+    ("remote.store.read.ms", "read latency of the remote store (ms)"),
+    ("kafka.version", "Kafka version"),
+    ("release.version", "finalized release"),
+    (
+        "controller.min.insync.replicas",
+        "min.insync.replicas of the controllers",
+    ),
+    ("group.sasl.username", "user of the consumers"),
+];
