@@ -72,7 +72,7 @@ test("a design that falls behind says why, and Result offers what helps", async 
   await expect(id(page, "behind")).toContainText("Salt the key");
   await expect(id(page, "ledger-unprocessed")).toHaveClass(/\bbad\b/);
   await expect(id(page, "ledger-p99_us")).toHaveText(/ s$/);
-  await expect(id(page, "trial").locator("option")).toHaveText([/^key=salt/, /^processing\.ms/]);
+  await expect(id(page, "trial").locator("option")).toHaveText([/^key=salt/, /^processing time/]);
   await id(page, "behind-settings").click();
   await expect(id(page, "setting-search")).toBeFocused();
   await page.getByRole("tab", { name: "Result" }).click();
@@ -118,7 +118,7 @@ for (const viewport of [{ width: 1280, height: 720 }, phone]) {
     expect(await longestPile()).toBeLessThan(pile / 2);
     await press("Crash a leader at the worst moment");
     await expect(id(page, "caption")).toContainText("lost");
-    await press("Send a bad record");
+    await press("Send a poison pill");
     await expect(id(page, "dead-letters")).toHaveAttribute("data-value", "1");
     await expect(id(page, "dead-letters")).toBeInViewport({ ratio: 0.99 });
     await press("Compare acks");

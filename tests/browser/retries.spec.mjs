@@ -82,7 +82,7 @@ test("a step opens the journey of its record, and on a phone the text comes befo
   await id(page, "back").click();
   await id(page, "view-flow").click();
   await id(page, "to-retries").click();
-  await playUntil(page, (expect) => expect(id(page, "journey-state")).toContainText("a dead letter"));
+  await playUntil(page, (expect) => expect(id(page, "journey-state")).toContainText("in the DLQ"));
 });
 
 test("all dead letters can be sent back at once, and poison records return", async ({ page }) => {
@@ -110,7 +110,7 @@ test("with failure.policy=stop a partition is blocked, and the tab shows at whic
   // The same run, compared with retry topics.
   await id(page, "compare-retry-topics").click();
   await arrive(page);
-  await expect(id(page, "title-right")).toHaveText("failure.policy = retry-topics");
+  await expect(id(page, "title-right")).toHaveText("error handling = retry-topics");
   const right = id(page, "side-right");
   await expect(right.getByTestId("flow-retry-1")).toBeVisible();
   expect(await value(right.getByTestId("cost-waited"))).toBe(0);

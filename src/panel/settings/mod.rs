@@ -258,7 +258,11 @@ fn of_design((scope, title): (Scope, &'static str), row: &dyn Fn(&'static Settin
 
 fn given(setting: &'static Setting, values: &Values) -> Html {
     let value = values.now.get(setting.name).map_or("", |value| value.as_str());
-    let text = format!("{} = {}: the challenge gives it.", setting.name, shortened(value, 40));
+    let text = format!(
+        "{} = {}: the challenge gives it.",
+        setting.label(),
+        shortened(value, 40)
+    );
     html! { <p class="setting-note" key={setting.name}>{ text }</p> }
 }
 

@@ -138,10 +138,27 @@ impl Component for SettingRow {
     }
 }
 
+/// The setting's label, which explains itself on hover. Only a real config is set in the font of code.
+fn name_of(setting: &'static Setting) -> Html {
+    let label = setting.label();
+    if !setting.is_simulator_only() {
+        return html! { <Term word={label} title={label} meaning={setting.about} code=true /> };
+    }
+    let meaning = format!(
+        "{} Kafka has no such setting. Links and files call it {setting}.",
+        setting.about
+    );
+    html! {
+        <span class="simulator-only">
+            <Term word={label} title={label} {meaning} />{ " " }<small>{ "simulator only" }</small>
+        </span>
+    }
+}
+
 impl SettingRow {
     fn control(&self, ctx: &Context<Self>, id: &str, shown: &str, wrong: bool) -> Html {
         let setting = ctx.props().setting;
-        let name = html! { <Term word={setting.name} title={setting.name} meaning={setting.about} code=true /> };
+        let name = name_of(setting);
         let line = |field: Html| {
             html! { <div class="setting-line"><span class="setting-name">{ name.clone() }</span>{ field }</div> }
         };
@@ -200,7 +217,7 @@ impl SettingRow {
                         ref={&self.select}
                         class="field"
                         data-testid={id.to_owned()}
-                        aria-label={ctx.props().setting.name}
+                        aria-label={ctx.props().setting.label()}
                         onchange={on_change}
                     >
                         { for forms.iter().enumerate().map(option) }
@@ -229,7 +246,7 @@ impl SettingRow {
                 spellcheck="false"
                 placeholder={example_of(setting)}
                 data-testid={id.to_owned()}
-                aria-label={setting.name}
+                aria-label={setting.label()}
                 aria-invalid={wrong.then_some("true")}
                 aria-describedby={wrong.then(|| format!("{}-problem", id.trim_end_matches("-text")))}
                 value={shown.to_owned()}
@@ -257,7 +274,7 @@ impl SettingRow {
                 max={WAY.to_string()}
                 step={scale.step().to_string()}
                 value={at.to_string()}
-                aria-label={ctx.props().setting.name}
+                aria-label={ctx.props().setting.label()}
                 aria-valuetext={write(value)}
                 style={format!("--at: {:.1}%", f64::from(at) * 100.0 / f64::from(WAY))}
                 oninput={link.callback(move |event: InputEvent| SettingRowMsg::Draft(place(&event.target_unchecked_into())))}
@@ -279,7 +296,7 @@ impl SettingRow {
             }
         };
         html! {
-            <div class="choices" role="group" aria-label={ctx.props().setting.name} data-testid={id.to_owned()}>
+            <div class="choices" role="group" aria-label={ctx.props().setting.label()} data-testid={id.to_owned()}>
                 { for words.iter().map(choice) }
             </div>
         }
@@ -295,7 +312,7 @@ impl SettingRow {
                 ref={&self.select}
                 class="field"
                 data-testid={id.to_owned()}
-                aria-label={ctx.props().setting.name}
+                aria-label={ctx.props().setting.label()}
                 onchange={on_change}
             >
                 { for words.iter().map(|word| html! { <option selected={*word == shown}>{ *word }</option> }) }

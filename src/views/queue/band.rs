@@ -90,7 +90,7 @@ pub(super) fn without(
     value: &'static str,
     on: &Callback<Intent>,
 ) -> Html {
-    let title = format!("{setting} = {value}");
+    let title = setting.label_with(value);
     let onclick = on.reform(move |_| Intent::Set(setting, value.to_owned()));
     let add = button("quiet", format!("with-{setting}"))
         .screen_only()

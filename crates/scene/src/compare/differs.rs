@@ -75,7 +75,14 @@ fn chosen(run: &Run) -> String {
     let settings = &run.plan().settings;
     let named = settings.iter().take(NAMED);
     let named: Vec<String> = named
-        .map(|(setting, value)| format!("{setting} = {}, from the start", shortened(value, SHOWN)))
+        .map(|(scoped, value)| {
+            let of = scoped.of.as_ref().map_or(String::new(), |name| format!("{name}/"));
+            format!(
+                "{of}{} = {}, from the start",
+                scoped.setting.label(),
+                shortened(value, SHOWN)
+            )
+        })
         .collect();
     if named.is_empty() {
         "unchanged".to_owned()
@@ -106,7 +113,8 @@ pub fn titles(left: &Run, right: &Run, differences: &[Difference]) -> Sides<Stri
         let named = differences.iter().take(NAMED).map(|difference| {
             let value = value_of(difference);
             let value = if value.is_empty() { "none" } else { value };
-            format!("{} = {}", difference.name, shortened(value, SHOWN))
+            let label = Setting::find(difference.name).map_or(difference.name, Setting::label);
+            format!("{label} = {}", shortened(value, SHOWN))
         });
         let more = differences.len().saturating_sub(NAMED);
         let more = (more > 0).then(|| format!("and {}", counted(more as u64, "other")));

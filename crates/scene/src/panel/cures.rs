@@ -25,8 +25,8 @@ fn trial(run: &Run, focus: Focus, cure: Cure) -> Option<Trial> {
         };
         let (value, now) = (setting.canonical(&value).ok()?, run.value_of(&scoped));
         if value != now {
-            after.push(format!("{setting}={value}"));
-            before.push(format!("{setting}={now}"));
+            after.push(setting.label_with(&value));
+            before.push(setting.label_with(&now));
             settings.push((scoped, value));
         }
     }

@@ -52,18 +52,18 @@ lines! {
     DUPLICATED (StoredTwice.words()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;
     LOST (Lost.words()) (Lost.about()) Some(LedgerColumn::Lost), true;
     UNPROCESSED "lag" "stored, and not processed yet" None, false;
-    P99_US "delay" "99 of 100 are processed this soon after send()" None, false;
+    P99_US "latency" "99 of 100 are processed this soon after send()" None, false;
     EFFECTS "took effect" "each counted once" None, false;
     REDELIVERED (ProcessedTwice.words()) (ProcessedTwice.about()) None, true;
-    EFFECTS_REPEATED "took effect twice" "sink.dedup prevents this" None, true;
+    EFFECTS_REPEATED "took effect twice" "an idempotent consumer prevents this" None, true;
     LOST_BY_GROUP "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
     DEAD_LETTERS (InDeadLetters.words()) (InDeadLetters.about()) None, false;
-    PROCESSED_IN_BOTH "processed in both regions" "repeated after a failover" None, true;
-    NOT_MIRRORED "only in east" "MirrorMaker has not copied them yet" None, false;
-    ABORTED_MIRRORED "aborted, but copied" "plain records in the other region" None, true;
-    NOT_MIRRORED_FROM_WEST "only in west" "MirrorMaker has not copied them yet" None, false;
-    NEVER_MIRRORED "never copied" "deleted before MirrorMaker copied them" None, true;
-    MIRRORED_LOST "lost in the copy" "acknowledged to MirrorMaker, and not in the log" None, true;
+    PROCESSED_IN_BOTH "processed in both regions" "duplicates after a failover" None, true;
+    NOT_MIRRORED "only in east" "MirrorMaker has not mirrored them yet" None, false;
+    ABORTED_MIRRORED "aborted, but mirrored" "plain records in the other region" None, true;
+    NOT_MIRRORED_FROM_WEST "only in west" "MirrorMaker has not mirrored them yet" None, false;
+    NEVER_MIRRORED "never mirrored" "deleted before MirrorMaker mirrored them" None, true;
+    MIRRORED_LOST "lost in the remote topic" "acknowledged to MirrorMaker, and not in the log" None, true;
     DELETED_UNREAD "deleted unread" "the group has not reached them yet" None, true;
     DROPPED_RECORDS "dropped by the stream" "late, or without a key or a value" None, true;
     UNJOINED "not joined" "the table had no row for them" None, true;
@@ -343,8 +343,8 @@ pub fn trials(first: &Plan, shown: &Run, bottleneck: Option<&Bottleneck>) -> Vec
         let now = scoped.read(&setup);
         let fits = |value: &&&str| **value != now && setting.canonical(value).is_ok();
         trials.extend(values.iter().filter(fits).map(|value| Trial {
-            title: format!("{setting}={value}"),
-            before: format!("{setting}={now}"),
+            title: setting.label_with(value),
+            before: setting.label_with(&now),
             settings: vec![(scoped.clone(), (*value).to_owned())],
             actions: Vec::new(),
             about: String::new(),

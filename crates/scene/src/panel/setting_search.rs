@@ -33,7 +33,12 @@ fn rank(setting: &Setting, wanted: &[String]) -> Option<(usize, usize)> {
     if missing.is_empty() {
         return Some((0, if name == wanted { 0 } else { setting.name.len() }));
     }
-    let described = words(&format!("{} {}", setting.about, setting.kind.allowed()));
+    let described = words(&format!(
+        "{} {} {}",
+        setting.label(),
+        setting.about,
+        setting.kind.allowed()
+    ));
     missing
         .iter()
         .all(|word| has(&described, word))
@@ -59,6 +64,7 @@ mod tests {
     fn parts_of_a_name_come_before_words_of_a_description() {
         assert_eq!(names("MAX_POLL rec")[0], "max.poll.records");
         assert!(names("salt").contains(&"key") && names("zstd").contains(&"compression.type"));
+        assert!(names("idempotent consumer").contains(&"sink.dedup"));
         let found = names("tombstone");
         assert!(found.contains(&"delete.retention.ms") && !found.contains(&"acks"));
         assert_eq!(names("linger")[..3], ["linger.ms", "send.await", "delivery.timeout.ms"]);
