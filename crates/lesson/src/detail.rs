@@ -35,7 +35,7 @@ macro_rules! details {
 }
 
 details! {
-    Offsets = "offsets", "The offsets of the first and the last record of a copy.";
+    Offsets = "offsets", "The offsets of the first and the last record of a replica.";
     Lag = "lag", "The lag of each consumer, and when it is gone.";
     Watermark = "watermark", "The high watermark.";
     Epoch = "epoch", "The leader epoch.";
@@ -48,7 +48,7 @@ details! {
     Countdown = "countdown", "The seconds that are left of the session of a silent broker, in its ring.";
     Acks = "acks", "Records without an acknowledgement.";
     Buffer = "buffer", "The records that wait in the producers, by partition.";
-    CloseUp = "close-up", "Only brokers and copies, drawn large. If the step marks partitions, only those are drawn.";
+    CloseUp = "close-up", "Only brokers and replicas, drawn large. If the step marks partitions, only those are drawn.";
     Lost = "lost", "In a close-up: the length of each log, and a pile of the lost records.";
     Segments = "segments", "In Log: the segments of each log.";
     Timestamps = "timestamps", "In Log: a bar on each record for the time that retention leaves it, and wrong \

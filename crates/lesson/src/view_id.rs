@@ -17,7 +17,7 @@ partitura_words::table! {
         Keys = ["keys", "Keys"],
         /// Who owns which partition over time, and the cost of each rebalance.
         Groups = ["groups", "Groups"],
-        /// Retry topics, dead letters and blocked partitions.
+        /// Retry topics, the DLQ and blocked partitions.
         Retries = ["retries", "Retries"],
         /// The same records on a work queue, in the topic and in share groups.
         Queue = ["queue", "Queue"],

@@ -121,7 +121,7 @@ fn every_error_is_reported_with_line_and_column() {
         (
             "replication.factor = 1",
             "replication.factor = 2",
-            "10:22: replication.factor is 2, but there is only 1 broker: each copy needs its own",
+            "10:22: replication.factor is 2, but there is only 1 broker: each replica needs its own",
         ),
         (
             "[\"a\", \"b\"]",
@@ -360,7 +360,10 @@ fn a_file_can_define_its_own_terms() {
         scenario.glossary.get("ledger").unwrap().to_string(),
         "A log with a lock."
     );
-    let twice = Scenario::parse(&own.replace("ledger = ", "leader = ")).unwrap_err();
+    // The built-in glossary may have got this term after the file was written.
+    let replaced = Scenario::parse(&own.replace("ledger", "skew")).unwrap();
+    assert_eq!(replaced.glossary.get("skew").unwrap().to_string(), "A log with a lock.");
+    let twice = Scenario::parse(&(own + "Ledger = 'A book.'\n")).unwrap_err();
     assert!(twice.to_string().contains("explained already"), "{twice}");
 }
 

@@ -7,7 +7,7 @@ use partitura_engine::trace::Fact;
 use std::collections::BTreeMap;
 
 /// **Every record that an application reads ends in exactly one way**: processed, skipped by its policy, sent to a
-/// retry or dead-letter topic, or taken as a dead letter. So a consumer finishes the records of a partition in order,
+/// retry topic or a DLQ, or taken as a dead letter. So a consumer finishes the records of a partition in order,
 /// starting at its position, without repetition or gap. And **records reported as stored in a retry or dead-letter
 /// topic are there**, at that offset.
 ///

@@ -59,11 +59,11 @@ config! {
         /// Without a new record, no segment begins.
         #[setting(1350, segment.ms, Log, millis(1, YEARS_MS))]
         pub segment_us: Micros = 7 * DAY_US,
-        /// After how many records a copy is flushed to the disk (fsync); -1 for log.flush.interval.messages. With 1, a
-        /// power cut loses no acknowledged record, but each write waits for the disks.
+        /// After how many records a replica is flushed to the disk (fsync); -1 for log.flush.interval.messages. With 1,
+        /// a power cut loses no acknowledged record, but each write waits for the disks.
         #[setting(1346, flush.messages, Log, form::<MaxRecords>())]
         pub flush_messages: MaxRecords = MaxRecords(None),
-        /// After what time a copy is flushed to the disk; -1 for log.flush.interval.ms. A broker checks that only as
+        /// After what time a replica is flushed to the disk; -1 for log.flush.interval.ms. A broker checks that only as
         /// often as log.flush.scheduler.interval.ms says, and by default never.
         #[setting(1356, flush.ms, Log, form::<MaxMillis>())]
         pub flush_interval: MaxMillis = MaxMillis(None),

@@ -13,7 +13,7 @@ pub struct GroupWaits {
     pub still_waits_in: Option<u16>,
     /// The partition with the most time without an owner since it first had one, and all of that time.
     pub unowned: Option<(u16, Micros)>,
-    /// How often the group has shared out its partitions again.
+    /// How often the group has rebalanced.
     pub rebalances: u64,
     /// The partitions that get more records than the group processes, at the rates of the last seconds.
     pub growing: Vec<Drain>,

@@ -17,7 +17,7 @@ pub struct RetriesView {
     pub tiers: Vec<TierView>,
     /// The dead letters that a consumer holds, in order of arrival; the first [`RetriesView::LISTED`].
     pub dead_letters: Vec<FailedView>,
-    /// Number of records in the dead-letter topic that were not sent back, fetched or not.
+    /// Number of records in the DLQ that were not redriven, fetched or not.
     pub dead: u64,
     /// Sums over the run.
     pub counters: RetryCounters,

@@ -101,7 +101,7 @@ config! {
         pub controller: ControllerConfig = ControllerConfig::default(),
         /// A built-in mistake, for tests of the invariants.
         pub bug: Option<Bug> = None,
-        /// Number of racks that the brokers are spread over; 0 for none. Copies of a partition go to different racks,
+        /// Number of racks that the brokers are spread over; 0 for none. Replicas of a partition go to different racks,
         /// so a lost rack does not take them all.
         #[setting(
             20, racks, Cluster, number(0, Limits::MAX_BROKERS as u64),

@@ -19,11 +19,11 @@ config! {
         /// With another number, most keys move.
         #[setting(40, partitions, Topic, number(1, Limits::MAX_PARTITIONS as u64))]
         pub partitions: u16 = 4,
-        /// Number of copies of each partition. Each copy needs disk space and network traffic.
+        /// Number of replicas of each partition. Each replica needs disk space and network traffic.
         #[setting(50, replication.factor, Topic, number(1, Limits::MAX_BROKERS as u64))]
         pub replication_factor: u8 = 3,
         /// The brokers of each partition, as for kafka-topics --replica-assignment. The first one leads. Without it, or
-        /// with other partitions or copies, the controller places them.
+        /// with other partitions or replicas, the controller places them.
         #[setting(55, replica.assignment, Topic, form::<ReplicaAssignment>(), inherited(false))]
         pub assignment: ReplicaAssignment = ReplicaAssignment::default(),
         /// Number of producers. Each key belongs to one of them, which sends all its records. With 0, only applications

@@ -173,11 +173,11 @@ reasons! {
              them"
             ["group.share.record.lock.duration.ms"];
         DeadLettered: "dead-lettered, had last by",
-            "wrote {records} of {partition} from offset {first} to the dead-letter topic: {member} had them last, \
+            "wrote {records} of {partition} from offset {first} to the DLQ: {member} had them last, \
              delivery {delivery_count}"
             ["errors.deadletterqueue.topic.name"];
         DeadLetterLost: "lost their dead letter, had last by",
-            "could not write {records} of {partition} from offset {first} to the dead-letter topic, and they are \
+            "could not write {records} of {partition} from offset {first} to the DLQ, and they are \
              lost: {member} had them last, delivery {delivery_count}"
             ["errors.deadletterqueue.topic.name"];
     }

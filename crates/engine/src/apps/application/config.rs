@@ -99,16 +99,17 @@ config! {
         #[setting(760, processing.ms, Consumers, millis(0, HOUR_MS))]
         pub processing_us: Micros = 0,
         /// How many threads of each consumer process records. With more than 1, the consumer only polls and hands the
-        /// records to its workers. It commits up to the first unfinished record, so a crash repeats more. With
-        /// enable.auto.commit, a crash loses all that the workers had.
+        /// records to its workers. It commits up to the first unfinished record, so a crash causes more duplicates.
+        /// With enable.auto.commit, a crash loses all that the workers had.
         #[setting(762, workers, Consumers, number(1, 64))]
         pub workers: u8 = 1,
         /// With workers: which records stay in order. key: a slow partition gets faster, but one hot key does not.
         /// partition: it helps only a consumer with several partitions. none: the fastest, and records overtake.
         #[setting(764, worker.order, Consumers, Choice(&["key", "partition", "none"]))]
         pub worker_order: WorkerOrder = WorkerOrder::Key,
-        /// When the application commits: after all records of a poll, so a crash repeats some; after each record, so a
-        /// crash repeats at most one, but each record costs a request; or before processing, so a crash loses some.
+        /// When the application commits: after all records of a poll, so a crash duplicates some; after each record, so
+        /// a crash duplicates at most one, but each record costs a request; or before processing, so a crash loses
+        /// some.
         #[setting(900, commit, Consumers, Choice(&["each-poll", "each-record", "before-processing"]))]
         pub commit: CommitStrategy = CommitStrategy::EachPoll,
         /// Which offset the application commits: the one after its last record, or the consumer's position. They differ
@@ -122,7 +123,7 @@ config! {
         #[setting(1700, output.topic, Transactions, TOPIC_NAMES, inherited(false))]
         pub output_topic: String = String::new(),
         /// How results and offsets stay together. at_least_once: it commits after the results are stored, so a crash
-        /// repeats some. exactly_once_v2: both are in one transaction. outbox: results go to a table of its database
+        /// duplicates some. exactly_once_v2: both are in one transaction. outbox: results go to a table of its database
         /// first, and are published from there, at least once.
         #[setting(1710, processing.guarantee, Transactions, Choice(&["at_least_once", "exactly_once_v2", "outbox"]))]
         pub guarantee: Guarantee = Guarantee::AtLeastOnce,
@@ -160,7 +161,7 @@ config! {
         /// More waits survive a longer outage, but keep a hopeless record longer.
         #[setting(950, retry.delays.ms, Consumers, form::<RetryDelays>())]
         pub delays: RetryDelays = RetryDelays::default(),
-        /// Whether a poison record is tried again like any other. off: the application tells it from an outage by its
+        /// Whether a poison pill is retried like any other. off: the application tells it from an outage by its
         /// exception, and gives it up at once, as with Spring's addNotRetryableExceptions. With stop it then becomes a
         /// dead letter, and only an outage is waited out.
         #[setting(955, retry.poison, Consumers, Choice(&["off", "on"]), inherited(false))]

@@ -40,7 +40,7 @@ config! {
             live(down => Command::Downstream { down }), inherited(false)
         )]
         pub down: bool = false,
-        /// Whether the sink behind the application recognises repeated records, so that they have no second effect.
+        /// Whether the consumer is idempotent: its database recognises duplicates, so that they have no second effect.
         /// That needs a lookup for each record, and memory for all of them.
         #[setting(1000, sink.dedup, Consumers, Choice(&["off", "on"]))]
         pub dedup: bool = false,

@@ -1,4 +1,4 @@
-//! What the application does when a call throws, because its user lacks a right or cannot sign in.
+//! What the application does when a call throws, because its user is not authorized or cannot authenticate.
 
 use super::ConsumerApp;
 use crate::base::{ErrorCode, Micros};

@@ -95,8 +95,8 @@ config! {
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct RegionsConfig as regions_settings {
         /// The topic that MirrorMaker copies to a second cluster. This cluster is then the region east. The region west
-        /// has the same settings. There the copy of orders is east.orders. Empty for one region. All actions are
-        /// for east, except region, failover, and those for the only MirrorMaker.
+        /// has the same settings. There the remote topic of orders is east.orders. Empty for one region. All actions
+        /// are for east, except region, failover, and those for the only MirrorMaker.
         #[setting(1850, mirror.topic, Systems, OPTIONAL_NAME)]
         pub topic: String = String::new(),
         /// Whether east also copies the topic of west, as west.orders. Without that there is no way back after a
@@ -128,12 +128,12 @@ config! {
         /// with consumers from the start of the run counts as known.
         #[setting(1882, refresh.groups.interval.seconds, Systems, number(1, 3_600))]
         pub refresh_groups_interval_s: u32 = 600,
-        /// How often MirrorMaker looks for new partitions, and for a copy that is missing. It does not copy their
-        /// records until then.
+        /// How often MirrorMaker looks for new partitions, and for a remote topic that is missing. It does not copy
+        /// their records until then.
         #[setting(1892, refresh.topics.interval.seconds, Systems, number(1, 3_600))]
         pub refresh_topics_interval_s: u32 = 600,
-        /// How often MirrorMaker gives the copy the settings of its source, besides at its start. It removes settings
-        /// that only the copy has.
+        /// How often MirrorMaker gives the remote topic the settings of its source, besides at its start. It removes
+        /// settings that only the remote topic has.
         #[setting(1902, sync.topic.configs.interval.seconds, Systems, number(1, 3_600))]
         pub sync_configs_interval_s: u32 = 600,
         /// After how many records MirrorMaker notes which offsets of both regions belong together. A translated offset

@@ -36,7 +36,7 @@ config! {
         /// Name of the group. Its hash picks a partition of __consumer_offsets, whose leader coordinates the group.
         #[setting(140, group.id, Group, Name, inherited(false))]
         pub group: GroupId = "readers".into(),
-        /// The topics that the group reads. Empty is for the first topic. The group shares out the partitions of all of
+        /// The topics that the group reads. Empty is for the first topic. The group assigns the partitions of all of
         /// them together, so one rebalance concerns them all.
         #[setting(
             145, group.topics, Group, form::<Vec<Arc<str>>>(),
@@ -65,7 +65,7 @@ config! {
         // `None` leaves the choice to the broker, which takes uniform.
         #[setting(1180, group.remote.assignor, Group, Choice(&["uniform", "range"]))]
         pub remote_assignor: Option<ServerAssignor> = None,
-        /// How the group shares out partitions: by the first rule that all members know. With cooperative-sticky alone,
+        /// How the group assigns partitions: by the first rule that all members know. With cooperative-sticky alone,
         /// members keep their partitions during a rebalance, and only those that move stop; that takes two rebalances.
         /// With any other rule in the list, as in Kafka's default, all members first give up everything.
         // The preferred one first; at least one.
@@ -102,7 +102,7 @@ config! {
         /// It never waits for workers.
         #[setting(794, rebalance.waits.for.work, Consumers, Choice(&["off", "on"]))]
         pub rebalance_waits_for_work: bool = true,
-        /// How many records poll() returns at most. More means fewer commits, but more repeats after a crash.
+        /// How many records poll() returns at most. More means fewer commits, but more duplicates after a crash.
         #[setting(780, max.poll.records, Consumers, number(1, INT))]
         pub max_poll_records: u32 = 500,
         /// Where a group starts to read if it has no committed offset. Kafka's default is latest, which skips older
@@ -170,7 +170,7 @@ config! {
         #[setting(407, group.client.id, Consumers, OPTIONAL_NAME)]
         pub client_id: Arc<str> = "".into(),
         /// With security.protocol=SASL_SSL, the user of the consumers and of all that their application writes. Empty
-        /// for the name of the group. The cluster starts with this user, and with the least rights that it needs.
+        /// for the name of the group. The cluster starts with this user, and with only the ACLs that it needs.
         #[setting(2255, group.sasl.username, Systems, OPTIONAL_NAME, inherited(false))]
         pub user: Arc<str> = "".into(),
         /// What the consumer shows to a secured listener. The world makes it from the user.

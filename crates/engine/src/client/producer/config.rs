@@ -45,7 +45,7 @@ config! {
         )]
         pub credentials: crate::wire::Credentials = crate::wire::Credentials::Valid,
         /// With security.protocol=SASL_SSL, the user of the producers. Empty for one such as orders-producer. The
-        /// cluster starts with this user, and with the least rights that it needs.
+        /// cluster starts with this user, and with only the ACLs that it needs.
         #[setting(2250, sasl.username, Systems, OPTIONAL_NAME, inherited(false))]
         pub user: Arc<str> = "".into(),
         /// What the producer shows to a secured listener. The world makes it from the user and the credentials.
@@ -91,7 +91,7 @@ config! {
         /// request.timeout.ms; the default grows with them.
         #[setting(720, delivery.timeout.ms, Producers, millis(1, HOUR_MS))]
         pub delivery_timeout_us: Micros = Self::DELIVERY_TIMEOUT_US,
-        /// Whether batches are numbered, so that brokers drop repeats and keep the order. It needs acks=all and
+        /// Whether batches are numbered, so that brokers drop duplicates and keep the order. It needs acks=all and
         /// retries. Without them it is off, or refused if you set it to true. It allows at most 5 requests in flight.
         // See `ProducerConfig::is_idempotent`.
         #[setting(350, enable.idempotence, Producers, Switch)]

@@ -39,7 +39,7 @@ macro_rules! measures {
     };
 }
 
-const LOAD: &str = "Load, delay";
+const LOAD: &str = "Load, latency";
 const ORDER: &str = "Order";
 const RECORDS: &str = "Records";
 const COST: &str = "Cost";
@@ -50,9 +50,9 @@ measures! { |s|
     skew (Run, Hundredths) "records in the busiest partition, divided by the average. 1.00 is even"
         [LOAD "skew" Less] = { let (most, all, partitions) = s.spread(); (most * partitions * 1_000).checked_div(all) };
     p50_us (Run, Us) "half of the records took at most this long, from send() to the end of processing"
-        [LOAD "delay p50" Less] = s.percentile_us(500);
+        [LOAD "latency p50" Less] = s.percentile_us(500);
     p99_us (Run, Us) "99 of 100 records took at most this long, from send() to the end of processing"
-        [LOAD "delay p99" Less] = s.percentile_us(990);
+        [LOAD "latency p99" Less] = s.percentile_us(990);
     longest_latency_ms (Run, Ms) "longest time from send() to the end of processing so far" = s.percentile_us(1_000);
     latency_us (Run, Us) "average time from send() to the end of processing"
         = s.reads().latency_sum_us.checked_div(s.reads().processed);
@@ -137,8 +137,8 @@ measures! { |s|
     deleted_unread (Run) "deleted records that the group has not reached yet. They count in lost_by_group when it \
         has passed them" = s.world.deleted_unread();
     effects (Run) "records that had an effect in the sink, each counted once" = s.effects().applied;
-    effects_repeated (Run) "effects that were repeated, because a record was processed again" = s.effects().repeated;
-    effects_ignored (Run) "repeated effects that the sink prevented, because it knew the record" = s.effects().ignored;
+    effects_repeated (Run) "effects that were duplicated, because a record was processed again" = s.effects().repeated;
+    effects_ignored (Run) "duplicate effects that the idempotent consumer prevented" = s.effects().ignored;
     truncated (Run) "records that replicas deleted, because their leader did not have them"
         = s.writes().truncated;
 
@@ -169,7 +169,7 @@ measures! { |s|
     refused_requests (Run) "refused requests of administrators, for all topics" = s.world.refused_requests();
 
     // The group.
-    rebalances (Run) "how often the group shared out its partitions again. To move one, cooperative groups need two"
+    rebalances (Run) "how often the group rebalanced. To move one, cooperative groups need two"
         [GROUP "rebalances" Less] = s.history().map_or(0, |group| group.rebalanced);
     last_generation (Run) "it grows with each rebalance. With KIP-848 it is the group epoch, which counts from 2"
         [GROUP "generation" Neither] = s.history().map_or(0, |group| u64::from(group.last_generation()));
@@ -210,12 +210,12 @@ measures! { |s|
     failed_attempts (Run) "failed attempts to process a record" = s.reads().retries.failed_attempts;
     skipped (Run) "records that an application skipped, because of its failure policy" = s.reads().retries.skipped;
     in_retry (Run) "records in retry topics that are not finished" = s.world.retries().in_retry();
-    dead_letters (Run) "records in the dead-letter topic that were not sent back" = s.world.retries().dead;
+    dead_letters (Run) "records in the DLQ that were not redriven" = s.world.retries().dead;
     redriven (Run) "dead letters that were sent back" = s.reads().retries.redriven;
     fatal_errors (Run) "how often an error has ended a process, such as a full disk or a failed task, in both regions"
         = Region::ALL.into_iter().filter_map(|region| s.world.region(region))
             .flat_map(World::fatal_errors).map(|errors| errors.times).sum::<u64>();
-    failed_copies (Run) "sends to a retry topic or the dead-letter topic that failed" = s.reads().retries.failed_copies;
+    failed_copies (Run) "sends to a retry topic or the DLQ that failed" = s.reads().retries.failed_copies;
     blocked_by_copy (Run) "records that block their partition, because their copy cannot be written"
         = s.world.failed_copies().len() as u64;
 
@@ -246,11 +246,12 @@ measures! { |s|
         = s.view().brokers.iter().filter(|broker| broker.unfenced).count() as u64;
     live_brokers (Run) "brokers whose process runs"
         = s.view().brokers.iter().filter(|broker| runs(broker.process)).count() as u64;
-    empty_brokers (Run) "brokers of the cluster without a copy of the topic"
+    empty_brokers (Run) "brokers of the cluster without a replica of the topic"
         = s.world.cluster_brokers().filter(|_| !s.view().partitions.is_empty())
             .filter(|id| s.view().partitions.iter().all(|row| !row.replicas.contains(id)))
             .count() as u64;
-    reassigning (RunOrPartition) "partitions whose copies are being moved" = s.partitions(|row| row.reassigning.into());
+    reassigning (RunOrPartition) "partitions whose replicas are being moved"
+        = s.partitions(|row| row.reassigning.into());
     fenced_brokers (Run) "brokers that are registered and fenced" = s.world.fenced_brokers();
     active_controller (Run) "number of the active controller; 0 for none" = s.view().active_controller.map(u64::from);
 
@@ -315,7 +316,7 @@ measures! { |s|
     share_session_ended (Run) "records that came back because their member was gone" = s.writes().share.session_ended;
     share_archived (Run) "records that were delivered too often" = s.writes().share.archived;
     share_refused (Run) "records whose acknowledgement was refused" = s.writes().share.refused;
-    share_dead_lettered (Run) "records that share groups wrote to a dead-letter topic"
+    share_dead_lettered (Run) "records that share groups wrote to a DLQ"
         = s.writes().share.dead_lettered;
     share_processed (Run) "how often share consumers processed a record" = s.writes().share.processed;
     share_failed (Run) "how often a share consumer failed to process a record" = s.writes().share.failed;
@@ -358,9 +359,9 @@ measures! { |s|
         = s.world.mirrored_from(Region::East).map(|east| east.not_copied);
     not_mirrored_from_west (Run) "records in west that are not in east yet"
         = s.world.mirrored_from(Region::West).map(|west| west.not_copied);
-    never_mirrored (Run) "records that were deleted before MirrorMaker copied them, in both regions"
+    never_mirrored (Run) "records that were deleted before MirrorMaker mirrored them, in both regions"
         = s.mirrored(|from| from.never_copied);
-    mirrored_lost (Run) "records that were acknowledged to MirrorMaker and are missing in the copy, in both regions"
+    mirrored_lost (Run) "records acknowledged to MirrorMaker that are missing in a remote topic of either region"
         = Region::ALL.map(|region| Some(s.world.ledger_of_copy(region)?.fates.lost)).into_iter().sum::<Option<u64>>();
     aborted_mirrored (Run) "aborted records that MirrorMaker has copied. They are plain records in the other region"
         = s.mirrored(|from| from.aborted_copied);

@@ -9,7 +9,7 @@ config! {
     /// A broker's settings.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct BrokerConfig as broker_settings {
-        /// How many in-sync copies a write with acks=all needs. More is safer, but writes are refused sooner.
+        /// How many in-sync replicas a write with acks=all needs. More is safer, but writes are refused sooner.
         // A topic can have its own.
         #[setting(
             60, min.insync.replicas, Topic, number(1, Limits::MAX_BROKERS as u64),
@@ -24,7 +24,7 @@ config! {
         /// Number of partitions of a topic that is created on first use, or without --partitions.
         #[setting(72, num.partitions, Cluster, number(1, Limits::MAX_PARTITIONS as u64))]
         pub num_partitions: u16 = 1,
-        /// Number of copies of a topic that is created on first use, or without --replication-factor. With 1, such a
+        /// Number of replicas of a topic that is created on first use, or without --replication-factor. With 1, such a
         /// topic is offline when its broker fails.
         #[setting(74, default.replication.factor, Cluster, number(1, Limits::MAX_BROKERS as u64))]
         pub default_replication_factor: u8 = 1,
@@ -54,7 +54,7 @@ config! {
         #[setting(127, replica.selector.class, Cluster, Choice(&["none", "RackAwareReplicaSelector"]))]
         pub is_rack_aware: bool = false,
         /// How long a follower may lag before it leaves the ISR. Until then, writes with acks=all wait for it. After
-        /// that, one copy fewer is safe.
+        /// that, one replica fewer is safe.
         #[setting(330, replica.lag.time.max.ms, Cluster, millis(1, HOUR_MS))]
         pub replica_lag_time_max_us: Micros = 30_000_000,
         /// How long a follower waits for its leader's answer before it reconnects. Shorter finds a frozen leader
@@ -82,8 +82,8 @@ config! {
         /// in one queue, with everything else on that broker.
         #[setting(380, broker.records.per.second, Cluster, number(0, 1_000_000_000_000))]
         pub records_per_s: u64 = 0,
-        /// How many bytes a broker can append per second, as leader and as follower; 0 for no limit. Every copy counts,
-        /// so a higher replication.factor needs more.
+        /// How many bytes a broker can append per second, as leader and as follower; 0 for no limit. Every replica
+        /// counts, so a higher replication.factor needs more.
         #[setting(390, broker.bytes.per.second, Cluster, number(0, 1_000_000_000_000))]
         pub bytes_per_s: u64 = 0,
         /// How long a disk needs for a flush (fsync). Only writes that flush.messages flushes wait for it. The default
@@ -142,7 +142,7 @@ config! {
         #[setting(1480, log.initial.task.delay.ms, Log, millis(0, HOUR_MS))]
         pub log_initial_task_delay_us: Micros = 30_000_000,
         /// flush.messages of all topics that have none, also of Kafka's own; -1 for never. By default Kafka relies on
-        /// the copies on other machines, and leaves the disk to the operating system.
+        /// the replicas on other machines, and leaves the disk to the operating system.
         #[setting(1466, log.flush.interval.messages, Log, form::<MaxRecords>())]
         pub log_flush_messages: MaxRecords = MaxRecords(None),
         /// flush.ms of all topics that have none; -1 for the value of log.flush.scheduler.interval.ms.

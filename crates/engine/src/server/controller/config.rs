@@ -40,8 +40,8 @@ config! {
             )
         )]
         pub leader_imbalance_check_interval_us: Micros = 300_000_000,
-        /// Whether a copy outside the ISR may lead when no copy in it is alive. The partition is back sooner, but the
-        /// records that this copy lacks are lost.
+        /// Whether a replica outside the ISR may lead when no replica in it is alive. The partition is back sooner, but
+        /// the records that this replica lacks are lost.
         #[setting(
             240, unclean.leader.election.enable, Topic, Switch,
             live(on => Command::Unclean(on)), per_topic(unclean_leader_election)
@@ -51,8 +51,8 @@ config! {
         /// sooner.
         #[setting(250, unclean.leader.election.interval.ms, Cluster, millis(1, HOUR_MS))]
         pub unclean_election_interval_us: Micros = 300_000_000,
-        /// Whether the controller remembers copies that left the ISR with every committed record (KIP-966): 0 is off, 1
-        /// is on. They may lead without loss. If off, the last copy of the ISR must come back.
+        /// Whether the controller remembers replicas that left the ISR with every committed record (KIP-966): 0 is off,
+        /// 1 is on. They may lead without loss. If off, the last replica of the ISR must come back.
         #[setting(
             260, eligible.leader.replicas.version, Cluster, Choice(&["0", "1"]),
             live(on => Command::EligibleLeaderReplicas(on))

@@ -8,7 +8,7 @@ config! {
     /// The group coordinator's settings.
     #[derive(Debug, Clone, PartialEq, Eq)]
     pub struct GroupCoordinatorConfig as coordinator_settings {
-        /// How long an empty group waits for more members before it shares out the partitions. Longer avoids
+        /// How long an empty group waits for more members before it assigns the partitions. Longer avoids
         /// rebalances, but delays the first record.
         #[setting(150, group.initial.rebalance.delay.ms, Group, millis(0, HOUR_MS))]
         pub initial_rebalance_delay_us: Micros = 3_000_000,
@@ -39,9 +39,9 @@ config! {
         /// Number of partitions of __consumer_offsets. Their leaders share the coordination of the groups.
         #[setting(190, offsets.topic.num.partitions, Group, number(1, 1_000))]
         pub offsets_topic_partitions: u16 = 50,
-        /// Number of copies of the committed offsets. With fewer brokers than this, Kafka cannot create
-        /// __consumer_offsets, and no group reads a record. With one copy, the groups on that broker stop while it is
-        /// down.
+        /// Number of replicas of the committed offsets. With fewer brokers than this, Kafka cannot create
+        /// __consumer_offsets, and no group reads a record. With one replica, the groups on that broker stop while it
+        /// is down.
         #[setting(200, offsets.topic.replication.factor, Group, number(1, Limits::MAX_BROKERS as u64))]
         pub offsets_topic_replication_factor: u8 = 3,
         /// Size of a segment of __consumer_offsets. Only closed segments are compacted, and a new coordinator has to

@@ -151,7 +151,7 @@ fn copies(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let (copies, brokers) = (setup.topics[topic].replication_factor, setup.brokers);
     if copies > brokers {
         let message = format!(
-            "replication.factor is {copies}, but there {}: each copy needs its own",
+            "replication.factor is {copies}, but there {}: each replica needs its own",
             if brokers == 1 {
                 "is only 1 broker".to_owned()
             } else {

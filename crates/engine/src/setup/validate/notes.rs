@@ -36,7 +36,7 @@ pub fn notes(setup: &Setup) -> Vec<String> {
         .filter(|topic| !topic.assignment.0.is_empty() && topic.placed_replicas(setup).is_none())
     {
         notes.push(format!(
-            "replica.assignment does not fit the partitions, copies or brokers of {}: the controller places its \
+            "replica.assignment does not fit the partitions, replicas or brokers of {}: the controller places its \
              replicas",
             topic.name
         ));
@@ -67,7 +67,7 @@ fn minimum_above_copies(setup: &Setup, topic: &TopicSetup) -> Option<String> {
         format!(
             "min.insync.replicas is {minimum}, but a partition{of} has {copies} {}: it acts as {copies}, here and in \
              Kafka",
-            if copies == 1 { "copy" } else { "copies" }
+            if copies == 1 { "replica" } else { "replicas" }
         )
     })
 }
@@ -223,7 +223,7 @@ mod tests {
         let mut setup = Setup::new(1, "topic");
         assert_eq!(notes(&setup), [""; 0]);
         setup.broker.min_insync_replicas = 4;
-        assert!(notes(&setup)[0].starts_with("min.insync.replicas is 4, but a partition has 3 copies: it acts as 3"));
+        assert!(notes(&setup)[0].starts_with("min.insync.replicas is 4, but a partition has 3 replicas: it acts as 3"));
         setup.broker.min_insync_replicas = 1;
         setup.commands = vec![(5, Command::MinInsyncReplicas(5))];
         assert!(notes(&setup)[0].contains("is 5"));

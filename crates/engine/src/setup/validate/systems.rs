@@ -73,7 +73,7 @@ pub(super) fn regions(setup: &Setup) -> Result<(), SetupProblem> {
             format!("mirror.topic needs a topic {copy} for the records of the other region: add it to more.topics")
         }
         _ if setup.find_topic(&format!("east.{name}")).is_some() => {
-            format!("east.{name} is the name of the copy in west, so no topic here may have it")
+            format!("east.{name} is the name of the remote topic in west, so no topic here may have it")
         }
         (Some(topic), Some(other)) if setup.topics[topic].partitions != setup.topics[other].partitions => {
             format!("{copy} needs as many partitions as {name}")

@@ -21,7 +21,7 @@ fn contradicting_settings_are_reported_by_name() {
     let copies = message(|setup| setup.brokers = 1);
     assert_eq!(
         copies,
-        "replication.factor is 3, but there is only 1 broker: each copy needs its own"
+        "replication.factor is 3, but there is only 1 broker: each replica needs its own"
     );
     let roles = message(|setup| {
         (setup.controllers, setup.combined) = (3, true);

@@ -198,7 +198,7 @@ impl World {
             Command::FailurePercent(percent) => return self.downstreams[group].set_failure_percent(*percent),
             Command::Downstream { down } => return self.downstreams[group].set_down(*down),
             Command::Redrive(_) if !self.setup.groups[group].application.has_dead_letters() => {
-                return self.had_no_effect(command, "the group has no dead-letter topic: see failure.policy");
+                return self.had_no_effect(command, "the group has no DLQ: see failure.policy");
             }
             Command::Redrive(only) => return self.redrive(group, *only, cause),
             Command::FallBehind { partition, broker } => {

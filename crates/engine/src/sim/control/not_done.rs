@@ -116,7 +116,7 @@ fn why_refused(command: &Command, error: ErrorCode) -> &'static str {
         (E::PreferredLeaderNotAvailable, _) => "no preferred leader is alive and in sync",
         (E::EligibleLeadersNotAvailable, _) => "no replica of a partition without a leader is alive",
         (E::InvalidPartitions, _) => "the topic has as many partitions already: they can only become more",
-        (E::InvalidReplicationFactor, _) => "there are fewer brokers than copies",
+        (E::InvalidReplicationFactor, _) => "there are fewer brokers than replicas",
         (E::InvalidReplicaAssignment, Command::FallBehind { .. }) => {
             "that broker is no running follower of the partition"
         }

@@ -422,12 +422,12 @@ commands! {
             file "elect:preferred" "elect:preferred"
                 "runs `kafka-leader-election` for all partitions of the topic, `preferred` or `unclean`"
             button "Elect the preferred leaders"
-                "For all partitions: the first copy in the assignment, if it is in sync."
+                "For all partitions: the first replica in the assignment, if it is in sync."
             trace "elect preferred leaders" page "asked for the preferred leaders" mark "elect preferred leaders"
         | { unclean: true } []
             file "elect:unclean"
             button "Run an unclean election"
-                "A partition without a leader gets any live copy. Records it lacks are lost."
+                "A partition without a leader gets any live replica. Records it lacks are lost."
             trace "elect leaders uncleanly" page "asked for an unclean election" mark "unclean election";
 
     /// Adds partitions until the topic has this many (`kafka-topics --alter --partitions`).
@@ -472,7 +472,7 @@ commands! {
     48 FallBehind { partition: u16, broker: BrokerId } for Topic
         | { partition, broker } [partition, broker]
             file "fall-behind:{partition}:{broker}" "fall-behind:0:b3"
-                "makes this follower stop copying partition 0 and leave its ISR, until it restarts or `catch-up`"
+                "makes this follower stop replicating partition 0 and leave its ISR, until it restarts or `catch-up`"
             limit partition 0..=LAST_PARTITION, "fall-behind must name a partition of {}, not {}"
             trace "let {broker} fall behind in partition {partition}"
             page "let {broker} fall behind in P{partition}"
@@ -517,7 +517,7 @@ commands! {
     /// Lets all followers copy again that [`Command::FallBehind`] has stopped.
     49 CatchUp
         | {} []
-            file "catch-up" "catch-up" "lets all followers copy again that have fallen behind with `fall-behind`"
+            file "catch-up" "catch-up" "lets all followers replicate again that have fallen behind with `fall-behind`"
             trace "let the followers catch up" page "let the followers catch up" mark "followers catch up";
 
     /// Makes the controller forget a broker that will not come back (`kafka-cluster unregister`).
@@ -588,7 +588,7 @@ commands! {
             file "redrive:all" "redrive:all"
                 "sends the dead letters back to the topic; `redrive:1:17` only the one at offset 17 of partition 1 of \
                 the dead-letter topic"
-            trace "redrive all dead letters" page "sent back all dead letters" mark "dead letters sent back"
+            trace "redrive the DLQ" page "sent back all dead letters" mark "dead letters sent back"
         | (Some((partition, offset))) [partition, offset]
             file "redrive:{partition}:{offset}"
             trace "redrive dead letter {partition}:{offset}"
@@ -757,11 +757,11 @@ commands! {
 
     /// Sets which records cannot be processed.
     18 Poison(rules: Vec<Poison> => u32) for Group
-        | (0) [] trace "no poison" page "fixed all poison records" mark "poison records fixed"
+        | (0) [] trace "no poison" page "fixed all poison pills" mark "poison pills fixed"
         | (rules) [rules]
             trace "{rules} rules for poison"
             page "made some records impossible to process: {rules} rules"
-            mark "poison records";
+            mark "poison pills";
 
     /// Sets the percentage of processing attempts that fail.
     19 FailurePercent(percent: u8) for Group
@@ -948,7 +948,7 @@ commands! {
         | { call: AdminCall::CreateAcl, resource, value } [resource, value]
             file "add-acl:{resource}:{value}"
                 "add-acl:alice:operation=Read,topic=orders"
-                "gives a user a right on a `topic`, a `group`, a `transactional-id` or the `cluster`; further fields \
+                "gives a user an ACL on a `topic`, a `group`, a `transactional-id` or the `cluster`; further fields \
                 are `prefixed`, `deny` and `host`"
         | { call: AdminCall::CreateAcl, resource, .. } [resource]
             trace "add an ACL of {resource}"

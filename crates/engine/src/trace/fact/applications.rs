@@ -24,7 +24,7 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
     } =>
         trace match to {
             Destination::Main | Destination::Output(_) => "redrives {partition}@{offset} {subject}#{sequence} to the topic",
-            Destination::DeadLetters => "sends {partition}@{offset} {subject}#{sequence} to the dead letters: \
+            Destination::DeadLetters => "sends {partition}@{offset} {subject}#{sequence} to the DLQ: \
                                          {exception}",
             Destination::Tier(_) => "sends {partition}@{offset} {subject}#{sequence} to retry {to}, due at \
                                      {due_us:s}: {exception}",
@@ -32,11 +32,11 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
         page match to {
             Destination::Main | Destination::Output(_) => "sent record {sequence} about {subject} ({partition}, offset {offset}) back to the topic, on request",
             Destination::DeadLetters => "sent record {sequence} about {subject} ({partition}, offset {offset}) to the \
-                                         dead letters after its last attempt: {why}",
+                                         DLQ after its last attempt: {why}",
             Destination::Tier(_) => "sent record {sequence} about {subject} ({partition}, offset {offset}) to a retry \
                                      topic: {why}",
         },
-        event "record sent on" "an application sends a record to a retry or dead-letter topic",
+        event "record sent on" "an application sends a record to a retry topic or a DLQ",
     /// Consumer: a record that the application sent on is stored, in `partition` at `offset`.
     85 RecordStoredOn { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
         trace "stored {partition}@{offset} {subject}#{sequence}",
@@ -50,7 +50,7 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
     } =>
         trace match to {
             Destination::Main | Destination::Output(_) => "cannot redrive {partition}@{offset} {subject}#{sequence}: {error}",
-            Destination::DeadLetters => "cannot send {partition}@{offset} {subject}#{sequence} to the dead letters: \
+            Destination::DeadLetters => "cannot send {partition}@{offset} {subject}#{sequence} to the DLQ: \
                                          {error}",
             Destination::Tier(_) => "cannot send {partition}@{offset} {subject}#{sequence} to retry {to}: {error}",
         },
@@ -62,7 +62,7 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
                                      may not commit offset {offset} of {partition}",
         },
         settings &["retry.producer", "retry.max.message.bytes", "dead.letter.max.message.bytes"],
-        event "copy failed" "an application cannot write a record to a retry or dead-letter topic",
+        event "copy failed" "an application cannot write a record to a retry topic or a DLQ",
     /// Consumer: after a failure, the application reads the rest of its poll again, from `offset` on (`seek()`).
     224 SoughtBack { partition: PartitionId, offset: Offset } =>
         trace "seeks back to {partition}@{offset}",
@@ -81,7 +81,7 @@ macro_rules! applications { ([$next:ident $($later:ident)*] $($before:tt)*) => {
     /// Consumer: the application took a dead letter from its topic.
     88 DeadLetterTaken { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>
         trace "has dead letter {partition}@{offset} {subject}#{sequence}",
-        page "took record {sequence} about {subject} from the dead letters ({partition}, offset {offset})",
+        page "took record {sequence} about {subject} from the DLQ ({partition}, offset {offset})",
         event "dead letter taken" "a person takes a dead letter from its topic",
     /// Consumer: a record crashed its process.
     89 ApplicationCrashed { partition: PartitionId, offset: Offset, subject: KeyId, sequence: u32 } =>

@@ -8,7 +8,7 @@ macro_rules! groups { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         mark Rebalance "rebalance" if state == GroupStateName::PreparingRebalance,
         mark Stable "group of {members} stable" if state == GroupStateName::Stable,
         mark Trouble "group deleted" if state == GroupStateName::Dead,
-        event "rebalance" "a group begins to share its partitions out again" if state == GroupStateName::PreparingRebalance,
+        event "rebalance" "a group begins to reassign its partitions" if state == GroupStateName::PreparingRebalance,
         event "group stable" "a rebalance is over" if state == GroupStateName::Stable,
     /// Coordinator: raised the epoch of a consumer group (KIP-848).
     74 GroupEpochBumped { group: Option<KeyId>, epoch: u32, why: EpochWhy } is MILESTONE | OF_GROUP =>

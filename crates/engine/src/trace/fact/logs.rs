@@ -26,7 +26,7 @@ macro_rules! logs { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next! 
     /// Broker as follower: the leader no longer has the next record that this replica needs.
     114 LogRestarted { partition: PartitionId, from: Offset, to: Offset } is MILESTONE =>
         trace "dropped {partition}, which ended at {from}; starts at {to}",
-        page "dropped its copy of {partition}, which ended at {from}: the leader's log starts only at {to}",
+        page "dropped its replica of {partition}, which ended at {from}: the leader's log starts only at {to}",
         settings &["retention.ms", "retention.bytes"],
     /// Broker as leader: it copied a closed segment to the remote store.
     236 SegmentCopied { partition: PartitionId, first: Offset, last: Offset } =>

@@ -52,7 +52,7 @@ macro_rules! processes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $n
         trace "lost {records} of {partition} that were not on the disk: ends at {to}",
         page "lost {records} of {partition} that were not on the disk yet: its log now ends at {to}",
         settings &["flush.messages", "flush.ms"],
-        event "unflushed records lost" "a power cut takes records of a copy that were only in memory",
+        event "unflushed records lost" "a power cut takes records of a replica that were only in memory",
     /// Broker: is shutting down, and asks the controller to move its leaderships away.
     11 ControlledShutdownStarted is MILESTONE =>
         trace "asks for a controlled shutdown",

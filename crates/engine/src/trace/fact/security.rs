@@ -10,14 +10,14 @@ macro_rules! security { ([$next:ident $($later:ident)*] $($before:tt)*) => { $ne
     /// Broker: the user of a client lacks a right for its request.
     249 Denied { client: NodeId, right: Right } =>
         trace "denies {client}: {user} has no {operation} on {resource_type} {resource}",
-        page "refused {client}: the user {user} has no right to {operation} the {resource_type} {resource}",
-        event "denied" "a broker refuses a request, because its user lacks a right",
-    /// Client: its application gets an exception, because its user lacks a right. `right` is the one to grant.
+        page "refused {client}: the user {user} is not authorized to {operation} the {resource_type} {resource}",
+        event "denied" "a broker refuses a request, because no ACL authorizes its user",
+    /// Client: its application gets an exception, because no ACL authorizes its user. `right` is the one to grant.
     /// With `fails_send`, `send()` has not taken a record. A failed batch has a `RecordsFailed`, too.
     251 NotAuthorized { error: ErrorCode, right: Right, fails_send: bool } =>
         trace "throws {error}: {user} has no {operation} on {resource_type} {resource}",
-        page "got the error {error}: the user {user} has no right to {operation} the {resource_type} {resource}",
-        event "not authorized" "an application gets an exception, because its user lacks a right",
+        page "got the error {error}: the user {user} is not authorized to {operation} the {resource_type} {resource}",
+        event "not authorized" "an application gets an exception, because no ACL authorizes its user",
     /// Controller: an ACL is added or removed.
     250 AclChanged { right: Right, is_deny: bool, is_added: bool } is MILESTONE =>
         trace match (is_added, is_deny) {
@@ -27,9 +27,9 @@ macro_rules! security { ([$next:ident $($later:ident)*] $($before:tt)*) => { $ne
             (false, true) => "removes ACL: {user} must not {operation} {resource_type} {resource}",
         },
         page match (is_added, is_deny) {
-            (true, false) => "gave {user} the right to {operation} the {resource_type} {resource}",
+            (true, false) => "authorized {user} to {operation} the {resource_type} {resource}",
             (true, true) => "forbade {user} to {operation} the {resource_type} {resource}",
-            (false, false) => "took from {user} the right to {operation} the {resource_type} {resource}",
+            (false, false) => "took from {user} the ACL to {operation} the {resource_type} {resource}",
             (false, true) => "no longer forbids {user} to {operation} the {resource_type} {resource}",
         },
         event "acl added" "the controller adds an ACL" if is_added,

@@ -39,12 +39,12 @@ macro_rules! writes { ([$next:ident $($later:ident)*] $($before:tt)*) => { $next
         trace if as_leader {
             "append {partition}@{base_offset} {records}"
         } else {
-            "copy {partition}@{base_offset} {records}"
+            "replicate {partition}@{base_offset} {records}"
         },
         page if as_leader {
             "appended {records} to {partition} at offset {base_offset}, as its leader"
         } else {
-            "copied {records} of {partition} from its leader, at offset {base_offset}"
+            "replicated {records} of {partition} from its leader, at offset {base_offset}"
         },
         event "record stored" "the leader appends records to its log" if as_leader,
         event "record copied" "a follower appends records to its log",

@@ -36,10 +36,10 @@ impl RecordFate {
     const fn row(self) -> (&'static str, &'static str) {
         match self {
             Self::Refused => ("refused", "send() reported an error"),
-            Self::InDeadLetters => ("in the dead letters", "given up, and not sent back"),
+            Self::InDeadLetters => ("in the DLQ", "given up, and not sent back"),
             Self::Lost => ("acknowledged and lost", "not in the leader’s log"),
-            Self::StoredTwice => ("stored twice", "more than once in the log"),
-            Self::ProcessedTwice => ("processed twice", "more often than needed"),
+            Self::StoredTwice => ("stored twice", "duplicates in the log"),
+            Self::ProcessedTwice => ("processed twice", "duplicates for the consumer"),
         }
     }
 }
@@ -72,8 +72,8 @@ impl Repeat {
     const fn row(self) -> (&'static str, &'static str) {
         match self {
             Self::Retry => (RecordFate::StoredTwice.words(), "a retry after an error or no answer"),
-            Self::SameTimestamp => ("equal, same timestamp", "maybe a repeat, but no retry was seen"),
-            Self::NewTimestamp => ("equal, new timestamp", "maybe a repeat: same key, value and headers"),
+            Self::SameTimestamp => ("equal, same timestamp", "maybe a duplicate, but no retry was seen"),
+            Self::NewTimestamp => ("equal, new timestamp", "maybe a duplicate: same key, value and headers"),
         }
     }
 }

@@ -27,7 +27,7 @@ config! {
         /// Number of partitions of __transaction_state. Their leaders share the coordination of the transactions.
         #[setting(1650, transaction.state.log.num.partitions, Transactions, number(1, 1_000))]
         pub partitions: u16 = 50,
-        /// Number of copies of __transaction_state. With fewer brokers than this, Kafka cannot create it, and no
+        /// Number of replicas of __transaction_state. With fewer brokers than this, Kafka cannot create it, and no
         /// transaction begins.
         #[setting(1660, transaction.state.log.replication.factor, Transactions, number(1, Limits::MAX_BROKERS as u64))]
         pub replication_factor: u8 = 3,

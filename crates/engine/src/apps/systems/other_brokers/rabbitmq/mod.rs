@@ -83,7 +83,7 @@ impl<T: Copy> RabbitMqQueue<T> {
         }
     }
 
-    /// A rejection with `requeue=false`: the message is a dead letter at once.
+    /// A rejection with `requeue=false`: the message goes to the DLQ at once.
     pub fn discard(&mut self, consumer: usize, tag: DeliveryTag) {
         if let Some(message) = self.settle(consumer, tag) {
             self.dead_letter(&message, "rejected");
