@@ -51,7 +51,7 @@ pub fn Failures(SectionProps { report, on_leave }: &SectionProps) -> Html {
     let inside = html! {
         <>
             if !rows.is_empty() {
-                { note("Each figure is a number of partitions, counted from the copies that are in sync now. Play \
+                { note("Each figure is a number of partitions, counted from the replicas that are in sync now. Play \
                         shows the topic that is hit hardest.") }
                 { scrolling("Partitions", html! { <DataTable {head} {rows} test_id="cluster-failures" /> }) }
             }

@@ -30,12 +30,12 @@ pub fn Lag(props: &LagProps) -> Html {
         let advice = props.advice.iter().find(|advice| advice.diagnosis == *diagnosis);
         let cures = match (advice, diagnosis.group.clone()) {
             (Some(advice), _) => cures(advice, on_leave),
-            _ if played.contains(&diagnosis) => note("Playing its cures…"),
+            _ if played.contains(&diagnosis) => note("Playing its fixes…"),
             (None, Some(group)) => {
                 let choose = dispatch.reduce_mut_callback(move |store| {
                     store.change(|session| session.choices.group = Some(group.clone()));
                 });
-                html! { <p>{ button("quiet", "").on(choose).text("Play its cures") }</p> }
+                html! { <p>{ button("quiet", "").on(choose).text("Play its fixes") }</p> }
             }
             (None, None) => Html::default(),
         };

@@ -67,7 +67,7 @@ fn broker(broker: &BrokerCopies, per_square: usize) -> Html {
     let state = [(broker.is_down, "down"), (broker.is_controller, "controller")];
     let state: Vec<&str> = state.into_iter().filter_map(|(is, word)| is.then_some(word)).collect();
     let label = format!(
-        "Broker {} {}. Its copies: {}",
+        "Broker {} {}. Its replicas: {}",
         broker.id,
         state.join(", "),
         kinds.join(", ")
@@ -91,8 +91,8 @@ fn legend(brokers: &[BrokerCopies], per_square: usize) -> Html {
         .filter(is_shown)
         .map(|place| BrokerCopies::KINDS[place]);
     let scale = match per_square {
-        1 => "A square is one copy:".to_owned(),
-        _ => format!("A square is up to {} copies:", grouped(per_square as u64)),
+        1 => "A square is one replica:".to_owned(),
+        _ => format!("A square is up to {} replicas:", grouped(per_square as u64)),
     };
     html! {
         <p class="form-note cluster-legend">

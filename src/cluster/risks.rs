@@ -38,7 +38,7 @@ pub fn Risks(props: &RisksProps) -> Html {
         })
     };
     let status = if waits_for_cures {
-        "Playing the cures of the lag first…".to_owned()
+        "Playing the fixes for the lag first…".to_owned()
     } else if done < all {
         format!("Playing risk {} of {all}…", done + 1)
     } else {
@@ -54,7 +54,7 @@ pub fn Risks(props: &RisksProps) -> Html {
                 <progress aria-label="Runs" max={all_runs.to_string()} value={played_runs.to_string()} />
             }
             if all > 0 {
-                { note(format!("Each risk is played {RUNS} times as it is, and {RUNS} times with its cure.")) }
+                { note(format!("Each risk is played {RUNS} times as it is, and {RUNS} times with its fix.")) }
                 <ul role="list" class="cluster-warnings">{ for (0..all).map(card) }</ul>
             }
             <div class="stack-row cluster-foot">
@@ -120,7 +120,7 @@ fn RiskCard(
                 }
             </div>
             { for risk.cautions(&report.state).into_iter().map(warning) }
-            <Folded summary={format!("The cure: {}", risk.cure_in_words())} inside={cure} />
+            <Folded summary={format!("The fix: {}", risk.cure_in_words())} inside={cure} />
         </li>
     }
 }

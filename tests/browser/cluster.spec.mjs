@@ -58,7 +58,7 @@ test("one paste says what is broken now, and what stops with each broker and zon
   await press(page, "Play: Broker 11 fails");
   await expect(dialog(page)).toContainText(/Broker 11 fails, scans\.dlq.*Partition \d+ is offline/s);
   await played(page);
-  await warning(page, "Only one copy").locator("summary").click();
+  await warning(page, "Only one replica").locator("summary").click();
   await expectAccessibleEverywhere(page);
 });
 
@@ -100,7 +100,7 @@ test("a hot partition gets its cures, and each opens as two runs", async ({ page
   await expectAccessibleEverywhere(page);
   await page.getByRole("link", { name: "Watch both runs" }).first().click();
   await arrive(page);
-  await expect(page.getByText("The right run has the cure: a salt")).toBeVisible();
+  await expect(page.getByText("The right run has the fix: a salt")).toBeVisible();
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 

@@ -19,7 +19,7 @@ test("the calculator starts with the run, follows each input, and closes with Es
     "Records/s": "200",
     "Record size": "500",
     Retention: "2",
-    Copies: "3",
+    "Replication factor": "3",
     "Consumer groups": "1",
     "Time per record": "10",
   };
@@ -32,20 +32,22 @@ test("the calculator starts with the run, follows each input, and closes with Es
   await expect(dialog).toContainText("800/s × 10 ms");
 
   const decisive = dialog.getByRole("listitem").filter({ hasText: "sets the number" });
-  await expect(decisive).toContainText("Copies");
+  await expect(decisive).toContainText("Replicas");
   await dialog.getByLabel("Disk space, TB").fill("0.05");
   await expect(decisive).toContainText("Disk space");
   await expect(id(page, "sizing-Brokers")).toHaveText("5");
 
-  await dialog.getByLabel("Copies").fill("2.5");
-  await expect(dialog.getByLabel("Copies")).toHaveAccessibleDescription("Enter a whole number from 1 to 12.");
+  await dialog.getByLabel("Replication factor").fill("2.5");
+  await expect(dialog.getByLabel("Replication factor")).toHaveAccessibleDescription(
+    "Enter a whole number from 1 to 12.",
+  );
   await expect(dialog.getByRole("link", { name: "Play it" })).toBeHidden();
   await expect(id(page, "sizing-Brokers")).toHaveText("5");
-  await dialog.getByLabel("Copies").fill("3");
-  await expect(dialog.getByLabel("Copies")).toHaveAttribute("aria-invalid", "false");
+  await dialog.getByLabel("Replication factor").fill("3");
+  await expect(dialog.getByLabel("Replication factor")).toHaveAttribute("aria-invalid", "false");
 
   await dialog.getByRole("button", { name: "On a whiteboard" }).click();
-  await expect(dialog).toContainText("On average we write about 200 kB/s.");
+  await expect(dialog).toContainText("The average throughput is about 200 kB/s.");
   await page.keyboard.press("Escape");
   await expect(dialog).toHaveCount(0);
   await expect(id(page, "more")).toBeFocused();

@@ -158,7 +158,7 @@ impl Proof {
                 .iter()
                 .any(|partition| partition.isr.len() < partition.replicas.len())
             {
-                return Err("The copies of a run did not catch up before its trouble.".to_owned());
+                return Err("The replicas of a run did not catch up before its trouble.".to_owned());
             }
             let during_cure = left[1].partitions.iter().zip(&right[1].partitions);
             let cure_stops = during_cure
@@ -173,14 +173,14 @@ impl Proof {
         let (standing, meaning) = match harmed_with_cure {
             _ if harmed == 0 => (Standing::NotConfirmed, " The runs do not confirm this risk."),
             0 => (Standing::Cured, ""),
-            _ => (Standing::NotCured, " So the cure is not enough."),
+            _ => (Standing::NotCured, " So the fix is not enough."),
         };
         let harm = self.rule.harm.words;
         Ok(Verdict {
             standing,
             harmed,
             harmed_with_cure,
-            text: format!("{harmed} of {RUNS} runs {harm}. With the cure: {harmed_with_cure} of {RUNS}.{meaning}"),
+            text: format!("{harmed} of {RUNS} runs {harm}. With the fix: {harmed_with_cure} of {RUNS}.{meaning}"),
             link: shown.map(|pair| pair.link(self.rule)).transpose()?,
         })
     }
@@ -326,7 +326,7 @@ impl Pair {
             _ => "a sound topic on three brokers".to_owned(),
         };
         let task = format!(
-            "{} The left run has your setting, and it {}. The right run has the cure: {}. Both have {played}. This is \
+            "{} The left run has your setting, and it {}. The right run has the fix: {}. Both have {played}. This is \
              their end. Drag the timeline back to watch them.",
             rule.story,
             rule.harm.words,

@@ -9,9 +9,9 @@ pub(crate) fn count(number: usize, one: &str) -> String {
     counted(number as u64, one)
 }
 
-/// `1 copy`, `3 copies`
+/// `1 replica`, `3 replicas`
 pub(crate) fn copies(number: usize) -> String {
-    format!("{number} {}", for_count(number, "copy", "copies"))
+    format!("{number} {}", for_count(number, "replica", "replicas"))
 }
 
 /// `a, b and c`. After eight things it says how many more there are.

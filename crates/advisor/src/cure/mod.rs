@@ -204,7 +204,7 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
         } else {
             count(known + added, "broker")
         };
-        cautions.push(format!("The cure needs {needed}. The paste shows only {known}."));
+        cautions.push(format!("The fix needs {needed}. The paste shows only {known}."));
     }
     // The cures of several clients name the same partitions.
     let together = |list: fn(&Cure) -> &PartitionList| {
@@ -223,16 +223,16 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
         let is_above = |topic: &TopicState| topic.minimum() > topic.fewest_copies();
         let is_never_enough = state.version == Some(KafkaVersion::Before37) && state.topics.iter().any(is_above);
         cautions.push(format!(
-            "Do not change the setting now. {} {} too few copies in sync, and would refuse writes with acks=all at \
+            "Do not change the setting now. {} {} too few replicas in sync, and would refuse writes with acks=all at \
              once ({named}). {} first{}.",
             count(partitions, "partition"),
             for_count(partitions, "has", "have"),
             match state.brokers.down.as_slice() {
-                [] => "Let the copies catch up".to_owned(),
-                down => format!("Start {}, and let the copies catch up", words::brokers(down)),
+                [] => "Let the replicas catch up".to_owned(),
+                down => format!("Start {}, and let the replicas catch up", words::brokers(down)),
             },
             if is_never_enough {
-                ", and cure the topics whose minimum is above their copies"
+                ", and fix the topics whose minimum is above their replication factor"
             } else {
                 ""
             },
@@ -240,15 +240,15 @@ pub(crate) fn cautions(cures: &[&Cure], state: &ClusterState) -> Vec<String> {
     }
     if let Some((partitions, named)) = together(|cure| &cure.would_stay_offline) {
         cautions.push(format!(
-            "Do not change the minimum while a partition is offline. The controller would forget which copies may \
+            "Do not change the minimum while a partition is offline. The controller would forget which replicas may \
              lead, and {} would stay offline until an unclean election ({named}).",
             count(partitions, "partition"),
         ));
     }
     if let Some((partitions, named)) = together(|cure| &cure.stopped_by_restart) {
         cautions.push(format!(
-            "The brokers must restart for this. That stops writes in {}, because each copy is needed there ({named}). \
-             Cure these topics first.",
+            "The brokers must restart for this. That stops writes in {}, because each replica is needed there \
+             ({named}). Fix these topics first.",
             count(partitions, "partition"),
         ));
     }

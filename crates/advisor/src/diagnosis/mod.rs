@@ -140,7 +140,7 @@ impl Diagnosis {
     pub fn lesson(&self) -> Option<(&'static str, &'static str)> {
         match self.cause {
             Cause::HotPartition => Some(("A hot key, and its salt", "v1;scenario=celebrity-ad")),
-            Cause::StuckPartition => Some(("The poison record", "v1;scenario=poison-record")),
+            Cause::StuckPartition => Some(("The poison pill", "v1;scenario=poison-record")),
             _ => None,
         }
     }

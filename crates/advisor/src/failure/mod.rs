@@ -65,7 +65,7 @@ pub const FAILURE_COLUMNS: [FailureColumn; 5] = [
     FailureColumn { name: "Lose records", field: "lose_records", is_harm: true, cell: |row| &row.unclean },
     FailureColumn { name: "Offline", field: "offline", is_harm: true, cell: |row| &row.offline },
     FailureColumn { name: "Refuse acks=all", field: "refuse_acks_all", is_harm: true, cell: |row| &row.refusing },
-    FailureColumn { name: "Only copy", field: "only_copy", is_harm: true, cell: |row| &row.only_copy },
+    FailureColumn { name: "Only replica", field: "only_copy", is_harm: true, cell: |row| &row.only_copy },
     FailureColumn { name: "Change leader", field: "change_leader", is_harm: false, cell: |row| &row.new_leader },
 ];
 
@@ -208,7 +208,7 @@ fn notes(rows: &[FailureRow], state: &ClusterState, are_zones_guessed: bool) -> 
         notes.push(why.to_owned());
     }
     if rows.iter().any(|row| !row.only_copy.is_empty()) {
-        notes.push("An only copy is lost for good with its disk.".to_owned());
+        notes.push("An only replica is lost for good with its disk.".to_owned());
     }
     if state.placed_topics().any(|topic| topic.min_isr.is_none()) {
         notes.push(

@@ -185,7 +185,7 @@ fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
     change.extend((!down.is_empty()).then(|| text(format!("Start {} again.", words::brokers(down)))));
     if is_moving {
         change.extend([
-            text("A reassignment is under way. This cure fits the replicas that it leaves, so wait for its end:"),
+            text("A reassignment is under way. This fix fits the replicas that it leaves, so wait for its end:"),
             shell(format!(
                 "until kafka-reassign-partitions.sh {SERVER} --list | grep 'No partition reassignments'; do sleep 5; \
                  done"
@@ -193,7 +193,7 @@ fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
         ]);
     } else if down.is_empty() {
         change.push(text(
-            "Find out why copies are out of sync. A restart of their broker makes them try again.",
+            "Find out why replicas are out of sync. A restart of their broker makes them try again.",
         ));
     }
     let wait = |option: &str| {
@@ -202,7 +202,7 @@ fn repair(report: &Report, topics: &[&TopicState]) -> Parts {
              --unavailable-partitions) && [ -z \"$unwell\" ]; do sleep 5; done"
         )
     };
-    change.push(text("Then wait until all copies are in sync:"));
+    change.push(text("Then wait until all replicas are in sync:"));
     change.push(match topics {
         [] => shell(wait("")),
         _ => for_each(topics, |name| wait(&format!(" --topic {name}"))),
@@ -245,7 +245,7 @@ fn reassignment(report: &Report, shared: &SharedStep, copies: usize, declared: P
         " The paste lacks some partitions, and so does this."
     };
     let cost = format!(
-        "This gives {} {copies} copies, in {}. The new ones need disk space, and are copied at {} MB/s.{partial}",
+        "This gives {} {copies} replicas, in {}. The new ones need disk space, and are copied at {} MB/s.{partial}",
         names(topics),
         words::count(shared.moves.iter().map(|moves| moves.len()).sum(), "partition"),
         THROTTLE / 1_000_000

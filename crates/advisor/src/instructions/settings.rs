@@ -136,8 +136,8 @@ fn of_topics(first: &Topic, shared: &SharedStep, (name, value): NewValue) -> Par
         None => with_tool(topics, (name, value), former),
     };
     if shared.has_copies_next() {
-        let why = "Lower the minimum first. A new copy counts for it at once, so writes would stop until that copy is \
-                   in sync.";
+        let why = "Lower the minimum first. A new replica counts for it at once, so writes would stop until that \
+                   replica is in sync.";
         parts.change.insert(0, text(why));
     }
     parts
@@ -160,7 +160,7 @@ pub(super) fn of_brokers(report: &Report, new: &[NewValue]) -> Parts {
         let dynamic = with_tool(&[], *new, Former::NotKnown);
         parts.change.push(text(format!(
             "A cluster that runs already can have a dynamic {}, which wins over the files. Set that, too. It counts \
-             at once for each topic without its own, so first make sure that all copies are in sync.",
+             at once for each topic without its own, so first make sure that all replicas are in sync.",
             new.0
         )));
         parts.change.extend(dynamic.change);

@@ -62,7 +62,7 @@ pub(super) fn findings(cluster: &Cluster, state: &ClusterState) -> Vec<(Health, 
                 (Health::Note, "may refuse to")
             };
             let text = format!(
-                "Kafka {cannot} create {}: it has {wanted} copies, and {}.",
+                "Kafka {cannot} create {}: it has {wanted} replicas, and {}.",
                 topic.name,
                 there_are(brokers)
             );
@@ -139,7 +139,7 @@ fn difference(cluster: &Cluster, topic: &TopicState) -> Option<String> {
             number(topic.partition_count),
         ),
         (
-            "copies",
+            "replicas",
             number(declared.replication_factor),
             number(topic.replication_factor),
         ),

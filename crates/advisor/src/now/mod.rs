@@ -202,23 +202,23 @@ impl Now {
             subject(&under_min)
         );
         self.say_of(Health::Broken, text, under_min);
-        let text = format!("{} under-replicated: a copy is not in sync.", subject(&under));
+        let text = format!("{} under-replicated: a replica is not in sync.", subject(&under));
         self.say_of(Health::Broken, text, under);
 
         let below = self.below_minimum_copies.clone();
         let fact = format!(
-            "In {}, min.insync.replicas is above the number of copies.",
+            "In {}, min.insync.replicas is above the number of replicas.",
             count(below.len(), "partition")
         );
         let (health, version) = match state.version {
             Some(KafkaVersion::Before37) => (Health::Broken, "Yours seem to be that old."),
             Some(KafkaVersion::Since37) => (
                 Health::Note,
-                "Yours are newer: they take writes while all copies are in sync.",
+                "Yours are newer: they take writes while all replicas are in sync.",
             ),
             None => (
                 Health::Note,
-                "Newer ones need all copies instead. The paste does not show your version.",
+                "Newer ones need all replicas instead. The paste does not show your version.",
             ),
         };
         let text = format!("{fact} Brokers before Kafka 3.7 refuse every write with acks=all there. {version}");
@@ -236,12 +236,12 @@ impl Now {
         if shown == 0 && !state.topics.is_empty() && self.offline.is_empty() {
             self.say(
                 Health::Note,
-                "The paste does not say which copies are in sync now.".to_owned(),
+                "The paste does not say which replicas are in sync now.".to_owned(),
             );
         } else if shown > 0 && !self.is_unwell() {
             let have = for_count(shown, "has", "have");
             let text = format!(
-                "Nothing is broken. {} {have} a leader, and no copy has fallen behind.",
+                "Nothing is broken. {} {have} a leader, and no replica has fallen behind.",
                 count(shown, "partition")
             );
             self.say(Health::Well, text);

@@ -221,7 +221,7 @@ impl Ends<'_> {
         if unwell > 0 && restarted == 0 {
             let partitions = count(unwell as usize, "partition");
             return vec![format!(
-                "A careful restart does not begin, because a copy is out of sync in {partitions}."
+                "A careful restart does not begin, because a replica is out of sync in {partitions}."
             )];
         }
         let done = format!(

@@ -152,7 +152,7 @@ fn failures(setup: &Setup, group: usize, values: &Values) -> Vec<String> {
         let redrive = values
             .changed(Setting::REDRIVE_TO)
             .map(|_| setup.topic_for(group, application.redrives_to()));
-        duties.extend(redrive.map(|topic| format!("Send dead letters back to {topic}.")));
+        duties.extend(redrive.map(|topic| format!("Redrive the DLQ to {topic}.")));
     } else if application.tiers() > 0 || application.policy.blocks_consumer() {
         duties.push("After the last attempt, skip the record.".to_owned());
     }

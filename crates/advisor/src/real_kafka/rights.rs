@@ -10,9 +10,9 @@ use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 pub(super) fn script(setup: &Setup) -> DesignFile {
     let mut lines = Lines::new(
         "#!/bin/sh\n",
-        "Grants the least rights that this design needs.".to_owned(),
+        "Grants the ACLs that this design needs, and no more.".to_owned(),
     );
-    lines.comment("It is for a cluster with an authorizer and these users. Sign in as an administrator:");
+    lines.comment("It is for a cluster with an authorizer and these users. Authenticate as an administrator:");
     lines.comment("export BOOTSTRAP=\"kafka-1:9092 --command-config admin.properties\"");
     let mut said = String::new();
     for right in setup.rights_of_design() {
@@ -25,10 +25,10 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
     }
     (0..setup.groups.len()).for_each(|group| of_kafka_streams(&mut lines, setup, group));
     if setup.systems.has(System::Connect) || setup.systems.has_registry {
-        lines.paragraph("A real Connect or registry also needs rights for its group, and for its other topics.");
+        lines.paragraph("A real Connect or registry also needs ACLs for its group, and for its other topics.");
     }
     if setup.systems.has(System::Link) {
-        lines.paragraph("MirrorMaker needs rights in both regions. They are not here.");
+        lines.paragraph("MirrorMaker needs ACLs in both regions. They are not here.");
     }
     lines.into_file("grant-rights.sh".to_owned())
 }

@@ -162,7 +162,7 @@ fn sound_member() -> Remedy {
 
 fn dead_letter() -> Remedy {
     Remedy {
-        label: "a dead-letter topic for the failing record".to_owned(),
+        label: "a DLQ for the failing record".to_owned(),
         price: "The consumer changes. Later records overtake that record, and a person must look at it.",
         settings: vec![(Setting::RETRY_POISON, "off".to_owned())],
         ..Remedy::default()

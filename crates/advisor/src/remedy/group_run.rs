@@ -189,7 +189,7 @@ impl<'r> GroupRun<'r> {
         }
         let remedies = self.cures();
         if !remedies.is_empty() {
-            notes.push("The runs of the cures begin without a lag.".to_owned());
+            notes.push("The runs of the fixes begin without a lag.".to_owned());
         }
         let (mut present, weights) = self.script(&self.traffic, cases[0].1);
         self.traffic.fill_lag(&mut present, &weights);
@@ -313,7 +313,7 @@ pub(super) fn judge(as_it_is: Ends, cured: Ends, scale: f64) -> (Effect, String)
     if after <= CHANCE.max(before / 100.0) {
         (
             Effect::Helps,
-            format!("the lag stops growing. Without the cure it grows by {was} per second"),
+            format!("the lag stops growing. Without the fix it grows by {was} per second"),
         )
     } else if after < 0.8 * before {
         (

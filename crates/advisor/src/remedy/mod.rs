@@ -185,7 +185,7 @@ impl Remedies {
                 && group_run::keeps_up(as_it_is)
             {
                 summary.push(in_case(
-                    "the run keeps up without a cure. Its members share the load more evenly than yours, so look at \
+                    "the run keeps up without a fix. Its members share the load more evenly than yours, so look at \
                      partition.assignment.strategy.",
                 ));
                 continue;
@@ -198,7 +198,7 @@ impl Remedies {
                 };
                 let text = in_case(&format!("{}: {figures}.", effect.words()));
                 let task = self.task(&format!(
-                    "The left run is as it is. The right run has the cure: {}. {text} Press play, and compare them.",
+                    "The left run is as it is. The right run has the fix: {}. {text} Press play, and compare them.",
                     remedy.label
                 ));
                 let link = script.link(Some(&remedy.applied_to(script)), READY_MS * 1_000, &task)?;
@@ -206,7 +206,7 @@ impl Remedies {
                 helping.extend((effect == Effect::Helps).then_some(remedy.label.as_str()));
             }
             summary.push(in_case(&match helping.as_slice() {
-                [] => "none of these cures is enough by itself.".to_owned(),
+                [] => "none of these fixes is enough by itself.".to_owned(),
                 [only] => format!("this helps: {only}."),
                 _ => format!("each of these helps: {}.", helping.join("; ")),
             }));

@@ -31,10 +31,10 @@ impl Report {
         let sentences = [
             say(
                 !is_described,
-                "Where the copies are, and which are in sync. Paste kafka-topics --describe.",
+                "Where the replicas are, and which are in sync. Paste kafka-topics --describe.",
             ),
             topics(|topic| topic.origin == TopicOrigin::Described && !topic.knows_isr).map(|names| {
-                format!("Which copies of {names} are in sync. All are taken to be. Paste kafka-topics --describe.")
+                format!("Which replicas of {names} are in sync. All are taken to be. Paste kafka-topics --describe.")
             }),
             topics(|topic| {
                 !topic.is_whole() || (topic.origin == TopicOrigin::Described && topic.partition_count.is_none())
@@ -42,13 +42,14 @@ impl Report {
             .map(|names| {
                 format!("Further partitions of {names}, which the paste may lack. Paste a describe without a filter.")
             }),
-            topics(|topic| topic.replication_factor.is_none()).map(|names| format!("The number of copies of {names}.")),
+            topics(|topic| topic.replication_factor.is_none())
+                .map(|names| format!("The number of replicas of {names}.")),
             topics(|topic| topic.min_isr.is_none()).map(|names| {
                 format!("min.insync.replicas and unclean election of {names}. Paste kafka-topics --describe.")
             }),
             say(
                 is_described && !knows_offsets,
-                "The copies of __consumer_offsets. Describe all topics, without --exclude-internal.",
+                "The replicas of __consumer_offsets. Describe all topics, without --exclude-internal.",
             ),
             say(
                 state.brokers.quorum.is_none() && !self.table.rows.is_empty(),

@@ -29,7 +29,7 @@ pub(super) static RULES: [Rule; 3] = [
         remark: None,
     },
     Rule {
-        title: "Retries without a pause",
+        title: "Retries without backoff",
         story: "The database has just gone down.",
         harm: Harm::new(
             "used up three attempts in a moment",

@@ -98,7 +98,7 @@ pub(super) static RULES: [Rule; 5] = [
         remark: None,
     },
     Rule {
-        title: "The offsets topic has one copy",
+        title: "The offsets topic has one replica",
         story: "One of three brokers stops. Sometimes it is the one that coordinates the group.",
         harm: Harm::new(
             "stopped the commits of the whole group",

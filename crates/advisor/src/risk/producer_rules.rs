@@ -99,7 +99,7 @@ pub(super) static RULES: [Rule; 5] = [
         title: "Java and librdkafka hash keys differently",
         story: "Nothing fails. Both write the same keys.",
         harm: Harm::new(
-            "put the records of one key into two partitions, where they have no order",
+            "put the records of one key into two partitions, where they have no ordering",
             Sign::Above(Measure::KEYS_SPREAD, 0),
         ),
         check: Check::TwoHashes,

@@ -14,7 +14,7 @@ const DELETED: Harm = Harm::loss("deleted records before the group read them", M
 
 pub(super) static RULES: [Rule; 6] = [
     Rule {
-        title: "Only one copy",
+        title: "Only one replica",
         story: "A broker loses its disk.",
         harm: Harm::LOST,
         check: Check::Topic {
@@ -30,7 +30,7 @@ pub(super) static RULES: [Rule; 6] = [
         remark: None,
     },
     Rule {
-        title: "min.insync.replicas needs every copy",
+        title: "min.insync.replicas needs every replica",
         story: "One broker stops cleanly, as in each upgrade.",
         harm: Harm::STOPPED,
         check: Check::Topic {
@@ -64,7 +64,7 @@ pub(super) static RULES: [Rule; 6] = [
     },
     Rule {
         title: "Unclean leader election",
-        story: "A follower stops. The other copies take more records, and stop too. The follower comes back first.",
+        story: "A follower stops. The other replicas take more records, and stop too. The follower comes back first.",
         harm: Harm::LOST,
         check: Check::Topic {
             concerns: |topic, partition| topic.is_unclean && partition.copies() > 1,

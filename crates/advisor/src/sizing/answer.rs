@@ -85,7 +85,7 @@ impl ClusterSize {
             format!("One broker is not enough. The {} runs out first.", self.tightest.name())
         };
         if self.spare_brokers == 0 {
-            format!("{load} With one copy, a failed broker takes its partitions offline.")
+            format!("{load} With one replica, a failed broker takes its partitions offline.")
         } else if is_one_enough {
             format!("{load} You need {brokers} for failures, not for power.")
         } else {
@@ -139,7 +139,7 @@ impl ClusterSize {
         let bar = |resource: Option<BrokerResource>| {
             let need = resource.map_or(self.inputs.copies, |resource| self.brokers_for(resource));
             BrokerBar {
-                name: capitalised(resource.map_or("copies", BrokerResource::name)),
+                name: capitalised(resource.map_or("replicas", BrokerResource::name)),
                 value: match need {
                     ..=0.0 => "0".to_owned(),
                     ..0.01 => "< 0.01".to_owned(),

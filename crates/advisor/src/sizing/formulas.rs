@@ -96,19 +96,19 @@ impl ClusterSize {
             formula(
                 "Network in",
                 speed(load.network_in),
-                "peak writes × copies",
+                "peak writes × replicas",
                 format!("{peak} × {copies}"),
             ),
             formula(
                 "Network out",
                 speed(load.network_out),
-                "peak writes × (copies − 1 + groups)",
+                "peak writes × (replicas − 1 + groups)",
                 format!("{peak} × ({copies} − 1 + {})", four_digits_rounded(given.groups)),
             ),
             formula(
                 "Stored",
                 bytes_rounded(load.stored),
-                "writes × retention × copies",
+                "writes × retention × replicas",
                 format!(
                     "{writes} × {} × {} s × {copies}",
                     four_digits_rounded(given.retention_days),
@@ -148,7 +148,7 @@ impl ClusterSize {
             formula(
                 "Disk with tiered storage",
                 bytes_rounded(load.tiered_disk),
-                "writes × days on disk × copies ÷ (1 − free space)",
+                "writes × days on disk × replicas ÷ (1 − free space)",
                 format!(
                     "{} × {} ÷ (1 − {} %)",
                     bytes_of(given.local_days.min(given.retention_days)),
@@ -159,7 +159,7 @@ impl ClusterSize {
             formula(
                 "Remote store",
                 bytes_rounded(load.remote),
-                "writes × retention, in one copy",
+                "writes × retention, in one replica",
                 bytes_of(given.retention_days),
             ),
         ]
@@ -177,7 +177,7 @@ impl ClusterSize {
             formula(
                 "Brokers",
                 brokers.clone(),
-                format!("the largest need, rounded up{spare}; at least the copies"),
+                format!("the largest need, rounded up{spare}; at least the replicas"),
                 format!(
                     "max({} + {}, {})",
                     grouped(self.working_brokers),

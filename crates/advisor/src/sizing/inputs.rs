@@ -104,7 +104,7 @@ inputs! {
     rate: Load, "Records/s on average", whole(1.0, 1e9) = 1000.0, "";
     record_bytes: Load, "Record size, bytes", decimal(1.0, Limits::MAX_VALUE_BYTES as f64) = 1000.0, "";
     retention_days: Load, "Retention, days", decimal(0.0, 3650.0) = 7.0, "";
-    copies: Load, "Copies", whole(1.0, Limits::MAX_BROKERS as f64) = 3.0, "";
+    copies: Load, "Replication factor", whole(1.0, Limits::MAX_BROKERS as f64) = 3.0, "";
     groups: Load, "Consumer groups", whole(1.0, 1000.0) = 1.0, "";
     processing_ms: Load, "Time per record, ms", decimal(0.0, 3.6e6) = 0.0, "";
 

@@ -99,7 +99,7 @@ impl BrokerResource {
                 ),
             ),
             Self::Partitions => (
-                "partitions needed × copies ÷ partition limit",
+                "partitions needed × replicas ÷ partition limit",
                 format!(
                     "{} × {} ÷ {}",
                     four_digits_rounded(load.least_partitions(given)),

@@ -78,11 +78,11 @@ impl ClusterSize {
                     four_digits_rounded(given.rate),
                     bytes_rounded(given.record_bytes)
                 ),
-                format!("On average we write about {writes}."),
+                format!("The average throughput is about {writes}."),
             ),
             (
                 format!("{writes} × {} ≈ {peak}", four_digits_rounded(load.room)),
-                format!("I plan for a peak of {peak}."),
+                format!("I plan for a peak throughput of {peak}."),
             ),
             (
                 format!(
@@ -91,7 +91,7 @@ impl ClusterSize {
                     four_digits_rounded(copies - 1.0 + given.groups),
                     speed(load.network_out)
                 ),
-                "Each copy comes in once. Each follower and each group reads it all.".to_owned(),
+                "Each replica comes in once. Each follower and each group reads it all.".to_owned(),
             ),
             (
                 format!("{writes} × {day} s ≈ {daily}"),
@@ -109,7 +109,8 @@ impl ClusterSize {
                     bytes_rounded(load.disk)
                 ),
                 format!(
-                    "I multiply by the days and the copies, and keep {} % free. The disks cost {} a month.",
+                    "I multiply by the retention and the replication factor, and keep {} % free. The disks cost {} a \
+                     month.",
                     four_digits_rounded(given.free_disk_percent),
                     dollars_rounded(load.cost)
                 ),

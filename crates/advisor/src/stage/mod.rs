@@ -73,7 +73,7 @@ impl Stage {
         }
         if partitions.is_empty() {
             return Err(format!(
-                "No partition of {} can be played: each has more than {most_brokers} copies, or is offline although \
+                "No partition of {} can be played: each has more than {most_brokers} replicas, or is offline although \
                  its brokers run.",
                 topic.name.as_str()
             ));

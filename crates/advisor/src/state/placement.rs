@@ -136,7 +136,7 @@ impl<'c> Placer<'c> {
         let partitions = partitions.min(self.copies_left.min(MOST_COPIES) / copies).max(1);
         self.copies_left = self.copies_left.saturating_sub(partitions * copies);
         let placed = place(&mut self.random, partitions, copies, &self.usable);
-        let placed = placed.expect("invariant copies-fit: there is a broker for each copy, and none is fenced");
+        let placed = placed.expect("invariant copies-fit: there is a broker for each replica, and none is fenced");
         let is_down = |broker| self.brokers.is_down(broker);
         let partition = |(index, replicas)| {
             let partition = crate::cluster::Partition {

@@ -160,7 +160,7 @@ proptest! {
             let (left, right, title) = (&played[0], &played[1], risk.rule.title);
             for (left, right) in left[1].partitions.iter().zip(&right[1].partitions) {
                 prop_assert!(left.stopped_us > 0 || right.stopped_us == 0, "the cure of {} stops writes", title);
-                prop_assert_eq!(right.isr.len(), right.replicas.len(), "{}: a copy is not in sync", title);
+                prop_assert_eq!(right.isr.len(), right.replicas.len(), "{}: a replica is not in sync", title);
             }
             prop_assert!(!risk.rule.harm.is_done(&right[1], &right[2]), "{} is not cured", title);
         }

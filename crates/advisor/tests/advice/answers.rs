@@ -28,7 +28,7 @@ files! {
         ["Brokers before Kafka 3.7 refuse every write with acks=all"],
     only_copy_in_sync: "only-copy-in-sync.txt"
         ["Do not change the setting now", "loses records if unclean election is on"],
-    minimum_above_copies: "minimum-above-copies.txt" ["3 copies and min.insync.replicas=2"],
+    minimum_above_copies: "minimum-above-copies.txt" ["3 replicas and min.insync.replicas=2"],
     unequal_copies: "unequal-copies.txt" [],
     kcat_list: "kcat-list.txt" [],
     rpk_topic: "rpk-topic.txt" [],

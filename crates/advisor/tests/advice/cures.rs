@@ -6,7 +6,7 @@ use partitura_advisor::cure::Step;
 use partitura_advisor::proof::Standing;
 use partitura_engine::setup::Setting;
 
-const EVERY_COPY: &str = "min.insync.replicas needs every copy";
+const EVERY_COPY: &str = "min.insync.replicas needs every replica";
 const MINIMUM_OF_ONE: &str = "min.insync.replicas=1";
 
 /// The standing of a risk whose cure has lost some steps, or has them in another order.
@@ -55,7 +55,7 @@ fn a_higher_minimum_waits_for_the_copies() {
 fn a_minimum_above_the_copies_is_lowered_while_new_ones_catch_up() {
     let report = report(&[&describe("t", "min.insync.replicas=2", &["1", "2", "3"])]);
     assert_has(
-        &cure(&report, "Only one copy"),
+        &cure(&report, "Only one replica"),
         &[
             "--add-config min.insync.replicas=1",
             "--execute",
@@ -64,7 +64,10 @@ fn a_minimum_above_the_copies_is_lowered_while_new_ones_catch_up() {
         ],
     );
     let only_copies = |steps: &mut Vec<Step>| steps.retain(|step| matches!(step, Step::AddCopies { .. }));
-    assert_eq!(standing_with(report, "Only one copy", only_copies), Standing::NotCured);
+    assert_eq!(
+        standing_with(report, "Only one replica", only_copies),
+        Standing::NotCured
+    );
 }
 
 #[test]
@@ -120,7 +123,7 @@ fn the_undoing_knows_whether_a_topic_had_the_value_itself() {
 #[test]
 fn a_dead_broker_gets_no_copy() {
     let others = describe("u", "min.insync.replicas=2", &["1,2,3/1,3", "4,2,3/4,3"]);
-    let cure = cure(&report(&[&describe("t", "", &["1"]), &others]), "Only one copy");
+    let cure = cure(&report(&[&describe("t", "", &["1"]), &others]), "Only one replica");
     assert!(
         cure.contains(r#""replicas":[1,3,4]"#) && !cure.contains("Start broker"),
         "{cure}"
@@ -167,7 +170,7 @@ fn new_copies_go_to_other_zones_and_are_spread() {
 
 #[test]
 fn only_the_partitions_with_too_few_copies_move() {
-    let cure = cure(&report(&[&file("pastes/unequal-copies.txt")]), "Only one copy");
+    let cure = cure(&report(&[&file("pastes/unequal-copies.txt")]), "Only one replica");
     assert!(
         cure.contains(r#""partition":2"#) && !cure.contains(r#""partition":1"#),
         "{cure}"
@@ -179,10 +182,13 @@ fn a_reassignment_that_is_under_way_ends_first() {
     let moving = describe("t", "", &["2,1/1/Adding Replicas: 2\tRemoving Replicas: 1\tElr: "]);
     let report = report(&[&moving, &describe("u", "min.insync.replicas=2", &["1,2,3"])]);
     assert_has(
-        &cure(&report, "Only one copy"),
+        &cure(&report, "Only one replica"),
         &["under way", r#""replicas":[2,1,3]"#, "## Undo", r#""replicas":[2]"#],
     );
-    assert_eq!(prove(&report, risk(&report, "Only one copy")).standing, Standing::Cured);
+    assert_eq!(
+        prove(&report, risk(&report, "Only one replica")).standing,
+        Standing::Cured
+    );
 }
 
 #[test]

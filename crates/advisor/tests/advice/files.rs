@@ -4,7 +4,7 @@ use crate::{assert_has, cure, describe, file, prove, report};
 use partitura_advisor::Report;
 use partitura_advisor::proof::Standing;
 
-const ONE_COPY: &str = "Only one copy";
+const ONE_COPY: &str = "Only one replica";
 
 /// Each warning with its subjects. The runs must confirm it, and its cure.
 fn warnings(report: &Report) -> Vec<String> {
@@ -164,7 +164,10 @@ fn a_script_gives_its_topics() {
     );
     assert_eq!(
         warnings(&report),
-        ["Only one copy: health", "min.insync.replicas needs every copy: parcels"]
+        [
+            "Only one replica: health",
+            "min.insync.replicas needs every replica: parcels"
+        ]
     );
     assert_has(
         &cure(&report, ONE_COPY),

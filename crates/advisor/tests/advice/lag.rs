@@ -230,7 +230,7 @@ fn a_commit_that_stands_is_a_stuck_partition_and_not_a_hot_one() {
         let report = twice(&[("a", 5, 50, 50), ("b", first_lag, 50, 0), ("c", 5, 50, 50)]);
         assert_eq!(causes(&report), [Cause::StuckPartition]);
         assert_eq!(report.now.diagnoses[0].partitions, [1]);
-        assert_eq!(helping(&report), [["a dead-letter topic for the failing record"]]);
+        assert_eq!(helping(&report), [["a DLQ for the failing record"]]);
     }
     // Both readings are equal.
     assert_eq!(

@@ -60,7 +60,7 @@ fn a_topic_with_unequal_copies_keeps_its_minimum() {
     let report = report(&[&file("pastes/unequal-copies.txt")]);
     assert_has(
         &report.about_topics().next().unwrap(),
-        &["replication factor 3", "partition 2 has 1 copy"],
+        &["replication factor 3", "partition 2 has 1 replica"],
     );
     for broker in ["Broker 2", "Broker 3"] {
         assert_eq!(row(&report, broker)[2], 1);
@@ -123,7 +123,7 @@ fn a_declared_topic_with_more_copies_than_brokers_is_broken() {
     let strimzi = file("pastes/strimzi-alone.yaml").replace("replicas: 2 }", "replicas: 5 }");
     assert_has(
         &findings(&report(&[&strimzi])),
-        &["Kafka cannot create bakery.crumbs", "5 copies", "only 3 brokers"],
+        &["Kafka cannot create bakery.crumbs", "5 replicas", "only 3 brokers"],
     );
 }
 
@@ -190,7 +190,7 @@ fn the_internal_topics_of_a_declared_cluster_are_checked() {
     };
     assert_has(
         &with("KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3"),
-        &["__consumer_offsets gets 3 copies", "each restart"],
+        &["__consumer_offsets gets 3 replicas", "each restart"],
     );
     assert_has(
         &with("KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 5"),
@@ -198,7 +198,7 @@ fn the_internal_topics_of_a_declared_cluster_are_checked() {
     );
     assert_has(
         &with("KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR: 1"),
-        &["__transaction_state gets 1 copy", "Before Kafka 3.7"],
+        &["__transaction_state gets 1 replica", "Before Kafka 3.7"],
     );
 }
 
@@ -208,8 +208,8 @@ fn a_topic_that_a_person_creates_is_not_taken_to_have_one_copy() {
         let report = report(&[&file("pastes/compose-three.yml").replace("KAFKA_DEFAULT_REPLICATION_FACTOR: 3", line)]);
         report.risks.iter().map(|risk| risk.rule.title).collect::<Vec<_>>()
     };
-    assert!(titles("KAFKA_AUTO_CREATE_TOPICS_ENABLE: true").contains(&"Only one copy"));
-    assert!(!titles("KAFKA_AUTO_CREATE_TOPICS_ENABLE: false").contains(&"Only one copy"));
+    assert!(titles("KAFKA_AUTO_CREATE_TOPICS_ENABLE: true").contains(&"Only one replica"));
+    assert!(!titles("KAFKA_AUTO_CREATE_TOPICS_ENABLE: false").contains(&"Only one replica"));
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn a_describe_counts_before_a_file_in_either_order_and_the_difference_is_named()
         );
         assert_has(
             &findings(&report),
-            &["copies 1 instead of 3 and min.insync.replicas 2 instead of 1"],
+            &["replicas 1 instead of 3 and min.insync.replicas 2 instead of 1"],
         );
         assert!(crate::cure(&report, "min.insync.replicas=1").contains("KafkaTopic"));
     }
@@ -280,7 +280,7 @@ fn the_replication_factor_is_that_of_most_partitions() {
     let report = report(&[&describe("t", "", &["1", "1,2,3", "2,3,1"])]);
     assert_has(
         &report.about_topics().next().unwrap(),
-        &["replication factor 3", "partition 0 has 1 copy"],
+        &["replication factor 3", "partition 0 has 1 replica"],
     );
 }
 
@@ -314,7 +314,7 @@ fn terraform_has_the_defaults_of_its_variables_and_its_locals() {
                  = local.config\n}\n";
     assert_eq!(
         report(&[&format!("{values}{topic}")]).risks[0].rule.title,
-        "min.insync.replicas needs every copy"
+        "min.insync.replicas needs every replica"
     );
     assert!(report(&[topic]).risks.is_empty());
 }

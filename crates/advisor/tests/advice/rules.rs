@@ -19,8 +19,8 @@ macro_rules! rules {
 }
 
 rules! {
-    one_copy: "Only one copy", describe("t", "", &["1", "2"]), describe("t", "", &["1,2", "2,1"]);
-    every_copy: "min.insync.replicas needs every copy", describe("t", "min.insync.replicas=3", &["1,2,3"]), sound();
+    one_copy: "Only one replica", describe("t", "", &["1", "2"]), describe("t", "", &["1,2", "2,1"]);
+    every_copy: "min.insync.replicas needs every replica", describe("t", "min.insync.replicas=3", &["1,2,3"]), sound();
     minimum_of_one: "min.insync.replicas=1", describe("t", "", &["1,2,3"]), describe("t", "", &["1"]);
     unclean: "Unclean leader election",
         describe("t", "min.insync.replicas=2,unclean.leader.election.enable=true", &["1,2,3"]),
@@ -40,7 +40,7 @@ rules! {
         "session.timeout.ms=10000\nheartbeat.interval.ms=9000", "session.timeout.ms=6000\nheartbeat.interval.ms=3000";
     aborted: "Aborted records are read",
         format!("{PIPELINE};step/processing.guarantee=exactly_once_v2"), PIPELINE;
-    pause: "Retries without a pause",
+    pause: "Retries without backoff",
         format!("{PIPELINE};retry.delays.ms=1,1,21000"), format!("{PIPELINE};retry.delays.ms=1,100");
     long_waits: "Retries outlast max.poll.interval.ms",
         format!("{PIPELINE};failure.policy=in-place;max.poll.interval.ms=33000"),
@@ -58,7 +58,7 @@ rules! {
     session_timeout: "A long broker.session.timeout.ms",
         "broker.session.timeout.ms=18000", "broker.session.timeout.ms=9000";
     shutdown: "No controlled shutdown", "controlled.shutdown.enable=false", "controlled.shutdown.enable=true";
-    offsets: "The offsets topic has one copy",
+    offsets: "The offsets topic has one replica",
         "offsets.topic.replication.factor=1", "offsets.topic.replication.factor=3";
     poll: "max.poll.records does not fit into max.poll.interval.ms",
         "max.poll.records=10000", "max.poll.records=10000\nmax.poll.interval.ms=600000";
@@ -196,7 +196,7 @@ fn a_risk_of_a_client_does_not_depend_on_the_topic() {
 
 #[test]
 fn an_offsets_topic_that_exists_counts_instead_of_the_setting() {
-    let title = "The offsets topic has one copy";
+    let title = "The offsets topic has one replica";
     let (setting, three) = (
         "offsets.topic.replication.factor=1",
         describe("__consumer_offsets", "", &["1,2,3"]),
@@ -208,7 +208,7 @@ fn an_offsets_topic_that_exists_counts_instead_of_the_setting() {
             .all(|risk| risk.rule.title != title)
     );
     let report = crate::report(&[&describe("__consumer_offsets", "", &["1", "2", "3"])]);
-    for title in [title, "Only one copy"] {
+    for title in [title, "Only one replica"] {
         assert_eq!(prove(&report, risk(&report, title)).standing, Standing::Cured);
         assert!(crate::cure(&report, title).contains("__consumer_offsets-more.json"));
     }

@@ -115,7 +115,7 @@ create $(sed -n 's/.*--bootstrap-server [^ ]* //p' compose.yml)
 create --create --topic sound --replica-assignment 1:2:3 --config min.insync.replicas=2
 
 # Two copies and a minimum of three. Three copies alone would not help.
-warning="min.insync.replicas needs every copy"
+warning="min.insync.replicas needs every replica"
 stop 3
 [[ $(refusing bakery.ledger) == "1 2" ]] || fail "a stopped broker does not stop bakery.ledger"
 start 3
@@ -147,18 +147,18 @@ undo bakery.vans "$warning" "the minimum waited for the copies, and no write was
 create --create --topic bakery.recipes --replica-assignment 1,2 --config min.insync.replicas=2
 "${JAVA[@]}" org.apache.kafka.tools.ProducerPerformance --bootstrap-server "$BOOTSTRAP" --topic bakery.recipes \
   --num-records 6000 --record-size 20000 --throughput -1 > /dev/null 2>> tools.log
-find_cure bakery.recipes "Only one copy"
+find_cure bakery.recipes "Only one replica"
 refusing bakery.recipes 30 > refused &
 writing=$!
 eval "$(part cure.md Do)" > /dev/null
 wait $writing
 [[ -z $(< refused) ]] || fail "the cure stops bakery.recipes"
-undo bakery.recipes "Only one copy" "no write was refused while the copies caught up"
+undo bakery.recipes "Only one replica" "no write was refused while the copies caught up"
 
 create --create --topic bakery.notes --replica-assignment 1,2,3
-find_cure bakery.notes "Only one copy"
+find_cure bakery.notes "Only one replica"
 eval "$(part cure.md Do)" > /dev/null
-undo bakery.notes "Only one copy" "three copies and a minimum of two"
+undo bakery.notes "Only one replica" "three copies and a minimum of two"
 
 create --create --topic bakery.tills --replica-assignment 1:2:3 --config unclean.leader.election.enable=true
 find_cure bakery.tills "Unclean leader election"

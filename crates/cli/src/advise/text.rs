@@ -84,7 +84,7 @@ fn lag_and_load(report: &Report, advice: &[Advice]) -> Vec<String> {
                 diagnosis
                     .group
                     .iter()
-                    .map(|group| format!("--group {group} plays its cures.")),
+                    .map(|group| format!("--group {group} plays its fixes.")),
             );
             continue;
         };
@@ -160,7 +160,7 @@ fn risk(report: &Report, risk: &Risk, verdict: &Verdict) -> Vec<String> {
         format!("## {}", risk.rule.title),
         risk.subjects(&report.cluster, &report.state),
         format!("{} {}", risk.rule.story, verdict.text),
-        format!("The cure: {}", risk.cure_in_words()),
+        format!("The fix: {}", risk.cure_in_words()),
     ];
     lines.extend(steps(&risk.instructions(report, Some(verdict))));
     lines.extend(verdict.link.iter().map(|link| format!("Watch it: #{link}")));

@@ -290,7 +290,7 @@ fn new_chart(chart: Chart, values: &Tree, root: &str, reading: &mut Reading) -> 
     if chart == Chart::NotKnown {
         reading.caution(
             "These values do not show the version of Bitnami's chart. Charts 24 to 31 take only extraConfig, and later \
-             ones only overrideConfiguration. So each cure has both. helm list prints the version.",
+             ones only overrideConfiguration. So each fix has both. helm list prints the version.",
         );
     }
     let old_keys = camel_case_keys(values).map(|(_, key, value)| (key, value.line));

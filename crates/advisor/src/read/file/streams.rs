@@ -42,7 +42,7 @@ pub(super) fn read(documents: &[Vec<Pair>], verdict: Verdict, reading: &mut Read
             .is_some_and(|own| is_of_framework(own) || Some(own) == prefix);
         if is_factor && placeholder::resolve(pair, |_| None).value == "1" {
             reading.caution(format!(
-                "Kafka Streams has replication.factor=1{}, so its changelog and repartition topics have one copy. \
+                "Kafka Streams has replication.factor=1{}, so its changelog and repartition topics have one replica. \
                  It stops while their broker is down, and their records are lost with that disk.",
                 in_line(pair.line)
             ));

@@ -119,7 +119,7 @@ fn read_topic(kind: &str, resource: &Tree, reading: &mut Reading) {
             topic.partitions = Pair::new("", "6", 0);
         }
         reading
-            .remark("Confluent Cloud gives a topic 3 copies, and by default 6 partitions and min.insync.replicas=2.");
+            .remark("Confluent Cloud gives a topic 3 replicas, and by default 6 partitions and min.insync.replicas=2.");
     }
     topic.add(
         if kind == "aiven_kafka_topic" {
