@@ -219,7 +219,7 @@ fn a_run_ends_with_the_main_results_and_marks_problems() {
         "! rebalances",
         "! lag grows",
         "! could not be written",
-        "  in the dead letters",
+        "  in the DLQ",
         "! refused requests",
         "    at 12 s  reassign:7:1,2  UNKNOWN_TOPIC_OR_PARTITION (3): there is no such partition",
         "! without effect",
@@ -302,7 +302,7 @@ fn every_field_of_the_summary_is_explained() {
 #[test]
 fn a_setting_with_another_effective_value_is_noted() {
     let output = partitura(&["run", WORLD_CUP, "--until", "1s", "--set", "min.insync.replicas=5"]);
-    assert!(stdout(&output).contains("note: min.insync.replicas is 5, but a partition has 3 copies: it acts as 3"));
+    assert!(stdout(&output).contains("note: min.insync.replicas is 5, but a partition has 3 replicas: it acts as 3"));
 }
 
 #[test]

@@ -22,7 +22,7 @@ fn each_incident_has_its_line() {
         ("outbox-events-lost", "! only in the database 13 rows"),
         (
             "retention-outruns-mirror",
-            "only in east 0 records ! never copied 294 records",
+            "only in east 0 records ! never mirrored 294 records",
         ),
         ("retention-passes-stopped-group", "! deleted unread"),
         (

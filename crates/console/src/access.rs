@@ -126,7 +126,7 @@ impl Call<'_> {
     fn note_missing(&self, (operation, resource_type): (AclOperation, ResourceType), name: &str) {
         let user = self.user.as_deref().unwrap_or_default();
         let right = Acl::allow(user, operation, resource_type, name);
-        self.screen.note_once(&format!("{user} lacks the right {right}."));
+        self.screen.note_once(&format!("{user} lacks the ACL {right}."));
     }
 
     /// Checks a call. The error is the admin client's exception.

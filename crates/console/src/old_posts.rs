@@ -20,7 +20,7 @@ const REPLACED: [(&str, &str); 26] = [
     ("--force", "Leave out --force: the tool asks no questions."),
     (
         "--disable-rack-aware",
-        "Leave out --disable-rack-aware, or place the copies with --replica-assignment.",
+        "Leave out --disable-rack-aware, or place the replicas with --replica-assignment.",
     ),
     (
         "--offsets",

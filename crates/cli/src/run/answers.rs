@@ -172,19 +172,19 @@ fn regions(regions: &Regions) -> impl Iterator<Item = Answer> {
         count("processed in both regions", regions.processed_in_both),
         count(&format!("only in {}", regions.written_in), regions.not_mirrored),
         Answer::if_any(
-            "never copied",
+            "never mirrored",
             regions.never_mirrored,
             "record",
-            "they were deleted before MirrorMaker copied them",
+            "they were deleted before MirrorMaker mirrored them",
         ),
         Answer::if_any(
-            "lost in the copy",
+            "lost in the remote topic",
             regions.mirrored_lost,
             "record",
             "they were acknowledged to MirrorMaker",
         ),
-        Answer::if_any("aborted, but copied", regions.aborted_mirrored, "record", aborted),
-        Answer::if_any("copied twice", regions.mirrored_twice, "record", twice),
+        Answer::if_any("aborted, but mirrored", regions.aborted_mirrored, "record", aborted),
+        Answer::if_any("mirrored twice", regions.mirrored_twice, "record", twice),
     ]
     .into_iter()
     .flatten()
@@ -366,7 +366,7 @@ fn reasons(refused: &[Refused]) -> String {
             name if name == Setting::MAX_BLOCK_MS.name => "send() blocked for max.block.ms",
             name if name == Setting::MAX_REQUEST_SIZE.name => "larger than max.request.size",
             name if name == Setting::PARTITIONER_CLASS.name => "without a key, which the partitioner needs",
-            name if name == Setting::CREDENTIALS.name => "whose producer could not sign in",
+            name if name == Setting::CREDENTIALS.name => "whose producer could not authenticate",
             error => error,
         };
         format!("{} {words}", refused.records)

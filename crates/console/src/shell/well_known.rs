@@ -52,7 +52,7 @@ const OTHERS: [(&str, &str); 33] = [
     ),
     (
         "kafka-delegation-tokens keytool openssl kinit",
-        "The console has no tokens or certificates. kafka-configs makes users, and kafka-acls gives them rights.",
+        "The console has no tokens or certificates. kafka-configs makes users, and kafka-acls authorizes them.",
     ),
     (
         "kafka-broker-api-versions",

@@ -15,7 +15,7 @@ pub(super) static TOOL: Tool = Tool {
     name: "kafka-metadata-quorum",
     about: "describes the controllers",
     options: "describe --status                    the active controller, its epoch and the voters
-describe --replication               how far each copy of the metadata log is; also with --human-readable",
+describe --replication               how far each replica of the metadata log is; also with --human-readable",
     syntax: Some(&SYNTAX),
     misread: misread_with_trace,
     report: message_and_trace,

@@ -50,10 +50,7 @@ fn the_producer_of_a_user_has_that_users_quota() {
 fn a_line_names_the_missing_right_and_tab_the_users() {
     let mut typist = with_alice("secret");
     let printed = typist.paste("kafka-console-consumer $B --topic orders --group g --command-config alice.properties");
-    assert!(
-        printed.contains("note: alice lacks the right Read Group g."),
-        "{printed}"
-    );
+    assert!(printed.contains("note: alice lacks the ACL Read Group g."), "{printed}");
     let complete = |line: &str| typist.terminal.complete(line, &typist.world).line;
     assert!(complete("kafka-acls --allow-principal User:al").ends_with("User:alice "));
     assert!(complete("kafka-topics --command-config al").ends_with("alice.properties "));

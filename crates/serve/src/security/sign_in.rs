@@ -68,14 +68,14 @@ impl SignIn {
     pub(crate) fn admit(&self, key: ApiKey, bytes: usize, now: Micros) -> Result<(), String> {
         match (&self.stage, key) {
             (Stage::Done(Some(end)), _) if now >= *end && key != ApiKey::SaslHandshake => {
-                Err("its session is over, and it has not signed in again".to_owned())
+                Err("its session is over, and it has not authenticated again".to_owned())
             }
             (Stage::Done(_), _) => Ok(()),
             (Stage::Failed(why), _) => Err(why.clone()),
-            _ if bytes > Self::MOST_BYTES => Err("it has sent a large request before it has signed in".to_owned()),
+            _ if bytes > Self::MOST_BYTES => Err("it has sent a large request before it has authenticated".to_owned()),
             (Stage::Handshake, ApiKey::ApiVersions | ApiKey::SaslHandshake)
             | (Stage::Begun(_) | Stage::Challenged(..), ApiKey::SaslAuthenticate) => Ok(()),
-            _ => Err(format!("it has sent {key:?} before it has signed in with SASL")),
+            _ => Err(format!("it has sent {key:?} before it has authenticated with SASL")),
         }
     }
 
@@ -165,6 +165,6 @@ fn next(
 
 impl std::fmt::Debug for SignIn {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "the sign-in of {:?}", self.user)
+        write!(f, "the authentication of {:?}", self.user)
     }
 }

@@ -13,15 +13,15 @@ use selection::{Pattern, constant, entries, patterns, principals};
 
 pub(super) static TOOL: Tool = Tool {
     name: "kafka-acls",
-    about: "gives rights to users, lists them, and takes them away",
+    about: "adds, lists and removes the ACLs that authorize users",
     options: "--list  prints the ACLs
 --add  adds ACLs
 --remove  removes exactly these ACLs; without a principal, all of the resource
 --force  with --remove: does not ask
---allow-principal User:NAME  who gets the right
+--allow-principal User:NAME  who is allowed
 --deny-principal User:NAME  who is refused, whatever other ACLs allow
 --principal User:NAME  with --list: only the ACLs of this user
---operation Read|Write|Create|Delete|Alter|Describe|DescribeConfigs|AlterConfigs|All  the right; All by default
+--operation Read|Write|Create|Delete|Alter|Describe|DescribeConfigs|AlterConfigs|All  the operation; All by default
 --producer  Write, Describe and Create on the topic
 --consumer  Read and Describe on the topic, and Read on the group
 --topic NAME  a topic; '*' for all

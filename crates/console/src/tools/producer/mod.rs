@@ -18,7 +18,7 @@ pub(super) static TOOL: Tool = Tool {
 --reader-property NAME=VALUE  how to read a line: parse.key=true, key.separator=:, parse.headers=true, null.marker=NULL
 --command-property NAME=VALUE  a property of the producer, such as acks=1
 --reader-config FILE  properties for --reader-property
---request-required-acks all|1|0  who confirms a record
+--request-required-acks all|1|0  who acknowledges a record
 --compression-codec [CODEC]  gzip, snappy, lz4 or zstd
 --timeout MS  linger.ms; 1000 by default
 --message-send-max-retries N  retries; 3 by default

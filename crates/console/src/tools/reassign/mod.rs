@@ -24,10 +24,10 @@ pub(super) static TOOL: Tool = Tool {
 --topics-to-move-json-file FILE  {\"topics\": [{\"topic\": \"orders\"}]}
 --broker-list 1,2,3  the brokers of the proposal
 --disable-rack-aware  the proposal ignores racks
---throttle N  bytes a second that each broker may copy
+--throttle N  bytes a second that each broker may replicate
 --additional  starts although other moves are under way
 --preserve-throttles  --verify and --cancel leave the throttle
---disallow-replication-factor-change  refuses another number of copies
+--disallow-replication-factor-change  refuses another number of replicas
 --bootstrap-controller HOST:PORT
 --replica-alter-log-dirs-throttle N
 --timeout MS",

@@ -68,7 +68,7 @@ pub(super) fn create(call: &mut Call) -> Outcome {
         .is_some_and(|minimum| minimum as i64 > copies)
     {
         call.note(&format!(
-            "min.insync.replicas is above the number of copies. Kafka then waits for all {copies}."
+            "min.insync.replicas is above the number of replicas. Kafka then waits for all {copies}."
         ));
     }
     match call.world().setup().find_topic(&name) {

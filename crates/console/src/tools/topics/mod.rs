@@ -20,7 +20,7 @@ pub(super) static TOOL: Tool = Tool {
 --topic NAME  the topic; a pattern, except with --create
 --topic-id ID  the topic to describe, by its id
 --partitions N  the number of partitions
---replication-factor N  the number of copies of each partition
+--replication-factor N  the number of replicas of each partition
 --replica-assignment 1:2,2:3  the brokers of each partition
 --config NAME=VALUE  a config of the new topic
 --delete-config NAME
@@ -29,8 +29,8 @@ pub(super) static TOOL: Tool = Tool {
 --if-not-exists  no error if the topic is there
 --exclude-internal  leaves out Kafka's own topics
 --topics-with-overrides  only the first line of each topic with a config
---under-replicated-partitions  only partitions with a copy that is not in sync
---at-min-isr-partitions  only those that cannot lose another copy
+--under-replicated-partitions  only partitions with a replica that is not in sync
+--at-min-isr-partitions  only those that cannot lose another replica
 --under-min-isr-partitions  only those that refuse acks=all
 --unavailable-partitions  only those without a leader",
     syntax: None,
