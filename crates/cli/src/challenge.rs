@@ -3,13 +3,14 @@
 use crate::end::Failure;
 use crate::input::{fragment_of, mistakes, read_link, read_scenario, read_text};
 use partitura_board::plan_with_design;
-use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, Objection, dollars};
+use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, Hint, Objection, dollars};
 use partitura_engine::setup::decimal::format_seconds;
 use partitura_engine::setup::did_you_mean;
 use partitura_lesson::Scenario;
 use partitura_lesson::challenge::{CHALLENGES, Flaw};
 use partitura_run::Plan;
 use partitura_run::link::Link;
+use partitura_words::joined;
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 use std::io::Write as _;
@@ -146,6 +147,14 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
         let _ = writeln!(text, "{mark}  {}\n      {}", demand.title, verdict.sentence());
         if let Some(hint) = verdict.hint_text(demand, &plan.scenario.glossary) {
             let _ = writeln!(text, "      Hint: {hint}");
+            let settings = verdict.hint.map(Hint::simulator_settings).unwrap_or_default();
+            if !settings.is_empty() {
+                let _ = writeln!(
+                    text,
+                    "      In a design file (simulator only): {}",
+                    joined(settings, ", ")
+                );
+            }
         }
         if let Some(lesson) = verdict.lesson(demand).filter(|_| !is_met) {
             let _ = writeln!(text, "      Lesson: {lesson}");
@@ -161,7 +170,7 @@ fn as_text(examination: &Examination, plan: &Plan) -> String {
     let (total, best) = (dollars(cost.total), dollars(challenge.best_cost));
     let _ = writeln!(text, "\nIt costs {total} a month. The best known design costs {best}.");
     if let Some(sentences) = examination.sentences() {
-        text += "\nWhat to say:\n";
+        text += "\nSay it in the interview:\n";
         sentences.iter().for_each(|sentence| _ = writeln!(text, "- {sentence}"));
     }
     if examination.has_passed() {

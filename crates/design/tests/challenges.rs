@@ -87,8 +87,10 @@ fn line<'t>(text: &'t str, tag: &str) -> Option<&'t str> {
     text.lines().find_map(|line| line.strip_prefix(&format!("# {tag}: ")))
 }
 
-fn named_settings(hint: &str) -> impl Iterator<Item = &str> {
-    hint.split('`').skip(1).step_by(2)
+/// The settings in backticks.
+fn real_settings(hint: Hint) -> impl Iterator<Item = &'static Setting> {
+    let names = hint.text().split('`').skip(1).step_by(2);
+    names.map(|name| Setting::named(name).unwrap())
 }
 
 /// Sets values such as `a=1; b=2`. Each is of a setting that the hint names, or adds or connects a part.
@@ -102,7 +104,9 @@ fn apply(hint: Hint, values: &str, mut plan: Plan) -> Result<Plan, String> {
     ];
     for (name, value) in values.split("; ").map(|one| one.split_once('=').unwrap()) {
         let scoped = ScopedSetting::named(name)?;
-        if !named_settings(hint.text())
+        if !real_settings(hint)
+            .chain(hint.simulator_settings())
+            .map(|setting| setting.name)
             .chain(of_parts)
             .any(|named| named == scoped.setting.name)
         {
@@ -159,9 +163,10 @@ fn each_hint_has_a_lesson_and_names_only_what_a_design_can_change() {
     for (hint, lesson, text) in HINTS {
         assert!(BUILT_IN.iter().any(|(id, _)| id == lesson), "{hint:?}");
         assert!(Glossary::built_in().text(text).0.len() > 1, "the marks of {hint:?}");
-        for name in named_settings(text) {
-            assert_eq!(Challenge::check_choice(Setting::named(name).unwrap()), Ok(()));
+        for setting in real_settings(*hint).chain(hint.simulator_settings()) {
+            assert_eq!(Challenge::check_choice(setting), Ok(()));
         }
+        assert!(!real_settings(*hint).any(Setting::is_simulator_only), "{hint:?}");
     }
 }
 
