@@ -49,7 +49,7 @@ pub(super) fn view(
             </p>
             { examination.objections.as_deref().map(super::objections::view) }
             if let Some(sentences) = examination.sentences() {
-                <h3>{ "Five sentences to say" }</h3>
+                <h3>{ "Say it in the interview" }</h3>
                 <ol data-testid="sentences">{ for sentences.map(|one| html! { <li>{ one }</li> }) }</ol>
             }
             // In a mock interview these are the questions to come.

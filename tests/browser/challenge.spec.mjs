@@ -50,15 +50,15 @@ test("a click counter goes from failing to passing without All settings", async 
   await expect(id(page, "watched")).toHaveCount(0);
   await expect(id(page, "verdict")).toContainText("test it again");
   await openCard(page, "sink of writers");
-  await choose(page, "sink.dedup", "is recognised and ignored");
+  await choose(page, "sink.dedup", "is ignored: idempotent consumer");
   await openCard(page, "writers");
-  await choose(page, "retry.poison", "is a dead letter at once");
+  await choose(page, "retry.poison", "goes to the DLQ at once");
   await openCard(page, "clicks");
   await choose(page, "min.insync.replicas", 2);
   await testDesign(page);
   await expect(id(page, "verdict")).toHaveText("Your design passes 7 of 7");
   await expect(id(page, "sentences").getByRole("listitem")).toHaveCount(5);
-  await expect(id(page, "sentences")).toContainText("8 partitions and no key");
+  await expect(id(page, "sentences")).toContainText(/8 partitions.*I use no partition key/);
   await expect(id(page, "limits").getByTestId("watch").first()).toBeVisible({ timeout: 120_000 });
 
   expect(await saved(page, "save-diagram")).toMatch(/<svg[\s\S]*writers/);

@@ -20,7 +20,7 @@ test("the ready class is on the first screen, with a worksheet and its answers",
   await page.goBack();
   await link(page, "Answers").click();
   await expect(failover.locator("b")).toHaveText("After about 9 seconds.");
-  await expect(page.locator(".worksheet")).toContainText("A salt gives each ad");
+  await expect(page.locator(".worksheet")).toContainText("I salt the key of each ad");
 });
 
 test("homework goes from the teacher's link to the CSV", async ({ page }) => {

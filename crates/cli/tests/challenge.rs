@@ -57,7 +57,7 @@ fn a_design_that_passes_gets_its_cost_its_sentences_and_the_follow_up_questions(
     for part in [
         "meets 8 of 8 demands",
         "It costs $398 a month",
-        "- The key is the customer",
+        "- The partition key is the customer",
         "- Two brokers die at once: it fails.",
     ] {
         assert!(text.contains(part), "{part}: {text}");

@@ -72,7 +72,7 @@ impl Design {
             let sentence = match report {
                 Some(_) => verdict.sentence(),
                 None => format!(
-                    "{} {}.",
+                    "{} {}",
                     verdict.sentence(),
                     self.why_it_survives(&challenge.troubles[trouble])
                 ),
@@ -101,13 +101,13 @@ impl Design {
             .any(|step| matches!(step.action, TroubleAction::Do(_)))
         {
             format!(
-                "{}. Another copy takes over, and what was not acknowledged is sent again",
-                self.copies()
+                "{} Another replica becomes the leader, and the producers retry what was not acknowledged.",
+                self.durability()
             )
         } else if (0..self.challenge.databases.len()).any(|database| trouble.takes_down(database)) {
             self.failures()
         } else {
-            format!("{}, and the topic keeps what has to wait", self.work())
+            format!("{} The topic buffers the rest, as consumer lag.", self.work())
         }
     }
 

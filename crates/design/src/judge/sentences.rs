@@ -1,18 +1,23 @@
-//! Five sentences that a candidate can say about a design that has passed.
+//! How an engineer would present a design that has passed: the load in numbers, each choice by its name, and its
+//! trade-off.
 
+use super::examination::troubles;
 use super::words::retry_waits_in_words;
 use super::{Design, Examination};
 use partitura_engine::apps::application::{ApplicationConfig, CommitStrategy, Emit, FailurePolicy, Operation};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::setup::GroupSetup;
+use partitura_engine::base::Micros;
+use partitura_engine::setup::{GroupSetup, Setting};
 use partitura_engine::wire::Acks;
-use partitura_lesson::challenge::{ChallengeDatabase, DatabaseNeed};
-use partitura_words::{capitalised, counted, listed, time_exact};
+use partitura_lesson::challenge::{ChallengeDatabase, DatabaseNeed, TroubleAction};
+use partitura_words::{counted, grouped, joined, listed, time_exact};
+
+const SLOW_WRITE_US: Micros = 100_000;
 
 impl Examination {
-    /// The key, the copies, the way of a record, what a crash repeats, and what a failing record does. Only a design
-    /// that has passed without an objection has them.
+    /// Five statements of a few sentences each: on throughput, the key, durability, delivery and failed records. Only
+    /// a design that has passed without an objection has them.
     #[must_use]
     pub fn sentences(&self) -> Option<[String; 5]> {
         self.is_good().then(|| self.design.sentences())
@@ -20,126 +25,258 @@ impl Examination {
 }
 
 impl Design {
-    /// Those of [`Examination::sentences`], for a design that is known to be good.
+    /// The statements of [`Examination::sentences`], for a design that is known to be good.
     #[must_use]
     pub fn sentences(&self) -> [String; 5] {
-        [Self::key, Self::copies, Self::work, Self::repeats, Self::failures].map(|say| say(self) + ".")
+        [
+            format!("{} {}", self.load(), self.work()),
+            self.key(),
+            self.durability(),
+            self.delivery(),
+            self.failures(),
+        ]
     }
 
-    fn key(&self) -> String {
-        let (topic, record, subject) = (
-            &self.setup.topics[self.source()],
-            &self.challenge.record,
-            &self.challenge.subject,
-        );
-        let (name, producer) = (&topic.name, &topic.producer);
-        let count = topic.partitions;
-        let partitions = format!("the {count} partitions of the topic {name}");
-        let is_hashed = producer
-            .partitioners
-            .iter()
-            .all(|class| class.by_key().hash().is_some());
-        let ignores_keys = !is_hashed || producer.partitioner_ignore_keys;
-        let is_served = !self.setup.systems.service_topic.is_empty();
-        let key = if is_served {
+    fn has_service(&self) -> bool {
+        !self.setup.systems.service_topic.is_empty()
+    }
+
+    /// The usual rate, and the highest one that a demand tests.
+    fn load(&self) -> String {
+        let source = self.source();
+        let (setting, topic) = match self.has_service() {
+            true => (Setting::SERVICE_RATE, None),
+            false => (Setting::RATE, Some(source)),
+        };
+        let usual = setting.read_of(topic, &self.setup);
+        let whole: Option<u64> = usual.parse().ok();
+        let tested = troubles(self, true).into_iter();
+        let steps = tested.flat_map(|trouble| &self.challenge.troubles[trouble].steps);
+        let rates = steps.filter_map(|step| match &step.action {
+            TroubleAction::Set(changed, rate) if *changed == setting => rate.parse::<u64>().ok(),
+            _ => None,
+        });
+        let peak = rates.max().filter(|peak| Some(*peak) > whole);
+        let peak = peak.map_or(String::new(), |peak| format!(", with a peak of {}", grouped(peak)));
+        let partitions = match self.setup.topics[source].partitions {
+            1 => "One partition is enough for that".to_owned(),
+            count => format!("The topic has {count} partitions, for parallelism"),
+        };
+        format!(
+            "I plan for a throughput of {} {}s a second{peak}. {partitions}.",
+            whole.map_or(usual, grouped),
+            self.challenge.record
+        )
+    }
+
+    /// What each group on the way to a database does.
+    pub(super) fn work(&self) -> String {
+        let groups = self.on_all_ways(Self::groups_to).into_iter();
+        let work = joined(groups.map(|group| self.work_of(&self.setup.groups[group])), " ");
+        match self.challenge.databases.len() {
+            1 => work,
+            _ => format!("I fan out with one consumer group per sink, and each has its own offsets. {work}"),
+        }
+    }
+
+    fn work_of(&self, group: &GroupSetup) -> String {
+        let Some(database) = self.challenge.database(&group.downstream.name) else {
+            return stream_step(group);
+        };
+        let write_us = database.write_us + u64::from(group.downstream.dedup) * database.dedup_us;
+        let consumers = counted(group.consumers.into(), "consumer");
+        let workers = match group.application.workers {
+            0 | 1 => String::new(),
+            workers => format!(" with {workers} worker threads each"),
+        };
+        // Only slow work can come near the limit.
+        let polls = match write_us {
+            ..SLOW_WRITE_US => String::new(),
+            _ => format!(
+                " With max.poll.records={}, each poll stays within max.poll.interval.ms.",
+                group.consumer.max_poll_records
+            ),
+        };
+        let (sink, write) = (sink(&database.name), time_exact(write_us));
+        format!("A write to {sink} takes {write}, and I give its consumer group {consumers}{workers}.{polls}")
+    }
+
+    /// The key that decides the partition of a record in the first topic. It is no key if the producers ignore it.
+    fn effective_key(&self) -> &KeyRule {
+        let topic = &self.setup.topics[self.source()];
+        let is_hashed = (topic.producer.partitioners.iter()).all(|class| class.by_key().hash().is_some());
+        let is_ignored = !is_hashed || topic.producer.partitioner_ignore_keys;
+        if is_ignored && self.has_own_producers(self.source()) {
+            &KeyRule::None
+        } else if self.has_service() {
             &KeyRule::Subject
         } else {
             &topic.workload.key
+        }
+    }
+
+    fn key(&self) -> String {
+        let topic = &self.setup.topics[self.source()];
+        let (record, subject) = (&self.challenge.record, &self.challenge.subject);
+        let spread = |how: &str| {
+            format!(
+                "{how}, so the {record}s spread over all partitions, and no {subject} can cause a hot partition. The \
+                 trade-off is that I give up ordering."
+            )
         };
-        match key {
-            _ if count == 1 => {
-                format!("The topic {name} has one partition, which keeps the {record}s in the order of their arrival")
-            }
-            KeyRule::None => format!(
-                "The topic {name} has {count} partitions and no key, so the {record}s spread, and have no order"
+        match self.effective_key() {
+            _ if topic.partitions == 1 => format!(
+                "One partition gives the {record}s a total ordering. The trade-off is parallelism: only one consumer \
+                 of a group can read it."
             ),
-            _ if ignores_keys && self.has_own_producers(self.source()) => {
-                format!("The producers ignore the key, so the {record}s spread over {partitions}, and have no order")
-            }
-            KeyRule::Subject => {
-                format!("The key is the {subject}, so the {record}s of one {subject} stay in one of {partitions}")
-            }
+            KeyRule::None if topic.workload.key == KeyRule::None => spread("I use no partition key"),
+            KeyRule::None => spread("The partitioner ignores the key"),
+            KeyRule::Subject => format!(
+                "The partition key is the {subject}, which guarantees ordering per {subject}. The trade-off is skew: \
+                 one busy {subject} makes a hot partition."
+            ),
             KeyRule::Salt { shards, only } => {
                 let salted = match only.is_empty() {
                     true => format!("each {subject}"),
                     false => listed(only.iter().map(ToString::to_string)),
                 };
-                format!("A salt gives {salted} {shards} keys, which spread over {partitions}, without an order")
+                format!(
+                    "Against a hot partition, I salt the key of {salted} with {shards} values. The trade-off is that \
+                     a salted {subject} loses its ordering."
+                )
             }
-            KeyRule::Compound { part, .. } => {
-                format!("The key is the {subject} with the {part}, so only that pair stays in one of {partitions}")
-            }
+            KeyRule::Compound { part, .. } => format!(
+                "Against a hot partition, I use a compound key of {subject} and {part}. The trade-off is that \
+                 ordering holds only for each such pair."
+            ),
         }
     }
 
-    /// A design is as safe as its weakest topic.
-    pub(super) fn copies(&self) -> String {
-        let index = self.weakest_topic();
-        let topic = &self.setup.topics[index];
-        let (name, brokers) = (&topic.name, counted(self.setup.brokers.into(), "broker"));
-        let copies = match topic.replication_factor {
-            1 => "one copy".to_owned(),
-            copies => format!("{copies} copies"),
-        };
-        let counts = match (self.acks(index), self.least_copies(index)) {
-            (Acks::All, 1) => "acks=all a write counts when all copies in sync have it, even if that is one".to_owned(),
-            (Acks::All, least) => format!("acks=all a write counts when all copies in sync have it, at least {least}"),
-            (Acks::Leader, _) => "acks=1 a write counts when the leader has it".to_owned(),
-            (Acks::None, _) => "acks=0 a write counts as soon as it is sent".to_owned(),
-        };
-        format!("The cluster has {brokers}, the topic {name} has {copies}, and with {counts}")
+    /// A design is as durable as its weakest topic.
+    pub(super) fn durability(&self) -> String {
+        let (index, record) = (self.weakest_topic(), &self.challenge.record);
+        let factor = self.setup.topics[index].replication_factor;
+        match (self.acks(index), self.least_copies(index)) {
+            _ if factor == 1 => {
+                format!("I use replication factor 1. That is cheap, but {record}s are lost with their broker's disk.")
+            }
+            (Acks::All, 1) => format!(
+                "For durability I use replication factor {factor} and acks=all, so the leader acknowledges once all \
+                 in-sync replicas have the {record}. With min.insync.replicas=1 that can be the leader alone: I trade \
+                 some durability for availability."
+            ),
+            (Acks::All, least) => format!(
+                "For durability I use replication factor {factor}, min.insync.replicas={least} and acks=all, so an \
+                 acknowledged {record} survives a leader failover. The trade-off is availability: with fewer than \
+                 {least} in-sync replicas, writes are refused."
+            ),
+            (Acks::Leader, _) => format!(
+                "I use replication factor {factor} and acks=1. That trades durability for latency: a failover can \
+                 lose acknowledged {record}s."
+            ),
+            (Acks::None, _) => format!(
+                "I use replication factor {factor} and acks=0. That trades durability for latency: the producer never \
+                 learns that {record}s were lost."
+            ),
+        }
     }
 
-    /// What the service and each group on the way to a database do.
-    pub(super) fn work(&self) -> String {
-        let groups = self.on_all_ways(Self::groups_to).into_iter();
-        let groups = listed(groups.map(|group| work_of(&self.setup.groups[group])));
-        let service = match self.setup.systems.service_writes {
-            _ if self.setup.systems.service_topic.is_empty() => return capitalised(&groups),
-            ServiceWrites::Outbox => "writes row and event in one transaction, and Connect copies the event to Kafka",
-            ServiceWrites::DatabaseFirst => "writes its row, and then the event",
-            ServiceWrites::KafkaFirst => "writes the event, and then its row",
-            ServiceWrites::KafkaOnly => "writes only the event",
-        };
-        format!("The service {service}; {groups}")
+    /// The delivery semantics, from the service to each database.
+    fn delivery(&self) -> String {
+        let record = &self.challenge.record;
+        let service = self.has_service().then(|| match self.setup.systems.service_writes {
+            ServiceWrites::Outbox => format!(
+                "To avoid a dual write I use the outbox pattern: the service stores the {record} and its event in one \
+                 database transaction, and change data capture publishes the event."
+            ),
+            ServiceWrites::DatabaseFirst | ServiceWrites::KafkaFirst => {
+                "The service does a dual write, so a crash can leave its database and Kafka inconsistent.".to_owned()
+            }
+            ServiceWrites::KafkaOnly => "The service writes only to Kafka, which avoids a dual write.".to_owned(),
+        });
+        let databases = self.challenge.databases.iter();
+        let semantics = together(databases.filter_map(|one| Some((self.semantics_of(one)?, sink(&one.name)))));
+        let semantics = semantics.map(|(semantics, names)| format!("Delivery to {names} is {semantics}"));
+        joined(
+            service.into_iter().chain(self.processing_guarantee()).chain(semantics),
+            " ",
+        )
     }
 
-    fn repeats(&self) -> String {
-        let effect = |database: &ChallengeDatabase| {
-            let group = &self.setup.groups[self.writer_of(database)?];
-            let gets_counts = self.gets_counts(database);
-            let things = if gets_counts { "count" } else { &self.challenge.record };
-            let is_early = group.application.commit == CommitStrategy::BeforeProcessing && !group.consumer.auto_commit;
-            let effect = if is_early && !group.application.has_output() {
-                format!("the commit comes before the work, so some {things}s can be missing in")
-            } else if gets_counts && database.needs == DatabaseNeed::Counts {
-                "some counts come again, and each only replaces its row in".to_owned()
-            } else if group.downstream.dedup {
-                format!("some {things}s come again, and are recognised and ignored by")
-            } else {
-                format!("some {things}s are written twice to")
-            };
-            Some((effect, database.name.clone()))
-        };
-        let effects = together(self.challenge.databases.iter().filter_map(effect));
-        let effects: Vec<String> = effects.map(|(effect, names)| format!("{effect} {names}")).collect();
-        format!("When a consumer crashes, {}", effects.join("; "))
-    }
-
-    pub(super) fn failures(&self) -> String {
+    /// The weakest guarantee of the stream steps. `None` if the design has none.
+    fn processing_guarantee(&self) -> Option<String> {
         let groups = self.on_all_ways(Self::groups_to).into_iter();
         let groups = groups.map(|group| &self.setup.groups[group]);
-        let ways = together(groups.map(|group| (on_failure(&group.application), group.name().to_owned())));
-        let ways: Vec<String> = ways.map(|(way, names)| format!("in {names} {way}")).collect();
-        format!("A record that fails {}", ways.join("; one that fails "))
+        let steps = groups.filter(|group| group.downstream.name.is_empty());
+        let guarantee = match steps.map(|step| step.application.has_transactions()).min()? {
+            true => "exactly-once, with transactions",
+            false => "at-least-once: exactly-once would need transactions",
+        };
+        Some(format!("The stream processing runs {guarantee}."))
+    }
+
+    /// What follows "Delivery is". `None` if no group writes to the database.
+    fn semantics_of(&self, database: &ChallengeDatabase) -> Option<String> {
+        let group = &self.setup.groups[self.writer_of(database)?];
+        let gets_counts = self.gets_counts(database);
+        let thing = if gets_counts { "count" } else { &self.challenge.record };
+        let is_early = group.application.commit == CommitStrategy::BeforeProcessing && !group.consumer.auto_commit;
+        Some(if is_early && !group.application.has_output() {
+            format!("at-most-once: I commit offsets before processing, so a crash can lose {thing}s.")
+        } else if gets_counts && database.needs == DatabaseNeed::Counts {
+            "at-least-once. Each count is an upsert, so the write is idempotent.".to_owned()
+        } else if group.downstream.dedup {
+            format!(
+                "at-least-once, so I make the consumer idempotent: it ignores duplicates, with the {thing}'s id as \
+                 the idempotency key. That costs a lookup per {thing}."
+            )
+        } else {
+            "at-least-once: I commit offsets after processing, and accept duplicates after a crash.".to_owned()
+        })
+    }
+
+    /// What happens to a record that a consumer cannot process. Groups are named only if they differ.
+    pub(super) fn failures(&self) -> String {
+        let is_ordered = matches!(self.effective_key(), KeyRule::Subject | KeyRule::Compound { .. });
+        let groups = self.on_all_ways(Self::groups_to).into_iter();
+        let handling = |index: usize| {
+            let group = &self.setup.groups[index];
+            let gets_counts = self
+                .setup
+                .topics_of(index)
+                .into_iter()
+                .any(|topic| self.has_counts(topic));
+            let thing = if gets_counts { "count" } else { &self.challenge.record };
+            let name = match (group.downstream.name.as_str(), group.application.stream.operation) {
+                ("", Operation::Count) => "the counting stage".to_owned(),
+                ("", Operation::Merge) => "the merge stage".to_owned(),
+                ("", _) => "the stream processor".to_owned(),
+                (database, _) => sink(database),
+            };
+            (on_failure(&group.application, thing, is_ordered), name)
+        };
+        let all: Vec<_> = together(groups.map(handling)).collect();
+        match all.as_slice() {
+            [(handling, _)] => handling.clone(),
+            _ => joined(
+                all.iter().map(|(handling, names)| format!("For {names}, {handling}")),
+                " ",
+            ),
+        }
     }
 }
 
-/// Takes pairs of a statement and a name, and lists the names of each statement.
+/// A database as one would say it: `the ledger sink`.
+fn sink(database: &str) -> String {
+    format!("the {database} sink")
+}
+
+/// Takes pairs of a statement and a name, and lists the distinct names of each statement.
 fn together(pairs: impl Iterator<Item = (String, String)>) -> impl Iterator<Item = (String, String)> {
     let mut all: Vec<(String, Vec<String>)> = Vec::new();
     for (statement, name) in pairs {
         match all.iter_mut().find(|(other, _)| *other == statement) {
+            Some((_, names)) if names.contains(&name) => {}
             Some((_, names)) => names.push(name),
             None => all.push((statement, vec![name])),
         }
@@ -147,57 +284,72 @@ fn together(pairs: impl Iterator<Item = (String, String)>) -> impl Iterator<Item
     all.into_iter().map(|(statement, names)| (statement, listed(names)))
 }
 
-fn work_of(group: &GroupSetup) -> String {
-    let (application, stream) = (&group.application, &group.application.stream);
+/// The sentence for a group that writes a topic.
+fn stream_step(group: &GroupSetup) -> String {
+    let stream = &group.application.stream;
     let work = match stream.operation {
-        _ if !group.downstream.name.is_empty() => format!("writes {}", group.downstream.name),
         Operation::Count if stream.window_us > 0 => {
             let (size, grace) = (time_exact(stream.window_us), time_exact(stream.grace_us));
-            match stream.emit {
-                Emit::Updates => format!("counts in windows of {size} that stay open for {grace} more"),
-                _ => format!("counts in windows of {size}, and writes each count {grace} after their end"),
-            }
+            let emits = match stream.emit {
+                Emit::Updates => "",
+                _ => ", and emits only final counts",
+            };
+            format!(
+                "counts by event time in tumbling windows of {size}, with a grace period of {grace} for late \
+                 records{emits}"
+            )
         }
-        Operation::Count => "counts by key".to_owned(),
-        Operation::Merge => "adds up the partial counts".to_owned(),
-        Operation::Repartition => "gives each record its subject as key".to_owned(),
+        Operation::Count => "aggregates by key".to_owned(),
+        Operation::Merge => "merges the partial counts".to_owned(),
+        Operation::Repartition => "repartitions the records by their original key".to_owned(),
         Operation::None | Operation::Map | Operation::Join => "passes the records on".to_owned(),
     };
-    let how = if application.has_transactions() {
-        " in transactions"
-    } else {
-        ""
-    };
-    let consumers = counted(group.consumers.into(), "consumer");
-    format!("the group {} with {consumers} {work}{how}", group.name())
+    let instances = counted(group.consumers.into(), "instance");
+    format!("A stream processor with {instances} {work}.")
 }
 
-fn on_failure(application: &ApplicationConfig) -> String {
+/// Sentences that begin with "I", so that they can follow "For the mail sink,".
+fn on_failure(application: &ApplicationConfig, record: &str, is_ordered: bool) -> String {
     let (stream, waits) = (&application.stream, retry_waits_in_words(application));
-    let has_letters = stream.is_kafka_streams() && !stream.dead_letter_topic.is_empty();
-    let end = match application.has_dead_letters() || has_letters {
-        true => "becomes a dead letter",
-        false => "is skipped",
+    let has_dlq = application.has_dead_letters() || stream.is_kafka_streams() && !stream.dead_letter_topic.is_empty();
+    let (give_up, poison) = match has_dlq {
+        true => ("send it to the DLQ", " A poison pill goes straight to the DLQ."),
+        false => ("skip it", " A poison pill is skipped at once."),
     };
-    let usual = match application.policy {
-        FailurePolicy::Stop if stream.is_kafka_streams() => "ends that step".to_owned(),
-        FailurePolicy::Stop => "is tried again until it succeeds, while its partition waits".to_owned(),
-        FailurePolicy::Skip => end.to_owned(),
-        FailurePolicy::SpringDefault => "is tried ten times, and is then skipped".to_owned(),
-        FailurePolicy::InPlace | FailurePolicy::SeekBack => {
-            format!("is tried again after {waits} while its consumer waits, and then {end}")
+    let poison = if application.retries_poison { "" } else { poison };
+    let blocking = match is_ordered {
+        true => "That keeps the ordering, and the trade-off is consumer lag while the partition waits.",
+        false => "That is simple, and the trade-off is consumer lag while the partition waits.",
+    };
+    match application.policy {
+        FailurePolicy::Stop if stream.is_kafka_streams() => {
+            "I stop at a failed record, so that no result is wrong.".to_owned()
         }
+        FailurePolicy::Skip if has_dlq => {
+            format!("I send a failed {record} straight to the DLQ, so it blocks nothing.")
+        }
+        FailurePolicy::Skip => format!("I skip a failed {record}: I accept its loss, to keep the latency low."),
+        FailurePolicy::SpringDefault => format!("I try a failed {record} ten times, and then skip it.{poison}"),
+        FailurePolicy::Stop => {
+            format!(
+                "I use no retry topics: I retry a failed {record} in place, with backoff, until it succeeds. \
+                 {blocking}{poison}"
+            )
+        }
+        FailurePolicy::InPlace | FailurePolicy::SeekBack => format!(
+            "I retry a failed {record} in place, with a backoff of {waits}, and then {give_up}. {blocking}{poison}"
+        ),
         FailurePolicy::RetryTopics => {
-            let others = match application.keep_order {
-                true => "the later ones of its key follow it",
-                false => "the others continue",
+            let trade_off = match application.keep_order {
+                true => {
+                    "Later records of its key follow it. That keeps the ordering, and the trade-off is their latency."
+                }
+                false => "That avoids head-of-line blocking, and the trade-off is ordering.",
             };
-            let topics = counted(application.tiers().into(), "retry topic");
-            format!("is tried again after {waits} from {topics} while {others}, and then {end}")
+            format!(
+                "I move a failed {record} through retry topics, with a backoff of {waits}, and then {give_up}. \
+                 {trade_off}{poison}"
+            )
         }
-    };
-    match application.retries_poison {
-        true => usual,
-        false => format!("{usual}, but a broken one {end} at once"),
     }
 }

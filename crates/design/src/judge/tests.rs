@@ -61,10 +61,10 @@ fn missing_records_are_named_by_what_became_of_them() {
         "refused",
         "a refused record may be stored all the same"
     );
-    assert_eq!(words(0, 0, 9), "in the dead letters");
+    assert_eq!(words(0, 0, 9), "in the DLQ");
     assert_eq!(words(0, 0, 0), "missing");
     assert_eq!(words(0, 4, 0), "missing, with 4 refused");
-    assert_eq!(words(0, 7, 2), "missing, with 7 refused and 2 in the dead letters");
+    assert_eq!(words(0, 7, 2), "missing, with 7 refused and 2 in the DLQ");
 }
 
 #[test]
@@ -160,21 +160,29 @@ fn the_sentences_follow_the_design() {
             "{PLAIN};replication.factor=3;min.insync.replicas=2;sink.dedup=on;failure.policy=retry-topics"
         )),
         [
-            "The key is the user, so the notifications of one user stay in one of the 2 partitions of the topic \
-             notifications.",
-            "The cluster has 3 brokers, the topic notifications has 3 copies, and with acks=all a write counts when \
-             all copies in sync have it, at least 2.",
-            "The group senders with 2 consumers writes provider.",
-            "When a consumer crashes, some notifications come again, and are recognised and ignored by provider.",
-            "A record that fails in senders is tried again after 1 s, 5 s and 30 s from 3 retry topics while the \
-             others continue, and then becomes a dead letter.",
+            "I plan for a throughput of 40 notifications a second. The topic has 2 partitions, for parallelism. A \
+             write to the provider sink takes 35 ms, and I give its consumer group 2 consumers.",
+            "The partition key is the user, which guarantees ordering per user. The trade-off is skew: one busy user \
+             makes a hot partition.",
+            "For durability I use replication factor 3, min.insync.replicas=2 and acks=all, so an acknowledged \
+             notification survives a leader failover. The trade-off is availability: with fewer than 2 in-sync \
+             replicas, writes are refused.",
+            "Delivery to the provider sink is at-least-once, so I make the consumer idempotent: it ignores duplicates, \
+             with the notification's id as the idempotency key. That costs a lookup per notification.",
+            "I move a failed notification through retry topics, with a backoff of 1 s, 5 s and 30 s, and then send it \
+             to the DLQ. That avoids head-of-line blocking, and the trade-off is ordering.",
         ]
     );
-    let [key, .., repeats, _] = say(&format!(
+    let [_, key, _, delivery, _] = say(&format!(
         "{PLAIN};partitioner.class=round-robin;commit=before-processing"
     ));
-    assert!(key.starts_with("The producers ignore the key"), "{key}");
-    assert!(repeats.contains("can be missing in provider"), "{repeats}");
+    assert!(key.starts_with("The partitioner ignores the key"), "{key}");
+    assert!(delivery.contains("provider sink is at-most-once"), "{delivery}");
+    let [load, ..] = say("ad-clicks;partitions=9;group.id=billers;consumers=9;sink.name=billing");
+    assert!(
+        load.contains("1\u{202f}000 clicks a second, with a peak of 1\u{202f}500"),
+        "{load}"
+    );
 }
 
 #[test]
