@@ -28,7 +28,7 @@ test("a pipeline with retries is built in the map, carries records, and is in th
   await connect(page, "in", "paid");
   await press(page, "more-consumers");
   await openCard(page, "app");
-  await choose(page, "failure.policy", "retry topics, then a dead letter");
+  await choose(page, "failure.policy", "retry topics, then the DLQ");
   await expect(id(page, "part-retries of app")).toBeVisible();
   await playUntil(page, (expect) => expect(id(page, "part-sink of shipper")).toHaveAccessibleName(/parcels: [1-9]/));
   await expectAccessibleInBothThemes(page);

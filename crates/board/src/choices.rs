@@ -78,7 +78,7 @@ impl Chooser<'_> {
         ];
         // Kafka turns idempotence off without acks=all.
         if self.value(Setting::ACKS) == "all" {
-            choices.push(self.list("A record that is sent again", Setting::ENABLE_IDEMPOTENCE, &repeats));
+            choices.push(self.list("A record that is retried", Setting::ENABLE_IDEMPOTENCE, &repeats));
         }
         choices.push(self.times(
             "Give up on a silent broker after",
@@ -90,22 +90,22 @@ impl Chooser<'_> {
 
     fn acks(&self) -> Choice {
         let acks = [
-            ("all copies in sync have it", "all"),
+            ("all in-sync replicas have it", "all"),
             ("the leader has it", "1"),
             ("it is sent", "0"),
         ];
-        self.list("A write counts when", Setting::ACKS, &acks)
+        self.list("A write is acknowledged when", Setting::ACKS, &acks)
     }
 
     fn of_service(&self) -> Vec<Choice> {
         let writes = [
             ("its database, then Kafka", "database-first"),
             ("Kafka, then its database", "kafka-first"),
-            ("an outbox, which Connect copies", "outbox"),
+            ("an outbox, which Connect publishes", "outbox"),
         ];
         let mut choices = vec![self.list("It writes", Setting::SERVICE_WRITES, &writes)];
         if self.value(Setting::SERVICE_WRITES) == "outbox" {
-            let label = "Connect saves its place every";
+            let label = "Connect commits its offset every";
             choices.push(self.times(label, Setting::OFFSET_FLUSH_INTERVAL_MS, &[60_000, 5_000, 1_000]));
         } else {
             choices.push(self.acks());
@@ -129,8 +129,12 @@ impl Chooser<'_> {
         let copies = self.setup.topics[self.home].replication_factor;
         let choices = [
             self.number("Partitions", Setting::PARTITIONS, Limits::MAX_PARTITIONS.into()),
-            self.number("Copies", Setting::REPLICATION_FACTOR, self.setup.brokers.into()),
-            self.number("Copies that a write needs", Setting::MIN_INSYNC_REPLICAS, copies.into()),
+            self.number(
+                "Replication factor",
+                Setting::REPLICATION_FACTOR,
+                self.setup.brokers.into(),
+            ),
+            self.number("Minimum in-sync replicas", Setting::MIN_INSYNC_REPLICAS, copies.into()),
             self.one_of("Keep records", keep),
         ];
         // It is a setting of the producers, but people look for it here.
@@ -151,10 +155,10 @@ impl Chooser<'_> {
             )
         };
         let policies = vec![
-            policy("try again for ever", "stop"),
-            policy("try again in place, then a dead letter", "in-place"),
-            retry_topics("retry topics, then a dead letter", "off"),
-            retry_topics("retry topics, in the order of its key", "on"),
+            policy("retry in place for ever", "stop"),
+            policy("retry in place, then the DLQ", "in-place"),
+            retry_topics("retry topics, then the DLQ", "off"),
+            retry_topics("retry topics, with ordering per key", "on"),
             policy("skip it", "skip"),
         ];
         let waits = [
@@ -168,12 +172,11 @@ impl Chooser<'_> {
             self.number("Consumers", Setting::CONSUMERS, Limits::MAX_CONSUMERS.into()),
             self.one_of("If a record fails", policies),
         ];
-        let waits = self.list("Wait between attempts", Setting::RETRY_DELAYS_MS, &waits);
-        let broken = [("is tried like any other", "on"), ("is a dead letter at once", "off")];
+        let waits = self.list("Backoff between attempts", Setting::RETRY_DELAYS_MS, &waits);
+        let broken = [("is retried like any other", "on"), ("goes to the DLQ at once", "off")];
         let is_endless = application.policy == FailurePolicy::Stop;
         choices.extend(
-            (is_endless || application.sends_on())
-                .then(|| self.list("A broken record", Setting::RETRY_POISON, &broken)),
+            (is_endless || application.sends_on()).then(|| self.list("A poison pill", Setting::RETRY_POISON, &broken)),
         );
         choices.extend((!is_endless && application.sends_on()).then(|| waits.clone()));
         choices.extend(self.isolation());
@@ -198,15 +201,11 @@ impl Chooser<'_> {
     fn workers(&self) -> Vec<Choice> {
         let application = &self.setup.groups[self.home].application;
         let counts = [("none", "1"), ("4", "4"), ("16", "16"), ("64", "64")];
-        let orders = [
-            ("each key", "key"),
-            ("each partition", "partition"),
-            ("nothing", "none"),
-        ];
+        let orders = [("key", "key"), ("partition", "partition"), ("nothing", "none")];
         let count =
             (!application.has_output()).then(|| self.list("Workers behind each consumer", Setting::WORKERS, &counts));
         let order =
-            (application.workers > 1).then(|| self.list("They keep the order of", Setting::WORKER_ORDER, &orders));
+            (application.workers > 1).then(|| self.list("They keep ordering per", Setting::WORKER_ORDER, &orders));
         count.into_iter().chain(order).collect()
     }
 
@@ -229,7 +228,7 @@ impl Chooser<'_> {
                 ("when its window closes", "suppress"),
             ];
             choices.push(self.times(
-                "Wait for late records",
+                "Grace period for late records",
                 Setting::WINDOW_GRACE_MS,
                 &[0, 2_000, 5_000, 10_000, 30_000],
             ));
@@ -264,15 +263,15 @@ impl Chooser<'_> {
         let policy = |label, policy, topic| option(label, &[(Setting::FAILURE_POLICY, policy), (letters, topic)]);
         let mut policies = vec![policy("end the step", "stop", ""), policy("skip it", "skip", "")];
         if group.application.has_output() && group.application.stream.is_kafka_streams() {
-            policies.insert(1, policy("a dead letter", "skip", &topic));
+            policies.insert(1, policy("send it to the DLQ", "skip", &topic));
         }
         self.one_of("If a record fails", policies)
     }
 
     fn of_database(&self) -> Vec<Choice> {
-        let repeats = [("is written twice", "off"), ("is recognised and ignored", "on")];
+        let repeats = [("is written twice", "off"), ("is ignored: idempotent consumer", "on")];
         vec![
-            self.list("A record that comes twice", Setting::SINK_DEDUP, &repeats),
+            self.list("A duplicate", Setting::SINK_DEDUP, &repeats),
             self.times("A write takes", Setting::PROCESSING_MS, &[0, 1, 10, 100]),
         ]
     }

@@ -29,14 +29,14 @@ pub const PARTS: [ClassPart; 7] = [
         minutes: 7,
         id: Some("where-does-my-key-go"),
         notes: "Type a student’s name as the key in step 1. Many expect that a hash spreads a few keys evenly. The \
-                point: the same key goes to the same partition, and only a partition has an order.",
+                point: the same key goes to the same partition, and ordering holds only within a partition.",
     },
     ClassPart {
         title: "A hot partition, and salting",
         minutes: 8,
         id: Some("celebrity-ad"),
         notes: "Let neighbours argue at step 3. More consumers and more partitions sound right, but one key has one \
-                consumer. Then ask what the salt costs: the order, and a second step for the total.",
+                consumer. Then ask what the salt costs: the ordering, and a second step for the total.",
     },
     ClassPart {
         title: "Leader failover",
@@ -46,20 +46,20 @@ pub const PARTS: [ClassPart; 7] = [
                 session timeout in step 2, and ask what a broker that is only slow would suffer.",
     },
     ClassPart {
-        title: "Retries and dead letters",
+        title: "Retries and the DLQ",
         minutes: 7,
         id: Some("retry-topics"),
         notes: "Kafka does not notice a failed record: the application builds all of this. Leave the service down in \
-                step 2, until good records become dead letters. Waiting helps in an outage, and never for a broken \
-                record.",
+                step 2, until good records land in the DLQ. Waiting helps in an outage, and never for a poison \
+                pill.",
     },
     ClassPart {
         title: "A design, in pairs",
         minutes: 12,
         id: Some("ad-clicks"),
         notes: "Add consumers together, and test. Then each pair follows the hints. One answer: no key, 9 partitions \
-                and 9 consumers, 3 copies of which a write needs 2, a dead letter at once for a broken click, and a \
-                database that ignores repeats. What is left is homework.",
+                and 9 consumers, replication factor 3 with min.insync.replicas=2, the DLQ at once for a poison pill, \
+                and an idempotent consumer. What is left is homework.",
     },
     ClassPart {
         title: "Hand in",

@@ -34,9 +34,7 @@ pub(super) fn of(flaw: Flaw, way: &Way, end: &Playing, arrivals: &Arrivals) -> O
             } else {
                 Hint::DeadLetters
             };
-            Some(hint.because(format!(
-                "the group {group} skips a record that fails, and keeps no dead letter"
-            )))
+            Some(hint.because(format!("the group {group} skips a record that fails, and has no DLQ")))
         }
         Flaw::Late => None,
     }
@@ -70,7 +68,7 @@ fn of_repeats(way: &Way) -> Cause {
         None => (
             &way.groups[..],
             Hint::Dedup,
-            format!("{} does not recognise a repeat", way.database.name),
+            format!("{} does not recognise a duplicate", way.database.name),
         ),
     };
     let reads_aborted = |group: &&Focus| {
@@ -91,7 +89,7 @@ fn of_repeats(way: &Way) -> Cause {
         hint = Hint::OneWay;
         "they come on several ways".to_owned()
     } else if setup.systems.service_writes == ServiceWrites::Outbox && at_source(Measure::EVENTS_REPEATED) > 0 {
-        "Connect copies events again after a crash".to_owned()
+        "Connect publishes events again after a crash".to_owned()
     } else if at_source(Measure::DUPLICATED) > 0 {
         hint = Hint::Idempotence;
         "producers without idempotence have sent them again".to_owned()

@@ -25,9 +25,9 @@ impl Cost {
     pub fn parts(&self) -> String {
         let (brokers, consumers) = (counted(self.brokers, "broker"), counted(self.consumers, "consumer"));
         let copies = if self.replicas == 1 {
-            "copy of a partition"
+            "replica of a partition"
         } else {
-            "copies of partitions"
+            "replicas of partitions"
         };
         format!("{brokers}, {consumers} and {} {copies}", grouped(self.replicas))
     }

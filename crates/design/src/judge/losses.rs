@@ -95,9 +95,12 @@ fn of_copies(way: &Way, focus: Focus) -> Option<Cause> {
     let (least, acks) = (way.design.least_copies(focus.topic), way.design.acks(focus.topic));
     let has_lost = read(focus, Measure::LOST) > 0;
     if setup.replication_factor == 1 && (has_lost || offline.is_some()) {
-        Some(Hint::MoreCopies.because(format!("{topic} has one copy, and its broker is gone")))
+        Some(Hint::MoreCopies.because(format!("{topic} has one replica, and its broker is gone")))
     } else if let Some(row) = offline.filter(|row| !row.replicas.iter().any(|id| focus.is_running((*id).into()))) {
-        Some(Hint::MoreCopies.because(format!("each broker with a copy of P{} of {topic} is gone", row.index)))
+        Some(Hint::MoreCopies.because(format!(
+            "each broker with a replica of P{} of {topic} is gone",
+            row.index
+        )))
     } else if offline.is_some() || has_lost && acks == Acks::All {
         Some(Hint::HigherMinimum.because(format!(
             "with min.insync.replicas={least}, {topic} took writes that are on none of the brokers that are left"
@@ -109,7 +112,7 @@ fn of_copies(way: &Way, focus: Focus) -> Option<Cause> {
     } else {
         let left = view.partitions.iter().find(|row| row.under_min_isr)?.isr.len();
         Some(Hint::SpareCopy.because(format!(
-            "{topic} takes no writes, because they need {least} copies (min.insync.replicas), and it has {left} left"
+            "{topic} takes no writes, because they need {least} replicas (min.insync.replicas), and it has {left} left"
         )))
     }
 }
@@ -141,9 +144,7 @@ fn of_failures(focus: Focus, end: &Playing) -> Option<Cause> {
         hint = Hint::PlainWriter;
     } else if application.keep_order && application.tiers() > 1 && end.has_random_failures() {
         hint = Hint::OwnAttempts;
-        gives_up = format!(
-            "in {group}, they follow their key to a later retry topic (retry.keep.order), so they get fewer attempts"
-        );
+        gives_up = format!("in {group}, they follow their key to a later retry topic, so they get fewer attempts");
     }
     let mut ended = focus.fatal_errors().iter().map(|errors| errors.node);
     if ended.any(|node| focus.application_of(node) == Some(focus.group)) {
@@ -157,7 +158,7 @@ fn of_failures(focus: Focus, end: &Playing) -> Option<Cause> {
             },
         )
     } else if read(focus, Measure::DEAD_LETTERS) > broken {
-        Some(hint.because(format!("{gives_up}, and they end as dead letters")))
+        Some(hint.because(format!("{gives_up}, and they end in the DLQ")))
     } else if read(focus, Measure::SKIPPED) <= broken {
         None
     } else if waits_us > 0 {
@@ -218,11 +219,7 @@ fn of_counts(way: &Way, focus: Focus) -> Option<Cause> {
     } else if has_no_late {
         // The counts of a step that restores them are only late.
         let is_wrong = stream.has_counts() && stream.restore == Restore::None && read(focus, Measure::MISCOUNTED) > 0;
-        is_wrong.then(|| {
-            Hint::Restore.because(format!(
-                "{group} has not got its counts back after a rebalance (state.restore)"
-            ))
-        })
+        is_wrong.then(|| Hint::Restore.because(format!("{group} has not got its counts back after a rebalance")))
     } else if workload.late_percent > 0 && workload.late_us > stream.grace_us {
         Some(Hint::LongerGrace.because(format!(
             "some come {late} late, and the windows of {group} wait only {grace}"

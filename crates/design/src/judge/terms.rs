@@ -10,7 +10,7 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     let DemandTest::Played { troubles, limits, .. } = &demand.test else {
         let prices = challenge.prices;
         let [broker, consumer, replica] = [prices.broker, prices.consumer, prices.replica].map(dollars);
-        return format!("A broker costs {broker}, a consumer {consumer}, and a copy of a partition {replica}.");
+        return format!("A broker costs {broker}, a consumer {consumer}, and a replica of a partition {replica}.");
     };
     let has_broken = troubles
         .iter()
@@ -49,7 +49,7 @@ pub fn given_terms(challenge: &Challenge) -> Vec<String> {
         );
         let dedup = match database.dedup_us {
             0 => String::new(),
-            dedup_us => format!(", and {} more if it looks for repeats", time_exact(dedup_us)),
+            dedup_us => format!(", and {} more if it looks for duplicates", time_exact(dedup_us)),
         };
         format!("{name} needs {needs}. A write takes a consumer {write}{dedup}.")
     });
@@ -60,7 +60,7 @@ pub fn given_terms(challenge: &Challenge) -> Vec<String> {
     let restart = "A consumer that crashes starts again after 2 s.".to_owned();
     let broker = (challenge.broker_records_per_s > 0).then(|| {
         let limit = grouped(challenge.broker_records_per_s);
-        format!("A broker stores up to {limit} records a second. Each copy counts, and each commit.")
+        format!("A broker stores up to {limit} records a second. Each replica counts, and each commit.")
     });
     databases.chain([step]).chain(broker).chain([restart]).collect()
 }

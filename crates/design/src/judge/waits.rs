@@ -50,7 +50,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
         let partition = format!("P{} of {topic}", row.index);
         return Some(match row.isr.len() + row.elr.len() {
             0 | 1 => Hint::MoreCopies.because(format!(
-                "{partition} has no other copy in sync, and waits for its broker"
+                "{partition} has no other replica in sync, and waits for its broker"
             )),
             _ => Cause::without_hint(format!(
                 "{partition} waits until the controller notices that its leader is gone"
@@ -59,7 +59,7 @@ fn of_writes(focus: Focus) -> Option<Cause> {
     }
     if view.partitions.iter().any(|row| row.under_min_isr) {
         return Some(Hint::SpareCopy.because(format!(
-            "{topic} takes no writes while it has fewer copies than min.insync.replicas"
+            "{topic} takes no writes while it has fewer replicas than min.insync.replicas"
         )));
     }
     if view.partitions.iter().any(|row| row.isr.iter().copied().any(is_gone)) {
