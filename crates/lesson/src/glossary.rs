@@ -3,7 +3,7 @@
 use crate::file::error::ScenarioErrors;
 use crate::file::faults::{Faults, Told};
 use crate::file::reader::{Table, Value, read_file};
-use crate::text::{Text, TextError};
+use crate::text::{Span, Text, TextError};
 use partitura_engine::setup::{decimal, did_you_mean};
 
 /// Terms in lower case, with their explanations.
@@ -42,12 +42,30 @@ impl Glossary {
         })
     }
 
-    /// The explanation of a term, which is not case-sensitive.
+    /// Returns the explanation of a term or of one of its synonyms. Terms are not case-sensitive.
     #[must_use]
     pub fn get(&self, term: &str) -> Option<&Text> {
-        self.iter()
-            .find(|(known, _)| known.eq_ignore_ascii_case(term))
-            .map(|(_, text)| text)
+        self.entry(self.main_term(term))
+    }
+
+    /// Returns the term for which a synonym stands, or else `term` itself.
+    #[must_use]
+    pub fn main_term<'t>(&'t self, term: &'t str) -> &'t str {
+        self.entry(term).and_then(synonym_of).unwrap_or(term)
+    }
+
+    /// Returns the synonyms of a term.
+    pub fn synonyms(&self, term: &str) -> impl Iterator<Item = &str> {
+        let entries = self
+            .terms
+            .iter()
+            .filter(move |(_, text)| synonym_of(text) == Some(term));
+        entries.map(|(synonym, _)| synonym.as_str())
+    }
+
+    fn entry(&self, term: &str) -> Option<&Text> {
+        let found = self.terms.iter().find(|(known, _)| known.eq_ignore_ascii_case(term));
+        found.map(|(_, text)| text)
     }
 
     /// The built-in lesson and its step, counted from 1, that shows a built-in term. From
@@ -62,23 +80,27 @@ impl Glossary {
         Some((lesson, step.parse().ok()?))
     }
 
-    /// All terms with their explanations, in the order of their files.
+    /// All terms with their explanations, in the order of their files. Synonyms are left out.
     pub fn iter(&self) -> impl Iterator<Item = (&str, &Text)> {
-        self.terms.iter().map(|(term, text)| (term.as_str(), text))
+        let explained = self.terms.iter().filter(|(_, text)| synonym_of(text).is_none());
+        explained.map(|(term, text)| (term.as_str(), text))
     }
 
-    /// Adds the terms of a table. An invalid term is added too, so that its use is not a second mistake.
+    /// Adds the terms of a table. They replace known terms, so a file stays valid when the glossary grows. An invalid
+    /// term is added too, so that its use is not a second mistake.
     pub(crate) fn with(mut self, table: &Table, faults: &mut Faults) -> Self {
         let fields = table.fields();
         if fields.len() > Self::MOST_TERMS {
             let message = format!("there are more than {} terms", Self::MOST_TERMS);
             faults.add(table.place().error(message));
         }
+        let is_replaced = |known: &str| fields.iter().any(|value| value.name().eq_ignore_ascii_case(known));
+        self.terms.retain(|(known, _)| !is_replaced(known));
         // Names are read first, because an explanation may refer to a later term.
         let mut places = Vec::new();
         for value in fields.iter().take(Self::MOST_TERMS) {
             let term = value.name().to_ascii_lowercase();
-            if self.get(&term).is_some() {
+            if self.entry(&term).is_some() {
                 faults.add(value.name_error(format!("\"{term}\" is explained already")));
                 continue;
             }
@@ -100,8 +122,7 @@ impl Glossary {
     /// Reads one paragraph that the code has. With a mistake in its marks, it is plain text.
     #[must_use]
     pub fn text(&self, source: &str) -> Text {
-        Text::parse(source, &|term| self.check(term))
-            .unwrap_or_else(|_| Text(vec![crate::Span::Text(source.to_owned())]))
+        Text::parse(source, &|term| self.check(term)).unwrap_or_else(|_| Text(vec![Span::Text(source.to_owned())]))
     }
 
     /// Reads a value that is one paragraph.
@@ -131,6 +152,14 @@ impl Glossary {
         }
         let hint = did_you_mean(term, self.iter().map(|(known, _)| known));
         Err(format!("\"{}\" is explained nowhere{hint}", decimal::shorten(term)))
+    }
+}
+
+/// Returns the term that an explanation names, if it says nothing else.
+fn synonym_of(explanation: &Text) -> Option<&str> {
+    match explanation.0.as_slice() {
+        [Span::Term { term, .. }] => Some(term),
+        _ => None,
     }
 }
 
@@ -174,8 +203,17 @@ mod tests {
     }
 
     #[test]
+    fn a_synonym_has_the_explanation_of_its_term() {
+        let glossary = Glossary::built_in();
+        assert_eq!(glossary.main_term("DLQ"), "dead-letter queue");
+        assert_eq!(glossary.get("heat"), glossary.get("utilization"));
+        assert!(glossary.synonyms("poison pill").eq(["poison record"]));
+        assert!(glossary.iter().all(|(term, _)| term != "heat"));
+    }
+
+    #[test]
     fn every_term_leads_to_a_step_that_speaks_of_it() {
-        use crate::{Scenario, Span};
+        use crate::Scenario;
         for (term, _) in Glossary::built_in().iter() {
             let (lesson, step) = Glossary::moment_of(term).unwrap_or_else(|| panic!("{term} has no moment"));
             let step = &Scenario::built_in(lesson).unwrap().steps[step - 1];

@@ -72,7 +72,8 @@ impl SearchTexts {
     pub(super) fn documents(&self) -> Vec<Document> {
         let file = |id| self.lessons.iter().find(|lesson| lesson.id == id);
         let mut documents: Vec<Document> = ListedLesson::all().map(|one| lesson(one, file(one.id))).collect();
-        documents.extend(Glossary::built_in().iter().filter_map(|(name, text)| term(name, text)));
+        let glossary = Glossary::built_in();
+        documents.extend(glossary.iter().filter_map(|(name, text)| term(name, text, &glossary)));
         documents.extend(self.questions.iter().flat_map(QuestionBank::questions).map(question));
         documents.extend(self.chapters.iter().flat_map(sections));
         documents
@@ -112,7 +113,7 @@ fn lesson_text(lesson: &Scenario) -> String {
     lines.join("\n")
 }
 
-fn term(name: &str, explanation: &Text) -> Option<Document> {
+fn term(name: &str, explanation: &Text, glossary: &Glossary) -> Option<Document> {
     let (lesson, step) = Glossary::moment_of(name)?;
     // The glossary has its terms in lower case. The list of lessons knows how `ISR` and `MirrorMaker` are written.
     let written = ListedLesson::all().flat_map(|lesson| lesson.words.split(", ").chain(lesson.term.split(", ")));
@@ -121,13 +122,16 @@ fn term(name: &str, explanation: &Text) -> Option<Document> {
         .filter(has_capitals)
         .find(|word| word.eq_ignore_ascii_case(name));
     let initials: String = name.split([' ', '-']).filter_map(|word| word.chars().next()).collect();
+    let aliases = glossary
+        .synonyms(name)
+        .chain((initials.len() > 2).then_some(initials.as_str()));
     Some(Document {
         kind: HitKind::Term,
         address: lesson_address(lesson, Some(step)),
         title: title.unwrap_or(name).to_owned(),
         note: String::new(),
         names: name.to_owned(),
-        aliases: if initials.len() > 2 { initials } else { String::new() },
+        aliases: aliases.collect::<Vec<_>>().join(", "),
         text: explanation.to_string(),
     })
 }
