@@ -63,6 +63,10 @@ fn built_in(index: &DeValue) -> Outcome<String> {
     if let Some(id) = interview.iter().find(|id| !ids.contains(id)) {
         return Err(format!("before_an_interview names {id}, which no subject lists").into());
     }
+    let default = text(index, "default")?;
+    if !ids.contains(&default) {
+        return Err(format!("default names {default}, which no subject lists").into());
+    }
 
     Ok(format!(
         "/// Ids and files of the built-in scenarios, in reading order. In a browser the files are empty.
@@ -71,6 +75,8 @@ fn built_in(index: &DeValue) -> Outcome<String> {
         const QUESTIONS: [&str; {count}] = {questions:?};
         /// Id of a cluster without events or load, for experiments. It is not a lesson.
         pub const EMPTY: &str = {empty:?};
+        /// Id of the lesson that a link opens if it names none.
+        pub const DEFAULT: &str = {default:?};
         /// The lessons of the path before an interview, in its order.
         pub const BEFORE_AN_INTERVIEW: [&str; {interview_count}] = {interview:?};",
         count = ids.len(),

@@ -5,7 +5,7 @@ use crate::browser::{file_text, home, prefers_stillness};
 use partitura_engine::sim::Selection;
 use partitura_exam::ClassPage;
 use partitura_lesson::practice::{PathPage, PracticeAddress};
-use partitura_lesson::{BUILT_IN, EMPTY, Scenario, Speed, ViewId};
+use partitura_lesson::{DEFAULT, EMPTY, Scenario, Speed, ViewId};
 use partitura_library::handbook::HandbookAddress;
 use partitura_run::free_mode::FREE_MODE;
 use partitura_run::intent::Intent;
@@ -131,7 +131,7 @@ pub(super) fn open(is_first: bool) -> Opened {
     let fragment = run_fragment();
     let (link, problems) = Link::parse(&fragment);
     let names_a_run = fragment.split([';', '#']).any(|part| part.starts_with("scenario="));
-    let says_nothing = || link.scenario == BUILT_IN[0].0 && link == Link::parse("").0;
+    let says_nothing = || link.scenario == DEFAULT && link == Link::parse("").0;
     let failed = |problems: Problems| Opened {
         playback: is_first.then(|| plain(scenario())),
         problems: Some(problems),

@@ -6,7 +6,7 @@
 use crate::{Answers, Scenario, Text};
 use std::sync::OnceLock;
 
-// `BUILT_IN`, `QUESTIONS`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
+// `BUILT_IN`, `QUESTIONS`, `DEFAULT`, `EMPTY` and `BEFORE_AN_INTERVIEW`, made by `build.rs`.
 include!(concat!(env!("OUT_DIR"), "/index.rs"));
 
 /// Scenarios that were already parsed. Parsing is slow compared with everything else that a page does with a file, and
@@ -92,7 +92,7 @@ mod tests {
 
     #[test]
     fn only_the_file_with_the_same_id_is_accepted() {
-        let file = BUILT_IN[0].1;
+        let file = include_str!("../../../scenarios/world-cup.toml");
         assert!(Scenario::take_in("world-cup", file));
         assert!(!Scenario::take_in("broker-dies", file));
         assert!(!Scenario::take_in("one-of-my-own", file));

@@ -3,7 +3,7 @@
 use partitura_engine::setup::decimal::parse_duration;
 use partitura_engine::setup::{Setting, Setup};
 use partitura_engine::sim::World;
-use partitura_lesson::{BUILT_IN, Glossary, Scenario, Target, Text};
+use partitura_lesson::{Glossary, Scenario, Target, Text};
 use proptest::prelude::*;
 
 /// Reads any text as a scenario file, and plays it if it is valid.
@@ -110,7 +110,7 @@ proptest! {
         length in 0..40_usize,
         tokens in prop::collection::vec(token(), 0..3),
     ) {
-        let original = BUILT_IN[0].1;
+        let original = include_str!("../../../scenarios/world-cup.toml");
         let start = place(original, at);
         let end = original.ceil_char_boundary((start + length).min(original.len()));
         survives(&format!("{}{}{}", &original[..start], tokens.concat(), &original[end..]));
@@ -118,7 +118,7 @@ proptest! {
 
     #[test]
     fn a_truncated_file_is_read_or_rejected_without_a_panic(at in 0..=1000_usize) {
-        let original = BUILT_IN[0].1;
+        let original = include_str!("../../../scenarios/world-cup.toml");
         survives(&original[..place(original, at)]);
     }
 

@@ -20,7 +20,8 @@ static INDEX: LazyLock<SearchIndex> = LazyLock::new(|| {
 
 /// The best lesson, and what people type to find it.
 const BEST: &[(&str, &str)] = &[
-    ("world-cup", "partition, ordering, basics"),
+    ("kafka-in-one-picture", "basics"),
+    ("world-cup", "partition, ordering"),
     ("where-does-my-key-go", "hash, hashing, murmur, partition key"),
     ("one-owner", "consumer group, What is a consumer group?"),
     ("broker-dies", "replica, replication, leader election, failover"),

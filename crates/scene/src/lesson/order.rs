@@ -50,7 +50,7 @@ mod tests {
         assert_eq!(next("one-of-my-own", None), None);
         assert_eq!(
             place_before_interview("world-cup"),
-            Some((1, BEFORE_AN_INTERVIEW.len()))
+            Some((2, BEFORE_AN_INTERVIEW.len()))
         );
     }
 

@@ -17,7 +17,7 @@ use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::practice::PathId;
-use partitura_lesson::{BUILT_IN, Scenario, ViewId};
+use partitura_lesson::{BUILT_IN, DEFAULT, Scenario, ViewId};
 use percent_encoding::percent_decode_str;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
@@ -116,7 +116,7 @@ pub(super) fn scenario_of(fragment: &str) -> &'static str {
         .split(';')
         .filter_map(|part| decoded(part.strip_prefix("scenario=")?).ok());
     let mut known = named.filter_map(|name| built_in_ids().find(|id| *id == name));
-    known.next_back().unwrap_or(BUILT_IN[0].0)
+    known.next_back().unwrap_or(DEFAULT)
 }
 
 fn built_in_ids() -> impl Iterator<Item = &'static str> + Clone {

@@ -134,7 +134,7 @@ fn weights_of(distribution: &str, own: &str, count: usize) -> Vec<Weight> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use partitura_lesson::{BUILT_IN, Scenario};
+    use partitura_lesson::{DEFAULT, Scenario};
     use partitura_run::Plan;
     use std::rc::Rc;
 
@@ -155,7 +155,7 @@ mod tests {
 
     #[test]
     fn the_keys_of_a_run_have_the_same_letters_as_in_the_view_brokers() {
-        let scenario = Scenario::built_in(BUILT_IN[0].0).map(Rc::new).unwrap();
+        let scenario = Scenario::built_in(DEFAULT).map(Rc::new).unwrap();
         let run = Run::open(Plan::new(scenario)).unwrap();
         let palette = Palette::new(run.world().dictionary(), run.focus().known_keys());
         let load = RunLoad::new(&palette, MadeFor::from_run(&run, 0, 4));
