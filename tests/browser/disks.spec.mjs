@@ -16,6 +16,6 @@ test("the keyboard adds a broker, which is empty and in the link", async ({ page
   await open(page, `${RUN};at=10`);
   await id(page, "machine-1").press("Enter");
   await page.getByRole("menuitem", { name: "Add a broker" }).press("Enter");
-  await expect(id(page, "stage-summary")).toContainText(/Broker 4 \(.*\) has no copy of the topic/);
+  await expect(id(page, "stage-summary")).toContainText(/Broker 4 \(.*\) has no replica of the topic/);
   await expect(page).toHaveURL(/=add-broker/);
 });

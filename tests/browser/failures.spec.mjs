@@ -53,7 +53,7 @@ test("a click crashes a broker, the controller fences it, and the ledger shows t
   const count = (name) => value(id(page, `ledger-${name}`));
   expect(await count("sent")).toBeGreaterThan(100);
   expect(await count("acknowledged")).toBeGreaterThan(100);
-  expect(await count("lost"), "acks=all, and two of three copies are left").toBe(0);
+  expect(await count("lost"), "acks=all, and two of three replicas are left").toBe(0);
   await id(page, "ledger-sent").click();
   await expect(id(page, "ledger-rows").getByRole("button")).toHaveCount(200);
   await expect(id(page, "ledger-rows")).toContainText("more records");

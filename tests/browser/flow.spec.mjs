@@ -67,12 +67,12 @@ test.describe("piles", () => {
     await expect(layer(page, "hash")).toContainText(/anna.\d/);
   });
 
-  test("the description in words names the busiest key and the longest pile", async ({ page }) => {
+  test("the description in words names the busiest key and the highest lag", async ({ page }) => {
     await openFlow(page, `${HOT};at=10`);
     const partition = partitionOf("anna", 4);
     const picture = page.getByRole("group", { name: /^The picture/ });
     await expect(picture).toHaveAccessibleDescription(new RegExp(`busiest key is anna: \\d+/s go to P${partition}`));
-    const words = (await id(page, "stage-summary").textContent()).match(/longest pile is in P(\d): ([\d\s]+) records/);
+    const words = (await id(page, "stage-summary").textContent()).match(/highest lag is in P(\d): ([\d\s]+) records/);
     expect(words.slice(1).map((text) => Number(text.replace(/\D/g, "")))).toEqual([
       partition,
       await value(id(page, `lane-${partition}`)),
@@ -207,7 +207,7 @@ test.describe("retries", () => {
   test("a click on a dead letter gives its history, and it can be sent back", async ({ page }) => {
     await openFlow(page, `${POISON};at=14;@13=poison:none`);
     await things(page, "record-").click();
-    await expect(id(page, "journey-state")).toContainText("a dead letter");
+    await expect(id(page, "journey-state")).toContainText("in the DLQ");
     await expect(id(page, "journey-place")).toHaveText([/P1 @ 20/, /retry-1/, /retry-2/, /dlq/]);
     await expectAccessibleInBothThemes(page);
     await id(page, "redrive-this").click();

@@ -79,7 +79,7 @@ impl Headline {
             (None, None) if shown.is_empty() && is_dead_letter => (
                 2,
                 HeadlineTone::Plain,
-                "A record is given up: it is a dead letter".to_owned(),
+                "A record is given up: it goes to the DLQ".to_owned(),
             ),
             (None, told) => told?,
             (Some(shown), told) => {
@@ -172,7 +172,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
         Fact::BrokerFenced { broker, .. } => (
             7,
             HeadlineTone::Bad,
-            format!("Broker {} is out of service", words.names.brokers.of(broker)),
+            format!("Broker {} is fenced: out of service", words.names.brokers.of(broker)),
         ),
         Fact::LeaderElected { epoch: 0, .. } => return None,
         Fact::LeaderElected {
@@ -251,11 +251,7 @@ fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
             state: GroupStateName::PreparingRebalance,
             ..
         }
-        | Fact::GroupEpochBumped { .. } => (
-            3,
-            HeadlineTone::Plain,
-            "The group shares out its partitions again".to_owned(),
-        ),
+        | Fact::GroupEpochBumped { .. } => (3, HeadlineTone::Plain, "The group rebalances its partitions".to_owned()),
         Fact::GroupState {
             state: GroupStateName::Stable,
             group,

@@ -41,16 +41,19 @@ partitura_words::table! {
         /// A pile grows in one partition.
         HotKey = ["Make a key hot", "One key now has 80 % of all records. Its consumer cannot keep up."],
         /// That pile drains.
-        Salt = ["Salt it", "The hot key gets a random ending, so its records go to several partitions."],
+        Salt = ["Salt it", "The hot key gets a random suffix, so its records go to several partitions."],
         /// Acknowledged records are lost.
         Crash = [
             "Crash a leader at the worst moment",
-            "With acks=1, the leader confirms records while it is cut off from its followers. Then it dies."
+            "With acks=1, the leader acknowledges records while it is cut off from its followers. Then it dies."
         ],
         /// It passes two retry topics, and ends in the dead letters.
-        BadRecord = ["Send a bad record", "This record always fails. It passes two retry topics, and is then set aside."],
+        BadRecord = ["Send a poison pill",
+            "This record always fails. It passes two retry topics, and ends in the DLQ."],
         /// The same crash with `acks=1` and with `acks=all`.
-        CompareAcks = ["Compare acks", "The same crash twice. With acks=1 the leader confirms at once. With acks=all it waits for its followers."],
+        CompareAcks = ["Compare acks",
+            "The same crash twice. With acks=1 the leader acknowledges at once. With acks=all it waits for \
+             its followers."],
     }
 }
 

@@ -10,7 +10,7 @@ const STARTERS: [(&str, &str); 4] = [
     ("where-does-my-key-go", "Keys to partitions"),
     ("celebrity-ad", "Hot partitions, salting"),
     ("broker-dies", "Leader failover"),
-    ("retry-topics", "Retries, dead letters"),
+    ("retry-topics", "Retries, DLQ"),
 ];
 
 pub(super) fn view(editor: &EditorHandle) -> Html {

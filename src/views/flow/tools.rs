@@ -78,7 +78,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
             </form>
             { for props.share_groups.iter().map(share_group) }
             if props.dead_letters > 0 {
-                { button("quiet", "flow-redrive").title("Send all dead letters back").on(redrive).text("Redrive") }
+                { button("quiet", "flow-redrive").title("Redrive the DLQ").on(redrive).text("Redrive") }
             }
             { detail(ViewId::Retries, "Make records fail, and see what retries cost") }
             { detail(ViewId::Queue, "The same records on a work queue and in share groups") }

@@ -14,7 +14,7 @@ use yew::{Callback, Html, html};
 /// From left to right, or below each other in a narrow window.
 pub(super) fn flow(scene: &RetriesScene, on: &Callback<Msg>) -> Html {
     html! {
-        <ol class="flow" data-testid="flow" aria-label="Topics, from the first attempt to the dead letters">
+        <ol class="flow" data-testid="flow" aria-label="Topics, from the first attempt to the DLQ">
             { for scene.columns.iter().map(|one| html! {
                 <>
                     if let Some(arrow) = &one.arrow { { arrow_of(arrow) } }

@@ -87,7 +87,7 @@ fn picture(scene: &RetriesScene, is_one: bool, on: &Callback<Msg>) -> Html {
         <section
             class="retries"
             role="group"
-            aria-label="Retries and dead letters"
+            aria-label="Retries and the DLQ"
             data-picture=""
             data-testid="retries"
             tabindex="0"

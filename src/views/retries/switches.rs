@@ -21,7 +21,7 @@ pub(super) fn head(switches: &Switches, is_one: bool, on: &Callback<Msg>) -> Htm
                 if let Some((_, _, about)) = about { <p>{ *about }</p> }
             </div>
             if is_one {
-                { choice("failure.policy (a change restarts the run)", "policy", &policies) }
+                { choice("Error handling (a change restarts the run)", "policy", &policies) }
             } else {
                 <p class="mono">{ switches.policy }</p>
             }
@@ -47,7 +47,7 @@ fn causes(switches: &Switches, on: &Callback<Msg>) -> Html {
     html! {
         <ul class="retries-causes" aria-label="Causes of failures">
             if let Some(poison) = &switches.poison {
-                { cause(format!("Poison: {poison}"), "Fix the bug", "mend", Setting::POISON, "none") }
+                { cause(format!("Poison pill: {poison}"), "Fix the bug", "mend", Setting::POISON, "none") }
             }
             if switches.is_down {
                 { cause("The service is down".to_owned(), "Start the service", "downstream-up", Setting::DOWNSTREAM, "up") }

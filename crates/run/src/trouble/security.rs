@@ -12,7 +12,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
         list.push(trouble.at_nodes([client]));
     };
     for client in refusals.shut_out(observed.view.now_us).filter(is_shown) {
-        add(client, format!("{} cannot sign in", observed.name(client)));
+        add(client, format!("{} cannot authenticate", observed.name(client)));
     }
     for (client, denied) in refusals.denied().filter(|(client, _)| is_shown(client)) {
         let right = RightStatus::for_denied(denied, world.world());

@@ -79,7 +79,7 @@ impl Lamp {
     /// `3 without a leader`, or `quiet`.
     pub(super) fn state(&self) -> String {
         let meaning = match self.metric {
-            Metric::UnderReplicated => "lack a copy",
+            Metric::UnderReplicated => "lack a replica",
             Metric::AtMinIsr => "at the minimum",
             Metric::UnderMinIsr => "without writes",
             Metric::Offline => "without a leader",

@@ -34,7 +34,7 @@ pub(crate) fn shared_signs() -> Vec<LegendEntry> {
     };
     entries([
         (signs::producer(at, 13.0, Ink::Soft).to_vec(), "A producer."),
-        (signs::lane(frame, None), "A partition, or one copy of it."),
+        (signs::lane(frame, None), "A partition, or one replica of it."),
         (
             Consumer::new(Mood::Works).at_work(at, 13.0, 0.6),
             "A consumer. Its ring shows how much of its time it works. After a crash, it shows the session timeout.",

@@ -80,7 +80,7 @@ pub(super) fn cut_menu(id: BrokerId, view: &ClusterView) -> Menu {
         let label = format!("Broker {}", view.broker_ids.of(other.id));
         cut(
             label,
-            "These two cannot copy from each other.",
+            "These two cannot replicate from each other.",
             NodeSet::only(NodeId::from(other.id)),
         )
     }));
@@ -118,10 +118,10 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world:
     let reassign = |label, note, brokers: Vec<BrokerId>, command: fn(Vec<BrokerId>) -> Command| {
         let are_too_few = brokers.len() < most_copies;
         entry(label, note, MenuAction::Act(command(brokers)))
-            .unless(are_too_few, "Too few brokers are left for the copies. Add one first.")
+            .unless(are_too_few, "Too few brokers are left for the replicas. Add one first.")
             .unless(
                 partitions().any(PartitionState::is_reassigning),
-                "Copies are being moved already.",
+                "Replicas are being moved already.",
             )
     };
     let mut entries = vec![add_entry(&world)];
@@ -136,7 +136,7 @@ pub(super) fn membership_entries(broker: &BrokerView, view: &ClusterView, world:
     }
     entries.push(if partitions().any(|state| state.replicas.contains(&broker.id)) {
         let note = "Reassigns all topics over the other brokers. Then it can be removed.";
-        reassign("Move its copies away", note, others, Command::ReassignAll)
+        reassign("Move its replicas away", note, others, Command::ReassignAll)
     } else {
         act(Command::RemoveBroker(broker.id)).unless(
             world.why_not_removable(broker.id).is_some(),

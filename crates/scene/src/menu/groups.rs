@@ -224,7 +224,7 @@ fn details() -> [Entry; 4] {
                 "Who owned which partition, and what each rebalance cost.",
             )
         },
-        open(ViewId::Retries, "Retry topics, dead letters and blocked partitions."),
+        open(ViewId::Retries, "Retry topics, the DLQ and blocked partitions."),
         open(ViewId::Queue, "The same records in a work queue and in share groups."),
         open(ViewId::Clients, "Quotas, transactional ids, and traffic between zones."),
     ]

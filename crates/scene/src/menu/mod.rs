@@ -316,7 +316,7 @@ fn replica_menu(index: u16, broker: BrokerId, view: &ClusterView) -> Option<Menu
         ));
     }
     let events = MenuAction::Events(Target::Replica(index, broker));
-    entries.push(entry("Show events", "What happened to this copy.", events));
+    entries.push(entry("Show events", "What happened to this replica.", events));
     Some(Menu {
         title: format!("P{index} on broker {id}"),
         entries,
@@ -380,7 +380,7 @@ fn moves(partition: &PartitionView, view: &ClusterView) -> Option<Entry> {
                 view.broker_ids.of(from),
                 view.broker_ids.of(to)
             ),
-            "Reassignment: the new copy catches up first.",
+            "Reassignment: the new replica catches up first.",
             MenuAction::Act(Command::Reassign {
                 partition: partition.index,
                 replicas,
@@ -472,7 +472,7 @@ mod tests {
             "Destroy the disk",
             "Cut the power",
             "Add a broker",
-            "Move its copies away",
+            "Move its replicas away",
             "Rolling restart",
             "Upgrade",
             "Show the disks",
@@ -518,7 +518,7 @@ mod tests {
     fn a_broker_is_emptied_and_then_removed_by_its_menu() {
         let mut world = world();
         for (label, until_us) in [
-            ("Move its copies away", 6_000_000),
+            ("Move its replicas away", 6_000_000),
             ("Remove from the cluster", 9_000_000),
         ] {
             let menu = menu_of(Target::Broker(BrokerId(3)), &world.first().view(), world.first()).unwrap();
@@ -553,7 +553,7 @@ mod tests {
 
     #[test]
     fn the_open_lesson_is_marked_and_a_file_can_always_be_opened() {
-        let menu = lessons(Some("world-cup"));
+        let menu = lessons(Some("kafka-in-one-picture"));
         assert!(menu.entries[0].current && menu.entries[0].label.ends_with('?'));
         assert_eq!(menu.entries.last().unwrap().does, MenuAction::File);
     }

@@ -11,7 +11,7 @@ const OTHERS: [(&str, &Measure); 4] = [
     (RecordFate::Lost.words(), Measure::LOST),
     (RecordFate::StoredTwice.words(), Measure::DUPLICATED),
     ("Out of order", Measure::OUT_OF_ORDER),
-    ("Delay p99", Measure::P99_US),
+    ("Latency p99", Measure::P99_US),
 ];
 
 /// Name and value of the number after `turns` presses of its button. The lag is first, and follows the last one again.

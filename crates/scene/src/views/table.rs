@@ -125,7 +125,7 @@ pub const DRAWN_VIEWS: &[DrawnView] = &[
     },
     DrawnView {
         id: ViewId::Security,
-        about: "The gates that each application must pass: TLS, its password, and an ACL for each right",
+        about: "The gates that each application must pass: TLS, authentication, and authorization by ACLs",
         applies: |world| world.setup().broker.is_secured,
         draw: security::draw,
         legend: |_| Vec::new(),

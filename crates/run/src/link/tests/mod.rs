@@ -297,7 +297,7 @@ fn every_kind_of_problem_is_reported() {
         ),
         (
             "v1;brokers=2",
-            "part 2 \"brokers=2\": replication.factor is 3, but there are only 2 brokers: each copy needs \
+            "part 2 \"brokers=2\": replication.factor is 3, but there are only 2 brokers: each replica needs \
              its own; it is left out",
         ),
         (

@@ -31,13 +31,11 @@ impl BottleneckCause {
     /// What helps and what cannot, in full sentences.
     pub fn advice(self) -> &'static str {
         match self {
-            Self::Brokers => "Add brokers, or store fewer copies. More consumers cannot help.",
-            Self::NoLeader => "Start a broker that has a copy. With more copies, another one takes over.",
+            Self::Brokers => "Add brokers, or store fewer replicas. More consumers cannot help.",
+            Self::NoLeader => "Start a broker that has a replica. With more replicas, another one takes over.",
             Self::NoConsumer => "Start a consumer. A shorter session.timeout.ms replaces a dead one sooner.",
             Self::Restore => "A compacted changelog makes a restore shorter.",
-            Self::Blocked => {
-                "Move the record aside, to a retry topic or a dead-letter topic. More consumers cannot help."
-            }
+            Self::Blocked => "Move the record aside, to a retry topic or a DLQ. More consumers cannot help.",
             Self::Retries => "With retry topics, later records do not wait for one that fails.",
             Self::HotKey => "Salt the key, or make the work faster. More partitions, consumers or workers cannot help.",
             Self::TooFewPartitions => {

@@ -13,7 +13,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
     let always = [
         (
             vec![signs::crown(at, 24.0, Rule::Rules)],
-            "The leader. Producers write to this copy.",
+            "The leader. Producers write to this replica.",
         ),
         (
             vec![signs::crown(at, 24.0, Rule::Toppled)],
@@ -26,15 +26,15 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             tile(RecordLook::Void),
-            "The leader does not have this record. This copy will delete it.",
+            "The leader does not have this record. This replica will delete it.",
         ),
         (
             vec![signs::empty_places([around(at, 20.0, 22.0)], Ink::Edge)],
-            "A record that this copy does not have yet.",
+            "A record that this replica does not have yet.",
         ),
         (
             signs::no_entry_sign(at, 11.0).to_vec(),
-            "The copy that the waiting records wait for.",
+            "The replica that the waiting records wait for.",
         ),
     ];
     let optional = [
@@ -46,7 +46,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         (
             Detail::Sync,
             badge("in sync", Ink::Ok),
-            "The copies that have kept up (ISR). The next leader comes from this set.",
+            "The replicas that have kept up (ISR). The next leader comes from this set.",
         ),
         (
             Detail::Lost,

@@ -26,7 +26,7 @@ const TILES: u64 = 6;
 /// The delay that fills the bar of a consumer.
 const LONGEST_DELAY_US: Micros = 600_000;
 /// The kinds of traffic, in the order of a record's way.
-const KINDS: [&str; 3] = ["writes", "copies", "reads"];
+const KINDS: [&str; 3] = ["writes", "replication", "reads"];
 
 pub(super) fn draw(sheet: &mut Sheet) {
     let world = sheet.world.world();
@@ -193,7 +193,7 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         .collect();
     let leads = replicas.iter().filter(|replica| replica.is_leader).count();
     let (ink, role) = match leads {
-        _ if replicas.is_empty() => (Ink::Faint, "no copy".to_owned()),
+        _ if replicas.is_empty() => (Ink::Faint, "no replica".to_owned()),
         _ if replicas.iter().any(|replica| !replica.in_sync) => (Ink::Bad, "out of sync".to_owned()),
         0 => (Ink::Soft, "follower".to_owned()),
         _ if leads == replicas.len() => (Ink::Text, "leader".to_owned()),
@@ -272,7 +272,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
         let share = (delay_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
         let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);
         let ink = if share > 0.5 { Ink::Warn } else { Ink::Soft };
-        text(sheet, ink, last, rect.w, format!("delay {}", time_down(delay_us)));
+        text(sheet, ink, last, rect.w, format!("latency {}", time_down(delay_us)));
         let bar = Rect {
             w: (track.w * share).max(2.0),
             ..track
@@ -326,6 +326,6 @@ fn draw_bar(sheet: &mut Sheet, crossing: [u64; 3]) {
         x = part.right();
     }
     let [writes, copies, reads] = crossing.map(per_second);
-    let sentence = format!("Between zones travel {writes} of writes, {copies} of copies, and {reads} of reads.");
+    let sentence = format!("Between zones travel {writes} of writes, {copies} of replication, and {reads} of reads.");
     sheet.say(sentence);
 }

@@ -17,7 +17,7 @@ impl DisksScene {
             .flat_map(|machine| &machine.lanes)
             .any(|lane| lane.partition.is_none())
         {
-            legend += " A grey one is a copy of another topic.";
+            legend += " A grey one is a replica of another topic.";
         }
         if self.left_out > 0 {
             legend += &format!(" Not drawn: {}.", counted(self.left_out as u64, "partition"));
@@ -50,7 +50,7 @@ impl Machine {
         });
         let (name, copies) = (format!("{} ({})", self.name, self.state), Vec::from_iter(copies));
         if copies.is_empty() {
-            return format!("{name} has no copy of the topic.");
+            return format!("{name} has no replica of the topic.");
         }
         let [on_disk, in_memory, lost] = [0, 1, 2].map(|part| own().map(|lane| lane.records[part]).sum::<u64>());
         let mut text = format!("{name} has {}: {}", copies.join(", "), counted(on_disk, "record"));

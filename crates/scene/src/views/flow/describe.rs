@@ -55,7 +55,7 @@ pub(super) fn describe(model: &FlowModel) -> String {
             .filter(|lane| lane.waiting > 0)
         {
             Some(lane) => format!(
-                "The longest pile is in {}: {}.",
+                "The highest lag is in {}: {}.",
                 lane_name(lane),
                 counted(lane.waiting, "record")
             ),
@@ -81,7 +81,7 @@ pub(super) fn describe(model: &FlowModel) -> String {
             ]
             .map(grouped);
             sentences.push(format!(
-                "The database has stored {stored} records, {twice} of them twice. It has ignored {ignored} repeats."
+                "The database has stored {stored} records, {twice} of them twice. It has ignored {ignored} duplicates."
             ));
         }
         Some(Tail::Service { is_down: true }) => sentences.push("The service that they call is down.".to_owned()),

@@ -44,7 +44,8 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
         ),
         (
             marks,
-            "The consumer's position, and the committed offset in green. A crash repeats the records between them.",
+            "The consumer's position, and the committed offset in green. After a crash, the records between them are \
+             processed again.",
         ),
         (
             tile(RecordLook::Again, None),

@@ -116,7 +116,7 @@ fn counts(focus: Focus) -> Vec<ReaderCount> {
     let all = [
         (effects.lost, "never read", Some(Symptom::Skipped)),
         repeats,
-        (effects.ignored, "ignored as repeats", None),
+        (effects.ignored, "ignored as duplicates", None),
     ];
     let count = |(count, what, fault): (u64, &str, _)| ReaderCount {
         words: format!("{} {what}", grouped(count)),

@@ -71,7 +71,7 @@ fn group_sentence(model: &Model, group: Focus) -> String {
     match (repeats, group.group().downstream.dedup) {
         (0, _) => format!("The group {name} has acted on no event twice."),
         (_, false) => format!("The group {name} has acted on {} twice.", counted(repeats, "event")),
-        (_, true) => format!("The group {name} has ignored {}.", counted(repeats, "repeat")),
+        (_, true) => format!("The group {name} has ignored {}.", counted(repeats, "duplicate")),
     }
 }
 

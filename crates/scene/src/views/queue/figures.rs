@@ -89,8 +89,8 @@ pub fn rows(run: &Run, work: Option<&WorkBand>, topic: &TopicBand, shares: &[Sha
         row(
             "again",
             "Delivered more than once",
-            "A queue repeats the message that a dead worker had. A group repeats all records after its last commit. A share \
-             group repeats the records that a dead member had.",
+            "A queue redelivers the message that a dead worker had. A group redelivers all records after its last \
+             commit. A share group redelivers the records that a dead member had.",
             [
                 (
                     Measure::QUEUE_REDELIVERED,

@@ -61,7 +61,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
         Some((
             "second-writes",
             "written again",
-            "to retry and dead-letter topics, and back".to_owned(),
+            "to retry topics and the DLQ, and back".to_owned(),
             written,
         )),
         Some((

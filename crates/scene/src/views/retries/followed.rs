@@ -95,7 +95,7 @@ fn state(run: &Run, steps: &[JourneyStep]) -> String {
     match last.what {
         JourneyWhat::Processed => format!("processed at {}", clock_ms(last.at_us)),
         JourneyWhat::Skipped => format!("skipped at {}", clock_ms(last.at_us)),
-        JourneyWhat::DeadLetter => "a dead letter: waits for a person".to_owned(),
+        JourneyWhat::DeadLetter => "in the DLQ: waits for a person".to_owned(),
         JourneyWhat::Crashed => "killed its consumer".to_owned(),
         JourneyWhat::Failed { .. } => "is tried again in place".to_owned(),
         JourneyWhat::SentOn { .. } => "on its way".to_owned(),
@@ -151,7 +151,7 @@ fn line(step: &JourneyStep) -> RecordEvent {
             let what = match to {
                 Destination::Main | Destination::Output(_) => "sent back by hand".to_owned(),
                 Destination::Tier(tier) => format!("sent to retry topic {tier}{wait}"),
-                Destination::DeadLetters => "given up: sent to the dead letters".to_owned(),
+                Destination::DeadLetters => "given up: sent to the DLQ".to_owned(),
             };
             (what, None, "warn")
         }

@@ -36,7 +36,7 @@ pub const POLICIES: [(&str, FailurePolicy, &str); 6] = [
     (
         "in-place",
         FailurePolicy::InPlace,
-        "The record is tried again after each delay. All records behind it wait.",
+        "The record is retried after each backoff. All records behind it wait.",
     ),
     (
         "seek-back",
@@ -51,13 +51,13 @@ pub const POLICIES: [(&str, FailurePolicy, &str); 6] = [
     (
         "retry-topics",
         FailurePolicy::RetryTopics,
-        "The record goes to a retry topic for each delay. Later records overtake it.",
+        "The record goes to a retry topic for each backoff. Later records overtake it.",
     ),
 ];
 
 /// Lessons about this view.
 const LESSONS: [(&str, &str); 3] = [
-    ("poison-record", "The poison record"),
+    ("poison-record", "The poison pill"),
     ("retry-topics", "Retry topics and the dead-letter queue"),
     ("retries-in-order", "Retries that keep order"),
 ];

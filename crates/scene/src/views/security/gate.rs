@@ -13,7 +13,7 @@ pub(super) enum Gate {
 impl Gate {
     /// From long to short.
     pub(super) fn names(self) -> [&'static str; 2] {
-        [["TLS", "TLS"], ["Password", "SASL"], ["ACL", "ACL"]][self as usize]
+        [["TLS", "TLS"], ["SASL", "SASL"], ["ACL", "ACL"]][self as usize]
     }
 
     /// Its sign, in a square of that size.

@@ -144,7 +144,7 @@ impl<'w> Application<'w> {
         let is_denied = denied.any(|(_, right)| !RightStatus::for_denied(right, world).is_held);
         let (closed, note) = match shut_out.map(proof) {
             Some(Some(Proof::ExpiredCertificate)) => (Some(Gate::Tls), "expired"),
-            Some(Some(Proof::NoPassword)) => (Some(Gate::Password), "no password"),
+            Some(Some(Proof::NoPassword)) => (Some(Gate::Password), "no SASL"),
             Some(_) => (Some(Gate::Password), "wrong password"),
             None => (is_denied.then_some(Gate::Acl), ""),
         };

@@ -75,8 +75,8 @@ fn each_mistake_has_its_gate_and_its_exception_until_it_is_fixed() {
     assert!(stored(&refused, "logins") > 0);
     for (topic, gate, exception) in [
         ("photos", "TLS", "SslAuthenticationException"),
-        ("emails", "Password", "SaslAuthenticationException"),
-        ("scores", "Password", "TimeoutException"),
+        ("emails", "SASL", "SaslAuthenticationException"),
+        ("scores", "SASL", "TimeoutException"),
         ("invoices", "ACL", "ClusterAuthorizationException"),
     ] {
         let [before, after] = [&refused, &fixed].map(|one| &one.thing(&format!("part-producers of {topic}")).words);

@@ -83,7 +83,7 @@ impl<'w> Graph<'w> {
     }
 }
 
-/// Retries and dead letters belong to their group, and Connect belongs to the service.
+/// Retries and the DLQ belong to their group, and Connect belongs to the service.
 fn part_of<'b>(node: &Node, board: &'b Board) -> Option<&'b PartId> {
     let (topic, group) = (node.focus.topic, node.focus.group);
     let of_group = || (board.at_home(PartKind::Consumers, group)).or(board.at_home(PartKind::StreamStep, group));

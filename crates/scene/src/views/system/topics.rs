@@ -311,7 +311,7 @@ pub(super) fn draw_dead_letters(card: &mut Card) {
     card.lanes(&[lane], 40.0);
     let title = card.focus.topic_for(Role::DeadLetter);
     card.frame(Heading {
-        short_title: Some("Dead"),
+        short_title: Some("DLQ"),
         ..Heading::new(title, counted(retries.dead, "dead letter"), click(card))
     });
 }

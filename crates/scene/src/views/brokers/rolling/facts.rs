@@ -87,7 +87,7 @@ impl RollingFacts {
         let state = match self.waits_after(view) {
             _ if self.brokers.is_empty() => "has not begun".to_owned(),
             _ if self.is_done => "is done".to_owned(),
-            Some(_) => "waits until all copies are in sync".to_owned(),
+            Some(_) => "waits until all replicas are in sync".to_owned(),
             None => format!("is at broker {}", names(&|id| self.has_turn(id))),
         };
         match names(&|id| {

@@ -1,4 +1,4 @@
-//! The database that the consumers write to. A record that comes twice is stored twice, or bounces off.
+//! The database that the consumers write to. A duplicate is stored again, or bounces off.
 
 use super::FlowScene;
 use crate::trouble_marks::symptom_ink;
@@ -59,7 +59,7 @@ impl FlowScene {
             shapes.push(Ink::Warn.stroke(1.5).path(away));
             shapes.extend(striped(Rect::new(x - width / 2.0, top, width, 16.0), Ink::Warn));
             let count = grouped(effects.ignored);
-            let label = words_at(x, top + 28.0, 12.0, format!("{count} repeats ignored"))
+            let label = words_at(x, top + 28.0, 12.0, format!("{count} duplicates ignored"))
                 .strong()
                 .middle();
             shapes.push(Ink::Warn.text(label.or(text(top + 28.0, 11.0, format!("{count} ignored")), body.w + 8.0)));

@@ -154,7 +154,7 @@ impl FlowScene {
             let name = |text: &str| words_at(right, if is_high { y - 8.0 } else { y }, 12.0, text).end();
             let short = lane
                 .tier
-                .map_or_else(|| "dead letters".to_owned(), |(tier, _)| format!("retry {tier}"));
+                .map_or_else(|| "DLQ".to_owned(), |(tier, _)| format!("retry {tier}"));
             shapes.push(Ink::Soft.text(name(&lane.topic).or(name(&short), right - columns.keys)));
             if is_high && lane.waiting > 0 {
                 let verb = lane

@@ -88,7 +88,7 @@ fn part_name(region: Region, name: &str) -> String {
 pub(super) fn draw(sheet: &mut Sheet) {
     let world = sheet.run.world();
     let Some(of_east) = LogPair::from_world(world, Region::East) else {
-        return sheet.nothing_to_show("The topic or its copy does not exist now.");
+        return sheet.nothing_to_show("The topic or its remote topic does not exist now.");
     };
     let of_west = LogPair::from_world(world, Region::West).filter(|pair| pair.figures.written > 0);
     let shows_west = world.mirror_copy().is_some_and(|copy| copy.topic == sheet.world.topic);
