@@ -49,7 +49,7 @@ test("lost records lie in a pile, and another acks saves them", async ({ page })
   await playUntil(page, (expect) => expect(layer(page, "lost-P1")).toHaveText("3 lost"));
   await playUntil(page, (expect) => expect(id(page, "control")).toBeVisible());
   await id(page, "control").getByText("all", { exact: true }).click();
-  await playUntil(page, (expect) => expect(page.locator("body")).toContainText("No confirmed order is lost"));
+  await playUntil(page, (expect) => expect(page.locator("body")).toContainText("No acknowledged order is lost"));
   await expect(layer(page, "lost-P1")).toHaveText("0 lost");
 });
 

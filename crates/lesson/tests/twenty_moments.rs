@@ -32,6 +32,6 @@ fn the_number_of_crash_times_that_lose_records_matches_the_lesson() {
     };
     assert_eq!(losing("all"), 0);
     let text = include_str!("../../../scenarios/broker-dies.toml");
-    let said = format!("took acknowledged records along {} times", losing("1"));
+    let said = format!("acknowledged records were lost {} times", losing("1"));
     assert!(text.contains(&said), "broker-dies.toml does not say: {said}");
 }
