@@ -69,8 +69,9 @@ test("a term leads to the moment that shows it, also with the keyboard", async (
   await page.locator(".answers button").first().click();
   await id(page, "finish-clip").click();
   await id(page, "step-why").locator("summary").click();
-  await expect(page.locator(".term").first()).toHaveText("lag");
-  await page.locator(".term").first().focus();
+  const term = id(page, "step-why").locator(".term").first();
+  await expect(term).toHaveText("page cache");
+  await term.focus();
   await page.keyboard.press("Tab");
   const link = page.getByRole("tooltip").getByRole("link");
   await expect(link).toBeFocused();
