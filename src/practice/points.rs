@@ -35,11 +35,24 @@ pub fn Points(
             </label>
         }
     };
-    question
-        .points()
-        .into_iter()
-        .zip(boxes)
-        .enumerate()
-        .map(point)
-        .collect()
+    html! {
+        <>
+            { for question.points().into_iter().zip(boxes).enumerate().map(point) }
+            { table(&question.table) }
+        </>
+    }
+}
+
+/// The comparison below an answer. The first row has the headings.
+fn table(rows: &[Vec<String>]) -> Html {
+    let Some((headings, rows)) = rows.split_first() else {
+        return Html::default();
+    };
+    let row = |cells: &Vec<String>| html! { <tr>{ for cells.iter().map(|cell| html! { <td>{ cell }</td> }) }</tr> };
+    html! {
+        <table class="data-table practice-table">
+            <thead><tr>{ for headings.iter().map(|heading| html! { <th scope="col">{ heading }</th> }) }</tr></thead>
+            <tbody>{ for rows.iter().map(row) }</tbody>
+        </table>
+    }
 }

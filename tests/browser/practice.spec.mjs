@@ -106,7 +106,7 @@ test("Show me plays the run without another guess, and leads back to the answer,
   await visit(page, "./#practice;question=stored-twice");
   await page.getByRole("textbox").pressSequentially("<b>2 sends</b>");
   await page.keyboard.press("Control+Enter");
-  await expect(page.getByText("its answer gets lost")).toBeVisible();
+  await expect(page.getByText("its acknowledgement gets lost")).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press("s");
   await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("Five."));

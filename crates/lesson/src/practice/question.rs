@@ -19,6 +19,12 @@ pub struct InterviewQuestion {
     pub is_true: Option<bool>,
     /// The paragraphs of the model answer.
     pub answer: Vec<String>,
+    /// A comparison that is shown below the answer: its rows, the first of which has the headings.
+    #[serde(default)]
+    pub table: Vec<Vec<String>>,
+    /// The terms that an interviewer listens for. The answer has each of them, and each common question lists some.
+    #[serde(default)]
+    pub terms: Vec<String>,
     /// Its line on the cheat sheet.
     pub line: String,
     /// The fragment of the run that proves the answer, with its `#`.
