@@ -20,6 +20,7 @@ mod secured;
 mod setting_pairs;
 mod streams;
 mod systems;
+mod terms;
 mod timestamps;
 mod topics;
 mod transactions;
