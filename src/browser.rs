@@ -65,9 +65,17 @@ pub fn prefers_stillness() -> bool {
     media("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches())
 }
 
+/// The smallest width of a window with more than one column, in CSS pixels.
+const MIN_DESKTOP_WIDTH_PX: f64 = 761.0;
+
+/// Whether the window has only one column.
+pub fn is_phone() -> bool {
+    window_size().0 < MIN_DESKTOP_WIDTH_PX
+}
+
 /// Whether the window is narrower than that, but has more than one column.
 pub fn is_narrower(than_px: f64) -> bool {
-    (761.0..than_px).contains(&window_size().0)
+    (MIN_DESKTOP_WIDTH_PX..than_px).contains(&window_size().0)
 }
 
 /// Width and height, in CSS pixels.

@@ -161,3 +161,19 @@ pub fn back_to_story(class: &'static str, on_intent: &Callback<Intent>) -> Html 
     back.on(on_intent.reform(|_| Intent::BackToLesson))
         .text("Back to the story")
 }
+
+/// On a phone, scrolls to the step's control if its end is below the text that is in view. Returns whether it has
+/// scrolled. Otherwise *Next*, which is always in view, would lead past a control that the reader has never seen.
+pub(super) fn reveal_control() -> bool {
+    let find = |selector| gloo::utils::document().query_selector(selector).ok().flatten();
+    let parts = find(".lesson-body").zip(find(".lesson-body .control"));
+    let Some((body, control)) = parts.filter(|_| crate::browser::is_phone()) else {
+        return false;
+    };
+    let hidden_px = control.get_bounding_client_rect().bottom() - body.get_bounding_client_rect().bottom();
+    let before = body.scroll_top();
+    if hidden_px > 1.0 {
+        body.set_scroll_top(before + hidden_px.ceil() as i32);
+    }
+    body.scroll_top() > before
+}

@@ -1,6 +1,6 @@
 //! The text of a lesson: the question of the open step or what the step tells, and the buttons to the next one.
 
-use super::control::{StepControl, live_text};
+use super::control::{StepControl, live_text, reveal_control};
 use crate::components::button::button;
 use crate::components::icon::Icon;
 use crate::components::term::Term;
@@ -100,7 +100,7 @@ pub fn position(playback: &Playback, path: Option<PathId>) -> Html {
                     <a {href} class="path-place">{ words }</a>
                     { " · " }
                 }
-                if is_summary { { "Summary" } } else { { format!("Step {} of {count}", number + 1) } }
+                if is_summary { { "Summary" } } else { <span>{ format!("Step {} of {count}", number + 1) }</span> }
             </p>
             if number == 0 { <p class="lesson-name" data-testid="lesson-name">{ name }</p> }
             <div class="beats" aria-hidden="true">{ for (0..count).map(|n| html! { <i class={beat(n)}></i> }) }</div>
@@ -160,25 +160,24 @@ pub fn summary(scenario: &Scenario) -> Html {
     }
 }
 
-/// What the step tells. After a guess, the reply takes the place of the paragraphs, which would say it again.
+/// What the step tells, after the verdict on a guess. Only a wrong guess gets a reply, because the paragraphs say why
+/// the answer is right.
 pub fn told(step: &Step, scenario: &Scenario, guess: Option<&Guess>) -> Html {
     let (glossary, guess) = (&scenario.glossary, guess.zip(step.ask.as_ref()));
     let verdict = guess.and_then(|(guess, ask)| guess.verdict(ask));
-    let has_reply = verdict.as_ref().is_some_and(|verdict| verdict.right.is_some());
-    let (open, folded) = step
-        .paragraphs
-        .split_at(if has_reply { 0 } else { step.paragraphs.len() });
     html! {
         <div class="told">
             <h2 data-testid="step-title">{ unbroken(&step.title) }</h2>
             if let Some(verdict) = &verdict {
-                { super::verdict::view(verdict, has_reply, glossary) }
+                { super::verdict::view(verdict, verdict.right == Some(false), glossary) }
             } else if let Some(words) = guess.and_then(|(guess, ask)| guess.words(ask)) {
                 <p class="guess" data-testid="guess">{ "You said: " }<strong>{ words }</strong></p>
             }
-            { for open.iter().map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
-            if let Some(say) = &step.say { <blockquote class="say">{ prose(say, glossary) }</blockquote> }
-            { super::why::view(folded.iter().chain(&step.why), scenario) }
+            { for step.paragraphs.iter().map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
+            if let Some(say) = &step.say {
+                <blockquote class="say"><b>{ "Say it in the interview" }</b>{ " " }{ prose(say, glossary) }</blockquote>
+            }
+            { super::why::view(&step.why, scenario) }
         </div>
     }
 }
@@ -224,8 +223,14 @@ fn way_on(shown: &Shown, is_last: bool) -> Html {
     } else if is_last {
         html! { <a class="strong" href="#" data-testid="all-questions">{ "All questions" }</a> }
     } else {
+        let on_intent = shown.on_intent.clone();
+        let go_on = Callback::from(move |_| {
+            if !reveal_control() {
+                on_intent.emit(Intent::NextStep);
+            }
+        });
         button("strong", "next")
-            .on(shown.on_intent.reform(|_| Intent::NextStep))
+            .on(go_on)
             .text(if shown.playback.has_summary_next() {
                 "Summary"
             } else {
@@ -275,9 +280,10 @@ fn span(span: &Span, glossary: &Glossary) -> Html {
                 html! { <abbr class="term" title={meaning.to_string()}>{ shown.clone() }</abbr> }
             }
             Some(meaning) => {
+                let term = glossary.main_term(term);
                 let moment =
                     Glossary::moment_of(term).map(|(lesson, step)| format!("#v1;scenario={lesson};step={step}"));
-                html! { <Term word={shown.clone()} title={term.clone()} meaning={meaning.to_string()} {moment} /> }
+                html! { <Term word={shown.clone()} title={term.to_owned()} meaning={meaning.to_string()} {moment} /> }
             }
             None => html! { shown.clone() },
         },

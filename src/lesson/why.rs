@@ -4,16 +4,16 @@ use super::text::prose;
 use partitura_lesson::{Basis, Scenario, Text};
 use yew::{Html, html};
 
-pub(super) fn view<'t>(paragraphs: impl Iterator<Item = &'t Text>, scenario: &Scenario) -> Html {
-    let (mut paragraphs, glossary) = (paragraphs.peekable(), &scenario.glossary);
+pub(super) fn view(paragraphs: &[Text], scenario: &Scenario) -> Html {
+    let glossary = &scenario.glossary;
     let line = |basis: &Basis| {
         html! { <><dt>{ basis.evidence.to_string() }</dt><dd>{ prose(&basis.text, glossary) }</dd></> }
     };
     html! {
-        if paragraphs.peek().is_some() || !scenario.rests_on.is_empty() {
+        if !paragraphs.is_empty() || !scenario.rests_on.is_empty() {
             <details class="why" data-testid="step-why">
                 <summary>{ "Why?" }</summary>
-                { for paragraphs.map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
+                { for paragraphs.iter().map(|text| html! { <p>{ prose(text, glossary) }</p> }) }
                 <dl class="rests-on" data-testid="rests-on">{ for scenario.rests_on.iter().map(line) }</dl>
             </details>
         }

@@ -1,4 +1,4 @@
-// After a wrong guess, the right answer, one reply and the sentence to say are in sight: for every question.
+// After a wrong guess, the right answer and one reply are in sight, and the step's text follows: for every question.
 
 import { lessonsWith, press, tagsOf } from "./lessons.mjs";
 import { expect, expectAccessibleInBothThemes, frames, id, phone, test, visit } from "./support.mjs";
@@ -13,16 +13,17 @@ async function guess(page, choice) {
   return id(page, "verdict").evaluate((verdict) => verdict.classList.contains("wrong"));
 }
 
-/** Runs in the page. Returns what is wrong with the text. A phone may scroll to the sentence to say. */
+/** Runs in the page. Returns what is wrong with the text. A phone may scroll to the step's text. */
 function faultsOfText(isPhone) {
   const body = document.querySelector(".lesson-body");
   const isInSight = (part) => {
     const { left, top, bottom, width } = body.querySelector(part).getBoundingClientRect();
     return [top + 2, bottom - 2].every((y) => document.elementFromPoint(left + width / 2, y)?.closest(part));
   };
-  const parts = [".verdict h3", ".verdict p", ...(isPhone ? [] : [".say"])];
+  const parts = [".verdict h3", ".verdict p", ...(isPhone ? [] : [".told > p"])];
   const faults = parts.filter((part) => !isInSight(part)).map((part) => `${part} is out of sight`);
-  if (body.querySelectorAll(".verdict p, .told > p").length !== 1) faults.push("there is more than one reply");
+  if (body.querySelectorAll(".verdict p").length !== 1) faults.push("there is more than one reply");
+  if (!body.querySelector(".verdict ~ p")) faults.push("the step's text does not follow");
   const line = Number.parseFloat(getComputedStyle(body.querySelector(".say")).lineHeight);
   if (body.clientHeight < 8 * line) faults.push("there is no room for eight lines");
   const { bottom } = document.querySelector(".lesson-nav").getBoundingClientRect();
