@@ -1,12 +1,14 @@
-//! The path before an interview: the page before its lessons, and the one after them.
+//! The path before an interview: the page before its lessons, and the two after them.
 
 mod plan;
 mod result;
+mod say;
 
 use crate::site::{SiteFrame, SiteSection};
 use partitura_lesson::practice::PathPage;
 use plan::PathPlan;
 use result::PathResult;
+use say::PathSay;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -18,7 +20,11 @@ pub struct InterviewPathProps {
 pub fn InterviewPath(props: &InterviewPathProps) -> Html {
     html! {
         <SiteFrame section={SiteSection::Interview}>
-            if props.page == PathPage::Plan { <PathPlan /> } else { <PathResult /> }
+            { match props.page {
+                PathPage::Plan => html! { <PathPlan /> },
+                PathPage::Result => html! { <PathResult /> },
+                PathPage::Say => html! { <PathSay /> },
+            } }
         </SiteFrame>
     }
 }

@@ -26,14 +26,14 @@ pub(super) fn PathPlan() -> Html {
             <h1 ref={heading} tabindex="-1">{ "Before an interview" }</h1>
             <p class="practice-lead">
                 <b data-testid="path-length">{ format!("{} lessons, {minutes} minutes", lessons.len()) }</b>
-                { ". The basics come first. At the end you see your wrong guesses, and can practise." }
+                { ". The basics come first. At the end you get one page to say aloud, and a system to design." }
             </p>
             <p class="practice-buttons">
                 <a class="strong" href={PathId::Interview.address_of(id, None)}>{ start }</a>
                 <a class="quiet" href={PathId::Mock.row()[1]}>{ "Mock interview" }</a>
             </p>
             <ol class="path-lessons">{ for lessons.iter().filter_map(row) }</ol>
-            <a class="quiet" href={PathPage::Result.address()}>{ "Your guesses, and a round of practice" }</a>
+            <a class="quiet" href={PathPage::Result.address()}>{ "Your guesses, and the page to say aloud" }</a>
         </main>
     }
 }

@@ -1,8 +1,8 @@
-//! The end of the path: the wrong guesses, and the way to a round of practice.
+//! The end of the path: the wrong guesses, and the way to the sentences to say.
 
 use crate::context::Kept;
 use crate::site::use_first_focus;
-use partitura_lesson::practice::{JudgedGuess, JudgedGuesses, PathId, PathPage, PracticePage};
+use partitura_lesson::practice::{JudgedGuess, JudgedGuesses, PathId, PathPage};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, question_of};
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -19,8 +19,8 @@ pub(super) fn PathResult() -> Html {
     };
     let lead = match (count, wrong) {
         (0, _) => "Each lesson of the path asks what will happen. Wrong guesses are listed here, with their answers.",
-        (_, 0) => "Now say it in your own words. The round has interview questions on the lessons of the path.",
-        _ => "Look at these again. Then practise with interview questions on the lessons of the path.",
+        (_, 0) => "One page is left: the answers to say aloud.",
+        _ => "Look at these again. Then one page is left: the answers to say aloud.",
     };
     html! {
         <main class="path">
@@ -28,7 +28,7 @@ pub(super) fn PathResult() -> Html {
             <p class="practice-lead">{ lead }</p>
             if wrong > 0 { <ol class="path-guesses" aria-label="Wrong guesses">{ for missed().map(card) }</ol> }
             <div class="practice-buttons practice-grade">
-                <a class="strong" href={PracticePage::PathRound.to_string()}>{ "Start a round of practice" }</a>
+                <a class="strong" href={PathPage::Say.address()}>{ "Say it aloud" }</a>
                 <a class="quiet" href={PathPage::Plan.address()}>{ "The lessons of the path" }</a>
             </div>
         </main>

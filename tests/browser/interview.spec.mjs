@@ -1,6 +1,6 @@
 // The path before an interview.
 
-import { arrive, expect, expectAccessibleEverywhere, id, playUntil, test, visit } from "./support.mjs";
+import { arrive, expect, expectAccessibleEverywhere, id, phone, playUntil, test, visit } from "./support.mjs";
 
 const link = (page, name) => page.getByRole("link", { name });
 const lessons = (page) => page.locator(".path-lessons a");
@@ -16,7 +16,7 @@ test("it shows its lessons beforehand, and their minutes add up to its length", 
 
   await link(page, "Start with lesson 1").click();
   await expect(id(page, "step-number")).toContainText(`Lesson 1 of ${minutes.length}`);
-  await expect(page).toHaveURL(/scenario=world-cup/);
+  await expect(page).toHaveURL(/scenario=kafka-in-one-picture/);
 });
 
 /** Goes through the open lesson without a guess, until that button is there. */
@@ -28,7 +28,9 @@ async function finishLesson(page, last) {
   }
 }
 
-test("each lesson leads to the next one, and the last one to the wrong guesses and a round", async ({ page }) => {
+test("each lesson leads to the next one, and the last one to the wrong guesses, the answers and a challenge", async ({
+  page,
+}) => {
   await visit(page, "./#v1;scenario=broker-dies;step=2;path=interview");
   const question = await id(page, "question").textContent();
   await id(page, "answer-1").click();
@@ -54,8 +56,25 @@ test("each lesson leads to the next one, and the last one to the wrong guesses a
   await link(page, "See it again").click();
   await expect(id(page, "question")).toHaveText(question);
   await page.goBack();
-  await link(page, "Start a round of practice").click();
+  await link(page, "Say it aloud").click();
+  const answers = page.getByRole("list", { name: "Answers" }).getByRole("listitem");
+  await expect(answers).toHaveCount(count);
+  await expect(answers.filter({ hasText: "Leader failover" })).toContainText("elects a new leader from the ISR");
+  await expectAccessibleEverywhere(page);
+  await link(page, "Practise").click();
   await expect(page.locator(".practice-about")).toContainText(`1 of ${count}`);
   await page.goBack();
-  await expect(guess).toBeVisible();
+  await link(page, "Challenge").click();
+  await expect(page.getByRole("button", { name: "Test my design" })).toBeVisible();
+});
+
+test("on a phone, Next first shows a control that is cut off", async ({ page }) => {
+  await page.setViewportSize(phone);
+  await visit(page, "./#v1;scenario=world-cup;step=4;path=interview");
+  await expect(id(page, "control")).not.toBeInViewport({ ratio: 0.99 });
+  await id(page, "next").click();
+  await expect(id(page, "control")).toBeInViewport({ ratio: 0.99 });
+  await expect(id(page, "step-number")).toContainText("Step 4 of");
+  await id(page, "next").click();
+  await expect(id(page, "step-number")).toContainText("Step 5 of");
 });

@@ -5,8 +5,10 @@
 pub enum PathPage {
     /// Its lessons, with their minutes.
     Plan,
-    /// The wrong guesses, and the way to a round of practice.
+    /// The wrong guesses.
     Result,
+    /// The sentences of all its lessons, to say aloud, and the way to a challenge.
+    Say,
 }
 
 impl PathPage {
@@ -16,13 +18,14 @@ impl PathPage {
         match self {
             Self::Plan => "#interview",
             Self::Result => "#interview;result",
+            Self::Say => "#interview;say",
         }
     }
 
     /// `None` for any other address.
     #[must_use]
     pub fn parse(fragment: &str) -> Option<Self> {
-        [Self::Plan, Self::Result]
+        [Self::Plan, Self::Result, Self::Say]
             .into_iter()
             .find(|page| page.address() == fragment)
     }
