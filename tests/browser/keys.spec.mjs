@@ -3,6 +3,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { millionRows } from "./scenes.mjs";
 import { arrive, expect, expectAccessibleEverywhere, id, open, openKeys, playUntil, test, value } from "./support.mjs";
+import { production } from "./tags.mjs";
 
 const view = "./#v1;scenario=world-cup;room=keys";
 
@@ -210,7 +211,8 @@ test("the user's own keys become the workload of the run", async ({ page }) => {
   await expect(page).toHaveURL(/anna/);
 });
 
-test("a million rows are read in short turns, without a request to the network", async ({ page }, info) => {
+// The development build keeps asking for the lesson's file, to reload it after a change.
+test("a million rows are read in short turns, without a request to the network", production, async ({ page }, info) => {
   await open(page, view);
   await id(page, "keys-own").click();
   const file = info.outputPath("million.csv");
