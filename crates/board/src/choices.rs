@@ -117,7 +117,7 @@ impl Chooser<'_> {
         let keep = |label: &str, policy: &str, retention: &str| {
             option(
                 label,
-                &[(Setting::CLEANUP_POLICY, policy), (Setting::RETENTION_MS, retention)],
+                &[(Setting::RETENTION_MS, retention), (Setting::CLEANUP_POLICY, policy)],
             )
         };
         let keep = vec![
