@@ -89,16 +89,21 @@ impl Design {
             0 | 1 => String::new(),
             workers => format!(" with {workers} worker threads each"),
         };
-        // Only slow work can come near the limit.
-        let polls = match write_us {
-            ..SLOW_WRITE_US => String::new(),
+        let (sink, write) = (sink(&database.name), time_exact(write_us));
+        let size = format!("I give its consumer group {consumers}{workers}");
+        match write_us {
+            0 => format!("For {sink}, {size}."),
+            1..SLOW_WRITE_US => format!(
+                "A write to {sink} takes {write}, so one thread handles about {} a second. {size}.",
+                grouped(1_000_000 / write_us)
+            ),
+            // Only slow work can come near the limit for one poll.
             _ => format!(
-                " With max.poll.records={}, each poll stays within max.poll.interval.ms.",
+                "A write to {sink} takes {write}. {size}. With max.poll.records={}, each poll stays within \
+                 max.poll.interval.ms.",
                 group.consumer.max_poll_records
             ),
-        };
-        let (sink, write) = (sink(&database.name), time_exact(write_us));
-        format!("A write to {sink} takes {write}, and I give its consumer group {consumers}{workers}.{polls}")
+        }
     }
 
     /// The key that decides the partition of a record in the first topic. It is no key if the producers ignore it.

@@ -161,7 +161,8 @@ fn the_sentences_follow_the_design() {
         )),
         [
             "I plan for a throughput of 40 notifications a second. The topic has 2 partitions, for parallelism. A \
-             write to the provider sink takes 35 ms, and I give its consumer group 2 consumers.",
+             write to the provider sink takes 35 ms, so one thread handles about 28 a second. I give its consumer \
+             group 2 consumers.",
             "The partition key is the user, which guarantees ordering per user. The trade-off is skew: one busy user \
              makes a hot partition.",
             "For durability I use replication factor 3, min.insync.replicas=2 and acks=all, so an acknowledged \
