@@ -29,7 +29,8 @@ pub struct Mirrored {
     /// The records in its topic that are not in the other region yet. Aborted ones do not count if MirrorMaker leaves
     /// them out.
     pub not_copied: u64,
-    /// Its records that retention or DeleteRecords has removed before MirrorMaker mirrored them, without aborted ones.
+    /// Number of source records that retention or DeleteRecords removed before MirrorMaker mirrored them. Aborted
+    /// records do not count.
     pub never_copied: u64,
     /// Its aborted records that are plain records in the other region.
     pub aborted_copied: u64,

@@ -122,7 +122,8 @@ impl SourceConnector {
     }
 }
 
-/// Gives the copy the settings of the source. A setting that only the remote topic has is deleted (`syncTopicConfigs`).
+/// Gives the remote topic the source topic's settings. A setting that only the remote topic has is deleted
+/// (`syncTopicConfigs`).
 fn sync_configs(source: (&MetadataImage, &TopicState), target: (&MetadataImage, &TopicState), ctx: &mut Ctx) {
     let [from, to] = [source.1, target.1].map(|topic| format!("topics/{}", topic.name));
     let (wanted, present) = (&source.0.configs, &target.0.configs);
