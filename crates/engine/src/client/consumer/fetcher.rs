@@ -2,12 +2,13 @@
 //! `FetchBuffer`, `FetchCollector`).
 
 use super::config::{ConsumerConfig, TruncationDetection};
+use super::fetch_order::FetchOrder;
 use super::gaps::Aborted;
 use super::owned::{Owned, PositionState};
 use super::poll::RecordRange;
 use super::{Consumer, ConsumerEvent};
 use crate::base::{BrokerId, ErrorCode, EventId, Micros, PartitionId, TopicId};
-use crate::client::common::{InFlightRequest, NetworkClient, divergent_offset, is_former_leader};
+use crate::client::common::{InFlightRequest, divergent_offset, is_former_leader};
 use crate::log::{LogEntry, Timestamp};
 use crate::node::{Alarm, Bug, ClientTimer, Ctx};
 use crate::trace::Fact;
@@ -37,8 +38,7 @@ pub(super) struct Fetcher {
     pub(super) owned: Vec<Owned>,
     completed: VecDeque<Completed>,
     turns: u64,
-    /// The slots in the order of a fetch, which is that of their turns.
-    order: Vec<usize>,
+    order: FetchOrder,
     pub(super) alarm: Alarm,
 }
 
@@ -56,9 +56,8 @@ impl Fetcher {
             }
         }
         sort_by_key(&mut self.owned, |owned| owned.id);
+        self.regroup();
         let owned = &self.owned;
-        self.order = (0..owned.len()).collect();
-        sort_by_key(&mut self.order, |slot| owned[*slot].turn);
         self.completed.retain_mut(|fetch| {
             let slot = owned.binary_search_by_key(&ids[fetch.slot], |owned| owned.id);
             fetch.slot = slot.unwrap_or(fetch.slot);
@@ -68,8 +67,13 @@ impl Fetcher {
 
     pub(super) fn give_up(&mut self) -> Vec<Owned> {
         self.completed.clear();
-        self.order.clear();
+        self.order = FetchOrder::default();
         std::mem::take(&mut self.owned)
+    }
+
+    /// Groups the partitions by broker again. It must be called before the next fetch if a read replica has changed.
+    pub(super) fn regroup(&mut self) {
+        self.order = FetchOrder::new(&self.owned);
     }
 
     pub(super) fn slot(&self, partition: PartitionId) -> Option<usize> {
@@ -92,6 +96,7 @@ impl Fetcher {
             }
             (owned.leader, owned.leader_epoch) = (leader, epoch);
         }
+        self.regroup();
     }
 
     /// Discards the partition's buffered records.
@@ -209,35 +214,17 @@ impl Fetcher {
             (place < entry.batch.records().len()).then(|| entry.batch.timestamp_at(place))
         })
     }
-
-    /// Returns the partitions that can be fetched now, each with its broker. They are sorted by broker, and then in
-    /// the order of the request. A partition is fetched only when its buffer is empty.
-    fn fetchable(&self, requests: &NetworkClient, now: Micros) -> Vec<(BrokerId, &Owned)> {
-        let busy = requests.busy_brokers(Api::Fetch, now);
-        let is_due = |owned: &Owned| {
-            owned.place == PositionState::Known
-                && owned.fetched == owned.position
-                && owned.retry_at <= now
-                && owned.paused_until <= now
-        };
-        let mut ready = Vec::with_capacity(self.order.len());
-        for owned in self.order.iter().map(|slot| &self.owned[*slot]) {
-            if let Some(broker) = owned.read_replica()
-                && !busy.contains(broker)
-                && is_due(owned)
-            {
-                ready.push((broker, owned));
-            }
-        }
-        // Mostly only one broker has no fetch in flight.
-        if !ready.is_sorted_by_key(|(broker, _)| *broker) {
-            sort_by_key(&mut ready, |(broker, _)| *broker);
-        }
-        ready
-    }
 }
 
 impl Owned {
+    /// Whether the partition can be fetched now. Its buffer must be empty.
+    fn is_fetchable(&self, now: Micros) -> bool {
+        self.place == PositionState::Known
+            && self.fetched == self.position
+            && self.retry_at <= now
+            && self.paused_until <= now
+    }
+
     /// Returns what a fetch asks of this partition now.
     fn request(&self, config: &ConsumerConfig, ctx: &Ctx) -> FetchPartition {
         // Before KIP-320, consumers did not send the epoch of the last fetched record.
@@ -257,18 +244,28 @@ impl Owned {
 impl Consumer {
     /// Sends a fetch to every broker that has none in flight.
     pub(super) fn send_fetches(&mut self, ctx: &mut Ctx) {
-        if self.fetcher.owned.iter().any(|owned| owned.leader.is_none()) {
+        if self.fetcher.order.lacks_leader {
             self.metadata.request_update();
             self.metadata.refresh(&mut self.requests, ctx);
         }
         let rack = Some(&self.config.rack).filter(|rack| !rack.is_empty()).cloned();
         if rack.is_some() {
             self.check_preferred_replicas(ctx);
+            self.fetcher.regroup();
         }
-        let fetchable = self.fetcher.fetchable(&self.requests, ctx.now());
-        for of_broker in fetchable.chunk_by(|(one, _), (next, _)| one == next) {
-            let broker = of_broker[0].0;
-            let partitions = of_broker.iter().map(|(_, owned)| owned.request(&self.config, ctx));
+        let now = ctx.now();
+        let busy = self.requests.busy_brokers(Api::Fetch, now);
+        for (broker, slots) in self.fetcher.order.iter().filter(|(broker, _)| !busy.contains(*broker)) {
+            let mut partitions = Vec::with_capacity(slots.len());
+            for owned in slots.iter().map(|slot| &self.fetcher.owned[*slot]) {
+                debug_assert_eq!(owned.read_replica(), Some(broker), "the partitions were not regrouped");
+                if owned.is_fetchable(now) {
+                    partitions.push(owned.request(&self.config, ctx));
+                }
+            }
+            if partitions.is_empty() {
+                continue;
+            }
             let fetch = FetchRequest {
                 replica: None,
                 rack: rack.clone(),
@@ -276,7 +273,7 @@ impl Consumer {
                 max_wait_us: self.config.fetch_max_wait_us,
                 min_bytes: self.config.fetch_min_bytes,
                 max_bytes: self.config.fetch_max_bytes,
-                partitions: partitions.collect(),
+                partitions: partitions.into(),
                 is_incremental: false,
             };
             let round = self.membership.round;
@@ -393,8 +390,9 @@ impl Consumer {
         owned.turn = self.fetcher.turns;
         owned.last_epoch = Some(last_epoch);
         owned.fetched = end;
-        self.fetcher.order.retain(|other| *other != slot);
-        self.fetcher.order.push(slot);
+        if let Some(broker) = owned.read_replica() {
+            self.fetcher.order.move_to_end(slot, broker);
+        }
         self.fetcher.completed.push_back(Completed {
             slot,
             entries: fetched.entries,

@@ -14,6 +14,7 @@ mod commit;
 mod config;
 mod coordinator_link;
 mod event;
+mod fetch_order;
 mod fetcher;
 mod gaps;
 mod habits;

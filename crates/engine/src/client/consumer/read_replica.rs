@@ -49,6 +49,7 @@ impl Consumer {
         if self.config.rack != rack {
             Arc::make_mut(&mut self.config).rack = rack;
             self.fetcher.owned.iter_mut().for_each(|owned| owned.preferred = None);
+            self.fetcher.regroup();
         }
     }
 
