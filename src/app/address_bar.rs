@@ -10,7 +10,7 @@ const WRITTEN_EVERY_MS: u32 = 1_500;
 
 /// Draws nothing. The address bar follows each action at once, and a run that is played or dragged now and then:
 /// browsers refuse many changes in a short time. It stays as it is until the person does something.
-#[component]
+#[partitura_component::component]
 pub(super) fn AddressBar() -> Html {
     let context = use_run(Pace::Controls);
     use_effect_with(context.clone(), |context| {

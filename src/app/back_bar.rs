@@ -5,18 +5,12 @@ use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use yew::prelude::*;
 
-#[derive(PartialEq, Properties)]
-pub(super) struct BackBarProps {
-    #[prop_or_default]
-    pub is_hidden: bool,
-}
-
 /// Names the open view, and leads back. Nothing if there is no way back.
-#[component]
-pub(super) fn BackBar(&BackBarProps { is_hidden }: &BackBarProps) -> Html {
+#[partitura_component::component]
+pub(super) fn BackBar() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
-    let Some(back) = page.way_back().filter(|_| !is_hidden) else {
+    let Some(back) = page.way_back() else {
         return Html::default();
     };
     let button = button("ghost", "view-back")

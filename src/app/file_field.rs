@@ -3,7 +3,7 @@
 use crate::context::{Pace, files, use_run};
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub(super) fn FileField() -> Html {
     let onchange = use_run(Pace::Still).callback(|context, event: Event| files::read(context, files::chosen(&event)));
     html! {

@@ -12,7 +12,7 @@ use crate::lesson::editor;
 use partitura_lesson::ViewId;
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub(super) fn Header() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();

@@ -15,7 +15,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The open menu. One that is about the run follows it while it plays.
-#[component]
+#[partitura_component::component]
 pub(super) fn Menus() -> Html {
     let open = use_run(Pace::Still).read().layout.menu;
     let moves = matches!(open, Some((MenuOf::Thing(_) | MenuOf::Submenu(_), _)));

@@ -71,12 +71,12 @@ pub fn mount() {
     });
 }
 
-#[component]
+#[partitura_component::component]
 fn Root() -> Html {
     html! { <YewduxRoot><RunProvider><App /></RunProvider></YewduxRoot> }
 }
 
-#[component]
+#[partitura_component::component]
 fn App() -> Html {
     let context = use_run(Pace::Still);
     use_effect_with(context.clone(), |context| {

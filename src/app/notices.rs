@@ -11,7 +11,7 @@ use yewdux::use_store;
 const TOAST_MS: u32 = 4_000;
 
 /// A line at the bottom of the page. Its place is always there, so that screen readers announce the text.
-#[component]
+#[partitura_component::component]
 pub(super) fn Toast() -> Html {
     let (notices, dispatch) = use_store::<Notices>();
     use_effect_with(notices.toasts, move |_| {
@@ -26,7 +26,7 @@ pub(super) fn Toast() -> Html {
 }
 
 /// Problems, which stay until they are closed.
-#[component]
+#[partitura_component::component]
 pub(super) fn Banner() -> Html {
     let (notices, dispatch) = use_store::<Notices>();
     let Some(problems) = &notices.problems else {

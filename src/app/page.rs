@@ -26,7 +26,7 @@ use partitura_run::intent::Intent;
 use partitura_words::clock_ms;
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub(super) fn Page() -> Html {
     let context = use_run(Pace::Controls);
     let (page, shown) = (context.read(), context.shown(Side::Left));
@@ -64,8 +64,7 @@ pub(super) fn Page() -> Html {
                     { button("strong", "skip").on(Callback::from(|_| focus_stage())).text("Skip to the picture") }
                 </nav>
                 <Header />
-                // Not inside an `if`: Yew 0.23 panics if it adds a component before an empty one whose neighbour goes.
-                <BackBar is_hidden={layout.view.is_of_the_run()} />
+                if !layout.view.is_of_the_run() { <BackBar /> }
                 // It is always there, so that it keeps the person's own keys while another view is open.
                 <KeysView />
                 if layout.view.is_of_the_run() {
@@ -97,7 +96,7 @@ fn use_focus_in_view(view: ViewId) {
 }
 
 /// The middle of the page: the picture, or two of them.
-#[component]
+#[partitura_component::component]
 fn Stage() -> Html {
     let context = use_run(Pace::Controls);
     let (playback, on_intent) = (&context.read().playback, context.on_intent());
@@ -121,7 +120,7 @@ fn Stage() -> Html {
 }
 
 /// While the run runs ahead: its progress, and a button to stop it.
-#[component]
+#[partitura_component::component]
 fn Seeking() -> Html {
     /// A shorter way takes only a few frames.
     const SHORT_US: Micros = 500_000;

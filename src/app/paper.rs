@@ -29,7 +29,7 @@ fn draw_now() {
 }
 
 /// Title, step and figures while the browser prints. `static/css/print.css` puts them around the picture.
-#[component]
+#[partitura_component::component]
 pub(super) fn Paper() -> Html {
     let is_printing = use_state_eq(|| false);
     let context = use_run(if *is_printing { Pace::Controls } else { Pace::Still });

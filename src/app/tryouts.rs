@@ -6,7 +6,7 @@ use partitura_run::intent::Intent;
 use partitura_run::tryout::Tryout;
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub(super) fn Tryouts() -> Html {
     let context = use_run(Pace::Still);
     let one = |tryout: Tryout| {

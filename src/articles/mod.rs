@@ -16,7 +16,7 @@ use std::fs;
 use std::path::Path;
 use template::Template;
 use yew::html::ChildrenProps;
-use yew::{Html, LocalServerRenderer, component};
+use yew::{Html, LocalServerRenderer};
 
 /// What a page has of its own.
 struct Article {
@@ -65,7 +65,7 @@ pub fn write(site: &Path, address: Option<&str>) -> Result<(), String> {
 }
 
 fn rendered(children: Html) -> String {
-    #[component]
+    #[partitura_component::component]
     fn Root(props: &ChildrenProps) -> Html {
         props.children.clone()
     }

@@ -22,7 +22,7 @@ pub(super) struct PartCardProps {
     pub card: OpenCard,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn PartCard(PartCardProps { card }: &PartCardProps) -> Html {
     let (context, node) = (use_run(Pace::Still), use_node_ref());
     use_focus(&node, card);

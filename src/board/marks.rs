@@ -14,7 +14,7 @@ pub struct BoardMarksProps {
     pub places: Vec<(PartId, Rect)>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn BoardMarks(BoardMarksProps { places }: &BoardMarksProps) -> Html {
     let (context, state) = (use_run(Pace::Still), use_store_value::<BoardState>());
     // A card belongs to its board, and to the run that it was opened in.

@@ -15,7 +15,7 @@ const KINDS: [(PartKind, &str); 5] = [
     (PartKind::Database, "Database"),
 ];
 
-#[component]
+#[partitura_component::component]
 pub fn BoardTools() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();

@@ -21,7 +21,7 @@ pub(super) struct DemandRowProps {
     pub is_stale: bool,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
     let (context, has_hint) = (use_run(Pace::Still), use_state_eq(|| false));
     let (page, demand) = (context.read(), &props.demand);

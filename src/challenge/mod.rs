@@ -29,7 +29,7 @@ pub struct ChallengePanelProps {
     pub clock: Option<Html>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let (context, state) = (use_run(Pace::Still), use_store_value::<TestState>());
     let (on_test, is_testing) = test::use_test(&context);

@@ -33,7 +33,7 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
 }
 
 /// The trouble that is watched, and how much of its flaw there is at this moment.
-#[component]
+#[partitura_component::component]
 pub fn WatchedFigure() -> Html {
     let (context, state) = (use_run(Pace::Picture(Side::Left)), use_store_value::<TestState>());
     let page = context.read();

@@ -21,7 +21,7 @@ pub(super) struct AssignmentPageProps {
     pub named: Assignment,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps) -> Html {
     let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Homework>>());
     let work = kept.0.on(&named.to_string());

@@ -91,7 +91,7 @@ pub(super) struct MarkingPageProps {
     pub link: Option<String>,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
     let (context, (class, store)) = (use_run(Pace::Still), use_store::<Class>());
     use_effect_with((props.link.clone(), store.clone()), |(link, store)| {

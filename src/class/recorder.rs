@@ -11,7 +11,7 @@ impl Keep for Homework {
 }
 
 /// Draws nothing. It notes a guess before its clip shows the answer.
-#[component]
+#[partitura_component::component]
 pub fn HomeworkRecorder() -> Html {
     use_design_on(PathId::Assignment, |context, challenge, file| {
         context.keep(|kept: &mut Homework| kept.note_design(challenge, file));

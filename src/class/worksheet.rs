@@ -29,7 +29,7 @@ async fn lessons(ids: Vec<&'static str>, has_answers: bool) -> Result<Vec<(Scena
     Ok(solved)
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn Worksheet(props: &WorksheetProps) -> Html {
     let (ids, has_answers) = (props.assignment.lessons(), props.has_answers);
     let lessons = match use_loaded(true, move || lessons(ids.clone(), has_answers)) {

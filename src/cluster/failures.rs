@@ -11,7 +11,7 @@ use partitura_advisor::question::Question;
 use partitura_words::grouped;
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub fn Failures(SectionProps { report, on_leave }: &SectionProps) -> Html {
     let (asked, ask) = use_question(report);
     let table = &report.table;

@@ -27,7 +27,7 @@ pub struct PasteBoxProps {
     pub children: Html,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn PasteBox(PasteBoxProps { report, children }: &PasteBoxProps) -> Html {
     let (dispatch, chooser, area) = (use_dispatch::<ClusterStore>(), use_node_ref(), use_node_ref());
     use_effect_with(area.clone(), |area| {

@@ -11,7 +11,7 @@ use yewdux::use_dispatch;
 /// With more topics, their list is folded.
 const MOST_TOPICS: usize = 8;
 
-#[component]
+#[partitura_component::component]
 pub fn Known(SectionProps { report, .. }: &SectionProps) -> Html {
     let (clients, topics) = (&report.cluster.clients, report.state.topics.len());
     let on_profile = use_dispatch::<ClusterStore>().reduce_mut_callback_with(|store, profile: String| {

@@ -19,7 +19,7 @@ pub struct LagProps {
     pub on_leave: Callback<()>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Lag(props: &LagProps) -> Html {
     let (dispatch, report, on_leave) = (use_dispatch::<ClusterStore>(), &props.report, &props.on_leave);
     if report.ailments().next().is_none() {

@@ -43,7 +43,7 @@ pub fn mount() {
     }
 }
 
-#[component]
+#[partitura_component::component]
 fn ClusterDialog() -> Html {
     let (store, dispatch) = use_store::<ClusterStore>();
     if !store.is_open {
@@ -65,7 +65,7 @@ fn ClusterDialog() -> Html {
     }
 }
 
-#[component]
+#[partitura_component::component]
 fn Answers(SectionProps { report, on_leave }: &SectionProps) -> Html {
     let progress = use_progress(report);
     html! {

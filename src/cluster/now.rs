@@ -14,7 +14,7 @@ const SQUARES_IN_A_ROW: usize = 10;
 const MOST_ROWS: usize = 6;
 const FEW_BROKERS: usize = 12;
 
-#[component]
+#[partitura_component::component]
 pub fn NowSection(SectionProps { report, .. }: &SectionProps) -> Html {
     if report.now.findings.is_empty() && report.groups.is_empty() {
         return Html::default();

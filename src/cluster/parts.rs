@@ -36,7 +36,7 @@ struct PartitionNamesProps {
     all: Option<PartitionList>,
 }
 
-#[component]
+#[partitura_component::component]
 fn PartitionNames(PartitionNamesProps { first, all }: &PartitionNamesProps) -> Html {
     let shows_all = use_state(|| false);
     let lines = all
@@ -60,7 +60,7 @@ pub struct FoldedProps {
     pub inside: Callback<(), Html>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Folded(FoldedProps { summary, inside }: &FoldedProps) -> Html {
     let is_open = use_state_eq(|| false);
     let ontoggle = {

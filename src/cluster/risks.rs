@@ -17,7 +17,7 @@ pub struct RisksProps {
     pub on_leave: Callback<()>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Risks(props: &RisksProps) -> Html {
     let (dispatch, report, on_leave) = (use_dispatch::<ClusterStore>(), &props.report, &props.on_leave);
     let Progress { advice, verdicts, runs } = props.progress.clone();
@@ -75,7 +75,7 @@ struct RiskCardProps {
     on_leave: Callback<()>,
 }
 
-#[component]
+#[partitura_component::component]
 fn RiskCard(
     RiskCardProps {
         report,

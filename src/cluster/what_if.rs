@@ -12,7 +12,7 @@ use partitura_advisor::{Report, compose_file};
 use yew::prelude::*;
 use yewdux::use_dispatch;
 
-#[component]
+#[partitura_component::component]
 pub fn WhatIf(SectionProps { report, on_leave }: &SectionProps) -> Html {
     let (dispatch, (asked, ask)) = (use_dispatch::<ClusterStore>(), use_question(report));
     let problem = use_state(|| None::<(SharedReport, String)>);
@@ -132,7 +132,7 @@ pub struct PlayedProps {
 }
 
 /// Plays a question in the worker, and shows its answer.
-#[component]
+#[partitura_component::component]
 pub fn Played(
     PlayedProps {
         report,

@@ -10,7 +10,7 @@ use partitura_run::intent::Intent;
 use partitura_scene::status_line::StatusLine;
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub fn Pair() -> Html {
     let context = use_run(Pace::Still);
     let shown = context.read().layout.pane;
@@ -31,7 +31,7 @@ pub fn Pair() -> Html {
     }
 }
 
-#[component]
+#[partitura_component::component]
 fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(Side::Right));
     let page = context.read();
@@ -65,7 +65,7 @@ fn OneSide(&ViewProps { side }: &ViewProps) -> Html {
 }
 
 /// The headline of one of two runs. It keeps its place while there is nothing to report.
-#[component]
+#[partitura_component::component]
 pub fn SideStatus(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (own, other) = (context.shown(side), context.shown(side.other()));

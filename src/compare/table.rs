@@ -6,7 +6,7 @@ use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_scene::compare::table::{ComparedRow, ComparedSection, ComparedValue, Comparison};
-use yew::{Html, component, html};
+use yew::{Html, html};
 use yewdux::{Store, use_store};
 
 /// The rows that the table shows.
@@ -20,7 +20,7 @@ pub enum ChosenFigures {
 }
 
 /// One row for each measure, with the values of both runs. A sign marks the better one.
-#[component]
+#[partitura_component::component]
 pub fn ComparisonTable() -> Html {
     let context = use_run(Pace::Table);
     let (chosen, dispatch) = use_store::<ChosenFigures>();

@@ -1,6 +1,6 @@
 //! A band is a named part of a view, across its width. Some views are only bands below each other.
 
-use yew::{AttrValue, Classes, Html, Properties, classes, component, html};
+use yew::{AttrValue, Classes, Html, Properties, classes, html};
 
 #[derive(PartialEq, Properties)]
 pub struct BandProps {
@@ -25,7 +25,7 @@ pub struct BandProps {
     pub children: Html,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Band(props: &BandProps) -> Html {
     let class = classes!("band", (!props.plain).then_some("band-card"), props.class.clone());
     html! {
@@ -50,7 +50,7 @@ pub struct BandViewProps {
 }
 
 /// A view of bands. It fills its place, and scrolls.
-#[component]
+#[partitura_component::component]
 pub fn BandView(props: &BandViewProps) -> Html {
     html! {
         <section

@@ -16,7 +16,7 @@ struct CopiedCodeProps {
     text: AttrValue,
 }
 
-#[component]
+#[partitura_component::component]
 fn CopiedCode(CopiedCodeProps { text }: &CopiedCodeProps) -> Html {
     let (is_copied, block) = (use_state(|| false), use_node_ref());
     let copy = {

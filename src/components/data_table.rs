@@ -1,7 +1,7 @@
 //! A table. It gives each heading the scope that screen readers need.
 
 use partitura_words::grouped;
-use yew::{AttrValue, Classes, Html, Properties, classes, component, html};
+use yew::{AttrValue, Classes, Html, Properties, classes, html};
 
 /// A cell in the making. Attributes that are not set are left out.
 #[derive(Clone, PartialEq, Default)]
@@ -150,7 +150,7 @@ pub struct DataTableProps {
     pub test_id: Option<AttrValue>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn DataTable(props: &DataTableProps) -> Html {
     let row = |row: &TableRow| {
         html! {

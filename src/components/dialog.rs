@@ -23,7 +23,7 @@ pub struct DialogProps {
     pub children: Html,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Dialog(props: &DialogProps) -> Html {
     let dialog = use_node_ref();
     use_effect_with(dialog.clone(), |dialog| {

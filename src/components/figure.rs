@@ -2,7 +2,7 @@
 
 use partitura_words::grouped;
 use yew::html::IntoPropValue;
-use yew::{AttrValue, Html, Properties, classes, component, html};
+use yew::{AttrValue, Html, Properties, classes, html};
 
 #[derive(PartialEq)]
 pub enum FigureValue {
@@ -62,7 +62,7 @@ pub struct FigureProps {
 }
 
 /// The styles of its place arrange its parts, and give them their sizes.
-#[component]
+#[partitura_component::component]
 pub fn Figure(props: &FigureProps) -> Html {
     let [whole_tag, name_tag, value_tag, note_tag] = match props.form {
         FigureForm::Listed => ["div", "dt", "dd", "dd"],

@@ -32,7 +32,7 @@ fn labelled(label: &AttrValue, control: Html) -> Html {
     html! { <label class="form-field"><span>{ label }</span>{ control }</label> }
 }
 
-#[component]
+#[partitura_component::component]
 pub fn TextField(props: &FieldProps) -> Html {
     let (name, max_length) = (props.name.clone(), props.max_length.map(|most| most.to_string()));
     let onchange = props.on_change.reform(drop);
@@ -67,7 +67,7 @@ pub fn TextField(props: &FieldProps) -> Html {
 }
 
 /// A field for a number from 0. It keeps the person's spelling, or `1.0` would become `1` on the way to `1.05`.
-#[component]
+#[partitura_component::component]
 pub fn NumberField(props: &FieldProps) -> Html {
     let typed = use_state(String::new);
     let is_typed = typed
@@ -111,7 +111,7 @@ pub struct SelectProps {
     pub name: Option<AttrValue>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn SelectField(props: &SelectProps) -> Html {
     let select = use_node_ref();
     // Once the person has chosen, the attribute `selected` has no effect.

@@ -23,3 +23,13 @@ pub mod theme;
 pub mod topics;
 pub mod transport;
 pub mod trouble_badge;
+
+use yew::Html;
+
+/// Puts an empty text node in front of HTML that may have no DOM node. The crate `partitura_component` says why.
+pub fn never_empty(html: Html) -> Html {
+    match html {
+        Html::VTag(_) => html,
+        _ => Html::from_iter([Html::from(""), html]),
+    }
+}

@@ -3,7 +3,7 @@
 use super::button::button;
 use partitura_engine::sim::Command;
 use partitura_scene::process::{ProcessStatus, ProcessSwitch};
-use yew::{AttrValue, Callback, Html, Properties, classes, component, html};
+use yew::{AttrValue, Callback, Html, Properties, classes, html};
 
 #[derive(PartialEq, Properties)]
 pub struct ProcessBadgeProps {
@@ -14,7 +14,7 @@ pub struct ProcessBadgeProps {
 }
 
 /// The state in a word or two, in its colour.
-#[component]
+#[partitura_component::component]
 pub fn ProcessBadge(&ProcessBadgeProps { status, detailed }: &ProcessBadgeProps) -> Html {
     let words = if detailed {
         status.words()
@@ -35,7 +35,7 @@ pub struct ProcessButtonProps {
 }
 
 /// Starts, resumes or kills a process.
-#[component]
+#[partitura_component::component]
 pub fn ProcessButton(props: &ProcessButtonProps) -> Html {
     let command = props.switch.command.clone();
     button(&props.class, "")

@@ -3,7 +3,7 @@
 //! [`RecordChip`] draws it in HTML, with the shape that `static/css/record-chip.css` gives it.
 
 use partitura_draw::KeyMark;
-use yew::{AttrValue, Html, Properties, classes, component, html};
+use yew::{AttrValue, Html, Properties, classes, html};
 
 #[derive(PartialEq, Properties)]
 pub struct RecordChipProps {
@@ -22,7 +22,7 @@ pub struct RecordChipProps {
 }
 
 /// The styles of its place give it a size, and may add a ring for its state.
-#[component]
+#[partitura_component::component]
 pub fn RecordChip(props: &RecordChipProps) -> Html {
     html! {
         <i

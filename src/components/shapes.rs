@@ -12,7 +12,7 @@ pub struct ShapesProps {
     pub name: AttrValue,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Shapes(props: &ShapesProps) -> Html {
     html! { <g data-layer={props.name.clone()}>{ for props.shapes.iter().map(shape) }</g> }
 }

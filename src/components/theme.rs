@@ -39,7 +39,7 @@ pub struct ThemeButtonProps {
 }
 
 /// Switches to the next theme.
-#[component]
+#[partitura_component::component]
 pub fn ThemeButton(props: &ThemeButtonProps) -> Html {
     let (theme, dispatch) = use_store::<Theme>();
     let next = theme.next();

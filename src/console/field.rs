@@ -61,7 +61,7 @@ pub struct CommandFieldProps {
     pub send: Callback<ConsoleMsg>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn CommandField(CommandFieldProps { prompt, field, send }: &CommandFieldProps) -> Html {
     let onkeydown = send.filter_reform({
         let (prompt, field) = (*prompt, field.clone());

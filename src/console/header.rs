@@ -14,7 +14,7 @@ pub struct ConsoleHeaderProps {
     pub send: Callback<ConsoleMsg>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn ConsoleHeader(props: &ConsoleHeaderProps) -> Html {
     let example = |(name, line): (&'static str, String)| {
         let example = button("quiet", "").title(line.clone());

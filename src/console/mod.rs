@@ -40,7 +40,7 @@ pub fn open(context: &RunContext) {
 }
 
 /// It is always there, so that its output, its files and its history outlast *Close*.
-#[component]
+#[partitura_component::component]
 pub fn Console() -> Html {
     let context = use_run(Pace::Controls);
     let switch = use_store_value::<ConsoleSwitch>();

@@ -9,7 +9,7 @@ pub struct ConsoleOutputProps {
     pub parts: Rc<Vec<OutputPart>>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn ConsoleOutput(props: &ConsoleOutputProps) -> Html {
     html! {
         <pre class="console-output" role="log" aria-label="Output" tabindex="0">

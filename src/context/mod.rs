@@ -67,7 +67,7 @@ impl PartialEq for RunContext {
 }
 
 /// Opens the run of the address, and gives it to its children. The file of its lesson must be loaded.
-#[component]
+#[partitura_component::component]
 pub fn RunProvider(props: &ChildrenProps) -> Html {
     let revisions = use_dispatch::<Revisions>();
     let context = use_memo((), |()| {

@@ -18,7 +18,7 @@ pub struct ChapterTextProps {
     pub address: HandbookAddress,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn ChapterText(ChapterTextProps { files, address }: &ChapterTextProps) -> Html {
     let chapter = &files.chapter;
     let heading = chapter

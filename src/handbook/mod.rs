@@ -14,7 +14,7 @@ pub struct HandbookProps {
     pub address: HandbookAddress,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Handbook(HandbookProps { address }: &HandbookProps) -> Html {
     html! {
         <SiteFrame section={SiteSection::Handbook}>
@@ -24,7 +24,7 @@ pub fn Handbook(HandbookProps { address }: &HandbookProps) -> Html {
 }
 
 /// Fetches its chapter once, so another chapter needs another key.
-#[component]
+#[partitura_component::component]
 fn ChapterPage(HandbookProps { address }: &HandbookProps) -> Html {
     let id = address.chapter.clone();
     match use_loaded(true, move || files::load(id.clone())) {

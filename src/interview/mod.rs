@@ -16,7 +16,7 @@ pub struct InterviewPathProps {
     pub page: PathPage,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn InterviewPath(props: &InterviewPathProps) -> Html {
     html! {
         <SiteFrame section={SiteSection::Interview}>

@@ -7,7 +7,7 @@ use partitura_lesson::practice::{PathId, PathPage};
 use partitura_lesson::{BEFORE_AN_INTERVIEW, ListedLesson, Scenario};
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub(super) fn PathPlan() -> Html {
     let loaded = use_loaded(true, || library::lessons(BEFORE_AN_INTERVIEW));
     let heading = use_first_focus(matches!(loaded, Loaded::Ready(_)));

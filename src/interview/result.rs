@@ -7,7 +7,7 @@ use partitura_lesson::{BEFORE_AN_INTERVIEW, question_of};
 use yew::prelude::*;
 use yewdux::use_store_value;
 
-#[component]
+#[partitura_component::component]
 pub(super) fn PathResult() -> Html {
     let (heading, kept) = (use_first_focus(()), use_store_value::<Kept<JudgedGuesses>>());
     let guesses = || BEFORE_AN_INTERVIEW.iter().flat_map(|lesson| kept.0.of(lesson));

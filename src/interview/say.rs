@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// The challenge that needs what the path teaches: keys, a hot partition, durability and duplicates.
 const CHALLENGE: &str = "#v1;scenario=ad-clicks";
 
-#[component]
+#[partitura_component::component]
 pub(super) fn PathSay() -> Html {
     let loaded = use_loaded(true, || library::lessons(BEFORE_AN_INTERVIEW));
     let heading = use_first_focus(matches!(loaded, Loaded::Ready(_)));

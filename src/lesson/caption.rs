@@ -10,7 +10,7 @@ use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
 use partitura_run::trouble::Troubles;
 use partitura_scene::status_line::StatusLine;
-use yew::{Callback, Html, classes, component, html};
+use yew::{Callback, Html, classes, html};
 
 /// Says that the clip plays fast now, or that it has skipped some time.
 pub fn time_sign(playback: &Playback) -> Html {
@@ -29,7 +29,7 @@ pub fn time_sign(playback: &Playback) -> Html {
 }
 
 /// It is drawn in the turn of the picture, so that both show the same number.
-#[component]
+#[partitura_component::component]
 fn StepFigure() -> Html {
     figure(&use_run(Pace::Picture(Side::Left)).read().playback)
 }

@@ -12,7 +12,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 /// Draws nothing if the step has no control now.
-#[component]
+#[partitura_component::component]
 pub fn StepControl() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();

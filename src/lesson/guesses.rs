@@ -10,7 +10,7 @@ impl Keep for JudgedGuesses {
 }
 
 /// Draws nothing. It notes a guess when the run has shown the answer.
-#[component]
+#[partitura_component::component]
 pub fn GuessRecorder() -> Html {
     let context = use_run(Pace::Controls);
     let guesses = judged(&context.read());

@@ -19,7 +19,7 @@ use editor::Editor;
 use yew::prelude::*;
 
 /// What there is to read, left of the picture.
-#[component]
+#[partitura_component::component]
 pub fn TextPanel() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
@@ -60,7 +60,7 @@ fn scroll_to_top() {
 }
 
 /// The task that a link has handed out, if there is one.
-#[component]
+#[partitura_component::component]
 pub fn Task() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();

@@ -11,7 +11,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 /// Draws nothing. The article's picture stays above the app's until the run has reached its moment.
-#[component]
+#[partitura_component::component]
 pub fn Takeover() -> Html {
     let (context, is_taken) = (use_run(Pace::Controls), use_state(|| false));
     let is_seeking = context.read().playback.is_seeking();

@@ -13,7 +13,7 @@ use partitura_run::playback::Playback;
 use partitura_scene::lesson::order::{next_after, place_before_interview};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, SubmitEvent};
-use yew::{Callback, Html, MouseEvent, TargetCast, classes, component, html};
+use yew::{Callback, Html, MouseEvent, TargetCast, classes, html};
 
 /// What the text is made from, and its callbacks.
 struct Shown<'a> {
@@ -28,7 +28,7 @@ struct Shown<'a> {
     on_open: Callback<&'static str>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn LessonText() -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();

@@ -24,7 +24,7 @@ pub fn awaits_picture(page: &PageState) -> bool {
 }
 
 /// Nothing, unless the page is for a server.
-#[component]
+#[partitura_component::component]
 pub fn LiveBar() -> Html {
     let (context, server) = (use_run(Pace::Controls), use_store_value::<ServerState>());
     let page = context.read();

@@ -23,7 +23,7 @@ pub(super) struct ServerState {
 }
 
 /// Draws nothing.
-#[component]
+#[partitura_component::component]
 pub fn Connection() -> Html {
     let context = use_run(Pace::Still);
     // Another token is another address.

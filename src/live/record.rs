@@ -9,7 +9,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 /// Open after a click on a real record.
-#[component]
+#[partitura_component::component]
 pub fn RealRecordDialog() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
@@ -33,7 +33,7 @@ struct ContentProps {
     place: RealRecordPlace,
 }
 
-#[component]
+#[partitura_component::component]
 fn Content(&ContentProps { place }: &ContentProps) -> Html {
     let answer = use_state(|| None::<Result<Record, String>>);
     use_effect_with(place, {

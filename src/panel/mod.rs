@@ -24,7 +24,7 @@ pub fn is_needed(layout: &PageLayout, pointed: &Pointed) -> bool {
     layout.is_lab || pointed.page || pointed.ledger || !pointed.settings.is_empty()
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Panel() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();

@@ -21,7 +21,7 @@ pub(super) fn id(tab: PanelTab) -> String {
 }
 
 /// A row of tabs, and below it the content of the open one.
-#[component]
+#[partitura_component::component]
 pub(super) fn Tabs(props: &TabsProps) -> Html {
     let tab = |tab: PanelTab| {
         let open = tab == props.open;

@@ -11,7 +11,7 @@ use partitura_scene::panel::verdict::{Verdict, VerdictLine, VerdictRecord};
 use partitura_words::counted;
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub(super) fn VerdictPanel() -> Html {
     let context = use_run(Pace::Panel);
     let page = context.read();

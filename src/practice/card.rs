@@ -26,7 +26,7 @@ pub struct QuestionCardProps {
     pub in_round: bool,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn QuestionCard(props: &QuestionCardProps) -> Html {
     let QuestionCardProps { progress, id, .. } = props;
     let card = progress.memory.card(id);

@@ -24,7 +24,7 @@ pub struct HomeProps {
     pub notice: Html,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn PracticeHome(HomeProps { progress, notice }: &HomeProps) -> Html {
     let heading = use_first_focus(());
     let (open, dispatch) = use_store::<OpenSubjects>();
@@ -175,7 +175,7 @@ struct ForgetProps {
 }
 
 /// Forgets the answers. That can be undone until the page is left.
-#[component]
+#[partitura_component::component]
 fn ForgetAnswers(ForgetProps { progress }: &ForgetProps) -> Html {
     let forgotten = use_state(|| None::<PracticeMemory>);
     let (text, button) = match *forgotten {

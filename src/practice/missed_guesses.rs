@@ -9,7 +9,7 @@ use yewdux::use_store_value;
 /// More would push the round out of sight. The others follow when these are answered.
 const MOST: usize = 3;
 
-#[component]
+#[partitura_component::component]
 pub fn MissedGuesses() -> Html {
     let kept = use_store_value::<Kept<JudgedGuesses>>();
     let due: Vec<&JudgedGuess> = kept.0.due(today()).collect();

@@ -32,7 +32,7 @@ use yew::prelude::*;
 
 /// The page that the address names, or the bar above the run of a question, or nothing. It is always there, so that it
 /// keeps the questions while a run is open.
-#[component]
+#[partitura_component::component]
 pub fn Practice() -> Html {
     let context = use_run(Pace::Still);
     let page = context.read();
@@ -70,7 +70,7 @@ struct PracticePagesProps {
 }
 
 /// Keeps the progress, and shows the page of the address.
-#[component]
+#[partitura_component::component]
 fn PracticePages(PracticePagesProps { bank, address }: &PracticePagesProps) -> Html {
     let progress = use_progress(bank);
     let context = use_run(Pace::Still);

@@ -30,7 +30,7 @@ pub struct ChoiceListProps<T: PartialEq> {
 }
 
 /// A labelled list to choose from.
-#[component]
+#[partitura_component::component]
 pub fn ChoiceList<T: Clone + PartialEq + 'static>(props: &ChoiceListProps<T>) -> Html {
     let (options, on_choose) = (props.options.clone(), props.on_choose.clone());
     let onchange = move |event: Event| {

@@ -14,7 +14,7 @@ pub struct PointsProps {
     pub on_change: Callback<MadePoints>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Points(
     PointsProps {
         question,

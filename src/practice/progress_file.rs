@@ -40,7 +40,7 @@ async fn load(file: &File) -> Result<(), &'static str> {
     Ok(())
 }
 
-#[component]
+#[partitura_component::component]
 pub fn ProgressFile() -> Html {
     let refusal = use_state(|| None::<String>);
     let refuse = refusal.setter();

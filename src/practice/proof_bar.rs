@@ -14,7 +14,7 @@ pub struct ProofBarProps {
 }
 
 /// The table of two runs has only the figures that the answer is about, until *All figures* is pressed.
-#[component]
+#[partitura_component::component]
 pub fn ProofBar(ProofBarProps { question, way_back }: &ProofBarProps) -> Html {
     let bar = use_first_focus(());
     let shows_all = use_state(|| false);

@@ -14,7 +14,7 @@ pub struct RoundResultProps {
     pub round: Round,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn RoundResult(RoundResultProps { progress, round }: &RoundResultProps) -> Html {
     let heading = use_first_focus(());
     let part = |title: &'static str, ids: &[String]| {

@@ -39,7 +39,7 @@ pub fn use_shortcut(shortcut: &'static str) -> NodeRef {
     node
 }
 
-#[component]
+#[partitura_component::component]
 pub fn ShortcutButton(props: &ShortcutProps) -> Html {
     let node = use_shortcut(props.shortcut);
     html! {

@@ -18,7 +18,7 @@ pub struct CountdownProps {
 }
 
 /// Counts down while the page is in sight. At zero it reveals nothing, so that one can finish a sentence.
-#[component]
+#[partitura_component::component]
 pub fn Countdown(props: &CountdownProps) -> Html {
     let on_tick = props.on_tick.clone();
     use_effect_with((), move |()| {

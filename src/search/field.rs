@@ -23,7 +23,7 @@ pub(super) struct SearchFieldProps {
     pub on_leave: Callback<()>,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn SearchField(props: &SearchFieldProps) -> Html {
     let (kept, dispatch) = use_store::<KeptIndex>();
     let (query, place) = (use_state(|| props.query.clone()), use_node_ref());

@@ -29,7 +29,7 @@ pub fn open(context: &RunContext) {
     spawn_local(async move { dispatch.set(OpenSearch(Some(subject))) });
 }
 
-#[component]
+#[partitura_component::component]
 pub fn SearchDialog() -> Html {
     let (open, dispatch) = use_store::<OpenSearch>();
     let is_open = open.0 == Some(use_run(Pace::Still).read().counts.subjects);
@@ -44,7 +44,7 @@ pub fn SearchDialog() -> Html {
 }
 
 /// The field of the start page. It takes the place of the one in `index.html`, with what was typed there.
-#[component]
+#[partitura_component::component]
 pub fn StartSearch() -> Html {
     let early = use_memo((), |()| {
         let field = document().query_selector("#search > input").ok().flatten();

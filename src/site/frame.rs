@@ -34,7 +34,7 @@ pub struct SiteFrameProps {
     pub children: Html,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn SiteFrame(props: &SiteFrameProps) -> Html {
     use_effect_with(props.section, |section| {
         let ([.., title], usual) = (section.row(), document().title());

@@ -30,7 +30,7 @@ pub fn heading(words: impl Into<Html>) -> Html {
     html! { <Heading>{ words.into() }</Heading> }
 }
 
-#[component]
+#[partitura_component::component]
 fn Heading(props: &ChildrenProps) -> Html {
     let heading = use_first_focus(props.children.clone());
     html! { <h1 ref={heading} tabindex="-1">{ props.children.clone() }</h1> }
@@ -58,7 +58,7 @@ pub struct FilesMissingProps {
 }
 
 /// A page whose files did not arrive.
-#[component]
+#[partitura_component::component]
 pub fn FilesMissing(props: &FilesMissingProps) -> Html {
     let button = use_first_focus(());
     html! {

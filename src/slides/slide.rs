@@ -17,7 +17,7 @@ use partitura_scene::slides::number;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
-#[component]
+#[partitura_component::component]
 pub fn Slide() -> Html {
     let context = use_run(Pace::Controls);
     let state = use_store_value::<SlidesState>();

@@ -16,7 +16,7 @@ const LEAST_WIDTH_PX: f64 = 500.0;
 const ZOOM: &str = "--zoom";
 
 /// Prepares the window for slides, for as long as it is on the page.
-#[component]
+#[partitura_component::component]
 pub fn SlideWindow() -> Html {
     let context = use_run(Pace::Still);
     // Where the pointer is; `None` outside of the window, and after a key.

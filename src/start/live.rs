@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// The pause before the clip is played again.
 const PAUSE_MS: u32 = 2_000;
 
-#[component]
+#[partitura_component::component]
 pub(super) fn Live() -> Html {
     let context = use_run(Pace::Picture(Side::Left));
     let room = use_node_ref();

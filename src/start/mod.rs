@@ -16,7 +16,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Url};
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub fn StartPage() -> Html {
     let context = use_run(Pace::Still);
     use_effect_with(context.clone(), |context| {
@@ -63,7 +63,7 @@ fn open_article(context: &RunContext, event: &Event) -> Option<()> {
 }
 
 /// The way to the editor, and the files that were opened.
-#[component]
+#[partitura_component::component]
 fn OwnLessons() -> Html {
     let context = use_run(Pace::Still);
     let redraw = use_force_update();

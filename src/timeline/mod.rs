@@ -18,7 +18,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 use yewdux::{Store, use_store_value};
 
-#[component]
+#[partitura_component::component]
 pub fn Timeline() -> Html {
     let context = use_run(Pace::Controls);
     let playhead = use_store_value::<Playhead>();
@@ -45,7 +45,7 @@ pub fn Timeline() -> Html {
     }
 }
 
-#[component]
+#[partitura_component::component]
 fn RunDetailsButton() -> Html {
     let context = use_run(Pace::Still);
     let is_open = context.read().layout.has_run_details;

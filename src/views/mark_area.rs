@@ -33,7 +33,7 @@ struct MarkAreaProps {
     style: Option<AttrValue>,
 }
 
-#[component]
+#[partitura_component::component]
 fn MarkArea(MarkAreaProps { name, style }: &MarkAreaProps) -> Html {
     let step = use_run(Pace::Panel).read().playback.step_number();
     let (area, last) = (use_node_ref(), use_mut_ref(|| None));

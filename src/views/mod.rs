@@ -26,7 +26,7 @@ pub struct ViewProps {
 }
 
 /// The open view of one run.
-#[component]
+#[partitura_component::component]
 pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
     let view = use_run(Pace::Still).read().layout.view;
     let picture = match view {
@@ -46,7 +46,7 @@ pub fn Picture(&ViewProps { side }: &ViewProps) -> Html {
 }
 
 /// What the open step marks, and under which name its area is in the picture now. Tests compare the two.
-#[component]
+#[partitura_component::component]
 fn StepMarks(&ViewProps { side }: &ViewProps) -> Html {
     let shown = use_run(Pace::Picture(side)).shown(side);
     let mark = |mark: &StepMark| {
@@ -56,7 +56,7 @@ fn StepMarks(&ViewProps { side }: &ViewProps) -> Html {
 }
 
 /// The first sentences of the description in words, in every view.
-#[component]
+#[partitura_component::component]
 fn TroubleDescription(&ViewProps { side }: &ViewProps) -> Html {
     let troubles = use_run(Pace::Picture(side)).shown(side).marked_troubles();
     html! {

@@ -368,6 +368,19 @@ mod tests {
         Modules::of(sources.iter().map(|source| (source.path.as_str(), source)))
     }
 
+    /// The crate `partitura_component` says why.
+    #[test]
+    fn no_component_of_the_app_can_be_empty() {
+        crate::run::enter_project().unwrap();
+        let may_be_empty = |code: &str| {
+            let is_plain = code.contains("#[component") || code.contains("function_component");
+            is_plain || code.contains("impl Component for") && code.contains("return Html::default()")
+        };
+        let mut sources = source::all().unwrap();
+        sources.retain(|source| source.path.starts_with("src/") && may_be_empty(&source.code()));
+        assert_eq!(Vec::from_iter(sources.iter().map(|source| &source.path)), [""; 0]);
+    }
+
     #[test]
     fn modules_that_use_each_other_form_a_cycle() {
         let modules = modules(&[

@@ -47,7 +47,7 @@ fn iframe(fragment: &str, title: &str) -> Result<String, JsValue> {
     Ok(iframe.outer_html())
 }
 
-#[component]
+#[partitura_component::component]
 pub fn EmbedDialog() -> Html {
     let (code, dispatch) = use_store::<EmbedCode>();
     let field = use_node_ref();

@@ -90,7 +90,7 @@ fn jobs(page: &PageState, lesson_file: &str, format: ExportFormat) -> Vec<(Strin
     jobs.collect()
 }
 
-#[component]
+#[partitura_component::component]
 pub fn ExportDialog() -> Html {
     let (state, dispatch) = use_store::<ExportState>();
     html! {

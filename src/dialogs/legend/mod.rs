@@ -44,7 +44,7 @@ pub fn open(context: &RunContext) {
 }
 
 /// It explains the signs of the open view.
-#[component]
+#[partitura_component::component]
 pub fn Legend() -> Html {
     let (state, dispatch) = use_store::<LegendState>();
     let context = use_run(Pace::Still);

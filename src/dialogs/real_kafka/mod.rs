@@ -36,7 +36,7 @@ fn download(file: &DesignFile) {
     save(&file.name, "application/octet-stream", file.text.as_str());
 }
 
-#[component]
+#[partitura_component::component]
 pub fn RealKafkaDialog() -> Html {
     let (state, dispatch) = use_store::<RealKafkaState>();
     let Some(file) = state.files.get(state.shown) else {

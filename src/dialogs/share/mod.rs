@@ -47,7 +47,7 @@ pub fn open(context: &RunContext, from_start: bool) {
     });
 }
 
-#[component]
+#[partitura_component::component]
 pub fn ShareDialog() -> Html {
     let (state, dispatch) = use_store::<ShareState>();
     let subject = use_run(Pace::Still).read().counts.subjects;
@@ -66,7 +66,7 @@ struct OpenDialogProps {
     on_close: Callback<()>,
 }
 
-#[component]
+#[partitura_component::component]
 fn OpenDialog(props: &OpenDialogProps) -> Html {
     let (context, form) = (use_run(Pace::Still), &props.form);
     let (status, field, actions) = (use_state(String::new), use_node_ref(), use_node_ref());

@@ -16,7 +16,7 @@ pub struct QrOfferProps {
 }
 
 /// The code, or why there is none.
-#[component]
+#[partitura_component::component]
 pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     let is_projected = use_state(|| false);
     let picture = use_memo(link.clone(), |link| QrPicture::new(link));

@@ -56,7 +56,7 @@ pub(super) struct SizingFormProps {
     pub remarks: AttrValue,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn SizingForm(SizingFormProps { typed, remarks }: &SizingFormProps) -> Html {
     // On a phone, the assumptions and the keyboard would push the results out of sight.
     let is_wide = *use_state(|| media("(min-width: 821px)").is_some_and(|query| query.matches()));

@@ -49,7 +49,7 @@ fn open_with(context: &RunContext, inputs: SizingInputs, remarks: AttrValue) {
     spawn_local(async move { dispatch.set(OpenCalculator(Some(start))) });
 }
 
-#[component]
+#[partitura_component::component]
 pub fn SizingDialog() -> Html {
     let (state, dispatch) = use_store::<OpenCalculator>();
     let subject = use_run(Pace::Still).read().counts.subjects;
@@ -69,7 +69,7 @@ struct CalculatorProps {
     on_close: Callback<()>,
 }
 
-#[component]
+#[partitura_component::component]
 fn Calculator(CalculatorProps { start, on_close }: &CalculatorProps) -> Html {
     let typed = use_reducer(|| TypedInputs::new(start.inputs));
     let size = ClusterSize::new(typed.last_valid);

@@ -15,7 +15,7 @@ pub(super) struct SizingResultsProps {
     pub size: ClusterSize,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn SizingResults(SizingResultsProps { size }: &SizingResultsProps) -> Html {
     let is_whiteboard = use_state(|| false);
     let views = [("Exact", false), ("On a whiteboard", true)].map(|(name, value)| {

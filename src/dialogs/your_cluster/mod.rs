@@ -45,7 +45,7 @@ pub fn use_is_open() -> bool {
 }
 
 /// Draws the dialog only while its program is on the way.
-#[component]
+#[partitura_component::component]
 pub fn ClusterDialog() -> Html {
     let ((state, dispatch), context) = (use_store::<ClusterState>(), use_run(Pace::Still));
     use_effect_with(context.read().layout.is_at_start, {

@@ -24,7 +24,7 @@ fn option(stored: &StoredDraft) -> (String, String) {
     (stored.key().to_owned(), name)
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn DraftsForm() -> Html {
     let (editor, state) = (
         EditorHandle::new(&use_run(Pace::Still)),

@@ -86,7 +86,7 @@ struct PartChooserProps {
 }
 
 /// Takes the click on a part of the picture. For the keyboard, it lists the same parts.
-#[component]
+#[partitura_component::component]
 fn PartChooser(PartChooserProps { editor }: &PartChooserProps) -> Html {
     use_run(Pace::Panel);
     let names = use_state_eq(BTreeSet::new);

@@ -59,7 +59,7 @@ pub fn use_editor() {
     use_effect_with(page.counts.intents, move |_| editor.follow_run());
 }
 
-#[component]
+#[partitura_component::component]
 pub fn Editor() -> Html {
     let (editor, state) = (
         EditorHandle::new(&use_run(Pace::Still)),

@@ -132,7 +132,7 @@ struct MeasureFormProps {
 }
 
 /// Chooses what all these checkpoints count, and shows its value.
-#[component]
+#[partitura_component::component]
 fn MeasureForm(props: &MeasureFormProps) -> Html {
     let (step, counted) = (props.step, &props.counted);
     // A result is shown for as long as the form asks the same.

@@ -5,7 +5,7 @@ use crate::components::icon::{Icon, sign};
 use partitura_engine::base::EventId;
 use partitura_scene::panel::events::{EventFilter, EventRow};
 use std::rc::Rc;
-use yew::{Callback, Html, Properties, component, html};
+use yew::{Callback, Html, Properties, html};
 
 #[derive(PartialEq, Properties)]
 pub struct EventListProps {
@@ -23,7 +23,7 @@ pub struct EventListProps {
     pub on_why: Callback<EventId>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn EventList(props: &EventListProps) -> Html {
     let filters = [("Important", EventFilter::Important), ("All", EventFilter::All)];
     let filters = filters.map(|(name, filter)| (name, props.filter == filter, props.on_filter.reform(move |_| filter)));

@@ -16,7 +16,7 @@ use partitura_scene::panel::events::{EventFilter, Explanation, event_rows, expla
 use partitura_scene::target::Target;
 use std::rc::Rc;
 use why::WhyPanel;
-use yew::{Html, component, html};
+use yew::{Html, html};
 use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
@@ -65,7 +65,7 @@ fn show_all(context: &RunContext) {
     context.change(|page| page.layout.selected = None);
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn EventsPanel() -> Html {
     let context = use_run(Pace::Panel);
     let (state, dispatch) = use_store::<EventsState>();

@@ -7,7 +7,7 @@ use partitura_scene::panel::events::Explanation;
 use partitura_words::{clock_ms, clock_us, counted};
 use std::rc::Rc;
 use web_sys::HtmlElement;
-use yew::{Callback, Html, KeyboardEvent, Properties, component, html, use_effect_with, use_node_ref};
+use yew::{Callback, Html, KeyboardEvent, Properties, html, use_effect_with, use_node_ref};
 
 /// Properties of the panel.
 #[derive(PartialEq, Properties)]
@@ -23,7 +23,7 @@ pub struct WhyProps {
 }
 
 /// The chain of causes.
-#[component]
+#[partitura_component::component]
 pub fn WhyPanel(props: &WhyProps) -> Html {
     let why = &props.explanation.why;
     let links = why.links.iter().enumerate().map(|(place, link)| match link {

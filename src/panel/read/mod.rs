@@ -12,7 +12,7 @@ use partitura_scene::destination::Destination;
 use partitura_scene::panel::read::{ReadRow, read_rows, subjects};
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
-use yew::{Callback, Html, TargetCast, classes, component, html};
+use yew::{Callback, Html, TargetCast, classes, html};
 use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
@@ -21,7 +21,7 @@ struct ReadState {
     chosen: Option<(Option<KeyId>, u64)>,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn ReadPanel() -> Html {
     let context = use_run(Pace::Panel);
     let (state, dispatch) = use_store::<ReadState>();

@@ -21,7 +21,7 @@ use partitura_scene::panel::result::{
 use partitura_words::{clock_ms, counted, grouped};
 use std::rc::Rc;
 use web_sys::{Event, HtmlSelectElement};
-use yew::{Callback, Html, Properties, TargetCast, classes, component, html, use_state};
+use yew::{Callback, Html, Properties, TargetCast, classes, html, use_state};
 use yewdux::{Store, use_store};
 
 #[derive(Default, Clone, PartialEq, Store)]
@@ -39,7 +39,7 @@ impl ResultState {
     }
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn ResultPanel() -> Html {
     let context = use_run(Pace::Panel);
     let (state, dispatch) = use_store::<ResultState>();
@@ -284,7 +284,7 @@ struct TrialProps {
 }
 
 /// The form *Same run, but with …*
-#[component]
+#[partitura_component::component]
 fn Trials(props: &TrialProps) -> Html {
     let chosen = use_state(|| (0, props.trials.clone()));
     // A new list of trials resets the choice to the first one.

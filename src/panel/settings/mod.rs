@@ -32,8 +32,7 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, HtmlInputElement};
 use yew::{
-    Callback, Html, Properties, TargetCast, component, html, use_callback, use_effect_with, use_memo, use_state,
-    use_state_eq,
+    Callback, Html, Properties, TargetCast, html, use_callback, use_effect_with, use_memo, use_state, use_state_eq,
 };
 use yewdux::{Store, use_store};
 
@@ -68,7 +67,7 @@ pub(super) fn show_setting(context: &RunContext, name: &'static str) {
     context.change(|page| page.open_tab(PanelTab::Settings));
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn SettingsPanel() -> Html {
     let context = use_run(Pace::Panel);
     let (state, dispatch) = use_store::<SettingsState>();
@@ -127,7 +126,7 @@ struct SettingsListProps {
 }
 
 /// The panel with all settings.
-#[component]
+#[partitura_component::component]
 fn SettingsList(props: &SettingsListProps) -> Html {
     let everything = use_state(|| false);
     let query = use_state_eq(String::new);
@@ -267,7 +266,7 @@ fn given(setting: &'static Setting, values: &Values) -> Html {
 }
 
 /// Parts are added in the map.
-#[component]
+#[partitura_component::component]
 fn WayToBoard() -> Html {
     let context = use_run(Pace::Still);
     let open = button("quiet", "open-board").on(context.callback(|context, _| context.open_view(ViewId::System)));

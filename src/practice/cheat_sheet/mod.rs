@@ -26,7 +26,7 @@ pub struct CheatSheetProps {
 }
 
 /// The page. Its parent gives it a new key for another `line`.
-#[component]
+#[partitura_component::component]
 pub fn CheatSheetPage(CheatSheetProps { bank, line, notice }: &CheatSheetProps) -> Html {
     let chosen = use_dispatch::<ChosenSheet>();
     let sheet = use_state(|| {

@@ -10,7 +10,7 @@ use partitura_lesson::practice::PathId;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
-#[component]
+#[partitura_component::component]
 pub fn MockClock() -> Html {
     let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Option<MockInterview>>>());
     use_design_on(PathId::Mock, |context, challenge, file| {

@@ -38,7 +38,7 @@ pub(super) struct AfterTasksProps {
 }
 
 /// Plays the design, and then shows a follow-up or the report.
-#[component]
+#[partitura_component::component]
 pub(super) fn AfterTasks(
     AfterTasksProps {
         interview,

@@ -35,7 +35,7 @@ pub struct MockPageProps {
     pub shared: Option<String>,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
     let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Option<MockInterview>>>());
     let interview = match shared.as_deref().map(unpack) {

@@ -20,7 +20,7 @@ pub(super) struct TasksProps {
     pub progress: ProgressHandle,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn Tasks(TasksProps { interview, progress }: &TasksProps) -> Html {
     let (context, made) = (use_run(Pace::Still), use_state(|| None::<MadePoints>));
     let Some(question) = interview

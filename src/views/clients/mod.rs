@@ -8,7 +8,7 @@ use partitura_lesson::ViewId;
 use partitura_scene::choices::ClientsPicture;
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub fn ClientsView(&ViewProps { side }: &ViewProps) -> Html {
     let (context, chosen) = (use_run(Pace::Controls), use_choices(false).clients);
     let (page, choices) = (context.read(), context.dispatch::<PictureChoices>());

@@ -26,7 +26,7 @@ pub struct DrawingRoomProps {
 }
 
 /// A picture that fills the room that its view leaves. It scrolls if it needs more.
-#[component]
+#[partitura_component::component]
 pub fn DrawingRoom(&DrawingRoomProps { view, side }: &DrawingRoomProps) -> Html {
     let room = use_node_ref();
     let size = use_size(room.clone());
@@ -46,7 +46,7 @@ pub struct DrawingHeaderProps {
 }
 
 /// The buttons above a picture, and the worst trouble of its run.
-#[component]
+#[partitura_component::component]
 pub fn DrawingHeader(props: &DrawingHeaderProps) -> Html {
     let troubles = use_run(Pace::Controls).shown(props.side).marked_troubles();
     let mark = TroubleMark::from_worst(&troubles);

@@ -33,7 +33,7 @@ pub struct DrawnPictureProps {
     pub is_preview: bool,
 }
 
-#[component]
+#[partitura_component::component]
 pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
     let (side, context) = (props.side, use_run(Pace::Picture(props.side)));
     let choices = use_choices(props.is_preview);

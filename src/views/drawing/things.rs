@@ -42,7 +42,7 @@ impl PartialEq for ThingsProps {
 
 /// What can be clicked, as clear areas above the picture. One of them is a stop of the Tab key, and the arrow keys move
 /// between them.
-#[component]
+#[partitura_component::component]
 pub fn Things(props: &ThingsProps) -> Html {
     let (focused, hovered, host) = (
         use_state_eq(String::new),
@@ -164,7 +164,7 @@ struct AreaProps {
     is_stop: bool,
 }
 
-#[component]
+#[partitura_component::component]
 fn Area(AreaProps { thing, is_stop }: &AreaProps) -> Html {
     let [x, y, width, height] = [thing.rect.x, thing.rect.y, thing.rect.w, thing.rect.h].map(px);
     html! {

@@ -11,7 +11,7 @@ use partitura_scene::real_clients::has_only_real_producers;
 use tools::FlowTools;
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
     let (context, record) = (use_run(Pace::Controls), use_choices(false).record);
     let on_close = use_memo((), |()| {

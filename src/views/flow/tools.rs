@@ -17,7 +17,7 @@ pub(super) struct FlowToolsProps {
     pub dead_letters: u64,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
     let context = use_run(Pace::Still);
     let (own, dispatch) = use_store::<PictureChoices>();

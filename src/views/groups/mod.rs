@@ -18,7 +18,7 @@ use partitura_scene::target::Target;
 use partitura_scene::views::groups::described::{Printed, command};
 use partitura_scene::views::groups::head::{GroupFigure, Rival};
 use partitura_scene::views::groups::scene::GroupsScene;
-use yew::{Callback, Html, MouseEvent, component, html, use_node_ref};
+use yew::{Callback, Html, MouseEvent, html, use_node_ref};
 
 enum Msg {
     Chart(ChartLanes, ChartWindow),
@@ -43,7 +43,7 @@ fn update(context: &RunContext, msg: Msg) {
     }
 }
 
-#[component]
+#[partitura_component::component]
 pub fn GroupsView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (choices, host) = (use_choices(false), use_node_ref());

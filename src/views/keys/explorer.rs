@@ -1,6 +1,7 @@
 //! The state of the view: the typed key, the person's own data, and the figures.
 
 use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
+use crate::components::never_empty;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
@@ -267,7 +268,7 @@ impl Component for Explorer {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         if !ctx.props().open {
-            return Html::default();
+            return never_empty(Html::default());
         }
         let over = Callback::from(|event: DragEvent| event.prevent_default());
         html! {

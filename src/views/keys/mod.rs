@@ -20,7 +20,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Draws nothing while another view is open.
-#[component]
+#[partitura_component::component]
 pub fn KeysView() -> Html {
     let is_open = use_run(Pace::Still).read().layout.view == ViewId::Keys;
     let context = use_run(if is_open { Pace::Controls } else { Pace::Still });

@@ -4,7 +4,7 @@ use crate::components::trouble_badge::trouble_badge;
 use crate::context::{Pace, use_run};
 use partitura_run::Side;
 use partitura_scene::trouble_marks::TroubleMark;
-use yew::{Html, Properties, component};
+use yew::{Html, Properties};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct RunTroubleProps {
@@ -13,7 +13,7 @@ pub(super) struct RunTroubleProps {
     pub(super) partition: Option<u16>,
 }
 
-#[component]
+#[partitura_component::component]
 pub(super) fn RunTrouble(props: &RunTroubleProps) -> Html {
     let troubles = use_run(Pace::Panel).shown(Side::Left).marked_troubles();
     let mark = match props.partition {

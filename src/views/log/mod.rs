@@ -12,7 +12,7 @@ use partitura_scene::views::log::files::{HEADS, rows};
 use partitura_scene::views::log::writers::{Writer, writers};
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     let has_tools = use_run(Pace::Controls).read().has_picture_tools();
     html! {
@@ -23,7 +23,7 @@ pub fn LogView(&ViewProps { side }: &ViewProps) -> Html {
     }
 }
 
-#[component]
+#[partitura_component::component]
 fn LogTools(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let page = context.read();

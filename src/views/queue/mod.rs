@@ -16,9 +16,9 @@ use partitura_scene::views::queue::scene::QueueScene;
 use share::shares;
 use topic::topic;
 use work::work;
-use yew::{Callback, Html, component, html};
+use yew::{Callback, Html, html};
 
-#[component]
+#[partitura_component::component]
 pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));

@@ -20,7 +20,7 @@ use partitura_scene::panel::result::Trial;
 use partitura_scene::views::retries::followed;
 use partitura_scene::views::retries::scene::RetriesScene;
 use switches::{head, invitation};
-use yew::{Callback, Html, Properties, component, html};
+use yew::{Callback, Html, Properties, html};
 
 enum Msg {
     Intent(Intent),
@@ -41,7 +41,7 @@ fn update(context: &RunContext, msg: Msg) {
     }
 }
 
-#[component]
+#[partitura_component::component]
 pub fn RetriesView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));
@@ -68,7 +68,7 @@ pub(super) struct RecordHistoryProps {
 }
 
 /// The history of one record, for another view.
-#[component]
+#[partitura_component::component]
 pub(super) fn RecordHistory(RecordHistoryProps { side, name, on_close }: &RecordHistoryProps) -> Html {
     let context = use_run(Pace::Panel);
     let (page, shown, on_close) = (context.read(), context.shown(*side), on_close.clone());

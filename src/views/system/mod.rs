@@ -12,7 +12,7 @@ use partitura_run::intent::Intent;
 use partitura_scene::views::{DRAWN_VIEWS, DrawnView};
 use yew::prelude::*;
 
-#[component]
+#[partitura_component::component]
 pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Controls);
     let page = context.read();
