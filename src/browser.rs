@@ -141,6 +141,16 @@ extern "C" {
     pub fn has_articles() -> bool;
     #[wasm_bindgen(js_namespace = partitura)]
     fn start(path: &str) -> Promise;
+    #[wasm_bindgen(js_namespace = partitura, js_name = showPanic)]
+    fn show_panic(message: &str);
+    /// Says where a reload continues after a panic. An empty fragment keeps the address. `label` is the button's text.
+    #[wasm_bindgen(js_namespace = partitura, js_name = setRecovery)]
+    pub fn set_recovery(fragment: &str, label: &str);
+}
+
+/// Makes the page show the message of a panic, and offer a reload. Without this it would freeze in silence.
+pub fn handle_panics() {
+    yew::set_custom_panic_hook(Box::new(|panic| show_panic(&panic.to_string())));
 }
 
 /// Loads and starts another program of `src/bin`, by its path on the site. `Err` has a sentence for the visitor.

@@ -55,9 +55,43 @@ function askForCluster(files) {
   dispatchEvent(new Event("your-cluster"));
 }
 
+/** Where a reload continues after a panic: the fragment of a run, and the text of the button (`src/app/recovery.rs`). */
+let recovery;
+
+/** The app cannot run after a panic, so this script shows the message and the two ways on. */
+function showPanic(message) {
+  console.error(message);
+  // The frames and timers that follow fail, too.
+  if (document.querySelector(".panic")) return;
+  const dialog = document.getElementById("panic").content.firstElementChild.cloneNode(true);
+  const [reload, leave] = dialog.querySelectorAll("button");
+  const { fragment, label } = recovery ?? {};
+  dialog.querySelector("pre").textContent = message;
+  if (fragment) reload.textContent = label;
+  reload.onclick = () => {
+    if (fragment) history.replaceState(null, "", fragment);
+    location.reload();
+  };
+  leave.onclick = () => {
+    if (fragment) keep("partitura.open", `${fragment} your last run`);
+    location.assign(home);
+  };
+  // The keys of the app would panic again. A teacher has only the remote control, so its key reloads.
+  const onKey = (event) => {
+    event.stopPropagation();
+    if (event.key === "Escape") event.preventDefault();
+    if (event.key === "PageDown") reload.click();
+  };
+  addEventListener("keydown", onKey, { capture: true });
+  document.body.append(dialog);
+  dialog.showModal();
+}
+
 /** Loads what only some visitors need. Each function returns a promise, whose error has a sentence for the visitor. */
 const partitura = {
   locate,
+  showPanic,
+  setRecovery: (fragment, label) => (recovery = { fragment, label }),
   home: () => home,
   hasArticles: () => Boolean(release) && !window.packedFiles,
   /** The text of `FOLDER/NAME`. */
@@ -123,6 +157,14 @@ function kept(name) {
   }
 }
 
+function keep(name, value) {
+  try {
+    localStorage.setItem(name, value);
+  } catch {
+    // A browser that keeps nothing is no error.
+  }
+}
+
 function markProgress() {
   const done = kept("partitura.done").split(" ");
   for (const link of document.querySelectorAll("[data-lesson]")) {
@@ -136,7 +178,7 @@ function markProgress() {
   const [href, ...question] = kept("partitura.open").split(" ");
   const resume = document.getElementById("continue");
   if (!resume) return;
-  resume.hidden = !/^#v1;scenario=[a-z0-9-]+;step=\d+$/.test(href);
+  resume.hidden = !/^#v1z?;/.test(href);
   resume.href = href;
   resume.querySelector("span").textContent = question.join(" ");
 }
@@ -252,6 +294,8 @@ icon.setAttribute("href", icon.href);
 addEventListener("lesson-missing", () =>
   explain(new Error("The lesson did not arrive. Check the connection, then try again.")),
 );
+// A trap without a panic, as when the memory is full.
+addEventListener("error", ({ error }) => error?.name === "RuntimeError" && showPanic(String(error)));
 addEventListener("popstate", () => (document.getElementById("loading") ? showPlace() : markProgress()));
 document.getElementById("your-cluster")?.addEventListener("click", () => askForCluster([]));
 // A file that is no scenario is about a person's cluster. Other dialogs, the console and the view Keys take their own.

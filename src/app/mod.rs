@@ -10,10 +10,11 @@ mod more;
 mod notices;
 mod page;
 mod paper;
+mod recovery;
 mod shortcuts;
 mod tryouts;
 
-use crate::browser::{announce, make_room};
+use crate::browser::{announce, handle_panics, make_room};
 use crate::class::{self, HomeworkRecorder};
 use crate::components::theme::{SystemWatch, Theme};
 use crate::console::Console;
@@ -44,6 +45,7 @@ use notices::{Banner, Toast};
 use page::Page;
 use paper::Paper;
 use partitura_lesson::practice::PathId;
+use recovery::use_recovery;
 use yew::platform::spawn_local;
 use yew::prelude::*;
 use yewdux::YewduxRoot;
@@ -53,6 +55,7 @@ const LESSON_BYTES: usize = 32_000_000;
 
 /// Replaces the loading page by the app.
 pub fn mount() {
+    handle_panics();
     Theme::stored().apply();
     make_room(LESSON_BYTES);
     spawn_local(async {
@@ -90,6 +93,7 @@ fn App() -> Html {
     });
     use_progress();
     use_editor();
+    use_recovery();
     let layout = &context.read().layout;
     // `static/boot.js` tells the styles the same until the app is loaded.
     use_effect_with(layout.is_at_start, |is_at_start| {

@@ -13,7 +13,7 @@ mod risks;
 mod store;
 mod what_if;
 
-use crate::browser::{announce, take_cluster_request};
+use crate::browser::{announce, handle_panics, take_cluster_request};
 use crate::components::dialog::Dialog;
 use crate::dialogs::your_cluster::{CLOSED, LEFT, OPEN};
 use failures::Failures;
@@ -31,6 +31,7 @@ use yewdux::{Dispatch, use_store};
 
 /// Starts *Your cluster*. Its dialog opens when the app says so.
 pub fn mount() {
+    handle_panics();
     let open = |_: &Event| {
         let dispatch = Dispatch::<ClusterStore>::global();
         dispatch.reduce_mut(|store| store.is_open = true);

@@ -1,0 +1,48 @@
+//! Tells `static/boot.js` where a reload continues after a panic. The app cannot say that once it has panicked.
+
+use crate::browser::set_recovery;
+use crate::context::{Pace, PageState, use_run};
+use partitura_run::link::Link;
+use yew::prelude::*;
+
+/// Updates that place after each intent.
+#[hook]
+pub(super) fn use_recovery() {
+    let context = use_run(Pace::Still);
+    let page = context.read();
+    let changes = (page.counts.intents, page.playback.is_lesson(), page.layout.view);
+    use_effect_with(changes, {
+        let context = context.clone();
+        move |_| {
+            let page = context.read();
+            let fragment = link(&page).and_then(|link| link.to_fragment().ok());
+            let label = match page.playback.is_lesson() {
+                true => "Reload this step",
+                false => "Reload this run",
+            };
+            set_recovery(&fragment.map(|text| format!("#{text}")).unwrap_or_default(), label);
+        }
+    });
+}
+
+/// The link to the start of the open step, or else to the start of the run with all changes of the person. `None` if
+/// the address is enough: the editor saves its draft itself, and a live run is on its server.
+fn link(page: &PageState) -> Option<Link> {
+    let (playback, layout) = (&page.playback, &page.layout);
+    if layout.is_at_start || layout.is_editing || playback.run().is_live() {
+        return None;
+    }
+    if playback.is_lesson() && !playback.is_off_the_story() {
+        let step = playback.step().map(|_| playback.step_number());
+        return Some(Link {
+            origin: page.origin.clone(),
+            path: layout.path,
+            ..Link::from_plan(&playback.run().plan().unchanged(), step, None)
+        });
+    }
+    Some(Link {
+        at_us: None,
+        control: None,
+        ..page.link()
+    })
+}
