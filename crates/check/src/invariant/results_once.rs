@@ -2,6 +2,7 @@
 
 use super::exactly_once::{RecordId, is_input, results_in, waiver};
 use crate::{Broken, GroupInvariant, Moment, Waiver};
+use partitura_engine::apps::application::{Destination, Role};
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
@@ -24,6 +25,10 @@ pub(super) struct Rule {
     /// Where `auto.offset.reset` has then moved a consumer back. A new leader's log can start earlier than the old
     /// one's.
     gone_back: BTreeSet<PartitionId>,
+    /// The dead letters that were redriven to the retry topic.
+    redriven: BTreeSet<(PartitionId, Offset)>,
+    /// How often a record got there once more. A redrive has no transaction, so it is repeated if its commit fails.
+    redriven_again: BTreeMap<RecordId, usize>,
 }
 
 impl Rule {
@@ -41,6 +46,17 @@ impl Rule {
                     committed: false,
                 } if focus.is_of_group(event) && self.deleted.get(&partition).is_some_and(|was| offset < *was) => {
                     self.gone_back.insert(partition);
+                }
+                Fact::RecordSentOn {
+                    partition,
+                    offset,
+                    subject,
+                    sequence,
+                    to: Destination::Main,
+                    ..
+                } if focus.group().application.redrives_to() != Role::Main && focus.concerns(event) => {
+                    let is_first = self.redriven.insert((partition, offset));
+                    *self.redriven_again.entry((subject, sequence)).or_default() += usize::from(!is_first);
                 }
                 _ => {}
             }
@@ -72,7 +88,7 @@ impl Rule {
                     .is_some_and(|entry| is_input(entry, own, focus))
             })
         };
-        let inputs = copies.iter().filter(is_read).count();
+        let inputs = copies.iter().filter(is_read).count() + self.redriven_again.get(&record).unwrap_or(&0);
         let of_copy = |(id, _): &(PartitionId, Offset)| {
             waiver(*id, moment.history, focus).or(self.gone_back.contains(id).then_some(Waiver::Removed))
         };

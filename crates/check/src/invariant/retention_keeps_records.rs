@@ -1,10 +1,10 @@
 //! Records stay until their retention ends.
 
-use crate::{Broken, Moment};
+use crate::{Broken, Moment, Waiver};
 
 /// **A replica's log start offset passes only committed records that may go**: they are older than `retention.ms` by
-/// their timestamps, `retention.bytes` of later records stay, or an administrator has deleted them (KIP-107). Holds as
-/// long as the replicas have the same committed records and markers.
+/// their timestamps, `retention.bytes` of later records stay, or an administrator has deleted them (KIP-107) or their
+/// topic. Holds as long as the replicas have the same committed records and markers.
 pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
     for change in moment.changes() {
         let Some(history) = moment.history.partition(change.partition) else {
@@ -17,7 +17,12 @@ pub(super) fn check(moment: &Moment) -> Result<(), Broken> {
         }
         let has_moved = change.now.start > change.before.map_or(0, |before| before.start);
         let kept = history.deleted_before();
-        if has_moved && moment.applies(history.transaction_waiver()) && change.now.start > kept {
+        // A broker that has not learnt of the deletion finds the topic's segments gone from the remote store.
+        let deleted = moment
+            .history
+            .is_deleted(change.partition)
+            .then_some(Waiver::DeletedTopic);
+        if has_moved && moment.applies(history.transaction_waiver().or(deleted)) && change.now.start > kept {
             return Err(Broken::new(format!(
                 "{} starts at {} at {}, and no setting or action allows it to delete offset {kept}",
                 name(),
