@@ -277,6 +277,7 @@ mod tests {
         "destination",
         "details",
         "drains",
+        "failover",
         "palette",
         "process",
         "real_clients",
@@ -374,7 +375,9 @@ mod tests {
         crate::run::enter_project().unwrap();
         let may_be_empty = |code: &str| {
             let is_plain = code.contains("#[component") || code.contains("function_component");
-            is_plain || code.contains("impl Component for") && code.contains("return Html::default()")
+            let views = code.split("fn view(&self, ctx: &Context<Self>)").skip(1);
+            let mut bodies = views.filter_map(|rest| rest.split("\n    }").next());
+            is_plain || bodies.any(|body| body.contains("return Html::default()"))
         };
         let mut sources = source::all().unwrap();
         sources.retain(|source| source.path.starts_with("src/") && may_be_empty(&source.code()));
