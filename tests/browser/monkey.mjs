@@ -1,7 +1,11 @@
 // A seeded monkey for the page in dist/. It is no part of CI: `cargo xtask monkey` builds the page and runs it.
 //
-//   node monkey.mjs SEED [ACTIONS]    random actions (default 500), 50 in each lesson
+//   node monkey.mjs SEED [ACTIONS]    random actions (default 500), 50 in each session
+//   node monkey.mjs SEED MINUTESm     the same for that long: 30m
 //   node monkey.mjs SEED steps[:N]    opens every step of every lesson by link (or every Nth), and uses its control
+//
+// A session explores a lesson or the free mode, presents a lesson, takes a mock interview, or marks a class. The last three
+// run on the real clock, and press their keys without waiting for the page.
 //
 // After each action it looks for console errors, panics, a blank screen, "null", "undefined" or "NaN" in visible text, and
 // things that stick out of the screen. After each lesson it opens the shared link in a fresh page and compares the digests.
@@ -13,8 +17,8 @@ import { launchOptions } from "./chromium.mjs";
 import { serve } from "./server.mjs";
 
 const [seedText = "1", amount = "500"] = process.argv.slice(2);
-if (!/^\d+$/.test(seedText) || !/^(\d+|steps(:\d+)?)$/.test(amount)) {
-  console.log("usage: node monkey.mjs SEED [ACTIONS | steps[:N]]");
+if (!/^\d+$/.test(seedText) || !/^(\d+m?|steps(:\d+)?)$/.test(amount)) {
+  console.log("usage: node monkey.mjs SEED [ACTIONS | MINUTESm | steps[:N]]");
   process.exit(2);
 }
 const site = await serve();
@@ -53,7 +57,7 @@ const WORDS = ["", " ", "a", "a,b,c", "payments", "<b>x</b>", "x;y=z#%", "lag > 
 
 const browser = await chromium.launch(launchOptions);
 const faults = new Map();
-const counts = { actions: 0, missed: 0, lessons: 0, links: 0 };
+const counts = { actions: 0, missed: 0, sessions: 0, links: 0 };
 let page,
   recent = [],
   errors = [];
@@ -94,14 +98,14 @@ const draw = (which, count = 2) =>
     }, count),
   );
 
-async function open(hash, [width, height] = SIZES[0]) {
+async function open(hash, [width, height] = SIZES[0], hasRealClock = false) {
   const context = await browser.newContext({
     viewport: { width, height },
     serviceWorkers: "block",
     acceptDownloads: false,
   });
   await context.addInitScript(() => (window.print = () => {}));
-  await context.addInitScript(holdFrames);
+  await context.addInitScript(hasRealClock ? () => (window.drawFrames = () => {}) : holdFrames);
   context.on("weberror", (error) => errors.push(error.error().message));
   context.on("console", (message) => message.type() === "error" && errors.push(message.text()));
   const opened = await context.newPage();
@@ -375,6 +379,105 @@ async function guarded(work) {
   return true;
 }
 
+const endMs = amount.endsWith("m") ? Date.now() + 60_000 * parseInt(amount, 10) : undefined;
+const isOver = () => (endMs ? Date.now() >= endMs : counts.actions >= Number(amount));
+
+/** Makes 50 of these actions. `after` follows each one. */
+async function act(actions, after) {
+  for (let done = 0; done < 50 && !isOver(); ) {
+    const did = await inTime(pick(actions)());
+    if (!did && ++counts.missed) continue;
+    recent.push(did);
+    done++;
+    counts.actions++;
+    await after();
+  }
+}
+
+/** Waits as a person without patience does: mostly not at all, and sometimes for a part of a clip. */
+async function impatiently() {
+  await sleep(pick([0, 0, 20, 80, 300, 900, 2000]));
+  if (errors.length || random() < 0.2) await check();
+}
+
+const times = (count, action) => Array(count).fill(action);
+const pressOneOf = (keys) => () => press(pick(keys.split(" ")));
+
+async function start(hash, size, hasRealClock) {
+  await page.context().close();
+  page = await open(hash, size, hasRealClock);
+  recent = [`open ${hash}`];
+}
+
+async function explore(lesson) {
+  await start(`#v1;scenario=${lesson}`);
+  await page.getByTestId("play").first().waitFor();
+  await act(ACTIONS, async () => {
+    await draw(page);
+    await check();
+  });
+  await compareLink();
+}
+
+async function present() {
+  await start(`#v1;scenario=${pick(lessons)}`, SIZES[0], true);
+  await page.keyboard.press("p");
+  await page.getByTestId("slide").waitFor();
+  const others = pressOneOf("PageUp PageUp Space ArrowRight ArrowLeft 1 2 3 p v n Enter");
+  await act([...times(7, () => press("PageDown")), ...times(3, others), useControl], impatiently);
+}
+
+/** The buttons and links that lead on, on the pages of an interview and of a class. */
+const WAYS_ON =
+  "main :is(button, .answer, a[href], [type=checkbox]), [data-testid=watched] a, .challenge :is(a, button)";
+
+async function takeInterview() {
+  await start("#practice;mock", pick(SIZES), true);
+  const next =
+    /^(Junior|Senior|Staff|Continue|Reveal|Next|My design|See the|Open the board|Back to the interview|New interview)/;
+  const goOn = async () => {
+    const way = page.locator("button, a").filter({ hasText: next, visible: true }).last();
+    if (!(await way.count())) return click(".answer");
+    await way.dispatchEvent("click", {}, { timeout: 2000 }).catch(() => {}); // It may be gone again.
+    return "go on";
+  };
+  await act([...times(6, goOn), ...times(2, () => click(WAYS_ON)), ...times(2, () => press(pick(KEYS)))], impatiently);
+}
+
+async function markClass() {
+  await start("#assignment;broker-dies,payments", pick(SIZES), true);
+  await page.getByRole("link", { name: /leader dies/ }).click();
+  for (const button of ["next", `answer-${pick([1, 2, 3])}`]) await page.getByTestId(button).click();
+  await page.getByRole("link", { name: "Your assignment" }).click();
+  await page.getByRole("link", { name: /Book each payment/ }).click();
+  await page.getByTestId("add-consumers").click();
+  await page.goto(`${base}#assignment;broker-dies,payments`);
+  await page.getByLabel("Your name").fill("Anna");
+  const handIn = await page.locator("pre").textContent();
+  const paste = async () => {
+    await page.goto(`${base}#class;mark`);
+    await page
+      .getByRole("textbox")
+      .first()
+      .fill(pick([handIn, handIn, handIn.slice(0, -20)]), { timeout: 2000 })
+      .catch(() => {});
+    return "paste a hand-in";
+  };
+  await paste();
+  await act([...times(2, paste), ...times(5, () => click(WAYS_ON)), ...times(3, () => press(pick(KEYS)))], impatiently);
+}
+
+const exploreAny = () => explore(pick(lessons));
+const SESSIONS = [
+  () => explore("empty-cluster;rate=20"),
+  present,
+  exploreAny,
+  takeInterview,
+  present,
+  exploreAny,
+  markClass,
+];
+
 page = await open("");
 const lessons = [...new Set(await page.$$eval("[data-lesson]", (links) => links.map((link) => link.dataset.lesson)))];
 
@@ -383,7 +486,7 @@ if (amount.startsWith("steps")) {
   let seen = Number(seedText);
   for (const lesson of lessons) {
     const file = await page.evaluate((name) => partitura.file(`scenarios/${name}.toml`), lesson);
-    counts.lessons++;
+    counts.sessions++;
     for (let step = 1; step <= file.match(/^\[\[step\]\]/gm).length; step++) {
       if (seen++ % every) continue;
       recent = [`open ${lesson}, step ${step}`];
@@ -416,23 +519,9 @@ if (amount.startsWith("steps")) {
     }
   }
 } else {
-  while (counts.actions < Number(amount)) {
-    await page.context().close();
-    const lesson = counts.lessons++ % 4 === 0 ? "empty-cluster;rate=20" : pick(lessons);
-    page = await open(`#v1;scenario=${lesson}`);
-    recent = [`open ${lesson}`];
+  while (!isOver()) {
     await guarded(async () => {
-      await page.getByTestId("play").first().waitFor();
-      for (let done = 0; done < 50 && counts.actions < Number(amount); ) {
-        const did = await inTime(pick(ACTIONS)());
-        if (!did && ++counts.missed) continue;
-        recent.push(did);
-        done++;
-        counts.actions++;
-        await draw(page);
-        await check();
-      }
-      await compareLink();
+      await SESSIONS[counts.sessions++ % SESSIONS.length]();
       await check();
     });
     if (process.env.VERBOSE) console.log(`${counts.actions} ${page.url().replace(base, "").slice(0, 300)}`);
@@ -441,8 +530,8 @@ if (amount.startsWith("steps")) {
 
 await browser.close();
 await site.stop();
-for (const [fault, times] of faults) console.log(`${times} × ${fault}`);
+for (const [fault, count] of faults) console.log(`${count} × ${fault}`);
 console.log(
-  `${counts.actions} actions in ${counts.lessons} lessons, ${counts.links} links compared, ${faults.size} faults`,
+  `${counts.actions} actions in ${counts.sessions} sessions, ${counts.links} links compared, ${faults.size} faults`,
 );
 process.exit(faults.size ? 1 : 0);
