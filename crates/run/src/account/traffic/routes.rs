@@ -201,10 +201,11 @@ impl SubjectRoutes {
             route.weight *= 1.0 - HANDED_OVER;
         }
         self.routes[place].weight += taken;
-        // With one key for each subject, the first record says it all.
-        let is_only = self.routes[place].to.1 == RouteKey::Own;
+        // With one key for each subject, or with none, the first record shows that the old keys are out of use.
+        let key = self.routes[place].to.1;
+        let is_only = matches!(key, RouteKey::Own | RouteKey::None);
         let is_over = |route: &CountedRoute| {
-            let is_replaced = is_only && route.to.1 != RouteKey::Own;
+            let is_replaced = is_only && route.to.1 != key;
             route.is_stale && (is_replaced || route.weight < Routes::LEAST_WEIGHT)
         };
         self.routes[place].weight += self.routes.iter().filter(|r| is_over(r)).map(|r| r.weight).sum::<f32>();

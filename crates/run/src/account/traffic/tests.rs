@@ -31,6 +31,13 @@ fn a_salt_splits_one_route_into_eight_with_the_same_rate() {
 }
 
 #[test]
+fn the_first_record_without_a_key_ends_the_route_of_the_key() {
+    let routes = routes_of(&lesson_at("where-does-my-key-go", 12_180_000), "cart-7");
+    assert_eq!(routes.len(), 1, "{routes:?}");
+    assert_eq!((routes[0].key, routes[0].partition), (RouteKey::None, 0));
+}
+
+#[test]
 fn a_key_that_moves_leaves_its_old_partition() {
     let run = lesson_at("twelve-instead-of-six", 17_000_000);
     let routes = routes_of(&run, "order-1");
