@@ -15,7 +15,7 @@ pub struct Workers {
 
 impl Workers {
     /// The height of a row, if there is room for it.
-    pub const PITCH: f64 = 30.0;
+    pub const PITCH: f64 = 52.0;
     /// A lower row has only room for the record.
     const LEAST_PERSON: f64 = 11.0;
 

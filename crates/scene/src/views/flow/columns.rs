@@ -74,7 +74,7 @@ impl Columns {
             (true, false) => (0.18 * width).min(200.0),
         };
         let card_width = match (is_narrow, extras.tail) {
-            (true, _) if extras.workers => 0.3 * width,
+            _ if extras.workers => (0.3 * width).min(320.0),
             (true, true) => 0.115 * width,
             (true, false) => 0.22 * width,
             (false, true) if extras.sum => (0.12 * width).min(150.0),
