@@ -8,6 +8,7 @@ struct Eased {
     from: f64,
     to: f64,
     since_ms: f64,
+    lasts_ms: f64,
     is_used: bool,
 }
 
@@ -89,19 +90,30 @@ impl Motion {
 
     /// The same for a part that begins at `from` when it is new.
     pub fn ease_from(&mut self, part: impl Hash, name: &'static str, from: f64, to: f64) -> f64 {
+        self.ease_in_time(part, name, (from, to), Self::LASTS_MS)
+    }
+
+    /// Like [`Motion::ease_from`], but the first movement of a new part takes `first_ms`, for a change that is to be
+    /// watched.
+    pub fn ease_in_time(&mut self, part: impl Hash, name: &'static str, (from, to): (f64, f64), first_ms: f64) -> f64 {
         let now_ms = self.now_ms;
         let eased = self.eased.entry((id(part), name)).or_insert(Eased {
             from,
             to: from,
-            since_ms: f64::NEG_INFINITY,
+            since_ms: now_ms,
+            lasts_ms: first_ms,
             is_used: true,
         });
         eased.is_used = true;
         if self.is_instant {
-            (eased.from, eased.to) = (to, to);
+            (eased.from, eased.to, eased.lasts_ms) = (to, to, Self::LASTS_MS);
         } else if (eased.to - to).abs() > Self::LEAST {
-            (eased.from, eased.since_ms) = (eased.value(now_ms), now_ms);
-            self.ends_ms = now_ms + Self::LASTS_MS;
+            let left_ms = (eased.since_ms + eased.lasts_ms - now_ms).max(Self::LASTS_MS);
+            (eased.from, eased.since_ms, eased.lasts_ms) = (eased.value(now_ms), now_ms, left_ms);
+            self.ends_ms = self.ends_ms.max(now_ms + left_ms);
+        } else if eased.from == eased.to {
+            // A step that is too small for a movement must not begin one.
+            eased.from = to;
         }
         eased.to = to;
         eased.value(now_ms)
@@ -122,7 +134,7 @@ fn id(part: impl Hash) -> u64 {
 impl Eased {
     /// It starts fast, so that a part still moves when it gets a new goal ten times a second.
     fn value(&self, now_ms: f64) -> f64 {
-        let left = 1.0 - ((now_ms - self.since_ms) / Motion::LASTS_MS).clamp(0.0, 1.0);
+        let left = 1.0 - ((now_ms - self.since_ms) / self.lasts_ms).clamp(0.0, 1.0);
         self.to + (self.from - self.to) * left * left
     }
 }

@@ -16,6 +16,9 @@ use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between,
 use partitura_lesson::ViewId;
 use partitura_run::account::traffic::RouteKey;
 
+/// How long the band of a key takes to split, on the wall clock. A salt is the event of its step.
+const SPLIT_MS: f64 = 2_000.0;
+
 /// A band at its place.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct PlacedBand {
@@ -105,12 +108,20 @@ impl FlowScene {
                 );
                 let sender_y = self.sender_y(model.lanes[band.lane].partition);
                 let start_y = sender_y.unwrap_or(start + width / 2.0);
-                let split_y = motion.ease_from(own, "split", start_y, sender_y.unwrap_or(split + slot / 2.0));
+                let split_y = motion.ease_in_time(
+                    own,
+                    "split",
+                    (start_y, sender_y.unwrap_or(split + slot / 2.0)),
+                    SPLIT_MS,
+                );
                 let points = [
                     Point::new(columns.source, motion.ease(own, "start", start_y)),
                     Point::new(columns.source + 0.55 * (columns.gate.0 - columns.source), split_y),
                     Point::new(columns.gate.1, split_y),
-                    Point::new(columns.lane.0, motion.ease_from(own, "end", before.unwrap_or(end), end)),
+                    Point::new(
+                        columns.lane.0,
+                        motion.ease_in_time(own, "end", (before.unwrap_or(end), end), SPLIT_MS),
+                    ),
                 ];
                 self.bands.push(PlacedBand {
                     id: Some(band.id),
