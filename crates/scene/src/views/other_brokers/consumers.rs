@@ -61,7 +61,8 @@ impl<'r> OtherSide<'r> {
 
     /// Its first consumers, in a column that ends at `right`.
     pub(super) fn workers(&self, sheet: &Sheet, row: &Row, right: f64) -> Vec<Worker> {
-        let (consumers, usual_us) = (self.model.consumers(), sheet.world.group().application.processing_us);
+        let beside = sheet.run.world().beside_other_brokers();
+        let (consumers, usual_us) = (self.model.consumers(), beside.group().application.processing_us);
         let count = consumers.len().min(MOST_LANES);
         let worker = |(place, consumer): (usize, &OtherConsumer)| Worker {
             rect: Worker::card(row, place, count, right),
@@ -82,10 +83,8 @@ impl<'r> OtherSide<'r> {
 
 /// A model does not tell a crash from an end in good order. The consumer of Kafka in the same place does.
 fn was_closed(sheet: &Sheet, place: usize) -> bool {
-    let view = &sheet.shown.view;
-    let twin = view
-        .consumers
-        .iter()
+    let view = sheet.run.world().beside_other_brokers().view();
+    let twin = (view.consumers.iter())
         .filter(|one| *one.group == *view.group.id)
         .nth(place);
     twin.is_none_or(|twin| super::kafka::state_of(sheet, twin) != WorkerState::Down)

@@ -50,9 +50,8 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     if !applies(world) {
         return sheet.nothing_to_show("This run has no other broker. Turn one on in the settings.");
     }
-    if (beside.topic, beside.group) != (sheet.world.topic, sheet.world.group) {
-        let (topic, group) = (&beside.topic().name, beside.group().name());
-        return sheet.nothing_to_show(&format!("Choose the topic {topic} and the group {group}."));
+    if beside.topic != sheet.world.topic {
+        return sheet.nothing_to_show(&format!("Choose the topic {}.", beside.topic().name));
     }
     let mut sides = chosen_sides(sheet);
     let is_migrated = |side: &OtherSide| side.product == System::RabbitMq && world.migration().is_some();
