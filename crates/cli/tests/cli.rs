@@ -835,7 +835,7 @@ fn picture_writes_a_whole_svg_in_each_theme_and_at_each_size() {
         light.starts_with("<svg xmlns=") && light.trim_end().ends_with("</svg>"),
         "{light}"
     );
-    assert!(light.contains(">crashed, fenced<") && !light.contains("var(--"));
+    assert!(light.contains(">crashed<") && !light.contains("var(--"));
     assert!(light != dark && light.lines().count() == dark.lines().count());
     assert!(small.contains(r#"width="390" height="320""#));
     assert_eq!(light, picture(&[]));
@@ -843,7 +843,10 @@ fn picture_writes_a_whole_svg_in_each_theme_and_at_each_size() {
 
 #[test]
 fn picture_refuses_a_table_a_missing_step_and_a_wrong_size() {
-    assert!(refused(&["picture", "queue-or-stream", "--step", "2"]).contains("its view, Queue, is a table"));
+    let lesson = include_str!("../../../scenarios/queue-or-stream.toml");
+    let lesson = lesson.replace(r#"view = "other-brokers""#, r#"view = "queue""#);
+    let lesson = Temporary::new("table.toml", lesson.as_bytes());
+    assert!(refused(&["picture", lesson.path()]).contains("its view, Queue, is a table"));
     assert!(refused(&["picture", "retention", "--step", "9"]).contains("its steps are 1 to 4"));
     assert!(refused(&["picture", "retention", "--size", "big"]).contains("390x320"));
 }
