@@ -9,7 +9,7 @@ use std::ops::Range;
 /// Minimum viewing time before and after a step's event, in microseconds of wall time.
 pub const LEAST_VIEWING_US: u64 = 1_000_000;
 /// Viewing time of a part that is played fast, in microseconds of wall time. It is long enough to watch a timeout.
-const FAST_VIEWING_US: u64 = 4_000_000;
+const FAST_VIEWING_US: u64 = 2_500_000;
 
 impl Step {
     /// End of the clip.
@@ -30,7 +30,7 @@ impl Step {
         self.skips.iter().find(|skip| skip.start >= now)
     }
 
-    /// The speed of the clip at `now`, if that moment is in a part that is played fast. Such a part takes four seconds,
+    /// The speed of the clip at `now`, if that moment is in a part that is played fast. Such a part takes 2.5 seconds,
     /// or less if `speed`, the speed of the rest of the clip, is high enough for that.
     #[must_use]
     pub fn fast_speed_at(&self, now: Micros, speed: Speed) -> Option<Speed> {
@@ -126,13 +126,13 @@ mod tests {
     }
 
     #[test]
-    fn a_fast_part_takes_four_seconds_and_is_never_slower_than_its_clip() {
+    fn a_fast_part_takes_a_fixed_time_and_is_never_slower_than_its_clip() {
         let half = Speed::Permille(500);
         let step = step("fast = [[11, 19], [19.5, 20]]").unwrap();
-        assert_eq!(step.fast_speed_at(11_000_000, half), Some(Speed::Permille(2_000)));
+        assert_eq!(step.fast_speed_at(11_000_000, half), Some(Speed::Permille(3_200)));
         assert_eq!(step.fast_speed_at(19_000_000, half), None);
         assert_eq!(step.fast_speed_at(19_600_000, half), Some(half));
-        assert_eq!(step.viewing_us(&(10_000_000..19_000_000)), 6_000_000);
+        assert_eq!(step.viewing_us(&(10_000_000..19_000_000)), 4_500_000);
         assert_eq!(step.next_speed_change(11_000_000), Some(19_000_000));
         assert!(step.is_seen(15_000_000), "nothing is cut out");
     }

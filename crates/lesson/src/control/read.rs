@@ -25,6 +25,8 @@ const MOST_STOPS: usize = 128;
 const MOST_OPTIONS: usize = 5;
 /// How long the run plays after a use, on the wall clock, unless the file says it.
 const WATCHED_MS: u64 = 30_000;
+/// The same after a record with a typed key. The picture rests while that record is in sight.
+const KEY_WATCHED_MS: u64 = 2_500;
 /// The same for the time until an outcome is shown.
 const AWAITED_MS: u64 = 2_000;
 
@@ -73,7 +75,9 @@ impl Control {
         });
         let permille = permille?.unwrap_or(1_000);
         let after_us = after_us?.unwrap_or(AWAITED_MS * u64::from(permille));
-        let run_us = run_us?.unwrap_or((WATCHED_MS * u64::from(permille)).max(after_us));
+        let is_key = matches!(kind, Ok(ControlKind::Key(_)));
+        let watched_ms = if is_key { KEY_WATCHED_MS } else { WATCHED_MS };
+        let run_us = run_us?.unwrap_or((watched_ms * u64::from(permille)).max(after_us));
         let outcomes: Vec<Outcome> = outcomes.transpose()?.unwrap_or_default();
         if run_us < after_us && !outcomes.is_empty() {
             let message = "run is shorter than after, so the run would pause before it has an outcome";

@@ -431,8 +431,8 @@ fn a_fast_wait_is_played_in_many_frames_and_the_clip_is_slow_again_after_it() {
         frames_after += u32::from(playback.is_playing() && playback.now() >= wait.end);
     }
     assert!(
-        (195..=205).contains(&fast_frames),
-        "four seconds, not {fast_frames} frames"
+        (120..=130).contains(&fast_frames),
+        "2.5 seconds, not {fast_frames} frames"
     );
     assert!(frames_after > 50, "{frames_after}");
     assert_eq!(playback.now(), steps[step].until_us());
