@@ -129,7 +129,6 @@ fn Seeking() -> Html {
     let Some(seek) = playback
         .seek()
         .filter(|seek| seek.to.saturating_sub(seek.from) > SHORT_US)
-        .filter(|_| !playback.later().is_some_and(|later| later.is_earlier))
     else {
         return Html::default();
     };

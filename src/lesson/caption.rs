@@ -14,16 +14,15 @@ use yew::{Callback, Html, classes, html};
 
 /// Says that the clip plays fast now, or that it has skipped some time.
 pub fn time_sign(playback: &Playback) -> Html {
-    let (id, words) = match (playback.later().map(Later::words), playback.fast_forward()) {
+    let (id, words) = match (playback.later().map(Later::words), playback.is_fast_forward()) {
         (Some(later), _) => ("later", later),
-        (None, Some(_)) => ("fast-forward", "fast forward".to_owned()),
-        (None, None) => return Html::default(),
+        (None, true) => ("fast-forward", "fast forward".to_owned()),
+        (None, false) => return Html::default(),
     };
-    let is_earlier = playback.later().is_some_and(|later| later.is_earlier);
     let class = classes!("later", playback.later().is_none().then_some("is-fast"));
     html! {
         <p {class} role="status" data-screen-only="" data-testid={id}>
-            { sign(if is_earlier { Icon::Replay } else { Icon::FastForward }) }<span>{ words }</span>
+            { sign(Icon::FastForward) }<span>{ words }</span>
         </p>
     }
 }

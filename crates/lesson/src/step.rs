@@ -33,8 +33,6 @@ pub struct Step {
     pub speed: Option<Speed>,
     /// Length of the clip that is played before the run pauses; `None` pauses at once.
     pub run_us: Option<Micros>,
-    /// The moment that proves the title, if the clip has to go further. The picture goes back there after the clip.
-    pub rest_us: Option<Micros>,
     /// Parts of the clip that are skipped because nothing happens in them.
     pub skips: Vec<Range<Micros>>,
     /// Parts of the clip that are played fast, such as the wait for a timeout.

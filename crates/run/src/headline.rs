@@ -45,59 +45,53 @@ pub struct Headline {
     pub text: String,
     /// Of two events in the same microsecond, the higher rank is shown, and of equal ranks the last one.
     rank: u8,
-    /// Whether it only repeats a command, and says nothing about its effect.
-    is_action: bool,
     /// The name under which a lesson can intend its event.
     symptom: Option<Symptom>,
 }
 
-/// The rank of what the open step is about.
-const OF_THE_STEP: u8 = 10;
 /// The longest line, in characters.
 const LONGEST: usize = 64;
 
 impl Headline {
-    /// The line of an event, if it is worth one. `shown` is what the open step is about.
+    /// The line of an event, if it is worth one.
     #[inline(never)]
-    pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>, shown: &[ShownEvent]) -> Option<Self> {
-        let words = Words {
-            names: world.names(),
-            topic,
-        };
-        let told = told(event, &words);
-        let is_shown = shown.iter().find(|shown| shown.is(event, world));
-        let is_action = matches!(event.fact, Fact::Commanded(_));
-        let is_dead_letter = matches!(
-            event.fact,
-            Fact::RecordSentOn {
-                to: Destination::DeadLetters,
-                ..
-            }
-        );
-        let (rank, tone, text) = match (is_shown, told) {
-            // Many dead letters would push the caption of a step away.
-            (None, None) if shown.is_empty() && is_dead_letter => (
-                2,
-                HeadlineTone::Plain,
-                "A record is given up: it goes to the DLQ".to_owned(),
-            ),
-            (None, told) => told?,
-            (Some(shown), told) => {
-                let tone = told.as_ref().map_or(HeadlineTone::Plain, |(_, tone, _)| *tone);
-                let text = shown.caption.clone().or(told.map(|(_, _, text)| text));
-                // The effect of an action is an event of its own, such as the crash of a broker.
-                let text = text.or_else(|| (!is_action).then(|| in_words(event, &words)))?;
-                (OF_THE_STEP, tone, text)
-            }
-        };
+    pub fn from_event(event: &Event, world: Focus, topic: Option<TopicId>) -> Option<Self> {
+        let names = world.names();
+        let (rank, tone, text) = told(event, &Words { names, topic })?;
         Some(Self {
-            at_us: event.at,
             tone,
-            text,
             rank,
-            is_action: is_action && is_shown.is_none_or(|shown| shown.caption.is_none()),
-            symptom: Symptom::of_fact(&event.fact),
+            ..Self::plain(event, text)
         })
+    }
+
+    /// The caption of an event that a step shows. An action has only the caption that the step gives it, because its
+    /// effect is an event of its own, such as the crash of a broker.
+    pub(crate) fn from_shown_event(
+        event: &Event,
+        world: Focus,
+        topic: Option<TopicId>,
+        shown: &ShownEvent,
+    ) -> Option<Self> {
+        if shown.caption.is_none() && matches!(event.fact, Fact::Commanded(_)) {
+            return None;
+        }
+        let names = world.names();
+        let in_words = || Self::plain(event, in_words(event, &Words { names, topic }));
+        let mut line = Self::from_event(event, world, topic).unwrap_or_else(in_words);
+        line.text = shown.caption.clone().unwrap_or(line.text);
+        Some(line)
+    }
+
+    /// A line for an event that is neither good nor bad news.
+    pub(crate) fn plain(event: &Event, text: String) -> Self {
+        Self {
+            at_us: event.at,
+            tone: HeadlineTone::Plain,
+            text,
+            rank: 0,
+            symptom: Symptom::of_fact(&event.fact),
+        }
     }
 
     /// The same line, but no bad news if the lesson intends its event.
@@ -110,12 +104,7 @@ impl Headline {
         }
     }
 
-    /// Whether it is what the open step wants to be seen: its own caption, or the effect that it shows.
-    pub fn is_of_the_step(&self) -> bool {
-        self.rank == OF_THE_STEP && !self.is_action
-    }
-
-    /// Whether it stays after the start of the next clip: something has broken, or works again.
+    /// Whether it stays after the start of the next step, outside of the lesson: something has broken, or works again.
     pub fn is_lasting(&self) -> bool {
         self.rank >= 6
     }
@@ -135,6 +124,14 @@ fn in_words(event: &Event, words: &Words) -> String {
 /// Rank, tone and line of an event.
 fn told(event: &Event, words: &Words) -> Option<(u8, HeadlineTone, String)> {
     let fact = &event.fact;
+    if let Fact::RecordSentOn {
+        to: Destination::DeadLetters,
+        ..
+    } = fact
+    {
+        let text = "A record is given up: it goes to the DLQ";
+        return Some((2, HeadlineTone::Plain, text.to_owned()));
+    }
     if fact
         .partition()
         .is_some_and(|partition| Some(partition.topic) != words.topic)
@@ -308,22 +305,15 @@ mod tests {
     use partitura_lesson::Scenario;
     use std::rc::Rc;
 
-    fn headline(id: &str, step: usize, at_us: u64) -> String {
+    fn headline(id: &str, at_us: u64) -> String {
         let mut run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
-        run.open_step(step);
         assert!(run.advance_to(at_us, || true));
         run.account().headline().unwrap().text.clone()
     }
 
     #[test]
     fn the_last_important_event_is_the_headline() {
-        assert_eq!(headline("broker-dies", 0, 6_100_000), "Broker 3 crashed");
-        assert_eq!(headline("broker-dies", 1, 14_600_000), "Broker 1 now leads P0");
-    }
-
-    #[test]
-    fn a_step_has_its_own_words_for_its_event() {
-        let own = "Broker 1 has this record already";
-        assert_eq!(headline("broker-dies", 2, 14_800_000), own);
+        assert_eq!(headline("broker-dies", 6_100_000), "Broker 3 crashed");
+        assert_eq!(headline("broker-dies", 14_600_000), "Broker 1 now leads P0");
     }
 }

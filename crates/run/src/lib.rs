@@ -59,7 +59,7 @@ use account::Account;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};
-use partitura_lesson::{Scenario, Step};
+use partitura_lesson::Scenario;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 use travel::Travel;
@@ -105,7 +105,7 @@ impl Run {
         })
     }
 
-    /// The events of that step get its own captions.
+    /// Notes which step of the lesson is open, from 0.
     pub fn open_step(&mut self, step: usize) {
         self.step = step;
     }
@@ -138,11 +138,9 @@ impl Run {
     }
 
     fn absorb(&mut self, yours: bool) {
-        // After a use of the control, the captions of its step may be false.
-        let is_true = |step: &&Step| step.control.is_none() || self.plan.changes() == 0;
-        let step = self.plan.scenario.steps.get(self.step).filter(is_true);
+        let steps = &self.plan.scenario.steps;
         self.account
-            .absorb(self.world.focus(&self.selection), yours, step, &self.story);
+            .absorb(self.world.focus(&self.selection), yours, steps, &self.story);
     }
 
     /// The scenario, the changes and the actions that the run is made from.

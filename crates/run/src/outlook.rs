@@ -2,9 +2,13 @@
 
 use crate::Run;
 use crate::headline::Headline;
-use partitura_engine::base::{EventId, Micros, NodeId, TopicId};
+use partitura_engine::apps::application::Destination;
+use partitura_engine::base::{EventId, KeyId, Micros, NodeId, ShortMap, TopicId};
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{CommandFact, Event, Fact, GroupStateName, ProcessFault};
+
+/// Why new partitions stay empty for minutes.
+const NEW_METADATA: &str = "The producers refresh their metadata, and only then use the new partitions";
 
 /// The same run, played ahead.
 pub struct Outlook {
@@ -14,6 +18,8 @@ pub struct Outlook {
     since_us: Micros,
     /// The last event that was looked at.
     seen: EventId,
+    /// The partition of each key since the change.
+    partitions: ShortMap<KeyId, u16>,
     found: Option<Headline>,
 }
 
@@ -24,11 +30,17 @@ enum Awaited {
     Leader,
     /// A stable group.
     Group,
+    /// A record in the DLQ.
+    DeadLetter,
+    /// The first record that goes to another partition than before, because the topic has more than that many.
+    MovedKey(u16),
 }
 
 impl Awaited {
-    fn from_command(command: &Command) -> Option<Self> {
+    fn from_command(command: &Command, partitions: u16) -> Option<Self> {
         match command.fact() {
+            CommandFact::AddPartitions(_) => Some(Self::MovedKey(partitions)),
+            CommandFact::Poison(1..) => Some(Self::DeadLetter),
             CommandFact::Process { node, fault } => match (node, fault) {
                 (NodeId::Consumer(_), _) => Some(Self::Group),
                 (NodeId::Broker(_), ProcessFault::Start | ProcessFault::Resume) => None,
@@ -41,30 +53,37 @@ impl Awaited {
         }
     }
 
-    fn is(self, event: &Event, topic: Option<TopicId>) -> bool {
+    /// Whether an event is the result. `partitions` remembers where each key has gone.
+    fn is(self, event: &Event, topic: Option<TopicId>, partitions: &mut ShortMap<KeyId, u16>) -> bool {
         match (self, event.fact) {
             (Self::Leader, Fact::LeaderElected { partition, .. } | Fact::LeaderLost { partition, .. }) => {
                 Some(partition.topic) == topic
             }
             (Self::Group, Fact::GroupState { state, .. }) => state == GroupStateName::Stable,
+            (Self::DeadLetter, Fact::RecordSentOn { to, .. }) => to == Destination::DeadLetters,
+            (Self::MovedKey(before), Fact::RecordSent { partition, key, .. }) if Some(partition.topic) == topic => {
+                let last = key.and_then(|key| partitions.insert(key, partition.index));
+                partition.index >= before || last.is_some_and(|last| last != partition.index)
+            }
             _ => false,
         }
     }
 }
 
 impl Outlook {
-    /// How far it looks ahead.
-    const HORIZON_US: Micros = 120_000_000;
+    /// How far it looks ahead: a little further than the default of `metadata.max.age.ms`.
+    const HORIZON_US: Micros = 310_000_000;
     /// An earlier result is not reported.
     const SOON_US: Micros = 500_000;
 
     /// `None` if the change has no late result. `shown` has just made the change.
     pub fn new(shown: &mut Run, command: &Command) -> Option<Self> {
         Some(Self {
-            awaited: Awaited::from_command(command)?,
+            awaited: Awaited::from_command(command, shown.focus().partition_count())?,
             run: shown.fork(),
             since_us: shown.now(),
             seen: shown.world().trace().count(),
+            partitions: ShortMap::new(),
             found: None,
         })
     }
@@ -86,10 +105,14 @@ impl Outlook {
             }
             let (world, topic) = (self.run.focus(), self.run.focus().topic_id());
             let mut news = world.trace().since(self.seen);
-            if let Some(event) = news.find(|event| self.awaited.is(event, topic) && world.concerns(event)) {
+            let (awaited, partitions) = (self.awaited, &mut self.partitions);
+            if let Some(event) = news.find(|event| awaited.is(event, topic, partitions) && world.concerns(event)) {
                 // An earlier result is visible without help.
                 if event.at >= self.since_us + Self::SOON_US {
-                    self.found = Headline::from_event(event, world, topic, &[]);
+                    self.found = match awaited {
+                        Awaited::MovedKey(_) => Some(Headline::plain(event, NEW_METADATA.to_owned())),
+                        _ => Headline::from_event(event, world, topic),
+                    };
                 }
                 return false;
             }
@@ -106,6 +129,8 @@ impl Outlook {
 mod tests {
     use super::*;
     use crate::Plan;
+    use crate::free_mode::FREE_MODE;
+    use crate::link::Link;
     use partitura_engine::setup::parse_action;
     use partitura_lesson::Scenario;
     use std::rc::Rc;
@@ -133,6 +158,19 @@ mod tests {
         let (after, text) = outlook("broker-dies", 5_000_000, "crash:b1").unwrap();
         assert!((7_000_000..13_000_000).contains(&after), "{after}");
         assert!(text.contains("now leads P"), "{text}");
+    }
+
+    #[test]
+    fn new_partitions_are_used_after_the_next_refresh_of_the_metadata() {
+        let link = Link::parse(FREE_MODE).0;
+        let mut run = Run::open(link.plan(link.lesson())).unwrap();
+        run.advance_to(10_000_000, || true);
+        let command = Command::AddPartitions(4);
+        run.act(command.clone()).unwrap();
+        let mut outlook = Outlook::new(&mut run, &command).unwrap();
+        while outlook.play(|| true) {}
+        let found = outlook.found().unwrap();
+        assert_eq!((found.at_us / 10_000_000, &*found.text), (30, NEW_METADATA));
     }
 
     #[test]

@@ -47,10 +47,8 @@ fn arrive(playback: &mut Playback) {
     }
 }
 
-/// That many moments of a step's clip, and the one on which it rests.
+/// That many moments of a step's clip, from its start to its end.
 pub(crate) fn moments_of(step: &Step, count: u64) -> impl Iterator<Item = Micros> {
     let length = (step.until_us() - step.at_us).saturating_sub(2);
-    (0..count)
-        .map(move |moment| step.at_us + 1 + length * moment / (count - 1))
-        .chain(step.rest_us)
+    (0..count).map(move |moment| step.at_us + 1 + length * moment / (count - 1))
 }

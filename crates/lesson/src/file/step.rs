@@ -141,8 +141,8 @@ fn read_step(
         why: why.transpose()?.unwrap_or_default(),
         say: say.transpose()?,
         speed: speed?,
-        run_us: run_us?,
-        rest_us: rest_us?,
+        // Older files name the moment on which the picture rests. The clip ends there.
+        run_us: rest_us?.map(|rest_us| rest_us - clip.start).or(run_us?),
         skips: skips?.unwrap_or_default(),
         fast: fast?.unwrap_or_default(),
         shows: shows.transpose()?.unwrap_or_default(),

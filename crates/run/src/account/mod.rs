@@ -1,8 +1,10 @@
 //! What is kept of a run for the timeline, the panel and the views.
 
+pub mod captions;
 pub mod clients;
 pub mod failed_records;
 mod fetches;
+pub mod keyless;
 mod lasting;
 pub mod milestones;
 pub mod other_brokers;
@@ -23,13 +25,15 @@ use crate::history::{History, Mark};
 use crate::lag::Lag;
 use crate::landmark::{Landmark, Landmarks};
 use crate::why::Words;
+use captions::Captions;
 use clients::ClientActivity;
 use failed_records::FailedRecords;
 use fetches::Fetches;
+use keyless::KeylessRecords;
 use lasting::LastingConditions;
 use milestones::{Milestones, mark_of};
 use other_brokers::OtherBrokerHistories;
-use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, KeyId, Micros, NodeId, ShortMap};
+use partitura_engine::base::{BrokerId, BrokerIds, EventId, GroupId, KeyId, Micros, NodeId, Offset, ShortMap};
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::{Event, Fact, MarkKind, Region};
 use partitura_lesson::Step;
@@ -83,6 +87,12 @@ pub struct Account {
     pub landmarks: Landmarks,
     /// What the troubles need to know of the past, for all topics and groups.
     pub watch: TroubleWatch,
+    /// The last batch of the shown topic that its leader had already.
+    pub dropped_duplicate: Option<DroppedDuplicate>,
+    /// The captions of the lesson.
+    pub captions: Captions,
+    /// The records of all topics that were sent without a key.
+    pub keyless: KeylessRecords,
     /// The last election of each partition, because the trace forgets old events.
     elections: ShortMap<u16, Event>,
     leader_changes: ShortMap<u16, LeaderChange>,
@@ -99,6 +109,17 @@ pub struct Account {
     topic: Option<partitura_engine::base::TopicId>,
 }
 
+/// A retried batch that an idempotent producer had stored before.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct DroppedDuplicate {
+    /// When the leader dropped it.
+    pub at_us: Micros,
+    /// The index of its partition.
+    pub partition: u16,
+    /// The offset at which the log has its first record.
+    pub offset: Offset,
+}
+
 impl Account {
     /// The lag of the shown group, in records, over all partitions of the shown topic.
     pub fn lag(&self) -> u64 {
@@ -110,9 +131,9 @@ impl Account {
         self.headline.as_ref()
     }
 
-    /// Processes the events since the last call. `yours` says whether the person caused them, `step` is the open
-    /// one, and `story` which records the lesson points at.
-    pub fn absorb(&mut self, world: Focus, yours: bool, step: Option<&Step>, story: &[RecordName]) {
+    /// Processes the events since the last call. `yours` says whether the person caused them, `steps` are those
+    /// of the lesson, and `story` which records the lesson points at.
+    pub fn absorb(&mut self, world: Focus, yours: bool, steps: &[Step], story: &[RecordName]) {
         let topic = world.topic_id();
         let words = Words {
             names: world.world().names(),
@@ -130,6 +151,7 @@ impl Account {
                 other_brokers: std::mem::take(&mut self.other_brokers),
                 streams: std::mem::take(&mut self.streams),
                 system: std::mem::take(&mut self.system),
+                keyless: std::mem::take(&mut self.keyless),
                 history: self.history.only_marks(),
                 ..Self::default()
             };
@@ -146,6 +168,13 @@ impl Account {
         let mut may_lose = None;
         self.traffic.prepare(world, story);
         self.system.trails.expect(story, world.dictionary());
+        let from_us = world
+            .trace()
+            .since(self.absorbed)
+            .next()
+            .map_or(Micros::MAX, |event| event.at);
+        let is_near = |(_, step): &(usize, &Step)| from_us <= step.until_us() && step.at_us <= world.world().now();
+        let clips: Vec<(usize, &Step)> = steps.iter().enumerate().filter(is_near).collect();
         for event in world.trace().since(self.absorbed) {
             if world.setup().serves_clients && !self.absorb_real(event, world) {
                 continue;
@@ -154,17 +183,17 @@ impl Account {
             self.clients.absorb(event, world.world());
             // About three in ten events are messages, which no other book counts.
             let is_message = matches!(event.fact, Fact::Sent(_));
-            // The captions of a step are not for what has happened before it.
-            let shown = step
-                .filter(|step| step.at_us <= event.at)
-                .map_or(&[][..], |step| &step.shows);
             if !is_message {
                 self.absorb_of_all(event, world.world());
             }
-            if is_message && shown.is_empty() || !world.concerns(event) {
+            let is_in_clip = |(_, step): &&(usize, &Step)| (step.at_us..=step.until_us()).contains(&event.at);
+            if is_message && clips.is_empty() || !world.concerns(event) {
                 continue;
             }
-            let headline = Headline::from_event(event, world, topic, shown);
+            for clip in clips.iter().filter(is_in_clip) {
+                self.captions.absorb(event, world, topic, *clip);
+            }
+            let headline = Headline::from_event(event, world, topic);
             if headline
                 .as_ref()
                 .is_some_and(|new| new.replaces(self.headline.as_ref()))
@@ -184,6 +213,15 @@ impl Account {
                 Fact::BecameLeader { partition, .. } if Some(partition.topic) == topic => may_lose = Some(*event),
                 Fact::Truncated { .. } | Fact::DiskLost | Fact::UnflushedLost { .. } => may_lose = Some(*event),
                 Fact::BrokerFenced { broker, .. } if !self.fenced.contains(&broker) => self.fenced.push(broker),
+                Fact::DuplicateDropped {
+                    partition, base_offset, ..
+                } if Some(partition.topic) == topic => {
+                    self.dropped_duplicate = Some(DroppedDuplicate {
+                        at_us: event.at,
+                        partition: partition.index,
+                        offset: base_offset,
+                    });
+                }
                 Fact::BrokerUnfenced { broker } => self.back(event, broker, words.names.brokers),
                 _ => {}
             }
@@ -202,6 +240,12 @@ impl Account {
         self.other_brokers.absorb(event);
         self.streams.absorb(event, world);
         self.system.absorb(event, Region::East, world);
+        if let Fact::RecordSent {
+            key, subject, sequence, ..
+        } = event.fact
+        {
+            self.keyless.add((subject, sequence), key.is_some());
+        }
     }
 
     /// Feeds the books of the shown topic and group.

@@ -17,8 +17,6 @@ use std::ops::Range;
 pub struct Later {
     /// Its length, in virtual time.
     pub us: Micros,
-    /// The picture has gone back instead.
-    pub is_earlier: bool,
     /// Since when it is reported, on the wall clock.
     since_us: Option<u64>,
 }
@@ -30,31 +28,17 @@ impl Later {
     const LEAST_US: Micros = 1_000_000;
 
     fn new(us: Micros) -> Option<Self> {
-        (us >= Self::LEAST_US).then_some(Self {
-            us,
-            is_earlier: false,
-            since_us: None,
-        })
+        (us >= Self::LEAST_US).then_some(Self { us, since_us: None })
     }
 
-    /// Even a short way back is reported, because a slow clip shows much in little time.
-    pub(super) fn earlier(us: Micros) -> Self {
-        Self {
-            us,
-            is_earlier: true,
-            since_us: None,
-        }
-    }
-
-    /// `8 seconds later`, `2 minutes earlier`.
+    /// `8 seconds later`, `2 minutes later`.
     pub fn words(self) -> String {
         let seconds = (self.us + 500_000) / 1_000_000;
         let length = match seconds / 60 {
-            _ if seconds == 0 => "A moment".to_owned(),
             0 | 1 => counted(seconds, "second"),
             minutes => counted(minutes, "minute"),
         };
-        format!("{length} {}", if self.is_earlier { "earlier" } else { "later" })
+        format!("{length} later")
     }
 }
 
@@ -178,6 +162,33 @@ impl Playback {
         !self.run().scenario().steps.is_empty() && self.run().plan().changes() > 0 && self.control_use().is_none()
     }
 
+    /// Whether the open step plays as its lesson has written it: the person has changed nothing, and used no control.
+    pub fn is_story(&self) -> bool {
+        self.is_lesson && !self.is_off_the_story() && self.control_use().is_none()
+    }
+
+    /// The virtual time of one *beat* of the story: a second on the screen, in which only one thing changes. It is 0
+    /// outside of the story, and when the clip is over.
+    pub fn beat_us(&self) -> Micros {
+        match self.speed() {
+            Speed::Permille(permille) if self.is_story() && !self.is_clip_over() => 1_000 * Micros::from(permille),
+            _ => 0,
+        }
+    }
+
+    /// The open step's caption now; `None` before its first one, and outside of the story.
+    pub fn caption(&self) -> Option<&Headline> {
+        let captions = &self.run().account().captions;
+        captions
+            .at(self.step, self.now(), self.beat_us())
+            .filter(|_| self.is_story())
+    }
+
+    /// Whether the open step's clip has been played, so that *Play* repeats it.
+    pub fn is_clip_over(&self) -> bool {
+        self.step().is_some_and(|step| self.now() >= step.until_us())
+    }
+
     /// Whether later events of the lesson are held back because of a change.
     pub fn is_script_held(&self) -> bool {
         let mut actions = self.run().plan().actions.iter();
@@ -237,15 +248,20 @@ impl Playback {
     }
 
     /// The speed of the clip while it plays a wait fast; `None` at all other times.
-    pub fn fast_forward(&self) -> Option<Speed> {
+    fn fast_speed(&self) -> Option<Speed> {
         self.playing_clip()
             .filter(|_| self.player.is_playing())?
             .fast_speed_at(self.now(), self.speed())
     }
 
+    /// Whether the clip plays a wait, and faster than real time.
+    pub fn is_fast_forward(&self) -> bool {
+        self.fast_speed().is_some_and(|speed| speed.virtual_per_wall() > 1.0)
+    }
+
     /// The speed at which the run plays now: that of a fast part of the clip, or else the chosen one.
     pub fn speed_now(&self) -> Speed {
-        self.fast_forward().unwrap_or(self.speed())
+        self.fast_speed().unwrap_or(self.speed())
     }
 
     /// The next moment at which the clip becomes fast, or slow again. No frame goes beyond it.
@@ -376,7 +392,8 @@ impl Playback {
         self.ahead.is_some()
     }
 
-    /// Goes to just before the result of the last change, and plays through it slowly.
+    /// Goes to just before the result of the last change, and plays through it slowly. A run without a lesson
+    /// that plays goes on at its speed.
     pub(super) fn go_to_outlook(&mut self) {
         /// How much is shown before and after it.
         const AROUND_US: Micros = 150_000;
@@ -385,9 +402,11 @@ impl Playback {
         };
         let now = self.now();
         let from = at_us.saturating_sub(AROUND_US).max(now);
-        self.player.set_speed(Speed::Permille(100));
+        if self.step().is_some() || !self.is_playing() {
+            self.player.set_speed(Speed::Permille(100));
+            self.pause_at = Some(at_us + AROUND_US);
+        }
         self.later = Later::new(from - now);
-        self.pause_at = Some(at_us + AROUND_US);
         self.go_to(from, true);
     }
 }

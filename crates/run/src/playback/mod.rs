@@ -5,7 +5,6 @@ mod branch;
 mod control;
 mod lesson;
 mod live;
-mod rest;
 mod search;
 mod sides;
 mod time;
@@ -260,7 +259,6 @@ impl Playback {
             self.pause_at = None;
             self.player.set_playing(false);
             self.end_clip();
-            self.come_to_rest();
         } else {
             self.look_ahead(&mut may_go_on);
             self.prepare(wall_us, &mut may_go_on);

@@ -425,7 +425,7 @@ fn a_fast_wait_is_played_in_many_frames_and_the_clip_is_slow_again_after_it() {
     let (wait, mut fast_frames, mut frames_after) = (&steps[step].fast[0], 0, 0);
     for frame in 0..2_000 {
         playback.frame(frame * FRAME_US, || true);
-        let is_fast = playback.fast_forward().is_some();
+        let is_fast = playback.is_fast_forward();
         assert_eq!(is_fast, wait.contains(&playback.now()), "at {}", playback.now());
         fast_frames += u32::from(is_fast);
         frames_after += u32::from(playback.is_playing() && playback.now() >= wait.end);

@@ -34,13 +34,12 @@ impl Playback {
         }
     }
 
-    /// Pauses where the clip rests, with the verdict.
+    /// Pauses at the end of the clip, with the verdict.
     pub(super) fn finish_clip(&mut self) {
         let is_story = !self.is_asking() && self.control_use().is_none();
         if let Some(until_us) = self.step().filter(|_| is_story).map(Step::until_us) {
             self.count_clip_until(until_us);
             self.jump(until_us);
-            self.come_to_rest();
         }
     }
 }

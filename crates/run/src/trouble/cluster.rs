@@ -4,6 +4,7 @@ use super::{Observed, Severity, Trouble, TroubleKind, partitions_with, process_t
 use partitura_engine::base::{BrokerId, Micros, NodeId, NodeSet};
 use partitura_engine::observe::{BrokerView, ClusterView, PartitionView};
 use partitura_engine::sim::{CutView, ProcessState};
+use partitura_engine::wire::Acks;
 use partitura_words::counted;
 
 /// A loss is a fault for this time after the event that caused it. Then the run can be well again.
@@ -155,7 +156,11 @@ fn lost_records(observed: &Observed) -> Option<Trouble> {
         Severity::Warning
     };
     let verb = if lost == 1 { "is" } else { "are" };
-    let sentence = format!("{} {verb} lost", counted(lost, "acknowledged record"));
+    let mut sentence = format!("{} {verb} lost", counted(lost, "acknowledged record"));
+    // Without the setting, a beginner would take the loss for Kafka's default.
+    if let acks @ (Acks::None | Acks::Leader) = observed.world.acks() {
+        sentence = format!("with acks={}, {sentence}", acks.as_str());
+    }
     let losing = (0..).zip(&ledger).filter(|(_, figures)| figures.fates.lost > 0);
     let trouble = Trouble::new(TroubleKind::RecordsLost, severity, &sentence);
     Some(trouble.in_partitions(losing.map(|(index, _)| index)).with_size(lost))

@@ -227,6 +227,23 @@ impl Troubles {
         }
     }
 
+    /// Like [`Self::summed_up`], but without the number of records: `P3 falls behind`.
+    pub fn without_count(&self, trouble: &Trouble) -> String {
+        match trouble.kind {
+            TroubleKind::RecordsWait => "Writes wait".to_owned(),
+            TroubleKind::RecordsLost => "Acknowledged records are lost".to_owned(),
+            TroubleKind::SendsFail => "Records could not be sent".to_owned(),
+            TroubleKind::SlowWrites => "Writes are slow".to_owned(),
+            // The other sentences have their details behind a colon.
+            _ => self
+                .summed_up(trouble)
+                .split(": ")
+                .next()
+                .unwrap_or_default()
+                .to_owned(),
+        }
+    }
+
     /// The worst kinds in full sentences, for a description in words; `None` if all is well.
     pub fn description(&self) -> Option<String> {
         /// More kinds are left out.

@@ -33,7 +33,6 @@ pub fn playback(lesson: &Scenario, is_still: bool) -> Result<Playback, String> {
     let clip = Step {
         at_us: salted_us - BEFORE_US,
         run_us: Some(BEFORE_US + AFTER_US),
-        rest_us: None,
         speed: Some(Speed::Permille(2_000)),
         ask: None,
         control: None,

@@ -1,15 +1,15 @@
 //! The line above the picture: the worst [trouble](partitura_run::trouble) while there is one, and else the last
-//! [event](partitura_run::headline) worth a line.
+//! [event](partitura_run::headline) worth a line. In a lesson, the captions of the open step come first.
 
 use partitura_board::Board;
 use partitura_engine::base::Micros;
-use partitura_lesson::Symptom;
+use partitura_lesson::{Symptom, ViewId};
 use partitura_run::Side;
 use partitura_run::headline::{Headline, HeadlineTone};
 use partitura_run::playback::Playback;
 use partitura_run::trouble::{BottleneckCause, Trouble, TroubleArea, TroubleKind, Troubles};
 
-/// A lasting event of an earlier step is shown for this long.
+/// A lasting event of an earlier step is shown for this long, outside of the lesson.
 const LASTING_US: Micros = 15_000_000;
 /// Bad news comes before a warning for this long.
 const FRESH_US: Micros = 3_000_000;
@@ -38,6 +38,13 @@ impl StatusLine {
         if playback.is_asking() {
             return None;
         }
+        if playback.is_story() && playback.step().is_some_and(|step| !step.shows.is_empty()) {
+            return Self::from_story(playback, troubles);
+        }
+        if let Some(record) = playback.own_record() {
+            let key = record.text.as_deref().unwrap_or_default();
+            return Some(Self::plain(&format!("{key} goes to P{}", record.partition)));
+        }
         if let Some(line) = Self::from_design(playback, side, troubles) {
             return Some(line);
         }
@@ -45,7 +52,8 @@ impl StatusLine {
         let begun_us = playback.step().map_or(0, |step| step.at_us);
         let begun_us = playback.control_use().map_or(begun_us, |used| used.at_us);
         let is_within = |news: &Headline, us: Micros| run.now() <= news.at_us + us;
-        let is_news = |news: &&Headline| news.at_us >= begun_us || news.is_lasting() && is_within(news, LASTING_US);
+        let lasts = |news: &Headline| !playback.is_lesson() && news.is_lasting() && is_within(news, LASTING_US);
+        let is_news = |news: &&Headline| news.at_us >= begun_us || lasts(news);
         let news = run.account().headline().filter(is_news);
         let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
         let news = news.as_ref();
@@ -59,17 +67,13 @@ impl StatusLine {
             let text = loose.or(is_calm.then(|| "Your design at work".to_owned()));
             return text.map(|text| Self::plain(&text)).or(news.map(Self::from_news));
         };
-        let is_story = playback.is_lesson() && !playback.is_off_the_story();
-        let wins = |news: &&Headline| {
-            is_story && news.is_of_the_step() && news.at_us >= begun_us
-                || !trouble.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US)
-        };
+        let wins =
+            |news: &&Headline| !trouble.is_fault() && news.tone == HeadlineTone::Bad && is_within(news, FRESH_US);
         if let Some(news) = news.filter(wins) {
-            let mut line = Self::from_news(news);
-            if line.tone == HeadlineTone::Good && trouble.is_fault() {
-                line.tone = HeadlineTone::Plain;
-            }
-            return Some(line);
+            return Some(Self::from_news(news));
+        }
+        if playback.is_lesson() {
+            return Some(Self::without_count(trouble, troubles));
         }
         // Bad news would say the same as the trouble.
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
@@ -78,28 +82,55 @@ impl StatusLine {
         Some(Self::from_trouble(trouble, troubles, beside))
     }
 
+    fn without_loss(self) -> Self {
+        Self {
+            text: format!("No acknowledged record is lost. {}", self.text),
+            tone: HeadlineTone::Plain,
+            ..self
+        }
+    }
+
+    /// The caption of the open step. Before the first one it is the worst trouble, unless that is only the result of an
+    /// earlier step, or is about consumers in a picture of the brokers.
+    fn from_story(playback: &Playback, troubles: &Troubles) -> Option<Self> {
+        let Some(caption) = playback.caption() else {
+            let is_past = |kind| matches!(kind, TroubleKind::RecordsLost | TroubleKind::SendsFail);
+            let is_unseen =
+                |kind: TroubleKind| playback.step_view() == ViewId::Brokers && kind.area() == TroubleArea::Reading;
+            let trouble = troubles.iter().find(|one| !is_past(one.kind) && !is_unseen(one.kind))?;
+            return Some(Self::without_count(trouble, troubles));
+        };
+        let mut line = Self::from_news(&caption.with_intended(playback.intended()));
+        if line.tone == HeadlineTone::Good && troubles.worst().is_some_and(Trouble::is_fault) {
+            line.tone = HeadlineTone::Plain;
+        }
+        Some(line)
+    }
+
+    /// A lesson has its counter and its picture for numbers. A second count of records would only compete with them.
+    fn without_count(trouble: &Trouble, troubles: &Troubles) -> Self {
+        Self {
+            text: troubles.without_count(trouble),
+            ..Self::from_trouble(trouble, troubles, None)
+        }
+    }
+
     /// For one of two runs: says so if only the other one has lost acknowledged records.
     #[must_use]
-    pub fn beside_other_run(mut self, own: &Troubles, other: &Troubles) -> Self {
+    pub fn beside_other_run(self, own: &Troubles, other: &Troubles) -> Self {
         let has_lost = |troubles: &Troubles| troubles.of_kind(TroubleKind::RecordsLost).is_some();
-        if has_lost(other) && !has_lost(own) {
-            self.text = format!("No acknowledged record is lost. {}", self.text);
-            self.tone = HeadlineTone::Plain;
+        match has_lost(other) && !has_lost(own) {
+            true => self.without_loss(),
+            false => self,
         }
-        self
     }
 
     /// The headline of a slide. In a lesson that is the title of the step, with what happens beside it. Only an event
     /// that the step shows takes its place, and a title that would give an answer away is left out.
     pub fn for_slide(playback: &Playback, troubles: &Troubles) -> Self {
         let line = Self::from_playback(playback, Side::Left, troubles).map(|line| Self { beside: None, ..line });
-        let is_story = playback.is_lesson() && !playback.is_off_the_story() && playback.control_use().is_none();
-        let title = playback.title_of(playback.step_number());
-        let begun_us = playback.step().map_or(0, |step| step.at_us);
-        let shown = playback.run().account().headline();
-        let has_caption = shown.is_some_and(|news| news.is_of_the_step() && news.at_us >= begun_us);
-        match (line, title) {
-            (Some(line), Some(title)) if is_story && !has_caption => Self {
+        match (line, playback.title_of(playback.step_number())) {
+            (Some(line), Some(title)) if playback.is_story() && playback.caption().is_none() => Self {
                 beside: Some(line.text),
                 announcement: line.announcement,
                 ..Self::plain(title)

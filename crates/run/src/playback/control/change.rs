@@ -24,9 +24,7 @@ impl Playback {
         let (run, now) = (self.run(), self.now());
         let changes = run.changes_for(control, input)?;
         let is_full = run.plan().actions.len() >= MOST_ACTIONS;
-        // The outcomes of a control are written for the end of the clip.
-        let end_us = self.is_resting().then(|| step.until_us());
-        let start_us = control.from_us.or(end_us).or(is_full.then(|| now.min(step.until_us())));
+        let start_us = control.from_us.or(is_full.then(|| now.min(step.until_us())));
         let used = ControlUse {
             at_us: start_us.unwrap_or(now),
             value: match input {

@@ -7,10 +7,11 @@ mod change;
 
 use super::{Answer, Playback};
 use crate::Run;
+use crate::account::traffic::NamedRecord;
 use crate::intent::ControlInput;
 use crate::link::ControlUse;
 use partitura_engine::base::Micros;
-use partitura_lesson::{Control, ControlCounts, Outcome};
+use partitura_lesson::{Control, ControlCounts, ControlKind, Outcome};
 
 /// A use, with the counts at its moment once the run has been there.
 pub(super) type CountedUse = (ControlUse, Option<ControlCounts>);
@@ -59,6 +60,22 @@ impl Playback {
     /// The last use of the control, while its changes are in the run. The text of the step may be false then.
     pub fn control_use(&self) -> Option<ControlUse> {
         self.control.used.as_ref().map(|(used, _)| *used)
+    }
+
+    /// Whether the last use of the control has sent a record with a typed key. The picture is then about that record.
+    pub fn has_sent_own_key(&self) -> bool {
+        let control = self.control_use().and(self.control());
+        control.is_some_and(|control| matches!(control.kind, ControlKind::Key(_)))
+    }
+
+    /// That record, once a leader has stored it. Its value is its key.
+    pub fn own_record(&self) -> Option<&NamedRecord> {
+        let used = self.control_use().filter(|_| self.has_sent_own_key())?;
+        let (run, texts) = (self.run(), self.run().world().dictionary());
+        let has_key_as_value =
+            |record: &NamedRecord| record.text.as_deref() == Some(&**texts.key_text(texts.plain(record.id.0)));
+        let mut named = run.account().traffic.named.all().iter();
+        named.rfind(|record| record.sent_us >= used.at_us && has_key_as_value(record))
     }
 
     /// The index of the value that a slider or a choice shows: the one that was asked for last, or else the one that

@@ -309,11 +309,11 @@ fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
 }
 
 #[test]
-fn a_clip_goes_back_to_its_resting_frame_and_keeps_the_verdict_of_its_end() {
+fn a_clip_stops_at_its_end_with_its_verdict_and_play_repeats_it() {
     let lesson = Rc::new(Scenario::built_in("retry-topics").unwrap());
     let step = &lesson.steps[1];
     let mut page = Page::new(lesson.clone(), 1);
-    let is_resting = |page: &Page| Some(page.playback.run().now()) == step.rest_us && page.playback.is_clip_over();
+    let is_resting = |page: &Page| page.playback.run().now() == step.until_us() && !page.playback.is_playing();
     assert!(is_resting(&page));
     assert!(page.playback.guess().unwrap().solution.is_some());
 

@@ -1,0 +1,47 @@
+//! The captions of a lesson whose events have happened.
+
+use crate::headline::Headline;
+use partitura_engine::base::{Micros, TopicId};
+use partitura_engine::sim::Focus;
+use partitura_engine::trace::Event;
+use partitura_lesson::Step;
+
+/// Each entry of a step's `shows` gives one caption, at its first event in the step's clip. So the captions do not
+/// depend on the way to a moment, and none of them comes back after a later one.
+#[derive(Debug, Clone, Default)]
+pub struct Captions {
+    /// The index of the step and of the entry, in the order of the events.
+    happened: Vec<((usize, usize), Headline)>,
+}
+
+impl Captions {
+    /// Adds the captions that an event gives to the step with that index. The event must lie in the step's clip.
+    pub(super) fn absorb(
+        &mut self,
+        event: &Event,
+        world: Focus,
+        topic: Option<TopicId>,
+        (index, step): (usize, &Step),
+    ) {
+        for (entry, shown) in step.shows.iter().enumerate() {
+            let id = (index, entry);
+            if shown.is(event, world) && self.happened.iter().all(|(other, _)| *other != id) {
+                let caption = Headline::from_shown_event(event, world, topic, shown);
+                self.happened.extend(caption.map(|caption| (id, caption)));
+            }
+        }
+    }
+
+    /// The caption of the step with that index at `now`. A caption stays for at least `least_us` of virtual time, so
+    /// events of one instant are told in turn.
+    pub fn at(&self, step: usize, now: Micros, least_us: Micros) -> Option<&Headline> {
+        let own = self.happened.iter().filter(|((other, _), _)| *other == step);
+        let timed = own.scan(0, |free_us, (_, caption)| {
+            let from_us = caption.at_us.max(*free_us);
+            *free_us = from_us + least_us;
+            Some((from_us, caption))
+        });
+        let (_, caption) = timed.take_while(|(from_us, _)| *from_us <= now).last()?;
+        Some(caption)
+    }
+}
