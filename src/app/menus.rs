@@ -98,6 +98,7 @@ fn choose(context: &RunContext, action: MenuAction) {
         }
         MenuAction::MoreEntry(entry) => more::choose(context, entry),
         MenuAction::Act(command) => context.execute(Intent::Act(command)),
+        MenuAction::CrashAtWorstMoment(broker) => context.execute(Intent::CrashAtWorstMoment(broker)),
         MenuAction::Events(target) => events::show_events_of(context, target),
         MenuAction::WhyLeader(partition) => {
             let election = context.read().panel_run().account().election(partition).copied();

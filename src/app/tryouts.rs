@@ -1,4 +1,4 @@
-//! The five buttons above the picture of the free mode.
+//! The five buttons above the picture of the free mode, and what the last one has changed.
 
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
@@ -16,11 +16,21 @@ pub(super) fn Tryouts() -> Html {
         });
         button("quiet", "").on(play).text(tryout.row()[0])
     };
+    let page = context.read();
+    let again = context.on_intent().reform(|_| Intent::CrashAgainWithAcksAll);
     html! {
-        if context.read().is_free_mode() {
+        if page.is_free_mode() {
             <div class="tryouts" role="group" aria-label="Things to try" data-screen-only="">
                 { for Tryout::ALL.map(one) }
             </div>
+            if let Some(tried) = page.playback.tried() {
+                <p class="tried" data-screen-only="" data-testid="tried">
+                    <span>{ tried.changes() }</span>
+                    if tried.can_be_made_safe(&page.playback) {
+                        { button("quiet", "crash-again").on(again).text("The same crash with acks=all") }
+                    }
+                </p>
+            }
         }
     }
 }

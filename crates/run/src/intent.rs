@@ -4,7 +4,7 @@ use crate::guess::Given;
 use crate::landmark::Landmark;
 use crate::tryout::Tryout;
 use crate::{On, Plan, Side};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::{Command, Selection};
 use partitura_lesson::Speed;
@@ -56,6 +56,10 @@ pub enum Intent {
     Watch(Box<Plan>, Micros, String),
     /// Sets up one of the five subjects, and plays it.
     Try(Tryout),
+    /// Plays the crash of the last tryout again, with `acks=all`.
+    CrashAgainWithAcksAll,
+    /// Cuts a broker off from the others, and kills it a second later. No setting changes.
+    CrashAtWorstMoment(BrokerId),
     /// Pauses at that moment.
     GoTo(Micros),
     /// Follows the present of a run with real clients again. Other runs have none.

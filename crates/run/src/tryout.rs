@@ -1,7 +1,7 @@
 //! The five subjects in the free mode, each with one press. A tryout is only settings and actions, so a link holds it.
 
 use crate::{Action, Plan, Run};
-use partitura_engine::base::Micros;
+use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::setup::{Setting, parse_action};
 use partitura_engine::sim::{Command, ProcessState};
 use partitura_lesson::{Speed, ViewId};
@@ -58,6 +58,7 @@ partitura_words::table! {
 }
 
 /// How a tryout is played.
+#[derive(Clone)]
 pub(crate) struct TryoutPlans {
     pub(crate) left: Plan,
     pub(crate) right: Option<Plan>,
@@ -65,6 +66,8 @@ pub(crate) struct TryoutPlans {
     pub(crate) speed: Speed,
     /// A fast run pauses here, with its effect in view.
     pub(crate) until_us: Option<Micros>,
+    /// The settings that have another value than before: `acks=1`.
+    pub(crate) changes: Vec<String>,
 }
 
 impl Tryout {
@@ -96,12 +99,7 @@ impl Tryout {
             }
             Self::Crash | Self::CompareAcks => {
                 script.set(&CALM)?;
-                // On a healthy network the followers get a record as early as its producer gets the answer.
-                script.act(parse_action("leader:isolate")?)?;
-                script.at_us += SECOND;
-                script.act(parse_action("leader:crash")?)?;
-                script.act(parse_action("heal")?)?;
-                until_us = Some(script.at_us + failover_us(run));
+                until_us = Some(script.crash_after_cut("leader:isolate", "leader:crash")?);
             }
             Self::BadRecord => {
                 script.set(&CALM)?;
@@ -119,12 +117,19 @@ impl Tryout {
             .iter_mut()
             .try_for_each(|plan| run.set_in(plan, Setting::ACKS, "all"))?;
         Ok(TryoutPlans {
-            left: script.plan,
             right,
-            from_us,
-            speed: Speed::Permille(if until_us.is_some() { 5_000 } else { 1_000 }),
-            until_us,
+            ..script.played(from_us, until_us)
         })
+    }
+}
+
+impl TryoutPlans {
+    /// Crashes a broker at the worst moment, with the settings that the run has.
+    pub(crate) fn for_crash(run: &Run, now: Micros, broker: BrokerId) -> Result<Self, String> {
+        let (mut script, id) = (Script::new(run, now), run.world().names().brokers.of(broker));
+        let from_us = script.at_us;
+        let until_us = script.crash_after_cut(&format!("cut:b{id}:b"), &format!("crash:b{id}"))?;
+        Ok(script.played(from_us, Some(until_us)))
     }
 }
 
@@ -137,18 +142,24 @@ struct Script<'r> {
     run: &'r Run,
     plan: Plan,
     at_us: Micros,
+    changes: Vec<String>,
 }
 
 impl<'r> Script<'r> {
-    /// Begins with three of each part. What is down or cut off comes back first.
-    fn with_whole_cluster(run: &'r Run, now: Micros) -> Result<Self, String> {
+    fn new(run: &'r Run, now: Micros) -> Self {
         let mut plan = run.plan().clone();
         plan.actions.retain(|action| action.at_us <= now);
-        let mut script = Self {
+        Self {
             run,
             plan,
             at_us: now.max(READY_US),
-        };
+            changes: Vec::new(),
+        }
+    }
+
+    /// Begins with three of each part. What is down or cut off comes back first.
+    fn with_whole_cluster(run: &'r Run, now: Micros) -> Result<Self, String> {
+        let mut script = Self::new(run, now);
         for setting in [
             Setting::BROKERS,
             Setting::REPLICATION_FACTOR,
@@ -178,6 +189,9 @@ impl<'r> Script<'r> {
 
     fn set(&mut self, settings: &[(&'static Setting, &str)]) -> Result<(), String> {
         for (setting, value) in settings {
+            if !self.has(setting, value) {
+                self.changes.push(setting.label_with(value));
+            }
             if setting.is_live() {
                 self.act(setting.command(value)?)?;
             } else {
@@ -185,6 +199,28 @@ impl<'r> Script<'r> {
             }
         }
         Ok(())
+    }
+
+    /// Adds two actions, a second apart, and heals the network. Returns the moment by which the failover is over.
+    fn crash_after_cut(&mut self, cut: &str, crash: &str) -> Result<Micros, String> {
+        // On a healthy network the followers get a record as early as its producer gets the answer.
+        self.act(parse_action(cut)?)?;
+        self.at_us += SECOND;
+        self.act(parse_action(crash)?)?;
+        self.act(parse_action("heal")?)?;
+        Ok(self.at_us + failover_us(self.run))
+    }
+
+    /// The script alone, from that moment on. It plays fast if it has an end.
+    fn played(self, from_us: Micros, until_us: Option<Micros>) -> TryoutPlans {
+        TryoutPlans {
+            left: self.plan,
+            right: None,
+            from_us,
+            speed: Speed::Permille(if until_us.is_some() { 5_000 } else { 1_000 }),
+            until_us,
+            changes: self.changes,
+        }
     }
 
     fn act(&mut self, command: Command) -> Result<(), String> {

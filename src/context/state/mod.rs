@@ -67,6 +67,7 @@ impl PageState {
                 | Intent::SetSeed(_)
                 | Intent::Play(..)
                 | Intent::Edit(..)
+                | Intent::CrashAtWorstMoment(_)
                 | Intent::Compare(_)
         );
         let is_answer = matches!(intent, Intent::Answer(_));

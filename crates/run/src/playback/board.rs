@@ -21,7 +21,8 @@ impl Playback {
         }
     }
 
-    pub(super) fn edit(&mut self, mut plan: Plan) -> Answer {
+    /// Plays the edited design from its start. `what` names the change. A challenge's board restarts without a word.
+    pub(super) fn edit(&mut self, mut plan: Plan, what: &str) -> Answer {
         let now = self.moment();
         let done = plan.actions.partition_point(|action| action.at_us <= now);
         if let Err(problem) = plan.hold_script(done, now) {
@@ -30,8 +31,11 @@ impl Playback {
         // A run in which nothing has happened looks the same at any time, so a long replay would be in vain.
         let is_uneventful = plan.actions.is_empty() && plan.scenario.steps.is_empty();
         let ready_us = (plan.scenario.challenge.as_ref()).map_or(READY_US, |challenge| challenge.healthy_until_us);
-        let is_playing = self.is_playing();
-        self.continue_with(plan, if is_uneventful { now.min(ready_us) } else { now }, is_playing)
+        let (is_playing, is_challenge) = (self.is_playing(), plan.scenario.challenge.is_some());
+        match self.continue_with(plan, if is_uneventful { now.min(ready_us) } else { now }, is_playing) {
+            Answer::Done if !is_challenge => Answer::Said(format!("Replayed from 00:00 with {what}.")),
+            answer => answer,
+        }
     }
 
     pub(super) fn watch(&mut self, plan: Plan, from_us: Micros) -> Answer {

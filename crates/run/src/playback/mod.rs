@@ -15,6 +15,7 @@ mod verdict;
 
 pub use branch::BranchLane;
 pub use lesson::{DraftedStep, Later};
+pub use tryout::Tried;
 
 use crate::guess::Guess;
 use crate::headline::Headline;
@@ -77,6 +78,8 @@ pub struct Playback {
     /// The first frame after the last change, on the wall clock.
     touched_us: Option<u64>,
     following: live::Following,
+    /// The last tryout, for as long as the run is the one that it has set up.
+    tried: Option<Tried>,
 }
 
 /// A fast run to a moment, in slices.
@@ -166,6 +169,7 @@ impl Playback {
             scouts: true,
             touched_us: None,
             following: live::Following::default(),
+            tried: None,
         }
     }
 
@@ -328,7 +332,13 @@ impl Playback {
             Intent::NextStep => self.turn_to(self.step + 1),
             Intent::PreviousStep => self.turn_to(self.step.saturating_sub(1)),
             Intent::GoToStep(step) => self.turn_to(step),
-            Intent::Set(setting, value) => return self.set(Some(setting), &value, self.on()),
+            Intent::Set(setting, value) => {
+                let answer = self.set(Some(setting), &value, self.on());
+                if let (Answer::Done, Ok(command)) = (&answer, setting.command(&value)) {
+                    self.await_result(&command);
+                }
+                return answer;
+            }
             Intent::SetSeed(value) => return self.set(None, &value, self.on()),
             Intent::Act(command) => {
                 // Actions that the person has seen belong to the old future. Those that a link has planned stay.
@@ -345,9 +355,11 @@ impl Playback {
                 self.arrive_soon();
             }
             Intent::FollowRecord => self.runs.iter_mut().for_each(|(_, run)| run.follow_next_record()),
-            Intent::Edit(plan, _) => return self.edit(*plan),
+            Intent::Edit(plan, what) => return self.edit(*plan, &what),
             Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
             Intent::Try(tryout) => return self.try_out(tryout),
+            Intent::CrashAgainWithAcksAll => return self.crash_again_with_acks_all(),
+            Intent::CrashAtWorstMoment(broker) => return self.crash_at_worst_moment(broker),
             Intent::GoToPresent => {}
             Intent::GoTo(at_us) => self.jump(at_us),
             Intent::GoToMark(at_us) => self.scrub(at_us),

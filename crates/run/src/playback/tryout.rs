@@ -1,15 +1,72 @@
 //! Plays a [`Tryout`] from the present moment on.
 
 use super::{Answer, Playback};
-use crate::tryout::Tryout;
+use crate::tryout::{Tryout, TryoutPlans};
 use crate::{On, Sides};
+use partitura_engine::base::BrokerId;
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::Selection;
 
+/// A tryout that was played.
+pub struct Tried {
+    /// Its button.
+    pub tryout: Tryout,
+    plans: TryoutPlans,
+}
+
+impl Tried {
+    /// Says which settings it has changed, in a whole sentence.
+    pub fn changes(&self) -> String {
+        match &self.plans.changes[..] {
+            [] => "No setting has changed.".to_owned(),
+            changes => format!("Changed: {}.", changes.join("; ")),
+        }
+    }
+
+    /// Whether it is the crash with `acks=1`, which [`Intent::CrashAgainWithAcksAll`] can repeat.
+    ///
+    /// [`Intent::CrashAgainWithAcksAll`]: crate::intent::Intent::CrashAgainWithAcksAll
+    pub fn can_be_made_safe(&self, playback: &Playback) -> bool {
+        self.tryout == Tryout::Crash && playback.run().value(Setting::ACKS) == "1"
+    }
+}
+
 impl Playback {
+    /// The last tryout, for as long as the run is the one that it has set up.
+    pub fn tried(&self) -> Option<&Tried> {
+        self.tried
+            .as_ref()
+            .filter(|tried| tried.plans.left == *self.run().plan())
+    }
+
     pub(super) fn try_out(&mut self, tryout: Tryout) -> Answer {
         self.show(&Selection::default());
         self.arrive_soon();
-        let checked = tryout.plans(self.run(), self.moment()).and_then(|plans| {
+        let plans = tryout.plans(self.run(), self.moment());
+        self.play_tryout(plans, Some(tryout), tryout.row()[1])
+    }
+
+    /// Plays the last crash again from the same moment, with `acks=all`.
+    pub(super) fn crash_again_with_acks_all(&mut self) -> Answer {
+        let Some(Tried { tryout, plans }) = self.tried() else {
+            return Answer::Refused("The run has changed since that crash.".to_owned());
+        };
+        let (tryout, mut plans) = (*tryout, plans.clone());
+        plans.changes = vec![Setting::ACKS.label_with("all")];
+        let plans = self.run().set_in(&mut plans.left, Setting::ACKS, "all").map(|()| plans);
+        let said = "With acks=all, the leader acknowledges nothing while it is cut off. So the producers retry.";
+        self.play_tryout(plans, Some(tryout), said)
+    }
+
+    pub(super) fn crash_at_worst_moment(&mut self, broker: BrokerId) -> Answer {
+        let plans = TryoutPlans::for_crash(self.run(), self.moment(), broker);
+        let said = "The broker takes writes for a second while it is cut off from its followers. Then it dies.";
+        self.play_tryout(plans, None, said)
+    }
+
+    /// On an error, nothing has changed.
+    fn play_tryout(&mut self, plans: Result<TryoutPlans, String>, tryout: Option<Tryout>, said: &str) -> Answer {
+        let checked = plans.and_then(|plans| {
             for plan in plans.right.iter().chain([&plans.left]) {
                 plan.setup()?;
             }
@@ -20,14 +77,15 @@ impl Playback {
             Err(problem) => return Answer::Refused(problem),
         };
         self.load(&Sides {
-            left: plans.left,
-            right: plans.right,
+            left: plans.left.clone(),
+            right: plans.right.clone(),
         });
         (self.on, self.seen, self.pause_at) = (On::Right, None, plans.until_us);
         self.player.set_speed(plans.speed);
         self.go_to(plans.from_us, true);
         self.arrive_soon();
-        Answer::Said(tryout.row()[1].to_owned())
+        self.tried = tryout.map(|tryout| Tried { tryout, plans });
+        Answer::Said(said.to_owned())
     }
 }
 
@@ -120,6 +178,34 @@ mod tests {
             }
         }
         assert_eq!(failed, []);
+    }
+
+    #[test]
+    fn the_crash_names_its_setting_and_loses_nothing_when_it_is_repeated_with_acks_all() {
+        let mut page = Page::open("");
+        assert!(page.shows(Tryout::Crash));
+        let (tried, end_us) = (page.0.tried().unwrap(), page.0.moment());
+        assert!(tried.changes().starts_with("Changed: acks=1") && tried.can_be_made_safe(&page.0));
+        let troubles = Troubles::from_run(page.0.run());
+        assert!(troubles.worst().unwrap().sentence.starts_with("With acks=1, "));
+
+        page.0.execute(Intent::CrashAgainWithAcksAll);
+        page.watch(50);
+        assert_eq!((page.0.moment(), page.read(Measure::LOST)), (end_us, 0));
+        assert_eq!(page.0.tried().unwrap().changes(), "Changed: acks=all.");
+        page.0.execute(Intent::Forget);
+        assert!(page.0.tried().is_none());
+    }
+
+    #[test]
+    fn a_crash_at_the_worst_moment_loses_records_only_if_the_person_has_set_acks_to_1() {
+        for (settings, loses) in [("", false), (";acks=1", true)] {
+            let mut page = Page::open(settings);
+            let leader = page.0.run().focus().view().partitions[0].leader.unwrap();
+            page.0.execute(Intent::CrashAtWorstMoment(leader));
+            page.watch(50);
+            assert_eq!(page.read(Measure::LOST) > 0, loses, "{settings}");
+        }
     }
 
     #[test]

@@ -176,6 +176,8 @@ impl Playback {
             Intent::Edit(_, what) => return Some(what.clone()),
             Intent::Watch(.., what) => return Some(format!("the run “{what}”")),
             Intent::Try(tryout) => return Some(format!("“{}”", tryout.row()[0])),
+            Intent::CrashAgainWithAcksAll => "the crash with acks=all",
+            Intent::CrashAtWorstMoment(_) => "the crash at the worst moment",
             Intent::Answer(_) => "your answer",
             Intent::BackToLesson => "the return to the lesson",
             Intent::ReleaseScript => "Play them anyway",

@@ -8,7 +8,7 @@ use partitura_engine::observe::{BrokerView, ClusterView};
 use partitura_engine::setup::parse_action;
 use partitura_engine::sim::{Command, Focus, ProcessState, World};
 use partitura_engine::trace::{ProcessFault, RackFault};
-use partitura_engine::wire::{KafkaVersion, PartitionState};
+use partitura_engine::wire::{Acks, KafkaVersion, PartitionState};
 
 /// Cuts the power of the machine. In a cluster with racks, also that of its rack, or brings it back.
 pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entry> {
@@ -28,6 +28,21 @@ pub(super) fn power_entries(broker: &BrokerView, view: &ClusterView) -> Vec<Entr
     });
     let cut = cut.unless(is_off(broker), "It is switched off already.");
     [cut].into_iter().chain(of_rack).collect()
+}
+
+/// Kills a running leader while it has records that no follower has. A run with real clients cannot plan ahead.
+pub(super) fn worst_moment_entry(broker: &BrokerView, view: &ClusterView, world: Focus) -> Option<Entry> {
+    let leads = view.partitions.iter().any(|one| one.leader == Some(broker.id));
+    let note = match world.acks() {
+        Acks::All => "Before its followers have its last records. With acks=all, none of these is acknowledged.",
+        _ => "Before its followers have the records that it has just acknowledged.",
+    };
+    let entry = entry(
+        "Kill it at the worst moment",
+        note,
+        MenuAction::CrashAtWorstMoment(broker.id),
+    );
+    (leads && broker.process == ProcessState::Running && !world.setup().serves_clients).then_some(entry)
 }
 
 /// A rolling restart and an upgrade. Both are for all brokers.

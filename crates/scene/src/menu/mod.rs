@@ -50,6 +50,8 @@ pub struct Entry {
 pub enum MenuAction {
     /// Applies a command to the run.
     Act(Command),
+    /// Cuts a broker off from its followers, and kills it a second later.
+    CrashAtWorstMoment(BrokerId),
     /// Shows the events that concern an element.
     Events(Target),
     /// Explains why the partition has its current leader.
@@ -233,6 +235,7 @@ fn broker_menu(id: BrokerId, view: &ClusterView, world: Focus) -> Option<Menu> {
         None => "The controller only notices missing heartbeats.",
     };
     let mut entries = process_entries(node, broker.process.into(), what);
+    entries.extend(brokers::worst_moment_entry(broker, view, world));
     entries.push(cut_entry(node, is_cut_off(view, id)));
     let cut = MenuAction::More(Submenu::Cut(id));
     entries.push(entry("Cut it only from…", "The clients, or one other broker.", cut));
@@ -466,6 +469,7 @@ mod tests {
             "Crash",
             "Stop cleanly",
             "Pause (long GC)",
+            "Kill it at the worst moment",
             "Cut from the network",
             "Cut it only from…",
             "Slow the disk",

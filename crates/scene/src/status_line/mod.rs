@@ -6,8 +6,9 @@ use partitura_engine::base::Micros;
 use partitura_lesson::{Symptom, ViewId};
 use partitura_run::Side;
 use partitura_run::headline::{Headline, HeadlineTone};
-use partitura_run::playback::Playback;
+use partitura_run::playback::{Playback, Tried};
 use partitura_run::trouble::{BottleneckCause, Trouble, TroubleArea, TroubleKind, Troubles};
+use partitura_run::tryout::Tryout;
 
 /// A lasting event of an earlier step is shown for this long, outside of the lesson.
 const LASTING_US: Micros = 15_000_000;
@@ -79,7 +80,14 @@ impl StatusLine {
         let beside = news.filter(|news| news.tone == HeadlineTone::Good && is_within(news, BESIDE_US));
         // A group that was ready a moment ago would contradict a trouble of its consumers.
         let beside = beside.filter(|_| trouble.kind.area() != TroubleArea::Reading);
-        Some(Self::from_trouble(trouble, troubles, beside))
+        let line = Self::from_trouble(trouble, troubles, beside);
+        // The crash with `acks=all` is played for what does not happen.
+        let is_safe_crash = |tried: &Tried| tried.tryout == Tryout::Crash && !tried.can_be_made_safe(playback);
+        let has_lost = troubles.of_kind(TroubleKind::RecordsLost).is_some();
+        match playback.tried().is_some_and(is_safe_crash) && !has_lost {
+            true => Some(line.without_loss()),
+            false => Some(line),
+        }
     }
 
     fn without_loss(self) -> Self {
