@@ -124,7 +124,7 @@ fn footer(context: &RunContext, card: &OpenCard, run: &Run, board: &Board) -> Ht
 }
 
 /// The topic and the group that have the settings of a part. `None` for a part that is not in the run.
-fn selection_of(part: Option<&PartId>, run: &Run, board: &Board) -> Option<Selection> {
+pub(super) fn selection_of(part: Option<&PartId>, run: &Run, board: &Board) -> Option<Selection> {
     let Some(id) = part else {
         return Some(run.selection().clone());
     };

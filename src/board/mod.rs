@@ -10,8 +10,9 @@ pub use marks::BoardMarks;
 pub use tools::BoardTools;
 
 use crate::context::{PageState, RunContext};
-use partitura_board::{Direction, Edit, Offer, PartId};
+use partitura_board::{Board, Direction, Edit, Offer, PartId};
 use partitura_lesson::ViewId;
+use partitura_run::intent::Intent;
 use std::rc::Rc;
 use yew::Callback;
 use yewdux::Store;
@@ -80,6 +81,18 @@ fn close_card(context: &RunContext) {
 
 /// Carries out an edit, or shows in the open card why it is refused. Returns whether it is done.
 fn apply(context: &RunContext, edit: &Edit) -> bool {
+    let command = edit.to_command(context.read().playback.run());
+    if let (Some(command), Edit::Choose(part, _)) = (command, edit) {
+        change_card(context, |card| card.problem = None);
+        context.change(|page| {
+            let run = page.playback.run();
+            if let Some(selection) = card::selection_of(part.as_ref(), run, &Board::from_run(run)) {
+                page.execute(Intent::Show(selection));
+                page.execute(Intent::Act(command));
+            }
+        });
+        return true;
+    }
     let intent = edit.to_intent(context.read().playback.run().plan());
     let problem = intent.as_ref().err().cloned();
     let is_possible = problem.is_none();

@@ -70,7 +70,12 @@ impl Chooser<'_> {
     }
 
     pub(super) fn number(&self, label: &'static str, setting: &'static Setting, most: u64) -> Choice {
-        let value = self.value(setting).parse().unwrap_or(0);
+        let mut value = self.value(setting).parse().unwrap_or(0);
+        // The run may have added partitions.
+        if setting == Setting::PARTITIONS {
+            let topic = self.run.world().topics().nth(self.home);
+            value = topic.map_or(0, |topic| topic.partition_count().into()).max(value);
+        }
         Choice {
             label,
             setting,

@@ -3,9 +3,10 @@
 use super::settings::Changes;
 use super::{Board, Connection, PartId, PartKind};
 use partitura_engine::setup::{Scope, Setting, Setup};
+use partitura_engine::sim::Command;
 use partitura_lesson::Scenario;
-use partitura_run::Plan;
 use partitura_run::intent::Intent;
+use partitura_run::{Plan, Run};
 use partitura_words::capitalised;
 use std::rc::Rc;
 
@@ -59,6 +60,27 @@ impl Edit {
         let changes = board.apply(self, &setup)?;
         let plan = board.plan(plan, &setup, &changes);
         plan.map_err(|problem| format!("{}.", capitalised(&problem)))
+    }
+
+    /// The command that makes this edit in the running system, for the part's topic or group: another number of
+    /// consumers, or more partitions. `None` if the run has to start again, as it does for each edit of a challenge.
+    #[must_use]
+    pub fn to_command(&self, run: &Run) -> Option<Command> {
+        let Self::Choose(Some(part), values) = self else {
+            return None;
+        };
+        let ([(setting, value)], None) = (&values[..], &run.scenario().challenge) else {
+            return None;
+        };
+        let before = || {
+            let topic = run.world().topics().find(|focus| focus.topic().name == part.name);
+            topic.map(|topic| topic.partition_count())
+        };
+        match value.parse() {
+            _ if *setting == Setting::CONSUMERS => setting.command(value).ok(),
+            Ok(count) if *setting == Setting::PARTITIONS && count > before()? => Some(Command::AddPartitions(count)),
+            _ => None,
+        }
     }
 
     /// The intent that makes this edit in the run of a plan.

@@ -2,6 +2,7 @@
 
 use super::{Board, BoardPart, PartId, PartKind};
 use partitura_engine::setup::{Area, Scope, ScopedSetting, Setting, Setup, check_nodes};
+use partitura_engine::sim::Command;
 use partitura_lesson::challenge::Challenge;
 use partitura_run::plan::{configured, with_script};
 use partitura_run::{Action, Plan};
@@ -261,7 +262,11 @@ fn carried(actions: &[Action], slots: [&[Slot]; 2], [old, new]: [&Setup; 2], cha
     let moved = |action: &Action| {
         let (name, command) = action.command.split();
         let scope = command.fact().scope();
-        let is_chosen = (changes.chosen.iter()).any(|(setting, _)| setting.value_of(command).is_some());
+        let sets = |setting: &Setting| match command {
+            Command::AddPartitions(_) => setting == Setting::PARTITIONS,
+            _ => setting.value_of(command).is_some(),
+        };
+        let is_chosen = changes.chosen.iter().any(|(setting, _)| sets(setting));
         // A topic or a group that the run has created is not on the board.
         let Some(home) = old.addressee(scope, name).filter(|_| scope != Scope::Run) else {
             return (!is_chosen || scope != Scope::Run).then(|| action.clone());
