@@ -6,6 +6,7 @@ use super::ViewProps;
 use super::drawing::{DrawingRoom, PictureChoices, use_choices};
 use super::retries::RecordHistory;
 use crate::context::{Pace, use_run};
+use partitura_engine::setup::Setting;
 use partitura_lesson::ViewId;
 use partitura_scene::real_clients::has_only_real_producers;
 use tools::FlowTools;
@@ -28,6 +29,7 @@ pub fn FlowView(&ViewProps { side }: &ViewProps) -> Html {
                 <FlowTools
                     share_groups={world.share_groups().into_iter().map(|group| group.id).collect::<Vec<_>>()}
                     dead_letters={world.retries().dead}
+                    has_poison={page.run(side).value(Setting::POISON) != "none"}
                 />
             }
             if let Some(name) = record.filter(|_| page.layout.side == side) {

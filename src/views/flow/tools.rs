@@ -3,6 +3,7 @@
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use crate::views::drawing::PictureChoices;
+use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::ViewId;
@@ -15,6 +16,8 @@ use yewdux::use_store;
 pub(super) struct FlowToolsProps {
     pub share_groups: Vec<String>,
     pub dead_letters: u64,
+    /// Whether some records fail at every attempt.
+    pub has_poison: bool,
 }
 
 #[partitura_component::component]
@@ -58,6 +61,7 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
         toggle.pressed(is_shown).on(show).text(format!("Share group {name}"))
     };
     let redrive = context.on_intent().reform(|_| Intent::Act(Command::Redrive(None)));
+    let fix = (context.on_intent()).reform(|_| Intent::Set(Setting::POISON, "none".to_owned()));
     html! {
         <div class="flow-tools" data-screen-only="">
             <form {onsubmit}>
@@ -77,6 +81,9 @@ pub(super) fn FlowTools(props: &FlowToolsProps) -> Html {
                 if !key.is_empty() { <button class="quiet" type="submit" data-testid="flow-send">{ "Send" }</button> }
             </form>
             { for props.share_groups.iter().map(share_group) }
+            if props.dead_letters > 0 && props.has_poison {
+                { button("quiet", "flow-fix").title("The poison pill stops failing").on(fix).text("Fix the bug") }
+            }
             if props.dead_letters > 0 {
                 { button("quiet", "flow-redrive").title("Redrive the DLQ").on(redrive).text("Redrive") }
             }

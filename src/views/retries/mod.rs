@@ -8,7 +8,7 @@ mod switches;
 
 use super::ViewProps;
 use crate::components::button::Button;
-use crate::context::{Pace, RunContext, use_run};
+use crate::context::{Pace, RunContext, use_run, use_unless_seeking};
 use crate::panel::events::show_causes_by_id;
 use flow::flow;
 use lists::{costs, letters, skipped, stands};
@@ -46,18 +46,15 @@ pub fn RetriesView(&ViewProps { side }: &ViewProps) -> Html {
     let context = use_run(Pace::Picture(side));
     let (page, shown) = (context.read(), context.shown(side));
     let run = page.run(side);
-    let scene = RetriesScene::from_run(
-        run,
-        &shown.own_view(run),
-        &shown.palette,
-        &shown.marked_troubles(),
-        page.layout.record.as_ref(),
-    );
-    picture(
-        &scene,
-        !page.playback.is_comparing(),
-        &context.callback_of(side, update),
-    )
+    use_unless_seeking(&page.playback, || {
+        let (view, troubles) = (shown.own_view(run), shown.marked_troubles());
+        let scene = RetriesScene::from_run(run, &view, &shown.palette, &troubles, page.layout.record.as_ref());
+        picture(
+            &scene,
+            !page.playback.is_comparing(),
+            &context.callback_of(side, update),
+        )
+    })
 }
 
 #[derive(PartialEq, Properties)]
