@@ -111,7 +111,7 @@ fn Stage() -> Html {
             if playback.is_comparing() {
                 <Pair />
             } else if has_picture {
-                { caption::view(playback, &shown.troubles, &on_intent) }
+                { caption::view(playback, &on_intent) }
                 <Picture side={Side::Left} />
             }
             <Seeking />

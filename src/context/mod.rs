@@ -26,6 +26,7 @@ pub use state::PageState;
 use crate::browser::wake_frames;
 use pace::Revisions;
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_run::turns::DuePart;
 use partitura_run::{Side, Sides};
 use partitura_scene::compare::differs::{Difference, differences, titles};
@@ -94,6 +95,17 @@ pub fn RunProvider(props: &ChildrenProps) -> Html {
 pub fn use_run(pace: Pace) -> RunContext {
     use_selector_with_deps(|revisions: &Revisions, pace| revisions.at(*pace), pace);
     use_context().expect("invariant run-is-provided: each component is inside RunProvider")
+}
+
+/// Returns what `draw` returns. During a seek it returns the last result instead, because the moments on the way belong
+/// to no story: a run that starts again has no topic at first.
+#[hook]
+pub fn use_unless_seeking(playback: &Playback, draw: impl FnOnce() -> Html) -> Html {
+    let last = use_mut_ref(Html::default);
+    if !playback.is_seeking() {
+        *last.borrow_mut() = draw();
+    }
+    last.borrow().clone()
 }
 
 impl RunContext {

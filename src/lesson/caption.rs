@@ -4,12 +4,13 @@ use crate::components::button::button;
 use crate::components::figure::{Figure, FigureForm};
 use crate::components::icon::{Icon, sign};
 use crate::components::status_line::status_line;
-use crate::context::{Pace, use_run};
+use crate::context::{Pace, use_run, use_unless_seeking};
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_run::playback::{Later, Playback};
 use partitura_run::trouble::Troubles;
 use partitura_scene::status_line::StatusLine;
+use partitura_words::time_exact;
 use yew::{Callback, Html, classes, html};
 
 /// Says that the clip plays fast now, or that it has skipped some time.
@@ -27,10 +28,13 @@ pub fn time_sign(playback: &Playback) -> Html {
     }
 }
 
-/// It is drawn in the turn of the picture, so that both show the same number.
+/// The line and the figure. They are drawn in the turn of the picture, so that all three show the same moment.
 #[partitura_component::component]
-fn StepFigure() -> Html {
-    figure(&use_run(Pace::Picture(Side::Left)).read().playback)
+fn LineAndFigure() -> Html {
+    let context = use_run(Pace::Picture(Side::Left));
+    let playback = &context.read().playback;
+    let words = || html! { <>{ line(playback, &context.shown(Side::Left).troubles) }{ figure(playback) }</> };
+    use_unless_seeking(playback, words)
 }
 
 pub fn figure(playback: &Playback) -> Html {
@@ -57,11 +61,11 @@ pub fn line(playback: &Playback, troubles: &Troubles) -> Html {
     status_line(&line, true)
 }
 
-pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Intent>) -> Html {
+pub fn view(playback: &Playback, on_intent: &Callback<Intent>) -> Html {
     let now = playback.run().now();
     let ahead = playback.ahead().map(|ahead| {
         let seconds = (ahead.at_us.saturating_sub(now) + 500_000) / 1_000_000;
-        format!("In {seconds} s: {}.", ahead.text)
+        format!("In {}: {}.", time_exact(seconds * 1_000_000), ahead.text)
     });
     let is_watched = playback.is_lesson() && !playback.is_asking();
     let has_ended = |step: &partitura_lesson::Step| step.run_us.is_some() && playback.is_clip_over();
@@ -74,12 +78,11 @@ pub fn view(playback: &Playback, troubles: &Troubles, on_intent: &Callback<Inten
     };
     html! {
         <div class="caption">
-            { line(playback, troubles) }
-            <StepFigure />
+            <LineAndFigure />
             if let Some(ahead) = ahead {
                 <p class="ahead" data-screen-only="" data-testid="ahead">
                     { ahead }
-                    { button("quiet", "go-there").on(on_intent.reform(|_| Intent::GoToOutlook)).text("Go there") }
+                    { button("quiet", "go-there").on(on_intent.reform(|_| Intent::GoToOutlook)).text("Skip ahead") }
                 </p>
             }
             // Wide windows have this button on the timeline.

@@ -26,6 +26,8 @@ pub(super) struct Animator {
     under_way: UnderWay,
     jumps: (u64, u64),
     is_playing: bool,
+    /// Whether the canvas keeps its last picture, because the run is on its way to another moment.
+    pub(super) is_held: bool,
     /// `prefers-reduced-motion`: all records are at their places, and there are no dots.
     is_still: bool,
     /// Whether records are in flight, or may set off.
@@ -82,11 +84,11 @@ impl Animator {
     }
 
     fn is_busy(&self) -> bool {
-        self.has_travellers || self.motion.is_moving()
+        !self.is_held && (self.has_travellers || self.motion.is_moving())
     }
 
     fn draw(&mut self) {
-        let (Some((drawing, source)), Some((pen, _))) = (&self.drawing, &mut self.pen) else {
+        let (Some((drawing, source)), Some((pen, _)), false) = (&self.drawing, &mut self.pen, self.is_held) else {
             return;
         };
         self.under_way.clear();

@@ -8,7 +8,7 @@ use crate::board::{self, BoardMarks};
 use crate::browser::now_ms;
 use crate::components::shapes::Shapes;
 use crate::components::svg::px;
-use crate::context::{Pace, use_run};
+use crate::context::{Pace, use_run, use_unless_seeking};
 use crate::views::mark_area::mark_areas;
 use partitura_draw::Shape;
 use partitura_lesson::ViewId;
@@ -54,50 +54,55 @@ pub fn DrawnPicture(props: &DrawnPictureProps) -> Html {
             }
         }
     });
-    let Some(view) = DrawnView::of(props.view) else {
-        return Html::default();
-    };
+    let page = context.read();
+    let playback = &page.playback;
+    animator.borrow_mut().is_held = playback.is_seeking();
+    use_unless_seeking(playback, || {
+        let Some(view) = DrawnView::of(props.view) else {
+            return Html::default();
+        };
 
-    let (page, shown) = (context.read(), context.shown(side));
-    let (playback, mut described) = (&page.playback, described.borrow_mut());
-    let is_playing = playback.is_playing() && !playback.is_seeking();
-    let request = DrawingRequest {
-        playback,
-        side,
-        shown: &shown,
-        size: props.size,
-        choices: &choices,
-        wants_words: !is_playing || now_ms() - described.0 >= DESCRIBED_EVERY_MS,
-    };
-    let jumps = (playback.run_number(), playback.jumps());
-    let drawing = (animator.borrow_mut()).lay_out(|motion| view.draw(request, motion), &under_way, is_playing, jumps);
-    if request.wants_words {
-        *described = (now_ms(), drawing.sentences.join(" ").into());
-    }
-    context.dispatch::<ShownDrawings>().get().keep(side, &drawing);
-    let summary = match side {
-        _ if props.is_preview => "live-summary",
-        Side::Left => "stage-summary",
-        Side::Right => "stage-summary-right",
-    };
-    html! {
-        <div class="drawing-sheet" style={format!("width:{}px;height:{}px", drawing.size.0, drawing.size.1)}>
-            <p id={summary} class="visually-hidden" data-testid="stage-summary">{ described.1.clone() }</p>
-            { svg(&drawing, &animator) }
-            <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
-            if !props.is_preview {
-                <Things
-                    drawing={drawing.clone()}
-                    {is_playing}
-                    on_choice={(*on_choice).clone()}
-                    label={view.about}
-                    {summary}
-                />
-            }
-            { mark_areas(&shown.pointed.places(&drawing.targets)) }
-            if board::is_open(&page) { <BoardMarks places={drawing.board_places.clone()} /> }
-        </div>
-    }
+        let (shown, mut described) = (context.shown(side), described.borrow_mut());
+        let is_playing = playback.is_playing();
+        let request = DrawingRequest {
+            playback,
+            side,
+            shown: &shown,
+            size: props.size,
+            choices: &choices,
+            wants_words: !is_playing || now_ms() - described.0 >= DESCRIBED_EVERY_MS,
+        };
+        let jumps = (playback.run_number(), playback.jumps());
+        let drawing =
+            (animator.borrow_mut()).lay_out(|motion| view.draw(request, motion), &under_way, is_playing, jumps);
+        if request.wants_words {
+            *described = (now_ms(), drawing.sentences.join(" ").into());
+        }
+        context.dispatch::<ShownDrawings>().get().keep(side, &drawing);
+        let summary = match side {
+            _ if props.is_preview => "live-summary",
+            Side::Left => "stage-summary",
+            Side::Right => "stage-summary-right",
+        };
+        html! {
+            <div class="drawing-sheet" style={format!("width:{}px;height:{}px", drawing.size.0, drawing.size.1)}>
+                <p id={summary} class="visually-hidden" data-testid="stage-summary">{ described.1.clone() }</p>
+                { svg(&drawing, &animator) }
+                <canvas ref={canvas} class="flights" aria-hidden="true" data-testid="flights" />
+                if !props.is_preview {
+                    <Things
+                        drawing={drawing.clone()}
+                        {is_playing}
+                        on_choice={(*on_choice).clone()}
+                        label={view.about}
+                        {summary}
+                    />
+                }
+                { mark_areas(&shown.pointed.places(&drawing.targets)) }
+                if board::is_open(&page) { <BoardMarks places={drawing.board_places.clone()} /> }
+            </div>
+        }
+    })
 }
 
 /// The records in flight are here, too, at the ends of their ways. Only paper shows them.

@@ -8,7 +8,7 @@ mod work;
 
 use super::ViewProps;
 use crate::components::band::BandView;
-use crate::context::{Pace, use_run};
+use crate::context::{Pace, use_run, use_unless_seeking};
 use figures::figures;
 use partitura_run::On;
 use partitura_run::intent::Intent;
@@ -30,8 +30,10 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
         }
         context.execute(intent);
     });
-    let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette, &shown.marked_troubles());
-    picture(&scene, shown.pointed.needs("share groups"), &on_intent)
+    use_unless_seeking(&page.playback, || {
+        let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette, &shown.marked_troubles());
+        picture(&scene, shown.pointed.needs("share groups"), &on_intent)
+    })
 }
 
 /// Renders the view. `points` is `true` if the current step of the lesson points at the share groups.
