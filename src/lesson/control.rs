@@ -132,13 +132,7 @@ pub fn outcome(playback: &Playback) -> Option<Html> {
 fn deed(control: &Control, playback: &Playback) -> Html {
     let value = playback.control_value().and_then(|index| control.values().get(index));
     match (&control.kind, value) {
-        (ControlKind::Key(_), _) => {
-            let used_us = playback.control_use().map(|used| used.at_us);
-            let mut named = playback.run().account().traffic.named.all().iter();
-            let sent = named.rfind(|record| record.text.is_some() && Some(record.sent_us) >= used_us);
-            let place = sent.map(|record| format!(" It went to P{}.", record.partition));
-            html! { <>{ "You sent a record with your own key." }{ place }</> }
-        }
+        (ControlKind::Key(_), _) => html! { "You sent a record with your own key." },
         (_, Some(value)) => html! { <>{ &control.name }{ ": " }{ &value.words }</> },
         (_, None) => html! { { format!("You pressed “{}”.", control.name) } },
     }

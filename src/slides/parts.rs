@@ -24,7 +24,7 @@ pub(super) fn open_question(playback: &Playback) -> Option<&Ask> {
 
 /// What the step's control has done, or else the headline.
 pub(super) fn caption(playback: &Playback, troubles: &Troubles) -> Html {
-    if let Some(outcome) = control::outcome(playback) {
+    if let Some(outcome) = control::outcome(playback).filter(|_| playback.own_record().is_none()) {
         return html! {
             <p class="caption-text plain" role="status" data-testid="caption">
                 <i aria-hidden="true"></i><strong>{ outcome }</strong>

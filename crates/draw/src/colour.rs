@@ -53,7 +53,7 @@ impl Colour {
 /// How a key and its records look, everywhere on the page.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct KeyMark {
-    /// One or two characters of the key: `7` for `cart-7`, `D` for `dora`.
+    /// The letters of the key: `G` for `cart-7`, `D` for `dora`. Empty for a record without a key.
     pub letters: String,
     /// Neutral after eight keys.
     pub colour: Colour,

@@ -2,11 +2,14 @@
 
 use partitura_draw::{Colour, KeyMark, RecordLook, Tile, TileId};
 use partitura_engine::base::{Dictionary, KeyId};
-use partitura_engine::observe::RecordView;
+use partitura_run::account::keyless::KeylessRecords;
 use partitura_run::account::traffic::RecordId;
 use partitura_run::{RecordName, Run};
-use partitura_words::{capitalised, differing_letters};
+use partitura_words::capitalised;
 use std::collections::BTreeSet;
+
+/// The subject of the records that a real client sends without a key.
+const NO_KEY: &str = "(no key)";
 
 /// Colours and letters of keys by their place in the workload: the first key is orange.
 #[derive(Debug, Clone, Default)]
@@ -15,6 +18,7 @@ pub struct Palette {
     /// By the index in the dictionary; `None` for keys outside of the workload.
     ranks: Vec<Option<(Box<str>, Colour)>>,
     story: Vec<KeyId>,
+    pub(crate) keyless: KeylessRecords,
 }
 
 impl Palette {
@@ -33,17 +37,15 @@ impl Palette {
         // Real clients can have thousands of keys. The first ones get a letter of their own.
         let real = run.focus().real_keys().filter(|key| !keys.contains(key)).take(26);
         let all: Vec<KeyId> = keys.iter().copied().chain(real).collect();
-        Self::with_story(texts, &all, story.collect())
+        Self {
+            keyless: run.account().keyless.clone(),
+            ..Self::with_story(texts, &all, story.collect())
+        }
     }
 
     fn with_story(texts: &Dictionary, keys: &[KeyId], story: Vec<KeyId>) -> Self {
         let mut ranks = vec![None; texts.key_count()];
-        // JSON, bytes and the hash of a long key have no start or end that a person would read.
-        let is_coded = |text: &str| text.starts_with(['{', '[', '"']) || text.starts_with("0x") || text.contains('…');
-        let names = keys.iter().map(|key| &**texts.key_text(*key));
-        let names: Vec<&str> = names
-            .map(|text| real_letters(texts, text).filter(|_| is_coded(text)).unwrap_or(text))
-            .collect();
+        let names: Vec<&str> = keys.iter().map(|key| &**texts.key_text(*key)).collect();
         let mut next_colour = story.len();
         for (key, label) in keys.iter().zip(labels(&names)) {
             let rank = story.iter().position(|other| other == key).unwrap_or_else(|| {
@@ -54,8 +56,12 @@ impl Palette {
                 *entry = Some((label.into(), Colour::for_key(rank)));
             }
         }
-        let texts = texts.clone();
-        Self { texts, ranks, story }
+        Self {
+            texts: texts.clone(),
+            ranks,
+            story,
+            keyless: KeylessRecords::default(),
+        }
     }
 
     /// The keys that the lesson speaks of, the most frequent first.
@@ -71,14 +77,20 @@ impl Palette {
         }
     }
 
-    /// The number that the key ends in, or its first letters. If those are taken, the next free one of `A` to `Z`.
+    /// The look of a record. One without a key has no letter, but keeps the colour of its subject.
+    pub fn record_mark(&self, record: RecordId) -> KeyMark {
+        let mut mark = self.mark(record.0);
+        if self.keyless.contains(record) {
+            mark.letters.clear();
+        }
+        mark
+    }
+
+    /// The letters of a key. They are never digits, because a number on a tile is an offset.
     pub fn label(&self, key: KeyId) -> &str {
         match self.rank(key) {
             Some(Some((label, _))) => label,
-            Some(None) => {
-                let text = self.texts.key_text(key);
-                real_letters(&self.texts, text).unwrap_or_else(|| first_letters(text))
-            }
+            Some(None) => first_letters(self.texts.key_text(key)),
             None => "?",
         }
     }
@@ -108,18 +120,21 @@ impl Palette {
 /// A dictionary only grows, so two of the same length in one run are equal.
 impl PartialEq for Palette {
     fn eq(&self, other: &Self) -> bool {
-        self.ranks == other.ranks
+        self.ranks == other.ranks && self.keyless == other.keyless
     }
 }
 
-/// A label for each key: the first one that no earlier key has. So a key that is added never renames another one.
+/// A label for each key: the first of its own that no earlier key has, or else the next free one of `A` to `Z`. So a key
+/// that is added never renames another one. A key that ends in a small number counts through the alphabet, so `cart-3`
+/// is `C`. Any other key has its initials.
 fn labels(keys: &[&str]) -> Vec<String> {
     let (mut taken, mut spare) = (BTreeSet::new(), (0..).map(letters));
     let label = |key: &&str| {
         let number = &key[key.trim_end_matches(|c: char| c.is_ascii_digit()).len()..];
-        let own = match number.len() {
-            0 => [initials(key, 1), initials(key, 2)],
-            1 | 2 => [Some(number.to_owned()), initials(key, 1)],
+        let own = match number.parse() {
+            _ if *key == NO_KEY => return String::new(),
+            _ if number.is_empty() => [initials(key, 1), initials(key, 2)],
+            Ok(number @ 1..=26) => [Some(letters(number - 1)), initials(key, 1)],
             _ => [None, None],
         };
         let mut all = own.into_iter().flatten().chain(&mut spare);
@@ -130,7 +145,7 @@ fn labels(keys: &[&str]) -> Vec<String> {
 
 fn initials(key: &str, count: usize) -> Option<String> {
     let first: String = key.chars().take(count).collect();
-    (!first.is_empty() && first.chars().all(char::is_alphanumeric)).then(|| capitalised(&first))
+    (!first.is_empty() && first.chars().all(char::is_alphabetic)).then(|| capitalised(&first))
 }
 
 /// The look of the key with that rank, from 0, as in a run of its own.
@@ -152,18 +167,10 @@ fn letters(rank: usize) -> String {
     label.iter().rev().map(|letter| char::from(*letter)).collect()
 }
 
-/// The keys of real clients often start alike: with `{"`, with `0x`, or with `order-`. `None` in a run without them.
-fn real_letters<'t>(texts: &Dictionary, text: &'t str) -> Option<&'t str> {
-    texts.find_client_id(1).filter(|_| !text.starts_with('('))?;
-    Some(differing_letters(text, &texts.keys_beside(text))).filter(|letters| !letters.is_empty())
-}
-
+/// At most two letters from the start of a text. A text that starts otherwise has none, such as a number or JSON.
 fn first_letters(text: &str) -> &str {
-    if text == "(no key)" {
-        return "–";
-    }
-    let end = text.char_indices().nth(2).map_or(text.len(), |(end, _)| end);
-    if end == 0 { "?" } else { &text[..end] }
+    let letters = text.chars().take(2).take_while(|letter| letter.is_alphabetic());
+    &text[..letters.map(char::len_utf8).sum()]
 }
 
 /// The id of a tile of that record. `copy` tells apart several tiles of one record.
@@ -185,45 +192,6 @@ pub fn record_of(tile: &Tile) -> Option<RecordId> {
     Some((subject, tile.id.sequence))
 }
 
-/// A smaller tile has space for its letter only.
-pub const LEAST_WIDTH: f64 = 13.0;
-/// A lower tile has space for its letter only.
-pub const LEAST_HEIGHT: f64 = 22.0;
-/// Most characters of an index on a tile.
-const MOST: usize = 3;
-/// Most keys in a tooltip.
-const NAMED: usize = 4;
-
-/// The part of the key after the subject: `#3`, `|region-2`.
-pub fn rest<'t>(record: &RecordView, palette: &'t Palette) -> Option<&'t str> {
-    let key = record.key.filter(|key| *key != record.subject)?;
-    let rest = palette.text(key).strip_prefix(palette.text(record.subject))?;
-    rest.starts_with(['#', '|']).then_some(rest)
-}
-
-/// The number at the end of that part, for a tile. A long one is cut: `…13`.
-pub fn index(record: &RecordView, palette: &Palette) -> Option<String> {
-    let rest = rest(record, palette)?;
-    let figures = rest.len() - rest.trim_end_matches(|c: char| c.is_ascii_digit()).len();
-    match figures {
-        0 => rest.chars().nth(1).map(String::from),
-        1..=MOST => Some(rest[rest.len() - figures..].to_owned()),
-        _ => Some(format!("…{}", &rest[rest.len() + 1 - MOST..])),
-    }
-}
-
-/// The last keys of this kind, the newest first: `ad-1#3, ad-1#0`.
-pub fn said(records: &[RecordView], palette: &Palette) -> String {
-    let mut named: Vec<&str> = Vec::new();
-    for record in records.iter().rev().filter(|record| rest(record, palette).is_some()) {
-        let key = record.key.map_or("", |key| palette.text(key));
-        if named.len() < NAMED && !named.contains(&key) {
-            named.push(key);
-        }
-    }
-    named.join(", ")
-}
-
 /// A record in a list, with letter and colour of its subject.
 #[derive(Debug, Clone, PartialEq)]
 pub struct RecordMark {
@@ -237,7 +205,7 @@ impl RecordMark {
     /// `sequence` is its number within the subject, from 1.
     pub fn new(palette: &Palette, subject: KeyId, sequence: u32) -> Self {
         Self {
-            key: palette.mark(subject),
+            key: palette.record_mark((subject, sequence)),
             name: RecordName {
                 subject: palette.text(subject).to_owned(),
                 sequence,
@@ -265,7 +233,7 @@ mod tests {
         let palette = Palette::new(&dictionary, &keys);
         assert_eq!(palette.colour(keys[0]).token(), "--key-0");
         assert_eq!(palette.colour(keys[8]), Colour::NONE);
-        assert_eq!((palette.label(keys[8]), palette.text(keys[8])), ("8", "match-8"));
+        assert_eq!((palette.label(keys[8]), palette.text(keys[8])), ("H", "match-8"));
     }
 
     #[test]
@@ -286,12 +254,13 @@ mod tests {
     }
 
     #[test]
-    fn a_label_is_a_part_of_its_key_if_that_tells_the_keys_apart() {
-        assert_eq!(labels(&["cart-7", "cart-12"]), ["7", "12"]);
+    fn a_label_follows_from_its_key_and_has_no_digit() {
+        assert_eq!(labels(&["cart-7", "cart-12"]), ["G", "L"]);
+        assert_eq!(labels(&["7", "0x2a", "4711", NO_KEY]), ["G", "A", "B", ""]);
         assert_eq!(labels(&["anna", "dora"]), ["A", "D"]);
         assert_eq!(labels(&["anna", "ada"]), ["A", "Ad"]);
-        assert_eq!(labels(&["eu-1", "eu-100", ""]), ["1", "A", "B"]);
-        assert_eq!(labels(&["cart-7", "pasta", "order-7"]), ["7", "P", "O"]);
+        assert_eq!(labels(&["eu-1", "eu-100", ""]), ["A", "B", "C"]);
+        assert_eq!(labels(&["cart-7", "pasta", "order-7"]), ["G", "P", "O"]);
     }
 
     #[test]
@@ -322,47 +291,8 @@ mod tests {
         let odd = dictionary.key("").unwrap();
         let palette = Palette::new(&dictionary, &keys);
         assert_eq!((palette.label(typed), palette.colour(typed)), ("Él", Colour::NONE));
-        assert_eq!(palette.label(odd), "?");
+        assert_eq!(palette.label(odd), "");
         let later = dictionary.key("later").unwrap();
         assert_eq!((palette.label(later), palette.colour(later).class()), ("?", "kn"));
-    }
-
-    fn record(texts: &mut Dictionary, subject: &str, key: Option<&str>) -> RecordView {
-        RecordView {
-            offset: 0,
-            key: key.and_then(|key| texts.key(key)),
-            subject: texts.key(subject).unwrap(),
-            sequence: 1,
-            value: None,
-            sent_us: 0,
-            acknowledged: true,
-        }
-    }
-
-    #[test]
-    fn the_index_tells_the_keys_of_a_subject_apart() {
-        let mut texts = Dictionary::default();
-        let records = [
-            Some("ad-1#3"),
-            Some("ad-1|region-12"),
-            Some("ad-1|user-48213"),
-            Some("ad-1|north"),
-            Some("ad-1"),
-            Some("ad-12"),
-            Some("elsewhere"),
-            None,
-        ]
-        .map(|key| record(&mut texts, "ad-1", key));
-        let palette = Palette::new(&texts, &[]);
-        let indices = records.each_ref().map(|record| index(record, &palette));
-        let shown = indices.each_ref().map(Option::as_deref);
-        assert_eq!(
-            shown,
-            [Some("3"), Some("12"), Some("…13"), Some("n"), None, None, None, None]
-        );
-        assert_eq!(
-            said(&records, &palette),
-            "ad-1|north, ad-1|user-48213, ad-1|region-12, ad-1#3"
-        );
     }
 }

@@ -66,6 +66,8 @@ impl ShownRun {
         let targets = highlight.map_or(&[][..], Vec::as_slice);
         let targets = &*if playback.is_asking() {
             step.map(before_the_answer).unwrap_or_default().into()
+        } else if playback.has_sent_own_key() {
+            Cow::default()
         } else if playback.control_use().is_some() {
             after_a_change(targets).into()
         } else {
@@ -76,7 +78,7 @@ impl ShownRun {
             world.dictionary().key_count(),
             world.known_keys().to_vec(),
         );
-        let palette = if made_for == before.made_for {
+        let palette = if made_for == before.made_for && before.palette.keyless == run.account().keyless {
             before.palette.clone()
         } else {
             Rc::new(Palette::from_run(run))

@@ -16,7 +16,7 @@ mod time;
 
 pub use count::{THIN, compact_down, counted, for_count, grouped, grouped_ascii, ordinal, signed, two_digits_rounded};
 pub use estimate::{bytes_rounded, dollars_rounded, four_digits_rounded, round_to_digits};
-pub use names::{differing_letters, shortened_among};
+pub use names::shortened_among;
 pub use share::{percent_exact, percent_rounded, ratio_rounded};
 pub use size::bytes_down;
 pub use text::{capitalised, joined, listed, listed_up_to, shortened};

@@ -56,30 +56,6 @@ pub fn shortened_among(name: &str, others: &[&str], most: usize) -> String {
     short
 }
 
-/// At most two characters from the place where a name differs from the most similar of the others: the end of a number,
-/// the start of a word, or a byte of a name that starts with `0x`. Empty if it has no letter or digit.
-#[must_use]
-pub fn differing_letters<'n>(name: &'n str, others: &[&str]) -> &'n str {
-    let place = differences(name, others).max().unwrap_or(0);
-    let at = name.char_indices().nth(place).map_or(name.len(), |(at, _)| at);
-    let (before, after) = name.split_at(at);
-    let word = before.trim_end_matches(char::is_alphanumeric).len();
-    let number_end = name.len() - after.trim_start_matches(|letter: char| letter.is_ascii_digit()).len();
-    let number = name[..number_end].trim_end_matches(|letter: char| letter.is_ascii_digit());
-    let from = if name.starts_with("0x") {
-        let byte = if place < 2 { name.len() } else { at - (at - word) % 2 };
-        name.floor_char_boundary(byte.min(name.len() - 2))
-    } else if number.len() < number_end {
-        return &name[number.len().max(number_end.saturating_sub(2))..number_end];
-    } else {
-        word
-    };
-    let words = name[from..].split(|letter: char| !letter.is_alphanumeric());
-    let before = name[..from].rsplit(|letter: char| !letter.is_alphanumeric());
-    let word = words.chain(before).find(|word| !word.is_empty()).unwrap_or_default();
-    &word[..word.char_indices().nth(2).map_or(word.len(), |(end, _)| end)]
-}
-
 /// For each other name: the number of characters that both start with.
 fn differences(name: &str, others: &[&str]) -> impl Iterator<Item = usize> {
     let others = others.iter().filter(move |other| **other != name);
@@ -126,20 +102,6 @@ mod tests {
             assert!(all.iter().all(|name| name.chars().count() <= most.max(1)));
             let distinct = std::collections::BTreeSet::from_iter(&all);
             assert!(most < 7 || distinct.len() == 8, "{all:?}");
-        }
-    }
-
-    #[test]
-    fn two_letters_come_from_the_place_that_differs() {
-        for (names, letters) in [
-            ([r#"{"id":1007,"v":1}"#, r#"{"id":1012,"v":1}"#], ["07", "12"]),
-            ([r#"{"id":1}"#, r#"{"id":12}"#], ["1", "12"]),
-            ([r#"{"v":1,"user":"anna"}"#, r#"{"v":1,"user":"Élan"}"#], ["an", "Él"]),
-            (["0x00002a00", "0x00002b00"], ["2a", "2b"]),
-            (["0x0007", "pasta"], ["07", "pa"]),
-            (["", "{}"], ["", ""]),
-        ] {
-            assert_eq!(names.map(|name| differing_letters(name, &names)), letters);
         }
     }
 }

@@ -1,4 +1,6 @@
 //! A record at its place. All pictures draw their records as tiles.
+//!
+//! **Invariant:** the colour and the letters of a tile are its key, and a number on it is its offset.
 
 mod outline;
 mod peg;
@@ -87,6 +89,8 @@ pub struct Tile {
     pub rect: Rect,
     /// Its letters and its colour.
     pub mark: KeyMark,
+    /// Its offset. It stands below the letters, or in their place if the tile is too low for both.
+    pub offset: Option<u64>,
     /// Its state.
     pub look: RecordLook,
     /// It is not of the story, and steps back.
@@ -114,6 +118,7 @@ impl Tile {
             id,
             rect,
             mark,
+            offset: None,
             look: RecordLook::Plain,
             is_quiet: false,
             title: None,
@@ -166,15 +171,26 @@ impl Tile {
         1.1 + shapes::LEAST_SIZE * text.chars().map(shapes::em).sum::<f64>()
     }
 
-    /// With that offset in place of the letter of its key. An ellipsis stands for the digits that do not fit: `…64`.
-    pub fn numbered(mut self, offset: u64) -> Self {
-        let text = offset.to_string();
+    /// With that offset.
+    pub fn numbered(self, offset: u64) -> Self {
+        Self {
+            offset: Some(offset),
+            ..self
+        }
+    }
+
+    /// Whether a tile of that size has room for its letters above its offset.
+    pub fn has_two_lines(rect: Rect) -> bool {
+        rect.h >= 25.0 && rect.w >= Self::width_for("100")
+    }
+
+    /// The offset as far as it fits. An ellipsis stands for the other digits: `…64`.
+    fn offset_text(&self) -> Option<String> {
+        let text = self.offset?.to_string();
         let cut = (1..text.len()).map(|left_out| format!("…{}", &text[left_out..]));
-        let fitting = once(text.clone())
+        once(text.clone())
             .chain(cut)
-            .find(|text| Self::width_for(text) <= self.rect.w);
-        self.mark.letters = fitting.unwrap_or_default();
-        self
+            .find(|text| Self::width_for(text) <= self.rect.w)
     }
 
     /// With its fields as pegs on its right side.
@@ -224,7 +240,8 @@ mod tests {
     #[test]
     fn an_offset_is_never_cut_without_a_sign() {
         let tile = |width| Tile::new(TileId::default(), KeyMark::blank(), Rect::new(0.0, 0.0, width, 20.0));
-        let letters = [28.0, 25.0, 18.0, 12.0].map(|width| tile(width).numbered(1428).mark.letters);
+        let letters =
+            [28.0, 25.0, 18.0, 12.0].map(|width| tile(width).numbered(1428).offset_text().unwrap_or_default());
         assert_eq!(letters, ["1428", "…28", "…8", ""]);
     }
 }

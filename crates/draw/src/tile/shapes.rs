@@ -6,7 +6,7 @@ use partitura_words::ordinal;
 use std::collections::BTreeMap;
 
 /// The opacity of a record that is not of the story.
-const QUIET: f64 = 0.7;
+const QUIET: f64 = 0.6;
 /// The opacity of a record that its reader has passed.
 pub const READ_OPACITY: f64 = 0.38;
 /// The font size of a name.
@@ -18,6 +18,15 @@ pub(super) const LEAST_SIZE: f64 = 10.0;
 /// The width of a letter on a tile, for a font size of 1.
 pub(super) fn em(letter: char) -> f64 {
     if letter == '…' { 0.95 } else { 0.66 }
+}
+
+/// A text on a tile.
+struct Line {
+    text: String,
+    /// Its font size.
+    size: f64,
+    /// Its centre line.
+    y: f64,
 }
 
 /// What the tiles have in common that are drawn as one path.
@@ -71,15 +80,30 @@ impl Tile {
         if self.is_quiet { QUIET } else { 1.0 }
     }
 
-    /// The text on the tile, and its font size; `None` if the tile is too small for it.
-    fn letters(&self) -> Option<(String, f64)> {
-        let rank = self.title.as_ref().and_then(|title| title.rank);
-        let text = rank.map_or_else(|| self.mark.letters.clone(), ordinal);
-        let size = (0.46 * self.rect.h).clamp(LEAST_SIZE, (0.3 * self.rect.h).clamp(14.0, 20.0));
-        // The margin goes before the letters get too small.
-        let within = |margin: f64| (self.rect.w - margin) / text.chars().map(em).sum::<f64>();
-        let size = size.min(within(7.0).max(LEAST_SIZE)).min(within(1.0));
-        (size >= LEAST_SIZE && !text.is_empty() && self.rect.h >= 13.0).then_some((text, size))
+    /// The texts on the tile: its letters, and its offset. The tile has none that it is too small for.
+    fn lines(&self) -> [Option<Line>; 2] {
+        let (Rect { w, h, .. }, y) = (self.rect, self.rect.centre().y);
+        let line = |text: String, size: f64, y: f64| {
+            // The margin goes before the letters get too small.
+            let within = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
+            let size = size.min(within(7.0).max(LEAST_SIZE)).min(within(1.0));
+            (size >= LEAST_SIZE && !text.is_empty() && h >= 13.0).then_some(Line { text, size, y })
+        };
+        let (letters, size) = (
+            self.mark.letters.clone(),
+            (0.46 * h).clamp(LEAST_SIZE, (0.3 * h).clamp(14.0, 20.0)),
+        );
+        match self.offset_text() {
+            None => [line(letters, size, y), None],
+            Some(offset) if letters.is_empty() || h < 25.0 => [None, line(offset, size, y)],
+            Some(offset) => {
+                let apart = (0.22 * h).min(0.7 * size);
+                [
+                    line(letters, size.min(0.42 * h), y - apart),
+                    line(offset, (0.78 * size).max(LEAST_SIZE), y + apart),
+                ]
+            }
+        }
     }
 
     /// The record without its name.
@@ -138,8 +162,17 @@ impl Tile {
             }
             _ => {}
         }
-        if let Some((text, size)) = self.letters() {
-            shapes.push(letters.text(words_at(centre.x, centre.y, size, text).strong().middle()));
+        for Line { text, size, y } in self.lines().into_iter().flatten() {
+            shapes.push(letters.text(words_at(centre.x, y, size, text).strong().middle()));
+        }
+        if let Some(rank) = self.title.as_ref().and_then(|title| title.rank) {
+            // It is a flag beside the tile, because a number on the tile would be an offset.
+            let flag = Rect::new(rect.x - 9.0, rect.y - 9.0, 24.0, 13.0);
+            let words = words_at(flag.centre().x, flag.centre().y, LEAST_SIZE, ordinal(rank));
+            shapes.extend([
+                Ink::Text.fill().rect(flag, 4.0),
+                Ink::Paper.text(words.strong().middle()),
+            ]);
         }
         if rect.h >= 13.0 {
             self.badge(&mut shapes);
@@ -222,27 +255,30 @@ pub fn draw_tiles<'t>(tiles: impl Iterator<Item = &'t Tile> + Clone) -> Vec<Shap
     for (tile, look) in tiles.clone().filter_map(|tile| Some((tile, tile.plain_look()?))) {
         let path = paths.entry(look).or_default();
         path.add_record(tile.rect);
-        let Some((text, size)) = tile.letters() else { continue };
-        let centre = tile.rect.centre();
-        let left = centre.x - size * text.chars().map(em).sum::<f64>() / 2.0;
-        let own = text.chars().scan(left, |x, letter| {
-            *x += size * em(letter);
-            Some((letter, *x - size * em(letter) / 2.0))
-        });
-        let baseline = centre.y + 0.36 * size;
-        match rows.last_mut() {
-            Some(Shape::Letters {
-                letters,
-                y,
-                size: same,
-                ink,
-            }) if (*y, *same, *ink) == (baseline, size, look.paint().1) => letters.extend(own),
-            _ => rows.push(Shape::Letters {
-                letters: own.collect(),
-                y: baseline,
-                size,
-                ink: look.paint().1,
-            }),
+        for Line { text, size, y } in tile.lines().into_iter().flatten() {
+            let left = tile.rect.centre().x - size * text.chars().map(em).sum::<f64>() / 2.0;
+            let own = text.chars().scan(left, |x, letter| {
+                *x += size * em(letter);
+                Some((letter, *x - size * em(letter) / 2.0))
+            });
+            let (y, ink) = (y + 0.36 * size, look.paint().1);
+            // A row of tiles has up to two lines.
+            let same_row = rows.iter_mut().rev().take(2).find_map(|row| match row {
+                Shape::Letters {
+                    letters,
+                    y: baseline,
+                    size: other_size,
+                    ink: other_ink,
+                } if (*baseline, *other_size, *other_ink) == (y, size, ink) => Some(letters),
+                _ => None,
+            });
+            match same_row {
+                Some(letters) => letters.extend(own),
+                None => {
+                    let letters = own.collect();
+                    rows.push(Shape::Letters { letters, y, size, ink });
+                }
+            }
         }
     }
     let paths = paths.into_iter().map(|(look, path)| look.paint().0.path(path));

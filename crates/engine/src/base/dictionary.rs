@@ -4,7 +4,6 @@ use crate::base::grown;
 use crate::base::murmur2::murmur2;
 use std::collections::BTreeMap;
 use std::num::NonZeroU32;
-use std::ops::Bound::{Excluded, Unbounded};
 use std::sync::Arc;
 
 /// What stands between a subject and its source.
@@ -217,13 +216,6 @@ impl Dictionary {
     /// The `client.id` of each real client.
     pub fn client_ids(&self) -> Vec<&str> {
         self.clients.iter().map(|id| &**id).collect()
-    }
-
-    /// The keys before and after a text in alphabetical order. One of them has the longest common start with it.
-    pub fn keys_beside(&self, text: &str) -> [&str; 2] {
-        let before = self.by_key.range::<str, _>((Unbounded, Excluded(text))).next_back();
-        let after = self.by_key.range::<str, _>((Excluded(text), Unbounded)).next();
-        [before, after].map(|entry| entry.map_or("", |(key, _)| key))
     }
 
     /// Number of keys.

@@ -85,10 +85,7 @@ impl Sheet<'_> {
             }
             // The first record of each slot of time stands for it, so the same dots are chosen in each frame.
             dots.pop_if(|(later_us, _)| *later_us / slot_us == at_us / slot_us);
-            let (colour, is_quiet) = match self.one_colour {
-                Some(colour) => (colour, false),
-                None => (self.shown.palette.colour(subject), self.is_quiet(subject)),
-            };
+            let (colour, is_quiet) = (self.shown.palette.colour(subject), self.is_quiet(subject));
             let dot = Dot::on_band(Point::default(), width, sequence, colour, is_quiet);
             dots.push((at_us, dot));
         }

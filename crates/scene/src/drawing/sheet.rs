@@ -7,7 +7,7 @@ use crate::shown::ShownRun;
 use crate::target::Target;
 use crate::trouble_marks::TroubleMark;
 use partitura_board::PartId;
-use partitura_draw::{Colour, Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
+use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
 use partitura_run::account::traffic::RecordId;
@@ -35,8 +35,6 @@ pub(crate) struct Sheet<'r> {
     pub(crate) most_dots: f64,
     /// How far a dot moves in a second of wall time, in pixels.
     pub(crate) dot_speed: f64,
-    /// The colour of all records that are not of the story, in a picture that is not about keys.
-    pub(crate) one_colour: Option<Colour>,
     /// The records of the story, each with its name if that is shown now.
     pub(crate) named: Vec<(RecordId, Option<String>)>,
     /// The keys that stand out. If there are none, all keys are equal.
@@ -105,7 +103,6 @@ impl<'r> Sheet<'r> {
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
             most_dots: 96.0,
             dot_speed: 110.0,
-            one_colour: None,
             notes: Vec::new(),
             back: Vec::new(),
             front: Vec::new(),
@@ -218,7 +215,7 @@ impl<'r> Sheet<'r> {
     /// The tile of a record, with the letter and the colour of its key. A record of the story has a frame and a name.
     /// `copy` tells apart several tiles of one record, such as its row and its event.
     pub(crate) fn tile(&self, record: RecordId, copy: u16, rect: Rect) -> Tile {
-        let tile = Tile::new(tile_id(record, copy), self.shown.palette.mark(record.0), rect);
+        let tile = Tile::new(tile_id(record, copy), self.shown.palette.record_mark(record), rect);
         match self.named.iter().find(|(id, _)| *id == record) {
             Some((_, label)) => tile.named(label.clone().unwrap_or_default()),
             None => tile.quiet_if(self.is_quiet(record.0)),

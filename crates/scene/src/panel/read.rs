@@ -38,7 +38,7 @@ pub fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[Read
             .map(|value| texts.value_text(value).to_string());
         ReadRow {
             id: read.event,
-            key: palette.mark(read.subject),
+            key: palette.record_mark((read.subject, read.sequence)),
             subject: texts.key_text(read.subject).to_string(),
             written: value.is_some(),
             text: value.unwrap_or_else(|| format!("update {}", read.sequence)),

@@ -333,7 +333,7 @@ fn the_log_claims_no_isolation_level_and_no_end_for_real_clients() {
 }
 
 #[test]
-fn clients_and_keys_keep_the_part_that_differs() {
+fn clients_keep_the_part_that_differs_and_the_first_keys_get_a_letter() {
     let mut live = connect();
     live.shown();
     let narrow = drawing(&live.page, ViewId::System, (390.0, 600.0));
@@ -341,7 +341,9 @@ fn clients_and_keys_keep_the_part_that_differs() {
     let (palette, topic) = (live.moment().palette, live.page.run().focus());
     let labels: Vec<&str> = topic.real_keys().map(|key| palette.label(key)).collect();
     assert_eq!(super::client_name(&topic, "", 19), "no client.id");
-    assert_eq!(labels, Vec::from_iter((0..=40).map(|id| format!("{id:02}"))));
+    assert_eq!(labels.len(), 41);
+    assert_eq!(labels[..26].concat(), "DABCEFGHIJKLMNOPQRSTUVWXYZ");
+    assert_eq!(labels[26..].concat(), "");
 }
 
 #[test]

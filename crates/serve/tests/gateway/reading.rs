@@ -81,7 +81,7 @@ impl Watched {
     /// The offset up to which the map has sent records to that member.
     fn reached(&mut self, member: &Member) -> u64 {
         let world = self.cluster.gateway.world();
-        self.account.absorb(world.first(), false, None, &[]);
+        self.account.absorb(world.first(), false, &[], &[]);
         let members = world.real_members();
         let own = members.iter().find(|own| **own.at_coordinator.id() == *member.group);
         let (own, traffic) = (own.unwrap(), self.account.system.of(Region::East));

@@ -3,11 +3,11 @@
 use crate::details::ShownDetails;
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
 use partitura_draw::signs::{self, Badge, Heap, Rule, SessionState};
-use partitura_draw::{Colour, Ink, Point, RecordLook, Rect, around};
+use partitura_draw::{Ink, Point, RecordLook, Rect, around};
 use partitura_lesson::Detail;
 
 pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
-    let (at, tile) = (SAMPLE.centre(), |look| sample_tile("41", look).shapes());
+    let (at, tile) = (SAMPLE.centre(), |look| sample_tile("", look).numbered(41).shapes());
     let badge = |text, ink| Badge::new(text, ink).shapes(Point::new(1.0, at.y)).to_vec();
     let waiting = Heap::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
     let always = [
@@ -19,7 +19,10 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
             vec![signs::crown(at, 24.0, Rule::Toppled)],
             "A leader that does not answer.",
         ),
-        (tile(RecordLook::Plain), "A record, with its offset."),
+        (
+            tile(RecordLook::Plain),
+            "A record. Its colour and its letter are its key, and its number is its offset.",
+        ),
         (
             tile(RecordLook::Uncommitted),
             "Not committed yet: consumers cannot read it.",
@@ -70,7 +73,7 @@ pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
         ),
         (
             Detail::Buffer,
-            vec![Ink::Key(Colour::from_rank(0)).fill().path(waiting)],
+            vec![Ink::Edge.fill().path(waiting)],
             "Records that wait in the producers. In a high pile, a square is several records.",
         ),
         (

@@ -5,6 +5,7 @@ mod broker;
 mod consumers;
 mod controller;
 mod crown;
+mod duplicate;
 mod grid;
 mod isr;
 mod lamps;
@@ -27,7 +28,7 @@ use crate::alerts::Lamp;
 use crate::drawing::Sheet;
 use crate::trouble_marks::TroubleMark;
 use grid::{Grid, Parts};
-use partitura_draw::{Colour, Point, Rect};
+use partitura_draw::{Point, Rect};
 use partitura_engine::base::BrokerId;
 use partitura_engine::observe::{ClusterView, PartitionView};
 use partitura_lesson::Detail;
@@ -77,8 +78,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     if view.brokers.is_empty() {
         return sheet.nothing_to_show("No broker is running yet.");
     }
-    // The picture is about copies, and not about keys. So a record that is lost or marked stands out.
-    (sheet.one_colour, sheet.dot_speed) = (Some(Colour::from_rank(1)), 240.0);
+    sheet.dot_speed = 240.0;
     let (rolling, alerts) = (RollingFacts::from_world(world), Lamp::all(world, view));
     let parts = Parts::new(sheet, rolling.is_some(), !alerts.is_empty());
     let wanted = Rows::wanted(sheet);

@@ -9,7 +9,7 @@ use crate::process::ProcessStatus;
 use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
 use partitura_draw::signs::{self, Heap};
-use partitura_draw::{Colour, Ink, PathData, Point, Rect, Shape, words_at};
+use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_lesson::ViewId;
 use partitura_run::trouble::{Trouble, TroubleKind};
@@ -23,10 +23,6 @@ const SCALE_SECONDS: f64 = 6.0;
 pub(super) fn hold_up<'s>(sheet: &Sheet<'s>, row: &Row) -> Option<&'s Trouble> {
     let mut troubles = sheet.shown.troubles.all_of_partition(row.partition.index);
     troubles.find(|trouble| trouble.kind == TroubleKind::RecordsWait)
-}
-
-fn stuck_ink() -> Ink {
-    Ink::Key(Colour::from_rank(0))
 }
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
@@ -96,14 +92,12 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     let level = 1.0 - (-(row.waiting as f64) / each.max(20.0)).exp();
     let count = ((level * heap.capacity() as f64).ceil() as u64).min(row.waiting);
     let is_stuck = hold_up(sheet, row).is_some();
-    let ink = if is_stuck {
-        stuck_ink()
-    } else {
-        sheet.one_colour.map_or(Ink::Focus, Ink::Key)
-    };
     let mut shapes = vec![
-        Ink::Paper.fill().edged(Ink::Edge, 1.5).path(walls),
-        ink.fill().path(heap.squares(count)),
+        Ink::Paper
+            .fill()
+            .edged(if is_stuck { Ink::Warn } else { Ink::Edge }, 1.5)
+            .path(walls),
+        Ink::Edge.fill().path(heap.squares(count)),
     ];
     // The number of the only vessel is in the head of the column.
     if is_stuck && head > 0.0 && count > 0 && cluster.rows.len() > 1 {
@@ -125,7 +119,7 @@ pub(super) fn draw_barriers(sheet: &mut Sheet, cluster: &Cluster) {
     for row in &cluster.rows {
         let way = hold_up(sheet, row).map(|trouble| blocked_way(cluster, row, trouble));
         if let Some(way @ [.., end]) = way.as_deref() {
-            shapes.push(stuck_ink().stroke(2.5).dashed().path(PathData::rounded(way, 4.0)));
+            shapes.push(Ink::Warn.stroke(2.5).dashed().path(PathData::rounded(way, 4.0)));
             shapes.extend(signs::no_entry_sign(*end, (cluster.grid.gap() * 0.24).max(5.0)));
         }
     }

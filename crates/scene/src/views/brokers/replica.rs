@@ -2,12 +2,12 @@
 
 use super::role::Role;
 use super::rows::Row;
-use super::{Cluster, words};
+use super::{Cluster, duplicate, words};
 use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use partitura_draw::{Colour, Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at};
+use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use partitura_lesson::Detail;
@@ -124,7 +124,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) -> Vec<(u16, BrokerId, 
                 Face::new(cluster.grid.cell(row.place, column)).with_room_for(longest),
             );
             let behind = longest.saturating_sub(replica.log_end);
-            let filled = face.count - behind.min(face.count as u64 / 2) as usize;
+            // The records that the leader does not have matter more than the empty places.
+            let diverged = replica.log_end.saturating_sub(replica.parts_at).min(face.count as u64) as usize;
+            let filled = (face.count - behind.min(face.count as u64 / 2) as usize).max(diverged);
             let copy = Cell {
                 replica,
                 role: Role::of(replica, row.partition, broker, view),
@@ -240,6 +242,16 @@ impl Cell<'_> {
                 (record.subject, record.sequence),
                 self.tile(sheet, row, record, face.slot(place)),
             );
+            // In a lesson, a duplicate that the step is not about would distract.
+            if self.role == Role::Leader && (tile.is_named() || !sheet.playback.is_lesson()) {
+                duplicate::draw(
+                    sheet,
+                    cluster,
+                    (self.replica.partition, record),
+                    tile.rect,
+                    face.below(),
+                );
+            }
             if !tile.is_named() {
                 if sheet.shown.pointed.is_marking {
                     sheet.target(Target::Record(id), tile.rect);
@@ -256,14 +268,14 @@ impl Cell<'_> {
         let empty = (self.shown.len()..face.count).map(|place| face.slot(place));
         shapes.extend((self.shown.len() < face.count).then(|| signs::empty_places(empty, Ink::Edge)));
         if sheet.shown.details.has(Detail::Acks) {
-            shapes.extend(self.answers());
+            shapes.extend(self.answers(row));
         }
         shapes.extend(self.watermark(sheet));
         if self.role == Role::Leader && cluster.grid.parts.consumers && sheet.shown.details.has(Detail::Commits) {
             shapes.extend(self.cursors(row.partition));
         }
         if cluster.grid.parts.lost {
-            shapes.extend(self.length());
+            shapes.extend(self.length(row));
         }
         shapes.extend(self.fallen(sheet));
         sheet.layer(format!("records-{}", self.id()), shapes);
@@ -282,25 +294,21 @@ impl Cell<'_> {
         // A record can be in a log twice.
         let copy = u16::from(self.replica.broker.0) << 8 | (record.offset % 256) as u16;
         let tile = sheet.tile((record.subject, record.sequence), copy, rect).looking(look);
-        let colour = match sheet.one_colour {
-            _ if tile.is_named() => tile.mark.colour,
-            Some(colour) if !self.is_pale => colour,
-            _ => Colour::NONE,
-        };
-        let mut tile = tile.quiet_if(self.is_pale).numbered(record.offset);
-        tile.mark.colour = colour;
-        tile
+        let is_quiet = tile.is_quiet || self.is_pale;
+        tile.quiet_if(is_quiet).numbered(record.offset)
     }
 
     /// A tick below each record that is acknowledged, and a dot below the others. Only a leader acknowledges.
-    fn answers(&self) -> Vec<Shape> {
+    fn answers(&self, row: &Row) -> Vec<Shape> {
         let has_led =
             self.role.has_crown() || self.role == Role::Deposed || self.replica.parts_at < self.replica.log_end;
         if !has_led || self.face.below() < 16.0 {
             return Vec::new();
         }
         let (mut ticks, mut dots, y) = (PathData::default(), PathData::default(), self.face.slots.bottom() + 8.0);
-        for (place, record) in self.shown.iter().enumerate() {
+        // The new leader has acknowledged the retry of a record that this replica will delete.
+        let is_own = |(_, record): &(usize, &RecordView)| record.offset < self.replica.parts_at || row.lost > 0;
+        for (place, record) in self.shown.iter().enumerate().filter(is_own) {
             let x = self.face.slot(place).centre().x;
             match record.acknowledged {
                 true => ticks.add_lines(&[(x - 4.0, y), (x - 1.0, y + 3.0), (x + 4.0, y - 3.0)]),
@@ -352,8 +360,9 @@ impl Cell<'_> {
         committed.into_iter().chain(position).flatten().collect()
     }
 
-    /// The length of its log, in proportion to the longest copy. The part that the leader does not have is red.
-    fn length(&self) -> Vec<Shape> {
+    /// The length of its log, in proportion to the longest copy. The part that the leader does not have is red
+    /// if acknowledged records are lost.
+    fn length(&self, row: &Row) -> Vec<Shape> {
         let (replica, face) = (self.replica, &self.face);
         let height = (face.below() * 0.18).clamp(2.0, 10.0);
         let track = Rect::new(
@@ -381,11 +390,11 @@ impl Cell<'_> {
                 .faded(if self.is_pale { 0.4 } else { 1.0 })
                 .rect(shared, 2.0),
         ];
-        shapes.extend((diverged > 0).then(|| {
-            Ink::Bad
-                .fill()
-                .rect(Rect::new(shared.right(), track.y, red, height), 2.0)
-        }));
+        let (ink, tail) = (
+            if row.lost > 0 { Ink::Bad } else { Ink::Edge },
+            Rect::new(shared.right(), track.y, red, height),
+        );
+        shapes.extend((diverged > 0).then(|| ink.fill().rect(tail, 2.0)));
         shapes
     }
 

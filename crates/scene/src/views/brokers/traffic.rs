@@ -44,7 +44,6 @@ struct Messages {
     /// Each with its points. Empty unless messages are slow enough to be seen.
     ways: Vec<(Way, Vec<Point>)>,
     hearts: Vec<Heartbeat>,
-    colour: Colour,
     side: f64,
 }
 
@@ -85,10 +84,9 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
                 sheet.stream(&way.courses, 0.0, passed(level).map(|sample| (sample.at_us, sample.id)));
             }
         }
-        let ink = sheet.one_colour.map_or(Ink::Edge, Ink::Key);
         let shapes = vec![
             Ink::Edge.stroke(1.0).dashed().faded(0.6).path(idle),
-            ink.stroke(width).faded(0.55).path(live),
+            Ink::Edge.stroke(width).faded(0.55).path(live),
         ];
         sheet.layer(format!("ways-P{}", row.partition.index), shapes);
         all.extend(ways.into_iter().filter(|_| is_slow).map(|way| {
@@ -107,7 +105,6 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
     sheet.drawing.movement = Some(Rc::new(Messages {
         ways: all,
         hearts,
-        colour: sheet.one_colour.unwrap_or(Colour::NONE),
         side: (0.36 * cluster.grid.gap()).min(0.02 * sheet.size.0).max(7.0),
     }));
 }
@@ -241,21 +238,17 @@ impl Movement for Messages {
                     .map(|share| point_along(points, share)),
             );
         }
-        let colour = self.colour;
         if centres.len() > MOST_TILES {
             return under_way.dots.extend(
                 centres
                     .into_iter()
-                    .map(|centre| Dot::on_band(centre, 0.0, 0, colour, false)),
+                    .map(|centre| Dot::on_band(centre, 0.0, 0, Colour::NONE, false)),
             );
         }
         let tile = |centre| {
             Tile::new(
                 TileId::default(),
-                KeyMark {
-                    colour,
-                    ..KeyMark::blank()
-                },
+                KeyMark::blank(),
                 around(centre, self.side, self.side),
             )
         };

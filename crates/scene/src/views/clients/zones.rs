@@ -5,7 +5,7 @@
 use super::parts::{band, card, heap, highest_load, per_second, purpose, signed_name, text, title, unread};
 use crate::drawing::Sheet;
 use partitura_draw::signs::Rule;
-use partitura_draw::{Colour, Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, signs};
+use partitura_draw::{Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, signs};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_lesson::Symptom;
@@ -213,10 +213,7 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
     let logs = Rect::new(rect.x + 6.0, rect.y + 1.4 * line, rect.w - 12.0, rect.h - 2.7 * line);
     let row = logs.h / replicas.len().clamp(1, MOST_PARTITIONS) as f64;
     let step = (logs.w / TILES as f64).min(row);
-    let mark = KeyMark {
-        colour: Colour::from_rank(1),
-        ..KeyMark::blank()
-    };
+    let mark = KeyMark::blank();
     let mut tiles = Vec::new();
     for (replica, place) in replicas.iter().take(MOST_PARTITIONS).zip(0..) {
         let copies = shown
@@ -251,7 +248,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
         sheet,
         Rect::new(rect.x, rect.y - high - 4.0, rect.w, high),
         unread,
-        Ink::Key(Colour::from_rank(1)),
+        Ink::Edge,
     );
     let behind = sheet.shown.ink_of(Symptom::Lag);
     card(sheet, node, rect, (unread >= BEHIND).then_some(behind));

@@ -31,7 +31,7 @@ pub(super) fn dots(scene: &FlowScene, traffic: &Traffic, now: Micros, dots: &mut
             on_line,
             width,
             sequence,
-            story.colour(subject),
+            story.palette.colour(subject),
             story.is_quiet(subject),
         ));
     };

@@ -112,7 +112,7 @@ pub(super) fn chains(
     let is_alone = keys.len() * classes.len() == 1;
     let mut chains = Vec::new();
     for (subject, key) in keys {
-        let colour = subject.map_or(Colour::NONE, |subject| story.colour(subject));
+        let colour = subject.map_or(Colour::NONE, |subject| story.palette.colour(subject));
         let name = subject.map(|subject| palette.text(subject)).filter(|name| *name != key);
         let all = classes
             .iter()

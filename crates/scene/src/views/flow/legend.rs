@@ -9,7 +9,7 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
     let tile = |look, timer| {
         Tile {
             timer,
-            ..sample_tile("7", look)
+            ..sample_tile("G", look)
         }
         .shapes()
     };
@@ -28,7 +28,8 @@ pub(in crate::views) fn legend() -> Vec<LegendEntry> {
     entries([
         (
             tile(RecordLook::Plain, None),
-            "A record. It shows a part of its key: 7 for cart-7.",
+            "A record. Its colour and its letter are its key, and its number is its offset. Without a key, it has no \
+             letter. The newest record of a partition is on the left.",
         ),
         (
             tile(RecordLook::Read, None),

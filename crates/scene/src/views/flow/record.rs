@@ -2,7 +2,7 @@
 
 use crate::palette::tile_id;
 use partitura_draw::{KeyMark, Point, RecordLook, RecordTitle, Rect, Tile, TileId, Travel, around};
-use partitura_engine::base::{KeyId, NodeId};
+use partitura_engine::base::{KeyId, NodeId, Offset};
 use partitura_run::account::traffic::{RecordId, RouteKey};
 
 /// A band from a source to a lane.
@@ -43,6 +43,8 @@ pub(crate) enum Station {
 pub(super) struct FlowRecord {
     pub(super) id: FlowRecordId,
     pub(super) mark: KeyMark,
+    /// Its offset, while it is in a lane.
+    pub(super) offset: Option<Offset>,
     /// It is not of the story, and steps back.
     pub(super) is_quiet: bool,
     pub(super) look: RecordLook,
@@ -117,8 +119,7 @@ impl PlacedRecord {
                 around(centre, needed.max(width), height)
             }
             None => around(centre, width, height),
-            Some(RecordTitle { rank: None, .. }) => around(centre, width.max(16.0), height.max(20.0)),
-            Some(_) => around(centre, width.max(28.0), height.max(20.0)),
+            Some(_) => around(centre, width.max(16.0), height.max(20.0)),
         };
         Self {
             record: record.clone(),
@@ -142,6 +143,7 @@ impl PlacedRecord {
             }),
             batch: (record.station == Station::Producer).then_some(record.partition),
             merges: self.merges,
+            offset: record.offset.filter(|_| Tile::has_two_lines(self.rect)),
             ..Tile::new(record.id.of_tile(), record.mark.clone(), self.rect)
         }
     }

@@ -47,6 +47,7 @@ pub(crate) enum ColumnContent {
         /// For the tooltip: `match-7: update 12`.
         text: String,
         /// The last word of its value, if the scenario or a person gave it one: `Bern` for `lives in Bern`.
+        /// A bare number is left out, because it looks like an offset.
         value: Option<String>,
         /// Its value is null, so compaction deletes its key.
         is_tombstone: bool,
@@ -206,11 +207,12 @@ pub(crate) fn describe(
     let said = value.map_or_else(|| format!("update {}", record.sequence), str::to_owned);
     ColumnContent::Record {
         id: (record.subject, record.sequence),
-        key: palette.mark(record.subject),
+        key: palette.record_mark((record.subject, record.sequence)),
         text: format!("{}: {said}", palette.text(record.subject)),
         value: value
             .filter(|_| !record.is_tombstone())
             .and_then(|value| value.split_whitespace().next_back())
+            .filter(|word| !word.bytes().all(|byte| byte.is_ascii_digit()))
             .map(|word| shortened(word, 6)),
         is_tombstone: record.is_tombstone(),
     }

@@ -3,7 +3,7 @@
 use crate::drawing::Sheet;
 use partitura_draw::{Rect, Tile};
 use partitura_run::account::requests::Request;
-use partitura_words::capitalised;
+use partitura_words::{capitalised, ordinal};
 
 /// What a request lacks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,7 +48,11 @@ impl Line<'_> {
     pub(super) fn name(&self, sheet: &Sheet) -> String {
         let (subject, sequence) = self.request.id;
         let key = capitalised(sheet.shown.palette.text(subject));
-        if sequence > 1 { format!("{key} {sequence}") } else { key }
+        if sequence > 1 {
+            format!("{key}, {}", ordinal(sequence as usize))
+        } else {
+            key
+        }
     }
 
     /// One of its tiles. A lesson's label stands only at the first write, so that it is there once.

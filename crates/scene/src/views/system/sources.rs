@@ -7,7 +7,7 @@ use crate::real_clients::{and_more, client_name};
 use crate::target::Target;
 use crate::trouble_marks::{TroubleMark, trouble_ink};
 use partitura_draw::signs::striped;
-use partitura_draw::{Colour, Ink, PathData, Point, Rect, around, signs};
+use partitura_draw::{Ink, PathData, Point, Rect, around, signs};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
 use partitura_lesson::Detail;
@@ -108,7 +108,7 @@ fn record_and_gate(card: &mut Card, room: Rect) {
     card.shapes.push(Ink::Text.stroke(5.0).path(wall));
     let is_refused = card.focus.writes().too_large > 0 && card.may_tell();
     let record = around(Point::new(x - 6.0 - side / 2.0, y), side, side);
-    card.shapes.push(Ink::Key(Colour::from_rank(0)).fill().record(record));
+    card.shapes.push(Ink::Edge.fill().record(record));
     let free = record.x - room.x;
     if free >= 16.0 {
         let radius = (0.4 * free).min(0.3 * room.h).min(20.0);

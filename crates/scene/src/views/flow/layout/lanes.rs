@@ -81,7 +81,7 @@ impl FlowScene {
             .max((plain - 10.0).min(24.0))
             .clamp(14.0, if columns.is_narrow { 20.0 } else { 36.0 })
             .round();
-        let tile = ((0.76 * tile_height).round().max(15.0), tile_height);
+        let tile = ((0.82 * tile_height).round().max(15.0), tile_height);
         // The share of a lane that lies behind its reader.
         let behind = match (has_marks, model.expects_lag) {
             (false, true) => 0.22,

@@ -11,6 +11,7 @@ mod heads;
 mod lanes;
 mod links;
 mod marks;
+mod newest_end;
 mod piles;
 mod read;
 mod senders;
@@ -111,6 +112,7 @@ impl FlowScene {
         scene.add_records();
         scene.draw_heads();
         scene.draw_hash();
+        scene.draw_newest_ends();
         if model.lanes.is_empty() {
             motion.forget();
         }

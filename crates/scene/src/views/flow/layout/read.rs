@@ -3,19 +3,21 @@
 use super::{FlowScene, PlacedLane};
 use crate::views::flow::model::FlowLane;
 use partitura_draw::{KeyMark, RecordLook, Rect, Shape, Tile, TileId, draw_tiles, signs};
+use partitura_engine::base::Offset;
 
 impl FlowScene {
     pub(super) fn read_records(&self, lane: &FlowLane, placed: &PlacedLane) -> Vec<Shape> {
         let (rect, position, (width, height)) = (placed.rect, placed.room.1 + 1.0, placed.tile);
         let (first, room) = (position + 5.0, rect.right() - position - 7.0);
-        let count = (room / (0.8 * width + 2.0).max(16.0)).floor().max(1.0);
+        let count = (room / (width + 2.0).max(16.0)).floor().max(1.0);
         let (pitch, y) = (room / count, rect.centre().y - height / 2.0);
         let places = (0..count as u32).map(|place| Rect::new(first + pitch * f64::from(place), y, pitch - 2.0, height));
         // The bars of the records that are not committed, or were skipped, come first.
         let has_skipped_bar = lane.uncommitted.is_some() && lane.skipped > 0;
         let places = places.filter(|place| place.x > self.committed_x(lane, placed) && !has_skipped_bar);
-        let tile = |(place, mark): (Rect, &KeyMark)| {
-            Tile::new(TileId::default(), mark.clone(), place).looking(RecordLook::Read)
+        let tile = |(place, (mark, offset)): (Rect, &(KeyMark, Option<Offset>))| Tile {
+            offset: offset.filter(|_| Tile::has_two_lines(place)),
+            ..Tile::new(TileId::default(), mark.clone(), place).looking(RecordLook::Read)
         };
         let mut shapes = draw_tiles(Vec::from_iter(places.zip(&lane.read).map(tile)).iter());
         if lane.partition.is_some() && lane.uncommitted.is_none() {

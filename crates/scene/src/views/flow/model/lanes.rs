@@ -33,7 +33,9 @@ pub(in crate::views::flow) struct FlowLane {
     /// A sample of the whole pile, for its bar: the number of records in front, the colour, and whether it is quiet.
     pub(in crate::views::flow) stripes: Vec<(u64, Colour, bool)>,
     /// Records that the group has passed, the newest first. They are still in the log.
-    pub(in crate::views::flow) read: Vec<KeyMark>,
+    pub(in crate::views::flow) read: Vec<(KeyMark, Option<Offset>)>,
+    /// The offset of the newest record in its log.
+    pub(in crate::views::flow) newest: Option<Offset>,
     /// That many records at the front were processed before.
     pub(in crate::views::flow) again: u64,
     /// Records on their way into the lane, the oldest first.
@@ -183,6 +185,7 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     let Some(log) = best_log(moment, index) else {
         return lane;
     };
+    lane.newest = (log.start()..log.end()).last();
     if moment.shared.is_some() {
         share(moment, story, log, index, &mut lane);
         return lane;
@@ -248,8 +251,9 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     lane
 }
 
-/// Some records in front of that offset. If they come too fast for the eye, they change about once a second.
-fn read(moment: &Moment, story: &Story, log: &Log, end: Offset) -> Vec<KeyMark> {
+/// Some records in front of that offset. If they come too fast for the eye, they change about once a second. They
+/// then have no offsets, which would suggest a gap in the log.
+fn read(moment: &Moment, story: &Story, log: &Log, end: Offset) -> Vec<(KeyMark, Option<Offset>)> {
     const MOST: u64 = 12;
     let per_s = f64::from(moment.world.rate()) * story.speed / moment.view.partitions.len() as f64;
     let stride = if story.is_slow {
@@ -258,16 +262,17 @@ fn read(moment: &Moment, story: &Story, log: &Log, end: Offset) -> Vec<KeyMark> 
         (per_s.min(1e9) as u64).next_power_of_two()
     };
     let end = (end - end % stride).max(end.min(log.start() + MOST));
-    let records = (end.saturating_sub(MOST)..end)
-        .rev()
-        .filter_map(|offset| record_at(log, offset));
-    records.map(|((subject, _), ..)| story.mark(subject)).collect()
+    let record = |offset| {
+        let mark = story.palette.record_mark(record_at(log, offset)?.0);
+        Some((mark, (stride == 1).then_some(offset)))
+    };
+    (end.saturating_sub(MOST)..end).rev().filter_map(record).collect()
 }
 
 fn waiting_record(moment: &Moment, story: &Story, log: &Log, index: u16, offset: Offset) -> Option<FlowRecord> {
     let (id, key, sent_us) = record_at(log, offset)?;
     let mut record = story.record(id, index, Station::Lane, sent_us);
-    record.key = Some(key);
+    (record.key, record.offset) = (Some(key), Some(offset));
     match moment.traffic.detours.get(id) {
         Some(detour) if detour.place == DetourPlace::Main => {
             (record.came, record.travels) = ((Station::Dead, story.age_ms(detour.since_us)), true);
@@ -310,7 +315,7 @@ fn stripes(story: &Story, log: &Log, front: Offset, end: Offset) -> Vec<(u64, Co
     let offsets = (front - front % stride..end).step_by(stride as usize);
     let stripe = |offset: Offset| {
         let subject = record_at(log, offset).map(|((subject, _), ..)| subject);
-        let colour = subject.map_or(Colour::NONE, |subject| story.colour(subject));
+        let colour = subject.map_or(Colour::NONE, |subject| story.palette.colour(subject));
         (
             offset.saturating_sub(front),
             colour,

@@ -63,6 +63,7 @@ pub(super) fn typed_keys(moment: &Moment) -> Vec<TypedKey> {
         text: key.to_owned(),
         subject: moment.world.dictionary().find_key(key),
         record: FlowRecord {
+            offset: None,
             id: FlowRecordId::Typed(murmur2(key.as_bytes()), partition),
             mark: KeyMark {
                 letters: shortened(key, if moment.request.size.0 < 900.0 { 10 } else { 16 }),
@@ -165,7 +166,7 @@ pub(super) fn sources(
                 None if left_out == 0 => "other keys".to_owned(),
                 None => format!("{left_out} more"),
             },
-            mark: subject.map_or_else(KeyMark::blank, |subject| story.mark(subject)),
+            mark: subject.map_or_else(KeyMark::blank, |subject| story.palette.mark(subject)),
             is_quiet: subject.is_none_or(|subject| story.is_quiet(subject)),
             bands: own.clone().map(band).collect(),
         }

@@ -1,10 +1,10 @@
-//! The keys and the records that the picture is about. They have colours and names, and the others step back.
+//! The keys and the records that the picture is about. They have names, and the others step back.
 
 use super::Moment;
 
 use crate::palette::Palette;
 use crate::views::flow::record::{FlowRecord, FlowRecordId, Station};
-use partitura_draw::{Colour, KeyMark, RecordLook, RecordTitle};
+use partitura_draw::{RecordLook, RecordTitle};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_lesson::Detail;
 use partitura_run::RecordName;
@@ -21,8 +21,6 @@ pub(in crate::views::flow) struct Story {
     pub(in crate::views::flow) palette: Rc<Palette>,
     /// The keys that stand out. If there are none, all keys are equal.
     pub(in crate::views::flow) keys: Vec<KeyId>,
-    /// Whether the other keys lose their colours.
-    is_grey: bool,
     /// Whether records are marked if they are read after a later one.
     pub(super) shows_order: bool,
     /// In the order of sending.
@@ -87,7 +85,10 @@ impl Story {
                 None => titles.push((id, own)),
             }
         }
-        if of_step.is_empty() || used_us.is_some() {
+        if request.playback.has_sent_own_key() {
+            let own = request.playback.own_record();
+            titles = Vec::from_iter(own.and_then(|own| Some((own.id, title(text(own.id)?, false)))));
+        } else if of_step.is_empty() || used_us.is_some() {
             let since_us = used_us
                 .or(step.map(|step| step.at_us))
                 .unwrap_or(moment.now.saturating_sub(20_000_000));
@@ -131,7 +132,6 @@ impl Story {
         Self {
             palette: palette.clone(),
             keys,
-            is_grey: moment.is_lesson() && !has_keys,
             shows_order: moment.draws(Detail::Order),
             named,
             titles,
@@ -142,23 +142,7 @@ impl Story {
     }
 
     pub(in crate::views::flow) fn is_quiet(&self, subject: KeyId) -> bool {
-        (self.is_grey || !self.keys.is_empty()) && !self.keys.contains(&subject)
-    }
-
-    pub(in crate::views::flow) fn colour(&self, subject: KeyId) -> Colour {
-        match self.palette.colour(subject) {
-            _ if self.is_grey && self.is_quiet(subject) => Colour::NONE,
-            // The other keys do not use their colours now.
-            Colour::NONE if self.is_grey => Colour::for_key(self.palette.story().len()),
-            colour => colour,
-        }
-    }
-
-    pub(in crate::views::flow) fn mark(&self, subject: KeyId) -> KeyMark {
-        KeyMark {
-            letters: self.palette.label(subject).to_owned(),
-            colour: self.colour(subject),
-        }
+        !self.keys.is_empty() && !self.keys.contains(&subject)
     }
 
     pub(in crate::views::flow) fn name(&self, (subject, sequence): RecordId) -> RecordName {
@@ -176,7 +160,8 @@ impl Story {
         let title = self.titles.iter().find(|(other, _)| *other == id);
         FlowRecord {
             id: FlowRecordId::Record(id),
-            mark: self.mark(id.0),
+            mark: self.palette.record_mark(id),
+            offset: None,
             is_quiet: title.is_none() && self.is_quiet(id.0),
             look: RecordLook::Plain,
             travels: self.is_slow || title.is_some(),

@@ -126,7 +126,7 @@ fn sum(moment: &Moment, story: &Story, subject: KeyId) -> FlowSum {
     let counts = moment.view.consumers.iter().filter_map(|consumer| count(consumer.node));
     FlowSum {
         name: name.to_owned(),
-        mark: story.mark(subject),
+        mark: story.palette.mark(subject),
         counts: counts.collect(),
         total: moment.world.reads().total_about(subject).0,
         sent: (!moment.request.playback.is_asking()).then(|| moment.world.writes().about(subject).sent),

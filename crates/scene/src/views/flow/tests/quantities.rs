@@ -223,5 +223,6 @@ fn a_record_that_is_read_stays_in_its_lane_until_it_is_deleted() {
         });
         String::from_iter(letters.map(|(letter, _)| letter))
     };
-    assert_eq!([4, 14, 16].map(&mut read_at), ["", "DA", "D"]);
+    // The letters of the keys come first, and then the offsets.
+    assert_eq!([4, 14, 16].map(&mut read_at), ["", "DA10", "D1"]);
 }

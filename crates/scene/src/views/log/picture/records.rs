@@ -36,6 +36,7 @@ pub(super) fn tile(sheet: &Sheet, log: &PlacedLog, place: usize, rect: Rect) -> 
         .looking(look);
     let tile = if copy.is_down { tile.quiet_if(true) } else { tile };
     Some(match value {
+        Some(value) if key.letters.is_empty() => tile.reading(value),
         Some(value) => tile.reading(&format!("{}: {value}", key.letters)),
         None => tile,
     })

@@ -4,6 +4,7 @@ use super::places::PlacedLog;
 use crate::drawing::Sheet;
 use crate::target::Target;
 use partitura_draw::{Ink, PathData, Rect, Shape, signs, words_at};
+use partitura_lesson::Detail;
 
 /// The wall in front of an open transaction, with a shadow on all that lies behind it.
 pub(super) fn last_stable(behind: Rect) -> [Shape; 2] {
@@ -24,6 +25,8 @@ pub(super) fn draw(sheet: &mut Sheet, log: &PlacedLog) {
     );
     shapes.extend(committed.map(|border| signs::watermark(log.border(border), (row.y, row.bottom()), true)));
     let named = stable.map(|border| (border, "last stable offset", Ink::Warn));
+    // A lesson that has not explained the high watermark shows only its line.
+    let committed = committed.filter(|_| sheet.shown.details.has(Detail::Watermark));
     if let Some((border, name, ink)) = named
         .or(committed.map(|border| (border, "high watermark", Ink::Ok)))
         .filter(|_| log.foot.h > 0.0)

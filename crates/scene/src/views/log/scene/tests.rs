@@ -142,7 +142,7 @@ fn an_opened_follower_is_shown_with_its_files() {
 fn the_two_isolation_levels_get_different_records() {
     let scene = at(&mut run("topic-to-topic", &[]), 22_000, None);
     let copy = &scene.topics[1].copies[0];
-    assert_eq!(drawn(copy), "[active: 1✓2✕2✓]");
+    assert_eq!(drawn(copy), "[active: A✓B✕B✓]");
     let brackets: Vec<_> = copy
         .brackets
         .iter()

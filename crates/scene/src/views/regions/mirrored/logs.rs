@@ -133,7 +133,7 @@ fn new_tile(sheet: &Sheet, origin: Region, id: RecordId, is_copy: bool, rect: Re
     match origin {
         Region::East => sheet.tile(id, copy, rect),
         Region::West => {
-            Tile::new(tile_id(id, copy), sheet.shown.palette.mark(id.0), rect).quiet_if(sheet.is_quiet(id.0))
+            Tile::new(tile_id(id, copy), sheet.shown.palette.record_mark(id), rect).quiet_if(sheet.is_quiet(id.0))
         }
     }
 }

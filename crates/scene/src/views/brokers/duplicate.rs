@@ -1,0 +1,45 @@
+//! A retried record that the leader has already. It travels to its twin in the log, and is dropped below it.
+
+use super::Cluster;
+use crate::drawing::Sheet;
+use partitura_draw::{Ink, PathData, Point, RecordLook, Rect};
+use partitura_engine::observe::RecordView;
+
+/// How long the duplicate is shown, and how long it takes to reach its twin, in microseconds of wall time.
+const SHOWN_US: f64 = 4_000_000.0;
+const TRAVEL_US: f64 = 1_100_000.0;
+/// Tells its tile from those of the replicas.
+const COPY: u16 = u16::MAX;
+
+/// Draws the duplicate of a leader's record, if that has just been dropped. `twin` is the place of the record, and
+/// `room` the height that is free below it.
+pub(super) fn draw(
+    sheet: &mut Sheet,
+    cluster: &Cluster,
+    (partition, record): (u16, &RecordView),
+    twin: Rect,
+    room: f64,
+) {
+    let Some(dropped) = sheet.run.account().dropped_duplicate else {
+        return;
+    };
+    let age_us = sheet.now.saturating_sub(dropped.at_us) as f64 / sheet.speed;
+    let (gap, height) = (0.22 * twin.h + 6.0, twin.h.min(0.62 * room));
+    if (dropped.partition, dropped.offset) != (partition, record.offset) || age_us > SHOWN_US || height < 16.0 {
+        return;
+    }
+    let place = Rect::new(twin.x, twin.bottom() + gap, twin.w, height);
+    let origin = Point::new(cluster.grid.producers.centre().x, place.centre().y);
+    let tile = sheet.tile((record.subject, record.sequence), COPY, place);
+    let tile = tile.without_name().along([origin]);
+    if age_us < TRAVEL_US {
+        return sheet.record(tile);
+    }
+    sheet.record(tile.looking(RecordLook::Void));
+    let (mut equals, x, y) = (PathData::default(), twin.centre().x, twin.bottom() + gap / 2.0);
+    for dy in [-2.0, 2.0] {
+        equals.add_lines(&[(x - 6.0, y + dy), (x + 6.0, y + dy)]);
+    }
+    sheet.layer("duplicate", vec![Ink::Text.stroke(1.8).path(equals)]);
+    sheet.say(format!("The leader drops a duplicate of offset {}.", record.offset));
+}
