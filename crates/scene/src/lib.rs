@@ -11,6 +11,7 @@ pub mod destination;
 pub mod details;
 pub mod drains;
 pub mod drawing;
+mod failover;
 pub mod lesson;
 pub mod marks;
 pub mod menu;

@@ -1,6 +1,7 @@
 //! One run at one moment, as all views and panels start from it.
 
 use crate::details::ShownDetails;
+use crate::failover::hold_back_new_leaders;
 use crate::marks::{Pointed, after_a_change, before_the_answer, pointed};
 use crate::palette::Palette;
 use crate::process::ProcessStatus;
@@ -56,6 +57,7 @@ impl ShownRun {
         let mut view = world.view();
         let intended = playback.intended();
         let troubles = Troubles::from_view(run, world, &view).with_intended(intended);
+        hold_back_new_leaders(&mut view, run, playback.beat_us());
         let selection = playback.run().selection();
         show_group(&mut view, selection.group.as_deref().unwrap_or_default());
         let step = playback.step().filter(|_| may_point && !playback.is_off_the_story());

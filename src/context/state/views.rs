@@ -39,12 +39,12 @@ impl PageState {
         (layout.view, self.is_touched) = (view, true);
     }
 
-    /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room. In *Flow* a
-    /// lesson is about one topic at a time, which its heading names.
+    /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room. In *Flow*
+    /// and *Brokers*, a step is about one topic, and the troubles of another one would be no part of its story.
     pub fn has_topic_bar(&self) -> bool {
         match self.layout.view.main_view() {
             ViewId::System => !self.playback.is_lesson() && !self.is_challenge(),
-            ViewId::Flow => !self.playback.is_lesson(),
+            ViewId::Flow | ViewId::Brokers => !self.playback.is_lesson(),
             _ => true,
         }
     }
