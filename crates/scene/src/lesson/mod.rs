@@ -5,3 +5,6 @@
 pub mod live;
 pub mod order;
 pub mod still;
+
+#[cfg(test)]
+mod tests;

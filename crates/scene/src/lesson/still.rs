@@ -31,22 +31,34 @@ impl StepPictures {
 
     /// Plays the clip of that step, from 0, as the page does for a reader who makes no guess.
     pub fn play(&mut self, step: usize) {
-        self.execute(Intent::GoToStep(step));
+        self.watch(step, |_| {});
+    }
+
+    /// Like [`Self::play`], but calls `on_frame` ten times for each second that the clip takes on the screen.
+    pub fn watch(&mut self, step: usize, mut on_frame: impl FnMut(&Self)) {
+        self.playback.execute(Intent::GoToStep(step));
         if self.playback.is_asking() {
-            self.execute(Intent::Answer(Given::Pass));
+            self.play_frames(&mut |_| {});
+            self.playback.execute(Intent::Answer(Given::Pass));
         }
+        self.play_frames(&mut on_frame);
     }
 
     /// Carries out an intent, and plays until the picture stands still.
     pub fn execute(&mut self, intent: Intent) {
-        /// Any length will do, because the clip ends at the same moment.
+        self.playback.execute(intent);
+        self.play_frames(&mut |_| {});
+    }
+
+    fn play_frames(&mut self, on_frame: &mut dyn FnMut(&Self)) {
         const FRAME_US: u64 = 100_000;
-        let playback = &mut self.playback;
         let mut wall_us = 0;
-        playback.execute(intent);
-        while playback.is_playing() || playback.seek().is_some() {
+        while self.playback.is_playing() || self.playback.seek().is_some() {
             wall_us += FRAME_US;
-            playback.frame(wall_us, || true);
+            self.playback.frame(wall_us, || true);
+            if self.playback.seek().is_none() {
+                on_frame(self);
+            }
         }
     }
 
