@@ -234,6 +234,8 @@ impl Troubles {
             TroubleKind::RecordsLost => "Acknowledged records are lost".to_owned(),
             TroubleKind::SendsFail => "Records could not be sent".to_owned(),
             TroubleKind::SlowWrites => "Writes are slow".to_owned(),
+            // In the line of a lesson, `crashed` would read like an event of the open step.
+            TroubleKind::BrokerDown => self.summed_up(trouble).replace(" crashed", " is down"),
             // The other sentences have their details behind a colon.
             _ => self
                 .summed_up(trouble)
