@@ -141,10 +141,10 @@ extern "C" {
     pub fn has_articles() -> bool;
     #[wasm_bindgen(js_namespace = partitura)]
     fn start(path: &str) -> Promise;
-    #[wasm_bindgen(js_namespace = partitura, js_name = showPanic)]
+    #[wasm_bindgen(js_namespace = ["partitura", "panic"], js_name = show)]
     fn show_panic(message: &str);
     /// Says where a reload continues after a panic. An empty fragment keeps the address. `label` is the button's text.
-    #[wasm_bindgen(js_namespace = partitura, js_name = setRecovery)]
+    #[wasm_bindgen(js_namespace = ["partitura", "panic"], js_name = setRecovery)]
     pub fn set_recovery(fragment: &str, label: &str);
 }
 

@@ -47,6 +47,11 @@ function once(path, load) {
   return loads.get(path);
 }
 
+/** Each program needs this before it starts. */
+async function loadPanicDialog() {
+  partitura.panic = await import(anew(locate("panic/dialog.js")));
+}
+
 /** The files that *Your cluster* is asked to read. The start page can ask before the app is there. */
 let clusterRequest;
 
@@ -55,43 +60,9 @@ function askForCluster(files) {
   dispatchEvent(new Event("your-cluster"));
 }
 
-/** Where a reload continues after a panic: the fragment of a run, and the text of the button (`src/app/recovery.rs`). */
-let recovery;
-
-/** The app cannot run after a panic, so this script shows the message and the two ways on. */
-function showPanic(message) {
-  console.error(message);
-  // The frames and timers that follow fail, too.
-  if (document.querySelector(".panic")) return;
-  const dialog = document.getElementById("panic").content.firstElementChild.cloneNode(true);
-  const [reload, leave] = dialog.querySelectorAll("button");
-  const { fragment, label } = recovery ?? {};
-  dialog.querySelector("pre").textContent = message;
-  if (fragment) reload.textContent = label;
-  reload.onclick = () => {
-    if (fragment) history.replaceState(null, "", fragment);
-    location.reload();
-  };
-  leave.onclick = () => {
-    if (fragment) keep("partitura.open", `${fragment} your last run`);
-    location.assign(home);
-  };
-  // The keys of the app would panic again. A teacher has only the remote control, so its key reloads.
-  const onKey = (event) => {
-    event.stopPropagation();
-    if (event.key === "Escape") event.preventDefault();
-    if (event.key === "PageDown") reload.click();
-  };
-  addEventListener("keydown", onKey, { capture: true });
-  document.body.append(dialog);
-  dialog.showModal();
-}
-
 /** Loads what only some visitors need. Each function returns a promise, whose error has a sentence for the visitor. */
 const partitura = {
   locate,
-  showPanic,
-  setRecovery: (fragment, label) => (recovery = { fragment, label }),
   home: () => home,
   hasArticles: () => Boolean(release) && !window.packedFiles,
   /** The text of `FOLDER/NAME`. */
@@ -105,7 +76,7 @@ const partitura = {
   /** Starts the program `FOLDER/NAME`, which Trunk has built. */
   start: (path) =>
     once(`${path}_bg.wasm`, async (href) => {
-      const [program, wasm] = await Promise.all([import(anew(locate(`${path}.js`))), fetch(href)]);
+      const [program, wasm] = await Promise.all([import(anew(locate(`${path}.js`))), fetch(href), loadPanicDialog()]);
       await program.default({ module_or_path: wasm });
     }),
   hasClusterRequest: () => Boolean(clusterRequest),
@@ -157,14 +128,6 @@ function kept(name) {
   }
 }
 
-function keep(name, value) {
-  try {
-    localStorage.setItem(name, value);
-  } catch {
-    // A browser that keeps nothing is no error.
-  }
-}
-
 function markProgress() {
   const done = kept("partitura.done").split(" ");
   for (const link of document.querySelectorAll("[data-lesson]")) {
@@ -189,7 +152,7 @@ async function start() {
       "This browser has no WebAssembly, or it is switched off. Partitura runs Kafka inside the page and cannot do without it.",
     );
   }
-  const [app, wasm] = await arrived([import(address("app-glue")), fetch(address("app-wasm"))]);
+  const [app, wasm] = await arrived([import(address("app-glue")), fetch(address("app-wasm")), loadPanicDialog()]);
   // The app's own download reports a failure.
   showProgress(wasm.clone().body.getReader()).catch(() => {});
   await app.default({ module_or_path: wasm });
@@ -294,8 +257,6 @@ icon.setAttribute("href", icon.href);
 addEventListener("lesson-missing", () =>
   explain(new Error("The lesson did not arrive. Check the connection, then try again.")),
 );
-// A trap without a panic, as when the memory is full.
-addEventListener("error", ({ error }) => error?.name === "RuntimeError" && showPanic(String(error)));
 addEventListener("popstate", () => (document.getElementById("loading") ? showPlace() : markProgress()));
 document.getElementById("your-cluster")?.addEventListener("click", () => askForCluster([]));
 // A file that is no scenario is about a person's cluster. Other dialogs, the console and the view Keys take their own.

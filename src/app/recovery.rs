@@ -1,4 +1,4 @@
-//! Tells `static/boot.js` where a reload continues after a panic. The app cannot say that once it has panicked.
+//! Tells `static/panic/dialog.js` where a reload continues. The app cannot say that once it has panicked.
 
 use crate::browser::set_recovery;
 use crate::context::{Pace, PageState, use_run};

@@ -56,6 +56,7 @@ async function expectAllFiles(tab) {
   for (const [folder, source] of [
     ["scenarios", "scenarios"],
     ["export", "static/export"],
+    ["panic", "static/panic"],
   ]) {
     const names = (await readdir(project(source), { recursive: true })).filter((name) => /\.(toml|js)$/.test(name));
     const paths = names.map((name) => `${folder}/${name}`);
