@@ -4,7 +4,7 @@ use super::PageState;
 use crate::context::RunContext;
 use partitura_engine::base::BrokerId;
 use partitura_keys::KeyEncoding;
-use partitura_lesson::ViewId;
+use partitura_lesson::{Detail, ViewId};
 use partitura_run::intent::Intent;
 use partitura_scene::destination::Destination;
 use partitura_scene::target::Target;
@@ -39,12 +39,13 @@ impl PageState {
         (layout.view, self.is_touched) = (view, true);
     }
 
-    /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room. In *Flow*
-    /// and *Brokers*, a step is about one topic, and the troubles of another one would be no part of its story.
+    /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room. In *Flow* a
+    /// lesson is about one topic at a time, which its heading names. A close-up in *Brokers* is about one partition.
     pub fn has_topic_bar(&self) -> bool {
         match self.layout.view.main_view() {
             ViewId::System => !self.playback.is_lesson() && !self.is_challenge(),
-            ViewId::Flow | ViewId::Brokers => !self.playback.is_lesson(),
+            ViewId::Flow => !self.playback.is_lesson(),
+            ViewId::Brokers => !self.playback.details().is_some_and(|step| step.has(Detail::CloseUp)),
             _ => true,
         }
     }
