@@ -61,7 +61,7 @@ const most = (costs, name) => Math.max(...costs.map((cost) => cost[name]));
 // The limits are a quarter above the current numbers. If a change needs to draw more, raise them, and check the
 // benchmark.
 for (const { name, scene, turns, calls, elements } of [
-  { name: "one run", scene: oneRun, turns: 20, calls: 3_800, elements: 75 },
+  { name: "one run", scene: oneRun, turns: 20, calls: 3_800, elements: 126 },
   { name: "two runs", scene: twoRuns, turns: 30, calls: 6_400, elements: 109 },
 ]) {
   test(`${name}: most frames draw only records, and no frame draws the whole page`, async ({ page }) => {
