@@ -4,7 +4,7 @@
 import { arrive, expect, id, open, playUntil, test, value, visit } from "./support.mjs";
 
 test("after a crash, records are processed again or lost, depending on the commit", async ({ page }) => {
-  await open(page, "./#v1;scenario=before-or-after;step=3");
+  await open(page, "./#v1;scenario=before-or-after;step=2");
   await id(page, "panel-tab-3").click();
   await playUntil(page, async (expect) => expect(await value(id(page, "ledger-redelivered"))).toBeGreaterThan(0));
   expect(await value(id(page, "ledger-lost_by_group"))).toBe(0);

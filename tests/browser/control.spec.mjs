@@ -93,7 +93,8 @@ test("a typed key is in the link, and Enter sends a record with it", async ({ pa
   await id(page, "control-key").fill("pasta 1");
   await expect(id(page, "step-title")).toBeVisible();
   await id(page, "control-key").press("Enter");
-  await playUntil(page, (expect) => expect(id(page, "control-live")).toContainText(/You sent a record.*went to P\d/));
+  await playUntil(page, (expect) => expect(id(page, "caption")).toContainText(/pasta 1 goes to P\d/));
+  await expect(id(page, "control-live")).toContainText("You sent a record");
   await id(page, "play").click();
   await expect(page).toHaveURL(/=carts\/send:pasta%201:/);
 });

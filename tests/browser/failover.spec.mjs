@@ -35,11 +35,18 @@ test("the wait is played: the ring runs down, the buffer fills, and the crown mo
   const withThree = (await layer(page, "isr-P0").boundingBox()).width;
 
   await playUntil(page, (expect) => expect(id(page, "broker-B3")).toHaveAccessibleName(/fenced/));
-  await frames(page, 8);
+  await frames(page, 4);
   await expect(id(page, "fast-forward")).toHaveCount(0);
-  expect(await isAbove(layer(page, "crown-P0").locator("path").last(), id(page, "cell-P0-B1"))).toBe(true);
+  // The three beats: the ISR shrinks, the crown moves, and writes resume.
+  const crown = layer(page, "crown-P0").locator("path").last();
+  await expect(id(page, "caption")).toContainText("Broker 3 leaves the ISR");
   expect((await layer(page, "isr-P0").boundingBox()).width).toBeLessThan(withThree * 0.75);
+  expect(await isAbove(crown, id(page, "cell-P0-B3"))).toBe(true);
+  await frames(page, 12);
+  await expect(id(page, "caption")).toContainText("Broker 1 becomes the leader");
+  expect(await isAbove(crown, id(page, "cell-P0-B1"))).toBe(true);
   await expect(layer(page, "labels").locator("rect[fill=none]")).toHaveCount(2);
+  await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Writes resume"));
   await expectAccessibleInBothThemes(page);
 });
 

@@ -1,6 +1,7 @@
 // The free mode: how it opens, its brokers, a design that falls behind, and the export to a real Kafka.
 
 import { readFile } from "node:fs/promises";
+import { choose as chooseOnCard, openCard } from "./board.mjs";
 import {
   arrive,
   expect,
@@ -130,6 +131,33 @@ for (const viewport of [{ width: 1280, height: 720 }, phone]) {
     await expect(id(page, "pair")).toHaveCount(0);
   });
 }
+
+test("the crash says that it has set acks=1, and offers itself again with acks=all", async ({ page }) => {
+  await visit(page, FREE);
+  await page.getByRole("button", { name: "Crash a leader at the worst moment" }).click();
+  await frames(page, 50);
+  await expect(id(page, "tried")).toContainText("Changed: acks=1");
+  await expect(id(page, "caption")).toContainText(/With acks=1, \d+ acknowledged records are lost/);
+  await id(page, "crash-again").click();
+  await frames(page, 50);
+  await expect(id(page, "tried")).toHaveText("Changed: acks=all.");
+  await expect(id(page, "caption")).toContainText("No acknowledged record is lost");
+});
+
+test("consumers and partitions join the running system, and another change says that it restarts", async ({ page }) => {
+  await visit(page, "./#v1;scenario=empty-cluster;rate=20;at=10.000;room=system");
+  await openCard(page, "app");
+  await id(page, "more-consumers").click();
+  await expect(page).toHaveURL(/;@10\.000=consumers:4$/);
+  await chooseOnCard(page, "failure.policy", "retry topics, then the DLQ");
+  await expect(page.getByText(/^Replayed from 00:00 with/)).toBeVisible();
+
+  await openCard(page, "events");
+  await id(page, "more-partitions").click();
+  await playUntil(page, (expect) => expect(id(page, "ahead")).toContainText("The producers refresh their metadata"));
+  await id(page, "go-there").click();
+  await playUntil(page, (expect) => expect(id(page, "ahead")).toHaveCount(0));
+});
 
 test("the first Tab offers a way past the header", async ({ page }) => {
   await visit(page, FREE);

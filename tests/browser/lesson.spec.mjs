@@ -40,7 +40,7 @@ for (const [width, height] of sizes) {
 
       await playUntil(page, (expect) => expect(id(page, "figure")).toHaveText(/Records acknowledged\s*0$/));
       await playUntil(page, (expect) => expect(id(page, "fast-forward")).toBeVisible());
-      await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 now leads P0"));
+      await playUntil(page, (expect) => expect(id(page, "caption")).toContainText("Broker 1 becomes the leader"));
       await playUntil(page, (expect) => expect(id(page, "verdict")).toContainText("You said “At once”"));
       await expect(id(page, "step-title")).toHaveText("A new leader after nine seconds");
       await expect(id(page, "verdict")).toContainText("After about 9 seconds");
@@ -50,7 +50,7 @@ for (const [width, height] of sizes) {
 
       await id(page, "watch-again").click();
       await frames(page, 4);
-      await expect(id(page, "caption")).toContainText("wait for broker 3");
+      await expect(id(page, "caption")).toContainText("Writes wait");
     });
 
     test("a lesson shows settings, seed and events only on request", async ({ page }) => {
@@ -218,4 +218,18 @@ test.describe("on a phone", () => {
     await expect(id(page, "brokers")).toBeInViewport({ ratio: 0.9 });
     await expect(id(page, "caption")).toBeInViewport();
   });
+});
+
+test("the last picture stays while the run is on its way to a step", async ({ page }) => {
+  await visit(page, "./#v1;scenario=celebrity-ad;step=1");
+  const picture = page.locator(".drawing-picture");
+  const before = await picture.innerHTML();
+  await page
+    .getByRole("button", { name: /^Step 5/ })
+    .last()
+    .click();
+  await expect(page.locator(".seeking")).toBeVisible();
+  expect(await picture.innerHTML()).toBe(before);
+  await arrive(page);
+  expect(await picture.innerHTML()).not.toBe(before);
 });

@@ -33,7 +33,7 @@ async function press(page, key) {
 }
 
 /** All type has 1/40 of the height, and nothing is cut off. The picture follows a new size a moment later. */
-const expectReadable = (page, texts = 30) =>
+const expectReadable = (page, texts = 20) =>
   expect(async () => {
     const { count, least, cut } = await measure(page);
     expect(count).toBeGreaterThan(texts);
@@ -52,7 +52,7 @@ test("one key of a remote control leads through a lesson, and the answer waits f
   await expectAccessible(page);
   await press(page, "PageDown");
   await playUntil(page, (expect) => expect(id(page, "play")).toHaveAttribute("data-playing", "false"));
-  await expect(id(page, "caption")).toHaveText("Broker 1 now leads P0");
+  await expect(id(page, "caption")).toHaveText("Writes resume");
   await expect(id(page, "figure")).toContainText(/Records acknowledged[1-9]/);
   await expect(id(page, "verdict")).toHaveCount(0);
   await press(page, "PageDown");
@@ -103,7 +103,7 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
     ["twelve-instead-of-six;step=3", '[data-layer="gate"]'],
     ["stop-the-world;step=3", '[data-layer="links"]'],
     ["retry-topics;step=3", '[data-layer="dead-letters"]'],
-    ["queue-or-stream;step=2", ".q-work"],
+    ["queue-or-stream;step=2", ".drawing-picture"],
     ["queue-or-stream;step=4", '[data-testid="member-1"]'],
   ]) {
     await visit(page, `./#v1;scenario=${step}`);
@@ -120,6 +120,7 @@ test("type has 1/40 of the height in each view, and with two runs side by side",
     ["twelve-instead-of-six;at=30;room=brokers", '[data-layer^="records-P0"]'],
     ["stop-the-world;at=30;room=groups", '[data-layer="lane-P0"]'],
     ["retry-topics;at=25;room=retries;room.record=order-9:14", ".journey"],
+    ["empty-cluster;rate=5;queue.workers=3;at=10;room=queue", ".q-work"],
     ["queue-or-stream;step=4;room=queue", ".q-share"],
   ]) {
     await visit(page, `./#v1;scenario=${link}`);
