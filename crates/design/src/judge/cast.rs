@@ -2,18 +2,23 @@
 
 use super::Design;
 use super::deliveries::Deliveries;
-use partitura_engine::base::NodeId;
+use partitura_engine::apps::application::CallName;
+use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::setup::{Scope, Setting};
 use partitura_engine::sim::{Command, World};
 use partitura_lesson::challenge::{BROKEN_KEY, TroubleAction, TroubleRole, TroubleStep};
 
+/// A longer stall would keep the candidate waiting. Such rare commits get an objection anyway.
+const MAX_STALL_US: Micros = 120_000_000;
+/// How far the search for the next record looks ahead at a time, and at most.
+const LOOK_AHEAD_US: Micros = 250_000;
+const MAX_LOOK_AHEAD_US: Micros = 30_000_000;
+
 /// The nodes of the roles. They are chosen once, when the trouble begins.
 pub(super) struct Cast {
     /// The leader first.
     brokers: Vec<NodeId>,
-    /// The partition of the source that gets a broken record. Its key could lead to one without other records.
-    partition: Option<u16>,
     /// By group.
     consumers: Vec<Option<NodeId>>,
 }
@@ -25,7 +30,6 @@ impl Cast {
             brokers: busiest_partition(world, design.weakest_topic())
                 .map(brokers_of)
                 .unwrap_or_default(),
-            partition: busiest_partition(world, design.source()).map(|row| row.index),
             consumers: groups.map(|group| busiest_consumer(world, deliveries, group)).collect(),
         }
     }
@@ -53,27 +57,13 @@ impl Cast {
                     Scope::Run => vec![command],
                 })
             }
-            TroubleAction::BrokenRecord if !setup.systems.service_topic.is_empty() => {
-                let (source, partition) = (design.source(), self.partition.unwrap_or(0));
-                let next = world
-                    .on_topic(source)
-                    .leader_of(partition)
-                    .map_or(0, |leader| leader.log().end());
+            TroubleAction::BrokenRecord => {
+                let source = design.source();
+                let (partition, next) = next_record(world, source);
                 // The key matches no record. It tells the judge that this run has a broken one.
                 let poison = Setting::POISON.command(&format!("key:{BROKEN_KEY},offset:{partition}:{next}"))?;
                 let readers = (0..setup.groups.len()).filter(|group| setup.topics_of(*group).contains(&source));
                 Ok(readers.map(|group| setup.addressed(poison.clone(), group)).collect())
-            }
-            TroubleAction::BrokenRecord => {
-                let poison = Setting::POISON.command(&format!("key:{BROKEN_KEY}"))?;
-                let send = Command::Send {
-                    key: Some(BROKEN_KEY.to_owned()),
-                    value: "?".to_owned(),
-                    partition: self.partition,
-                };
-                // A group that is not meant must not take the record for one of the workload.
-                let poisoned = (0..setup.groups.len()).map(|group| setup.addressed(poison.clone(), group));
-                Ok(poisoned.chain([setup.addressed(send, design.source())]).collect())
             }
             TroubleAction::Do(action) => {
                 let consumers: Vec<Option<NodeId>> = match TroubleRole::Consumer.is_in(action) {
@@ -88,10 +78,62 @@ impl Cast {
                         TroubleRole::Consumer => consumer.into_iter().collect(),
                     })
                 });
-                commands.filter_map(Result::transpose).collect()
+                let commands = commands.filter_map(Result::transpose);
+                commands.map(|command| Ok(inside_commit(command?, world))).collect()
             }
         }
     }
+
+    /// How much longer the consumers of a step have to hang, so that each of their timers commits meanwhile. Only with
+    /// workers does a consumer poll, and so commit, while its records hang.
+    pub(super) fn longer_stall_us(step: &TroubleStep, design: &Design) -> Micros {
+        if !matches!(&step.action, TroubleAction::Do(action) if action.starts_with("stall:")) {
+            return 0;
+        }
+        let writer = (step.database).map(|place| design.writer_of(&design.challenge.databases[place]));
+        let groups = design.setup.groups.iter().enumerate();
+        let timers = groups
+            .filter(|(index, _)| writer.is_none_or(|writer| writer == Some(*index)))
+            .filter(|(_, group)| group.application.workers > 1 && group.consumer.auto_commit)
+            .map(|(_, group)| group.consumer.auto_commit_interval_us);
+        timers.max().unwrap_or(0).min(MAX_STALL_US)
+    }
+}
+
+/// An application that writes a topic has two worst moments. After a record, it holds the most results back. Inside its
+/// commit, it has written them all, and will repeat them. So every other seed moves the crash into the commit.
+fn inside_commit(command: Command, world: &World) -> Command {
+    let has_output = |consumer| {
+        let group = world.application_of(NodeId::Consumer(consumer));
+        group.is_some_and(|group| world.setup().groups[group].application.has_output())
+    };
+    match command {
+        Command::CrashAfter {
+            consumer,
+            call: CallName::Process,
+        } if has_output(consumer) && world.setup().seed.is_multiple_of(2) => Command::CrashAfter {
+            consumer,
+            call: CallName::Send,
+        },
+        command => command,
+    }
+}
+
+/// The partition and the offset of a record that is about to come, with the most records behind it. The past does not
+/// tell that: a producer of records without a key may just have left its partition. So a copy of the run looks ahead.
+fn next_record(world: &World, topic: usize) -> (u16, Offset) {
+    let ends = |world: &World| {
+        let topic = world.on_topic(topic);
+        let end = |index| topic.leader_of(index).map_or(0, |leader| leader.log().end());
+        Vec::from_iter((0..topic.partition_count()).map(end))
+    };
+    let (now, mut ahead) = (ends(world), world.clone());
+    while ends(&ahead) == now && ahead.now() < world.now() + MAX_LOOK_AHEAD_US {
+        ahead.run_until(ahead.now() + LOOK_AHEAD_US);
+    }
+    let partitions = (0..).zip(now).zip(ends(&ahead));
+    let busiest = partitions.max_by_key(|((_, end), later)| later.saturating_sub(*end));
+    busiest.map_or((0, 0), |(next, _)| next)
 }
 
 /// The partition of a topic with the most records.

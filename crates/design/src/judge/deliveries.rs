@@ -5,7 +5,6 @@ use partitura_engine::base::{BrokerId, EventId, KeyId, Micros, NodeId, Offset, P
 use partitura_engine::log::{FailureWhy, LogEntry, Timestamp};
 use partitura_engine::sim::World;
 use partitura_engine::trace::{Event, Fact};
-use partitura_lesson::challenge::BROKEN_KEY;
 
 /// A record of the source.
 #[derive(Debug, Clone, Copy)]
@@ -74,15 +73,12 @@ impl Deliveries {
 
     /// Takes in the events since the last call.
     pub(super) fn absorb(&mut self, world: &World) {
-        let broken = world.dictionary().find_key(BROKEN_KEY);
         let source = world.on_topic(partitura_lesson::challenge::Challenge::source_topic(world.setup()));
         let stamped = source.topic_id().filter(|_| self.has_windows);
         for event in world.trace().since(self.absorbed) {
             match (event.fact, event.node) {
                 (Fact::RecordSent { subject, sequence, .. }, NodeId::Producer(_))
-                | (Fact::RowCommitted { subject, sequence }, _)
-                    if Some(subject) != broken =>
-                {
+                | (Fact::RowCommitted { subject, sequence }, _) => {
                     *self.place(subject, sequence) = Some(Sent {
                         at_us: event.at,
                         timestamp: event.at.cast_signed(),

@@ -158,6 +158,12 @@ fn of_retries(way: &Way, focus: Focus) -> Option<Hold> {
     };
     match application.policy {
         _ if is_broken && !application.retries_poison => None,
+        FailurePolicy::RetryTopics if is_broken && application.keep_order => {
+            let (record, subject) = (&way.design.challenge.record, &way.design.challenge.subject);
+            let cause =
+                format!("they follow the broken {record} of their {subject} through the retry topics of {group}");
+            Some((all_us, hint.because(cause)))
+        }
         FailurePolicy::RetryTopics => (read(focus, Measure::IN_RETRY) > 0 && !is_broken).then(|| {
             (
                 all_us,

@@ -10,7 +10,7 @@ use partitura_engine::setup::{Scope, Setting, Setup, parse_action};
 use partitura_engine::sim::Command;
 use tiny_sort::stable::sort_by_key;
 
-/// The key of the record that `broken-record` sends.
+/// A key that no record has. A rule for poison pills names it, which marks a run with a broken record.
 pub const BROKEN_KEY: &str = "broken";
 /// A longer trouble would keep the candidate waiting.
 const LONGEST_US: Micros = 600_000_000;
@@ -45,6 +45,12 @@ impl ChallengeTrouble {
         (self.steps.iter()).any(|step| step.action == down && step.database.is_none_or(|own| own == database))
     }
 
+    /// Whether it has an action on a node, such as the crash of a broker.
+    #[must_use]
+    pub fn has_faults(&self) -> bool {
+        (self.steps.iter()).any(|step| matches!(step.action, TroubleAction::Do(_)))
+    }
+
     /// Whether it sends a broken record.
     #[must_use]
     pub fn has_broken_record(&self) -> bool {
@@ -70,8 +76,7 @@ pub enum TroubleAction {
     Do(String),
     /// A live setting of the workload, or of the groups that write a database.
     Set(&'static Setting, String),
-    /// The producers send one record with [`BROKEN_KEY`], which no application can process. With a service, one of its
-    /// next records is such a one.
+    /// One of the next records of the workload is a poison pill. It has the key of a real subject.
     BrokenRecord,
 }
 
