@@ -5,7 +5,7 @@ use super::hint::{Cause, Hint};
 use super::losses;
 use super::playing::Playing;
 use super::way::{Way, read, the_group, the_topic};
-use partitura_engine::apps::application::{Emit, FailurePolicy, Operation};
+use partitura_engine::apps::application::{Emit, FailurePolicy, Operation, Restore, WorkerOrder};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::apps::workload::KeyRule;
 use partitura_engine::observe::Measure;
@@ -59,7 +59,15 @@ fn of_repeats(way: &Way) -> Cause {
     let is_count = |step: &Focus| step.group().application.stream.operation == Operation::Count;
     // A total that comes again only replaces its row. So it is too high because of a repeat before the count.
     let count = way.groups.iter().position(is_count);
-    let (groups, mut hint, harm) = match count.filter(|_| way.database.needs == DatabaseNeed::Counts) {
+    let count = count.filter(|_| way.database.needs == DatabaseNeed::Counts);
+    if let Some(step) = count.map(|count| way.groups[count]).filter(counts_again) {
+        return Hint::ExactCount.because(format!(
+            "{} has crashed between its changelog and its commit, and counts the same {} again",
+            the_group(step),
+            way.records()
+        ));
+    }
+    let (groups, mut hint, harm) = match count {
         Some(count) => (
             &way.groups[..count],
             Hint::Transactions,
@@ -100,7 +108,20 @@ fn of_repeats(way: &Way) -> Cause {
     } else {
         "they come again".to_owned()
     };
-    hint.because(format!("{repeat}, and {harm}"))
+    let writer = way.design.writer_of(way.database);
+    let has_transactions = writer.is_some_and(|writer| setup.groups[writer].application.has_transactions());
+    let remark = match has_transactions && hint == Hint::Dedup {
+        true => "; a Kafka transaction does not cover a database",
+        false => "",
+    };
+    hint.because(format!("{repeat}, and {harm}{remark}"))
+}
+
+/// Whether a step has restored counts that were ahead of its committed offsets.
+fn counts_again(step: &Focus) -> bool {
+    let application = &step.group().application;
+    let has_changelog = application.stream.restore == Restore::Changelog;
+    has_changelog && !application.has_transactions() && read(*step, Measure::MISCOUNTED) > 0
 }
 
 fn of_disorder(way: &Way) -> Cause {
@@ -109,6 +130,10 @@ fn of_disorder(way: &Way) -> Cause {
         let application = &group.group().application;
         let moves_aside = application.policy == FailurePolicy::RetryTopics && !application.keep_order;
         moves_aside && read(**group, Measure::FAILED_ATTEMPTS) > 0
+    };
+    let has_unordered_workers = |group: &&Focus| {
+        let application = &group.group().application;
+        application.workers > 1 && application.worker_order == WorkerOrder::None
     };
     let resends = |topic: &Focus| !topic.topic().producer.is_idempotent() && read(*topic, Measure::RETRIED) > 0;
     if let Some(topic) = way.topics.iter().find(|topic| read(**topic, Measure::KEYS_SPREAD) > 0) {
@@ -126,6 +151,11 @@ fn of_disorder(way: &Way) -> Cause {
         let group = the_group(*group);
         Hint::KeepOrder.because(format!(
             "later {records} overtake one that waits in a retry topic of {group}"
+        ))
+    } else if let Some(group) = way.groups.iter().find(has_unordered_workers) {
+        let group = the_group(*group);
+        Hint::OrderedWorkers.because(format!(
+            "the workers of {group} keep no order, so the {records} of one {subject} overtake each other"
         ))
     } else if way.topics.first().is_some_and(resends) {
         Hint::Idempotence.because("without idempotence, a batch that is sent again comes after the next one")

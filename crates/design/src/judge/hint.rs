@@ -106,6 +106,9 @@ hints! {
         "Let a group without a [committed offset](commit) begin at the earliest record (`auto.offset.reset`).";
     CommitAfter, "before-or-after", [COMMIT],
         "[Commit] the offset after processing. That makes delivery [at-least-once].";
+    CommitFinished, "many-workers", [],
+        "The timer knows nothing of the workers. Switch it off (`enable.auto.commit`), and [commit] only up to the \
+         first unfinished record.";
     WaitOut, "retry-topics", [RETRY_DELAYS_MS, FAILURE_POLICY, RETRY_POISON],
         "These failures are transient. Retry with a longer [backoff], or for ever. A [poison pill] can still go to \
          the [DLQ] at once.";
@@ -149,12 +152,17 @@ hints! {
     Transactions, "topic-to-topic", [],
         "Write to the counting step in [transactions](transaction) (`processing.guarantee`), and let it skip aborted \
          records (`isolation.level`).";
+    ExactCount, "rebuild-state", [],
+        "Write the changelog and the offsets in one [transaction] (`processing.guarantee`), and let the readers skip \
+         aborted records (`isolation.level`).";
     OneKey, "where-does-my-key-go", [KEY],
         "Kafka guarantees [ordering] only within a partition. Give the records that need it the same key, and let \
          the key choose the partition (`partitioner.class`, `partitioner.ignore.keys`).";
     KeepOrder, "retries-in-order", [RETRY_KEEP_ORDER, FAILURE_POLICY],
         "Retry topics break the [ordering]. Let later records of a key follow the one that failed, or retry in \
          place.";
+    OrderedWorkers, "many-workers", [WORKER_ORDER],
+        "The [key] keeps the ordering only as far as the consumer. Give all records of one key to the same worker.";
     ShorterSession, "consumer-dies", [],
         "Shorten the [session timeout] (`session.timeout.ms`). A [static member] needs no wait at all \
          (`group.instance.id`).";

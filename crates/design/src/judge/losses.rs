@@ -200,6 +200,10 @@ fn of_reading(way: &Way, focus: Focus, end: &Playing) -> Option<Cause> {
         )))
     } else if setup.application.commit == CommitStrategy::BeforeProcessing && end.has_restarted(focus.group) {
         Some(Hint::CommitAfter.because(format!("{group} commits before the work, and has crashed in it")))
+    } else if setup.application.workers > 1 && setup.consumer.auto_commit && end.has_restarted(focus.group) {
+        Some(Hint::CommitFinished.because(format!(
+            "with enable.auto.commit, {group} has committed what its workers had not finished, and has crashed"
+        )))
     } else {
         (read(focus, Measure::LOST_BY_GROUP) > 0)
             .then(|| Hint::CommitAfter.because(format!("{group} has committed past records that it had not processed")))

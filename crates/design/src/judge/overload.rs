@@ -5,13 +5,13 @@ use super::hint::{Cause, Hint};
 use super::way::{Way, the_group};
 use partitura_engine::apps::application::{CommitStrategy, Operation};
 use partitura_engine::apps::workload::KeyRule;
-use partitura_engine::base::{BrokerId, Micros};
+use partitura_engine::base::{BrokerId, KeyId, Micros};
 use partitura_engine::server::coordinator::is_internal_topic;
 use partitura_engine::sim::{Focus, World};
 use partitura_lesson::challenge::ChallengeDatabase;
 use partitura_run::trouble::{BROKER_LIMIT_PERMILLE, Bottleneck, BottleneckCause, ConsumerLoad};
 use partitura_words::{counted, grouped, listed, time_exact};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What the load of a broker calls the records of Kafka's own topics.
 const COMMITS: &str = "commits";
@@ -186,8 +186,23 @@ fn excess(way: &Way, focus: Focus, partition: u16, rates: &[f64]) -> Option<(Hin
         (None, BottleneckCause::HotKey) if way.needs_order() => (Hint::LessWork, words),
         (None, BottleneckCause::HotKey) => (Hint::SplitKey, words),
         (None, BottleneckCause::TooFewConsumers) => (Hint::MoreConsumers, words),
-        (None, _) => (Hint::MorePartitions, words),
+        (None, _) => (Hint::MorePartitions, words + &shared_by(way, focus, partition)),
     })
+}
+
+/// Names the subjects that the hash has put into one partition: `; concert-1 and concert-7 share that partition`. It is empty for
+/// one subject, and for more than a sentence can list.
+fn shared_by(way: &Way, focus: Focus, partition: u16) -> String {
+    const SAMPLE: u64 = 200;
+    let end = focus.leader_of(partition).map_or(0, |leader| leader.log().end());
+    let records = (end.saturating_sub(SAMPLE)..end).filter_map(|offset| focus.record_at(partition, offset));
+    let keys: BTreeSet<KeyId> = records.filter_map(|record| record.key).collect();
+    let is_by_subject = way.design.setup.topics[way.design.source()].workload.key == KeyRule::Subject;
+    if !is_by_subject || !(2..=6).contains(&keys.len()) {
+        return String::new();
+    }
+    let names = keys.iter().map(|key| focus.dictionary().key_text(*key).to_string());
+    format!("; {} share that partition", listed(names))
 }
 
 /// What in the design makes a backlog worse. `is_uneven`: all consumers together would be fast enough.
