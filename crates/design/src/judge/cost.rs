@@ -15,12 +15,14 @@ pub struct Cost {
     pub consumers: u64,
     /// The copies of all partitions, also of retry topics and dead-letter topics.
     pub replicas: u64,
+    /// Those of them that belong to retry topics and DLQs.
+    pub side_replicas: u64,
     /// Dollars in a month.
     pub total: u64,
 }
 
 impl Cost {
-    /// `3 brokers, 7 consumers and 18 copies of partitions`
+    /// `3 brokers, 7 consumers and 18 replicas of partitions, 9 of them for retry topics and DLQs`
     #[must_use]
     pub fn parts(&self) -> String {
         let (brokers, consumers) = (counted(self.brokers, "broker"), counted(self.consumers, "consumer"));
@@ -29,7 +31,11 @@ impl Cost {
         } else {
             "replicas of partitions"
         };
-        format!("{brokers}, {consumers} and {} {copies}", grouped(self.replicas))
+        let side = match self.side_replicas {
+            0 => String::new(),
+            count => format!(", {} of them for retry topics and DLQs", grouped(count)),
+        };
+        format!("{brokers}, {consumers} and {} {copies}{side}", grouped(self.replicas))
     }
 }
 
@@ -47,11 +53,11 @@ impl Design {
         let copies = |topic: usize| {
             u64::from(setup.topics[topic].partitions) * u64::from(setup.topics[topic].replication_factor)
         };
-        let mut replicas: u64 = (0..setup.topics.len()).map(copies).sum();
+        let mut side_replicas = 0;
         let mut consumers = u64::from(setup.has_system(System::Connect));
         for (index, group) in setup.groups.iter().enumerate() {
             let roles = group.side_roles();
-            replicas += roles.len() as u64 * copies(setup.topics_of(index)[0]);
+            side_replicas += roles.len() as u64 * copies(setup.topics_of(index)[0]);
             // The reader of the dead letters stands for a person who looks at them.
             let working = roles
                 .into_iter()
@@ -61,10 +67,12 @@ impl Design {
             consumers += working.map(|role| u64::from(group.consumers_for(role))).sum::<u64>();
         }
         let brokers = u64::from(setup.brokers);
+        let replicas = (0..setup.topics.len()).map(copies).sum::<u64>() + side_replicas;
         Cost {
             brokers,
             consumers,
             replicas,
+            side_replicas,
             total: brokers * prices.broker + consumers * prices.consumer + replicas * prices.replica,
         }
     }
