@@ -197,10 +197,7 @@ fn the_follow_ups_and_the_report_are_about_the_candidates_own_design() {
     let answers =
         |runs: &MockRuns| [0, 1].map(|place| runs.follow_ups[place].choices[runs.follow_ups[place].right].clone());
     assert_eq!(answers(&runs[0]), ["None", "Nothing that the task forbids"]);
-    assert_eq!(
-        answers(&runs[1]),
-        ["More than 20", "Some are lost, or still missing two minutes later"]
-    );
+    assert_eq!(answers(&runs[1]), ["More than 20", "Good ones end in the DLQ"]);
     let interview = MockInterview {
         challenge: "payments".to_owned(),
         design: GOOD.to_owned(),

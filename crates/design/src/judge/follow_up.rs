@@ -2,7 +2,8 @@
 
 use super::examination::troubles;
 use super::verdict::on_runs;
-use super::{Design, Examiner, Hint, Replay, TestRun};
+use super::{Design, Examiner, FlawReport, Hint, Replay, TestRun};
+use partitura_engine::trace::RecordFate;
 use partitura_lesson::challenge::{ChallengeTrouble, Demand, DemandTest, Flaw, TroubleAction, TroubleStep};
 use partitura_words::{listed, time_exact};
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,28 @@ pub struct FollowUp {
     pub hint: Option<Hint>,
     /// The run.
     pub replay: Replay,
+}
+
+/// What a trouble does to the records. A verdict counts the last two as missing, but an engineer tells them from a loss.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Effect {
+    Flaw(Flaw),
+    /// The topic takes no writes, so it lacks availability and not durability.
+    Refused,
+    /// Good records are in the DLQ.
+    GivenUp,
+}
+
+impl Effect {
+    fn of(report: &FlawReport) -> Self {
+        let is_unavailable = matches!(report.cause.hint, Some(Hint::SpareCopy | Hint::PatientProducers));
+        match report.flaw {
+            Flaw::Lost if report.fates[RecordFate::Lost] > 0 => Self::Flaw(Flaw::Lost),
+            Flaw::Lost if is_unavailable => Self::Refused,
+            Flaw::Lost if report.fates[RecordFate::InDeadLetters] > 0 => Self::GivenUp,
+            flaw => Self::Flaw(flaw),
+        }
+    }
 }
 
 impl Design {
@@ -51,9 +74,10 @@ impl Design {
                 );
                 let question = format!(
                     "Broker {broker} leads a partition of {topic}. It dies now, and its disk with it. \
-                     How many {records} are lost, or still missing two minutes later?"
+                     How many acknowledged {records} are lost?"
                 );
-                let missing = report.map_or(0, |report| report.amount);
+                let lost = report.filter(|report| Effect::of(report) != Effect::Refused);
+                let missing = lost.map_or(0, |report| report.amount);
                 (
                     question,
                     ["None", "Up to 20", "More than 20"].map(str::to_owned).into(),
@@ -61,8 +85,9 @@ impl Design {
                 )
             } else {
                 let trouble = &challenge.troubles[trouble];
-                let (flaws, choices): (Vec<_>, _) = self.choices(trouble).into_iter().unzip();
-                let right = flaws.iter().position(|flaw| *flaw == report.map(|report| report.flaw));
+                let (effects, choices): (Vec<_>, _) = self.choices(trouble).into_iter().unzip();
+                let place = |effect: Option<Effect>| effects.iter().position(|other| *other == effect);
+                let right = place(report.map(Effect::of)).or_else(|| place(report.map(|one| Effect::Flaw(one.flaw))));
                 (
                     format!("{}. What is the worst that happens to the {records}?", trouble.title),
                     choices,
@@ -95,11 +120,7 @@ impl Design {
 
     /// The part of the design that a trouble tests.
     fn why_it_survives(&self, trouble: &ChallengeTrouble) -> String {
-        if trouble
-            .steps
-            .iter()
-            .any(|step| matches!(step.action, TroubleAction::Do(_)))
-        {
+        if trouble.has_faults() {
             format!(
                 "{} Another replica becomes the leader, and the producers retry what was not acknowledged.",
                 self.durability()
@@ -112,7 +133,7 @@ impl Design {
     }
 
     /// No flaw, and then each one that counts in a trouble, the mildest first.
-    fn choices(&self, trouble: &ChallengeTrouble) -> Vec<(Option<Flaw>, String)> {
+    fn choices(&self, trouble: &ChallengeTrouble) -> Vec<(Option<Effect>, String)> {
         let choice = |flaw: Flaw| {
             let databases = self.challenge.databases.iter().enumerate();
             let limits: Vec<_> = databases
@@ -140,16 +161,20 @@ impl Design {
                 Flaw::OutOfOrder => "Some come out of order",
                 Flaw::Twice => "Some are written twice",
                 Flaw::Invented if !self.setup.systems.service_topic.is_empty() => "Some come that were never stored",
-                Flaw::Lost => "Some are lost, or still missing two minutes later",
+                Flaw::Lost => "Some are acknowledged, and then lost",
                 Flaw::Discarded | Flaw::Invented => return None,
             };
-            Some((Some(flaw), words.to_owned()))
+            Some((Some(Effect::Flaw(flaw)), words.to_owned()))
         };
-        let nothing = (None, "Nothing that the task forbids".to_owned());
-        [nothing]
-            .into_iter()
-            .chain(Flaw::ALL.into_iter().rev().filter_map(choice))
-            .collect()
+        let mut choices = vec![(None, "Nothing that the task forbids".to_owned())];
+        choices.extend(Flaw::ALL.into_iter().rev().filter_map(choice));
+        let (effect, words) = match trouble.has_faults() {
+            true => (Effect::Refused, "Writes are refused, and nothing acknowledged is lost"),
+            false => (Effect::GivenUp, "Good ones end in the DLQ"),
+        };
+        // A loss is the worst, and stays the last.
+        choices.insert(choices.len() - 1, (Some(effect), words.to_owned()));
+        choices
     }
 
     /// Its challenge gets one more trouble, with a demand that counts each missing record.
