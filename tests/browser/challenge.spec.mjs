@@ -34,7 +34,10 @@ test("a click counter goes from failing to passing without All settings", async 
   await testDesign(page);
 
   await expect(page.locator(".demand").first()).toHaveAttribute("data-state", "failed");
-  await expect(id(page, "objections").getByRole("heading")).toHaveText(["min.insync.replicas=1"]);
+  await expect(id(page, "objections").getByRole("heading")).toHaveText([
+    "min.insync.replicas=1",
+    "No DLQ for a poison pill",
+  ]);
   const viral = id(page, "demand-2");
   await expect(viral).toHaveAttribute("data-state", "failed");
   await expect(viral).toContainText(/late, 3 s allowed.*ad-1 sends/);

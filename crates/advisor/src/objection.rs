@@ -1,6 +1,7 @@
 //! *An interviewer would object*: the rules of *Your cluster*, held against a design.
 
 use crate::cluster::{Client, Cluster, Notation, Role, Settings, Topic};
+use crate::cure::Subject;
 use crate::proof::Proof;
 use crate::real_kafka::has_producers;
 use crate::report::{Choices, Report};
@@ -29,15 +30,26 @@ impl Objection {
     pub fn all(design: &Setup) -> Result<Vec<Self>, String> {
         let report = Report::from_design(design);
         let objection = |risk: &Risk| {
-            let (story, harm, cure) = (risk.rule.story, risk.rule.harm.words, risk.cure_in_words());
+            let (story, harm) = (risk.rule.story, risk.rule.harm.words);
             let whom = and_list(
                 risk.cases
                     .iter()
                     .map(|case| case.subject.label(&report.cluster, &report.state)),
             );
+            // A setting of the simulator, or of the group's topic, is none that the client could be given.
+            let is_of_the_client = |(name, _): &(&str, String)| Role::Consumer.settings().contains(name);
+            let case = &risk.cases[0];
+            let is_of_a_group = matches!(case.subject, Subject::Client(place)
+                if report.cluster.clients.iter().nth(place).is_some_and(|one| one.settings.role == Role::Consumer));
+            let advice = match risk.rule.remark {
+                Some(remark) if is_of_a_group && !case.change.settings.iter().all(is_of_the_client) => {
+                    format!("This concerns {whom}. {remark}")
+                }
+                _ => format!("Give {whom} {}.", risk.cure_in_words()),
+            };
             Ok(Proof::new(&report, risk)?.first_harm()?.map(|link| Self {
                 title: risk.rule.title.to_owned(),
-                text: format!("{story} Such a run {harm}. Give {whom} {cure}."),
+                text: format!("{story} Such a run {harm}. {advice}"),
                 link,
             }))
         };
@@ -111,12 +123,23 @@ fn cluster_of(design: &Setup) -> Cluster {
             Setting::PROCESSING_MS,
             Setting::FAILURE_POLICY,
             Setting::RETRY_DELAYS_MS,
+            Setting::RETRY_KEEP_ORDER,
+            Setting::WORKERS,
+            Setting::STREAM_OPERATION,
+            Setting::PROCESSING_GUARANTEE,
             Setting::GROUP_CONSUMER_SESSION_TIMEOUT_MS,
         ];
         let is_streams = group.application.stream.is_kafka_streams();
         more.extend(is_streams.then_some(Setting::COMMIT_INTERVAL_MS));
         let mut settings = chosen(Role::Consumer, index, &more);
         settings.choose(Setting::ENABLE_AUTO_COMMIT.name, group.consumer.auto_commit.to_string());
+        add_load(&mut settings, design, index);
+        // A step with a state, or with Kafka Streams, has other ways to handle a poison pill.
+        if !is_streams && !group.application.stream.is_stateful() {
+            for setting in [Setting::FAILURE_POLICY, Setting::RETRY_POISON] {
+                settings.choose(setting.name, setting.read_of(Some(index), design));
+            }
+        }
         // Kafka Streams with transactions always leaves aborted records out.
         let mut writers = design
             .topics_of(index)
@@ -130,4 +153,22 @@ fn cluster_of(design: &Setup) -> Cluster {
         cluster.clients.push(client(group.name(), settings));
     }
     cluster
+}
+
+/// Adds the size of a group, and the rate that it gets if it reads the source.
+fn add_load(settings: &mut Settings, design: &Setup, group: usize) {
+    let topics = design.topics_of(group);
+    let partitions: u64 = topics
+        .iter()
+        .map(|topic| u64::from(design.topics[*topic].partitions))
+        .sum();
+    settings.choose(Setting::PARTITIONS.name, partitions.to_string());
+    settings.choose(Setting::CONSUMERS.name, design.groups[group].consumers.to_string());
+    for topic in topics {
+        if design.topics[topic].name == design.systems.service_topic {
+            settings.choose(Setting::RATE.name, Setting::SERVICE_RATE.read(design));
+        } else if design.has_own_records(topic) {
+            settings.choose(Setting::RATE.name, Setting::RATE.read_of(Some(topic), design));
+        }
+    }
 }

@@ -152,7 +152,10 @@ impl Proof {
         let (mut harmed, mut harmed_with_cure, mut shown) = (0, 0, None);
         for (turn, pair) in self.pairs.iter().enumerate() {
             let (left, right) = (readings(outcomes.get(2 * turn))?, readings(outcomes.get(2 * turn + 1))?);
-            pair.stage.check_present(&left[0])?;
+            // The other rules play on an example, which their story may change.
+            if matches!(self.rule.check, Check::Topic { .. }) {
+                pair.stage.check_present(&left[0])?;
+            }
             if left[1]
                 .partitions
                 .iter()

@@ -107,7 +107,7 @@ fn read_design(challenge: &Rc<Scenario>, design: &str) -> Result<Plan, Failure> 
 
 /// Plays the runs on all cores.
 fn play(mut examination: Examination) -> Result<Examination, Failure> {
-    examination.objections = Some(Objection::all(&examination.design.setup).map_err(Failure::BadInput)?);
+    examination.objections = Some(examination.design.objections().map_err(Failure::BadInput)?);
     let (design, shared) = (examination.design.clone(), Mutex::new(examination));
     let lock = || shared.lock().unwrap_or_else(PoisonError::into_inner);
     let results = rayon::broadcast(|_| {

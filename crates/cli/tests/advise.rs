@@ -40,7 +40,7 @@ fn a_healthy_cluster_ends_with_0() {
 #[test]
 fn a_fault_now_or_a_confirmed_warning_ends_with_1() {
     let (status, text, _) = advise(&["describe-with-prefix.txt"], "");
-    assert!(status == 1 && text.contains("1 partition is under-replicated") && text.contains("None of the 26 rules"));
+    assert!(status == 1 && text.contains("1 partition is under-replicated") && text.contains("None of the 33 rules"));
     let (status, text, _) = advise(&["healthy.txt", "-"], "acks=0\n");
     assert!(status == 1 && text.contains("Nothing is broken") && text.contains("## acks is not all"));
     assert_eq!(advise(&["one-controller.txt"], "").0, 1);

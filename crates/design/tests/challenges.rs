@@ -1,9 +1,7 @@
 //! Each challenge has designs that pass, and for each demand a plausible one that fails on it. They are in `designs/`.
 
 use partitura_board::plan_with_design;
-use partitura_design::judge::{
-    DemandState, DemandVerdict, Design, Examination, Examiner, HINTS, Hint, Objection, TestRun,
-};
+use partitura_design::judge::{DemandState, DemandVerdict, Design, Examination, Examiner, HINTS, Hint, TestRun};
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_lesson::challenge::{CHALLENGES, Challenge};
 use partitura_lesson::{BUILT_IN, Glossary, Scenario};
@@ -177,11 +175,7 @@ fn an_interviewer_objects(id: &str) {
             continue;
         };
         let design = Design::new(&plan).unwrap();
-        let titles: Vec<String> = Objection::all(&design.setup)
-            .unwrap()
-            .into_iter()
-            .map(|one| one.title)
-            .collect();
+        let titles: Vec<String> = design.objections().unwrap().into_iter().map(|one| one.title).collect();
         assert_eq!(titles.join("; "), wanted, "{name}");
         if name.starts_with("objected-") {
             let examination = Examination::new(design).play().unwrap();

@@ -46,9 +46,12 @@ fn exercise(design: &Setup) -> Setup {
             faults.extend([(3, true), (5, false)].map(|(at, down)| (at, Command::Downstream { down })));
         }
         if application.has_dead_letters() || !application.stream.dead_letter_topic.is_empty() {
-            let (partition, offset) = (0, 2);
-            let what = PoisonWhat::Offset { partition, offset };
-            faults.push((0, Command::Poison(vec![Poison { what, crash: false }])));
+            // One of two offsets in a row may be the marker of a transaction.
+            let poison = [2, 3].map(|offset| Poison {
+                what: PoisonWhat::Offset { partition: 0, offset },
+                crash: false,
+            });
+            faults.push((0, Command::Poison(poison.into())));
             faults.extend([(7, Command::Poison(Vec::new())), (8, Command::Redrive(None))]);
         }
         script.extend(

@@ -170,7 +170,7 @@ impl JobRunner {
             Job::Solve(file) => Ok(JobReply::Solutions(parse_clip(file)?.solutions())),
             Job::Mark(challenge, file) => DesignMarks::new(challenge, file).map(JobReply::Marks),
             Job::FollowUp(challenge, file) => MockRuns::new(challenge, file).map(JobReply::MockRuns),
-            Job::Object(design) => Objection::all(&design.read()?.setup).map(JobReply::Objections),
+            Job::Object(design) => design.read()?.objections().map(JobReply::Objections),
             Job::Examine(design, run) => {
                 let examiner = match self.examiner.take().filter(|(known, _)| known == design) {
                     Some((_, examiner)) => examiner,

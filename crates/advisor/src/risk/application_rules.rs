@@ -8,7 +8,11 @@ use crate::stage::set_all;
 use partitura_engine::observe::Measure;
 use partitura_engine::setup::{Setting, Setup};
 
-pub(super) static RULES: [Rule; 3] = [
+/// An outage that a database has now and then, as in a failover or a restart.
+const OUTAGE_MS: u64 = 60_000;
+const EXACTLY_ONCE: &str = "exactly_once_v2";
+
+pub(super) static RULES: [Rule; 7] = [
     Rule {
         title: "Aborted records are read",
         story: "The writer of the topic aborts its transactions.",
@@ -49,7 +53,7 @@ pub(super) static RULES: [Rule; 3] = [
             moment.script.act(moment.at_ms + 700, "downstream:down");
             1
         },
-        remark: None,
+        remark: Some("Wait between the attempts, and longer each time."),
     },
     Rule {
         title: "Retries outlast max.poll.interval.ms",
@@ -75,7 +79,97 @@ pub(super) static RULES: [Rule; 3] = [
             moment.script.act(moment.at_ms + 2_000, "downstream:up");
             12
         },
-        remark: Some("With stop, the consumer pauses the partition and still polls."),
+        remark: Some("Let the consumer pause the partition while it waits, so that it still polls."),
+    },
+    Rule {
+        title: "Workers with enable.auto.commit",
+        story: "The workers are slow for a moment, and the timer commits all that was polled. Then the consumer crashes.",
+        harm: Harm::loss("lost records that the group never processes", Measure::LOST_BY_GROUP),
+        check: Check::Client(Role::Consumer, |client, _| {
+            let has_workers = client.settings.number(Setting::WORKERS)? > 1;
+            let is_automatic = client.settings.value(Setting::ENABLE_AUTO_COMMIT) == Some("true");
+            (has_workers && is_automatic).then(|| Change::default().with(Setting::ENABLE_AUTO_COMMIT, false))
+        }),
+        trouble: |moment| {
+            set_all(moment.script, moment.client, |name| {
+                [Setting::WORKERS.name, Setting::ENABLE_AUTO_COMMIT.name].contains(&name)
+            });
+            moment.script.set(Setting::SESSION_TIMEOUT_MS, 6_000);
+            moment.script.act(moment.at_ms, "stall:c1");
+            moment.script.act(moment.at_ms + 6_000, "crash:c1");
+            20
+        },
+        remark: Some("Commit only the offsets up to the first record that is not finished."),
+    },
+    Rule {
+        title: "No DLQ for a poison pill",
+        story: "Records arrive that the consumer can never process. It retries the first one for ever.",
+        harm: Harm::new("blocked the records behind it", Sign::Above(Measure::UNPROCESSED, 40)),
+        check: Check::Client(Role::Consumer, |client, _| {
+            client.settings.get(Setting::RETRY_POISON)?;
+            let is_endless = client.settings.value(Setting::RETRY_POISON) == Some("on")
+                && client.settings.value(Setting::FAILURE_POLICY) == Some("stop");
+            is_endless.then(|| Change::default().with(Setting::RETRY_POISON, "off"))
+        }),
+        trouble: |moment| {
+            set_all(moment.script, moment.client, |name| name == Setting::RETRY_POISON.name);
+            moment.script.set(Setting::OWN_KEYS, "anna,ben");
+            moment.script.act(moment.at_ms, "poison:key:anna");
+            6
+        },
+        remark: Some("Send a poison pill to a DLQ at once, and retry only transient failures."),
+    },
+    Rule {
+        title: "Retries end within a minute",
+        story: "The database needs its records in order, and is down for a minute. A redrive cannot restore that order.",
+        harm: Harm::new("sent good records to the DLQ", Sign::Grows(Measure::DEAD_LETTERS)),
+        check: Check::Client(Role::Consumer, |client, _| {
+            client.settings.get(Setting::RETRY_KEEP_ORDER)?;
+            let gives_up = client.settings.value(Setting::FAILURE_POLICY)? != "stop";
+            let is_too_soon = gives_up && waits_ms(&client.settings)?.iter().sum::<u64>() < OUTAGE_MS;
+            is_too_soon.then(|| Change::default().with(Setting::FAILURE_POLICY, "stop"))
+        }),
+        trouble: |moment| {
+            set_all(moment.script, moment.client, |name| {
+                [Setting::FAILURE_POLICY.name, Setting::RETRY_DELAYS_MS.name].contains(&name)
+            });
+            moment.script.set(Setting::RATE, 5);
+            moment.script.act(moment.at_ms, "downstream:down");
+            moment.script.act(moment.at_ms + OUTAGE_MS, "downstream:up");
+            OUTAGE_MS / 1_000 + 1
+        },
+        remark: Some("Retry a transient failure for minutes, or for ever. Only a poison pill belongs in the DLQ."),
+    },
+    Rule {
+        title: "A count without transactions",
+        story: "The step crashes after it has written its changelog, and before it commits. It restores the counts, and \
+                reads the same records again.",
+        harm: Harm::new("counted records twice", Sign::Grows(Measure::MISCOUNTED)),
+        check: Check::Client(Role::Consumer, |client, _| {
+            let counts = client.settings.value(Setting::STREAM_OPERATION)? == "count";
+            let is_at_least_once = client.settings.value(Setting::PROCESSING_GUARANTEE) != Some(EXACTLY_ONCE);
+            (counts && is_at_least_once).then(|| Change::default().with(Setting::PROCESSING_GUARANTEE, EXACTLY_ONCE))
+        }),
+        trouble: |moment| {
+            let script = &mut *moment.script;
+            set_all(script, moment.client, |name| {
+                [Setting::STREAM_OPERATION.name, Setting::PROCESSING_GUARANTEE.name].contains(&name)
+            });
+            script.set(Setting::MORE_TOPICS, "changelog");
+            script.set(Setting::PRODUCERS.of("changelog"), 0);
+            script.set(Setting::OUTPUT_TOPIC, "changelog");
+            script.set(Setting::STATE_RESTORE, "changelog");
+            script.set(Setting::COMMIT_INTERVAL_MS, 1_000);
+            script.set(Setting::SESSION_TIMEOUT_MS, 6_000);
+            script.act(moment.at_ms, "crash-after:c1:send");
+            script.act(moment.at_ms + 3_000, "start:c1");
+            script.act(moment.at_ms + 3_000, "rate:0");
+            25
+        },
+        remark: Some(
+            "Set processing.guarantee=exactly_once_v2, and let the readers of its counts use \
+             isolation.level=read_committed.",
+        ),
     },
 ];
 

@@ -2,6 +2,7 @@
 
 mod application_rules;
 mod broker_rules;
+mod capacity_rules;
 mod consumer_rules;
 mod producer_rules;
 mod rule;
@@ -23,12 +24,13 @@ use tiny_sort::stable::sort_by_key;
 impl Rule {
     /// All rules. Those that lose records come first.
     pub fn all() -> Vec<&'static Rule> {
-        let lists: [&[Rule]; 5] = [
+        let lists: [&[Rule]; 6] = [
             &topic_rules::RULES,
             &producer_rules::RULES,
             &broker_rules::RULES,
             &consumer_rules::RULES,
             &application_rules::RULES,
+            &capacity_rules::RULES,
         ];
         let mut all: Vec<&Rule> = lists.into_iter().flatten().collect();
         sort_by_key(&mut all, |rule| !rule.harm.loses_records);

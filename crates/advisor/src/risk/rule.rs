@@ -93,6 +93,8 @@ pub(crate) enum Sign {
     Grows(&'static Measure),
     /// This measure ends above a value.
     Above(&'static Measure, u64),
+    /// The first measure ends above the second.
+    Exceeds(&'static Measure, &'static Measure),
     /// A partition cannot be written for more than this many seconds.
     Stops(u64),
 }
@@ -124,6 +126,7 @@ impl Harm {
         match self.sign {
             Sign::Grows(measure) => end.figure(measure) > start.figure(measure),
             Sign::Above(measure, limit) => end.figure(measure) > limit,
+            Sign::Exceeds(one, other) => end.figure(one) > end.figure(other),
             Sign::Stops(seconds) => end.stopped_us() > seconds * 1_000_000,
         }
     }

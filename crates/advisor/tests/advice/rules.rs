@@ -45,6 +45,17 @@ rules! {
     long_waits: "Retries outlast max.poll.interval.ms",
         format!("{PIPELINE};failure.policy=in-place;max.poll.interval.ms=33000"),
         format!("{PIPELINE};failure.policy=seek-back;max.poll.interval.ms=33000");
+    workers: "Workers with enable.auto.commit",
+        format!("{LOADED};workers=4;enable.auto.commit=true"), format!("{LOADED};workers=4;enable.auto.commit=false");
+    poison: "No DLQ for a poison pill", LOADED, format!("{LOADED};retry.poison=off");
+    short_retries: "Retries end within a minute",
+        format!("{ORDERED};retry.delays.ms=1000,5000"), format!("{ORDERED};retry.delays.ms=1000,60000");
+    count: "A count without transactions",
+        format!("{PIPELINE};step/stream.operation=count"),
+        format!("{PIPELINE};step/stream.operation=count;step/processing.guarantee=exactly_once_v2");
+    one_partition: "Only one partition", format!("{LOADED};partitions=1"), format!("{LOADED};partitions=2");
+    idle: "Idle consumers", format!("{LOADED};consumers=5"), format!("{LOADED};consumers=4");
+    headroom: "Little headroom", format!("{LOADED};processing.ms=27"), format!("{LOADED};processing.ms=24");
     acks: "acks is not all", "acks=1", "acks=-1";
     idempotence: "The producer is not idempotent", "enable.idempotence=false", "acks=all\nretries=3";
     retries: "Few retries", "retries=3", "retries=1000";
@@ -90,6 +101,10 @@ fn one_or_two_controllers_stop_writes_in_either_role() {
 
 const PIPELINE: &str = "v1;scenario=empty-cluster;group.id=step;more.topics=out;more.groups=last:1;\
                         step/output.topic=out;last/group.topics=out";
+
+const ORDERED: &str = "v1;scenario=empty-cluster;failure.policy=retry-topics;retry.keep.order=on";
+/// Three consumers on three partitions.
+const LOADED: &str = "v1;scenario=empty-cluster;rate=100";
 
 struct Input {
     /// A paste, or the link of a design.
@@ -169,7 +184,7 @@ fn each_rule_has_its_tests() {
     );
     rules.sort_unstable();
     tested.sort_unstable();
-    assert_eq!((rules.len(), rules), (26, tested));
+    assert_eq!((rules.len(), rules), (33, tested));
 }
 
 #[test]

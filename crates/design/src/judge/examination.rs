@@ -8,7 +8,7 @@ use tiny_sort::stable::sort_by_key;
 pub struct Examination {
     /// What is tested.
     pub design: Design,
-    /// What an interviewer would object to; `None` until [`Objection::all`] has said it.
+    /// What an interviewer would object to; `None` until [`Design::objections`] has said it.
     pub objections: Option<Vec<Objection>>,
     /// In the order of their seeds and troubles, whatever the order was in which they came.
     pub(super) outcomes: Vec<TestOutcome>,
@@ -87,7 +87,7 @@ impl Examination {
             seed = Some(run.seed);
             self.add(examiner.play(run)?);
         }
-        self.objections = Some(Objection::all(&self.design.setup)?);
+        self.objections = Some(self.design.objections()?);
         Ok(self)
     }
 
@@ -104,7 +104,7 @@ impl Examination {
                 self.add(examiner.play(run)?);
             }
         }
-        self.objections = Some(Objection::all(&self.design.setup)?);
+        self.objections = Some(self.design.objections()?);
         Ok(self)
     }
 

@@ -40,7 +40,7 @@ use partitura_board::{Board, PartId, PartKind};
 use partitura_engine::apps::systems::ServiceWrites;
 use partitura_engine::setup::Setup;
 use partitura_engine::wire::Acks;
-use partitura_lesson::challenge::{Challenge, ChallengeDatabase};
+use partitura_lesson::challenge::{Challenge, ChallengeDatabase, Flaw};
 use partitura_run::Plan;
 use std::sync::Arc;
 use tiny_sort::stable::sort_by_key;
@@ -77,6 +77,27 @@ impl Design {
         let mut setup = self.setup.clone();
         Challenge::restore_real_times(&mut setup);
         setup
+    }
+
+    /// What an interviewer would object to. It plays a short run for each objection.
+    ///
+    /// # Errors
+    /// Those of [`Objection::all`].
+    pub fn objections(&self) -> Result<Vec<Objection>, String> {
+        // The rules know nothing of the challenge. To them, a group that keeps the order is one that needs it.
+        let mut setup = self.setup.clone();
+        setup
+            .groups
+            .iter_mut()
+            .for_each(|group| group.application.keep_order = false);
+        for (place, database) in self.challenge.databases.iter().enumerate() {
+            let limits = self.challenge.laxest_limits(place, true);
+            let needs_all_in_order = limits.contains_key(&Flaw::OutOfOrder) && limits.get(&Flaw::Lost) == Some(&0);
+            if let Some(writer) = self.writer_of(database) {
+                setup.groups[writer].application.keep_order = needs_all_in_order;
+            }
+        }
+        Objection::all(&setup)
     }
 
     /// The index of the topic that the workload goes to.
