@@ -187,11 +187,18 @@ impl Account {
                 self.absorb_of_all(event, world.world());
             }
             let is_in_clip = |(_, step): &&(usize, &Step)| (step.at_us..=step.until_us()).contains(&event.at);
-            if is_message && clips.is_empty() || !world.concerns(event) {
+            if is_message && clips.is_empty() {
                 continue;
             }
-            for clip in clips.iter().filter(is_in_clip) {
-                self.captions.absorb(event, world, topic, *clip);
+            let is_concerned = world.concerns(event);
+            // A step names its actions in full, so they may be for another topic.
+            if is_concerned || matches!(event.fact, Fact::Commanded(_)) {
+                for clip in clips.iter().filter(is_in_clip) {
+                    self.captions.absorb(event, world, topic, *clip);
+                }
+            }
+            if !is_concerned {
+                continue;
             }
             let headline = Headline::from_event(event, world, topic);
             if headline

@@ -21,9 +21,10 @@ fn values_of(measure: &str, text: &str) -> Vec<u64> {
     let plain = text.replace(|letter: char| letter.is_whitespace() && letter != ' ', "");
     let words: Vec<&str> = plain.split(' ').collect();
     let named = (0..words.len()).filter(|index| words[*index].starts_with(measure));
-    let before = |index: usize| words[index.saturating_sub(4)..index].iter().rev();
+    let is_count = |index: &usize| *index == 0 || !words[index - 1].eq_ignore_ascii_case("broker");
+    let before = |index: usize| (index.saturating_sub(4)..index).rev().filter(is_count);
     named
-        .filter_map(|index| before(index).find_map(|word| word.parse().ok()))
+        .filter_map(|index| before(index).find_map(|index| words[index].parse().ok()))
         .collect()
 }
 
@@ -32,7 +33,7 @@ fn the_value_of_a_measure_is_the_number_in_front_of_it() {
     let line = format!("P3 falls behind: {} records wait", partitura_words::grouped(1_786));
     assert_eq!(values_of("wait", &line), [1_786]);
     assert_eq!(values_of("lost", "With acks=1, 3 acknowledged records are lost"), [3]);
-    assert_eq!(values_of("lost", "Broker 3 leads P0"), [0; 0]);
+    assert_eq!(values_of("lost", "Broker 3 lost its disk"), [0; 0]);
 }
 
 /// The measures for which the line or the title has another value than the counter. With `has_picture`, the picture
