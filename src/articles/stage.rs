@@ -2,16 +2,14 @@
 
 use crate::components::svg::px;
 use crate::components::topics;
-use crate::context::PageLayout;
+use crate::context::{PageLayout, PageState};
 use crate::lesson::caption;
 use crate::panel;
-use crate::views::queue;
 use partitura_draw::{Still, svg_elements};
 use partitura_lesson::ViewId;
 use partitura_run::Side;
 use partitura_scene::lesson::still::StepPictures;
 use partitura_scene::shown::ShownRun;
-use partitura_scene::views::queue::scene::QueueScene;
 use yew::{Callback, Html, classes, html};
 
 /// The app's room for a picture in windows of 1440 × 900 and 390 × 844, in CSS pixels. Other windows scale it.
@@ -29,7 +27,7 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
     let (run, view) = (playback.run(), playback.step_view());
     let shown = ShownRun::from_playback(playback, Side::Left, true, &ShownRun::default());
     let has_panel = panel::is_needed(&PageLayout::default(), &shown.pointed);
-    let has_topics = run.world().setup().topics.len() > 1 && !matches!(view.main_view(), ViewId::System | ViewId::Flow);
+    let has_topics = run.world().setup().topics.len() > 1 && PageState::view_has_topic_bar(view, playback);
     let taken = |is_there: bool, length: f64| if is_there { length } else { 0.0 };
     let desk = (
         DESK.0 - taken(has_panel, PANEL_WIDTH),
@@ -45,10 +43,6 @@ pub(super) fn stage(pictures: &StepPictures) -> Result<Html, String> {
                 { svg("for-phone", &small, phone) }{ svg("for-desk", &large, desk) }
             </div>
         },
-        _ if view == ViewId::Queue => {
-            let scene = QueueScene::from_run(run, &shown.own_view(run), &shown.palette, &shown.marked_troubles());
-            html! { <fieldset disabled=true>{ queue::picture(&scene, false, &Callback::noop()) }</fieldset> }
-        }
         _ => return Err(format!("an article cannot show the view {}.", view.title())),
     };
     let class = classes!(

@@ -7,7 +7,7 @@ mod groups;
 mod keys;
 mod log;
 mod mark_area;
-pub mod queue;
+mod queue;
 mod retries;
 mod system;
 

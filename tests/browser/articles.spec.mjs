@@ -218,6 +218,6 @@ test.describe("without scripts", () => {
     await expect(step.getByRole("heading")).toHaveText([/Which change/, /Eight keys/, /The answer: Several keys/]);
     await expect(seen(step, ".caption")).toContainText("Clicks that wait in P3");
     await page.goto("./lessons/queue-or-stream/");
-    await expect(page.getByRole("table").first()).toBeVisible();
+    await expect(page.getByRole("img", { name: /SQS hides a job/ }).first()).toBeVisible();
   });
 });

@@ -6,6 +6,7 @@ use partitura_engine::base::BrokerId;
 use partitura_keys::KeyEncoding;
 use partitura_lesson::{Detail, ViewId};
 use partitura_run::intent::Intent;
+use partitura_run::playback::Playback;
 use partitura_scene::destination::Destination;
 use partitura_scene::target::Target;
 
@@ -39,13 +40,18 @@ impl PageState {
         (layout.view, self.is_touched) = (view, true);
     }
 
-    /// Whether the topics have their bar. The map of a lesson or a challenge shows them, and needs the room. In *Flow* a
-    /// lesson is about one topic at a time, which its heading names. A close-up in *Brokers* is about one partition.
+    /// Whether the topics have their bar. The map of a challenge shows them, and needs the room.
     pub fn has_topic_bar(&self) -> bool {
-        match self.layout.view.main_view() {
-            ViewId::System => !self.playback.is_lesson() && !self.is_challenge(),
-            ViewId::Flow => !self.playback.is_lesson(),
-            ViewId::Brokers => !self.playback.details().is_some_and(|step| step.has(Detail::CloseUp)),
+        let view = self.layout.view;
+        Self::view_has_topic_bar(view, &self.playback) && !(view.main_view() == ViewId::System && self.is_challenge())
+    }
+
+    /// Whether a view has the bar of the topics. The map of a lesson shows them itself. In *Flow* a lesson is about one topic
+    /// at a time, which its heading names. A close-up in *Brokers* is about one partition.
+    pub fn view_has_topic_bar(view: ViewId, playback: &Playback) -> bool {
+        match view.main_view() {
+            ViewId::System | ViewId::Flow => !playback.is_lesson(),
+            ViewId::Brokers => !playback.details().is_some_and(|step| step.has(Detail::CloseUp)),
             _ => true,
         }
     }

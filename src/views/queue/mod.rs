@@ -37,7 +37,7 @@ pub fn QueueView(&ViewProps { side }: &ViewProps) -> Html {
 }
 
 /// Renders the view. `points` is `true` if the current step of the lesson points at the share groups.
-pub fn picture(scene: &QueueScene, points: bool, on: &Callback<Intent>) -> Html {
+fn picture(scene: &QueueScene, points: bool, on: &Callback<Intent>) -> Html {
     html! {
         <BandView name="queues" label="Queue or stream" heading="Queue or stream: the same records three times">
             <p class="visually-hidden" data-testid="queue-summary">{ &scene.summary }</p>
