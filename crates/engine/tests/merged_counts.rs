@@ -84,6 +84,27 @@ fn totals_stay_exact_when_both_steps_crash() {
 }
 
 #[test]
+fn a_count_with_an_internal_changelog_is_exact_only_with_transactions() {
+    let crash = [(7_000, "crash-after:c1:send"), (10_000, "start:c1")];
+    let internal = ("counter/state.restore", "internal");
+    let world = played(&[internal], &crash);
+    assert_exact(&world, 1);
+    assert!(group(&world, "counter").stream().restored > 0);
+
+    let at_least_once = [
+        internal,
+        ("processing.guarantee", "at_least_once"),
+        ("commit.interval.ms", "500"),
+    ];
+    let world = played(&at_least_once, &crash);
+    let counted: u64 = group(&world, "counter").counts(None).sum();
+    assert!(
+        counted > committed(&world, "orders").len() as u64,
+        "the changelog was ahead of the offsets"
+    );
+}
+
+#[test]
 fn a_merge_has_the_windows_of_its_count() {
     let windows = [("counter/window.size.ms", "2000"), ("counter/window.grace.ms", "60000")];
     let world = played(&windows, &[(7_000, "crash:c1"), (9_000, "crash:c3")]);

@@ -6,7 +6,6 @@
 
 use super::History;
 use crate::Waiver;
-use partitura_engine::apps::application::Restore;
 use partitura_engine::apps::consumer_app::Store;
 use partitura_engine::base::{BrokerId, PartitionId};
 use partitura_engine::sim::World;
@@ -29,12 +28,9 @@ impl History {
         let Some(app) = restoring.filter(|app| app.restore_progress().is_some()) else {
             return;
         };
-        let (application, config) = (&app.config().application, app.consumer().config());
-        let source = match application.stream.restore {
-            Restore::Changelog => application.output_topics().next(),
-            Restore::Replay | Restore::None => config.topics.first().map(|topic| &**topic),
-        };
-        let is_short = self.topic(source.unwrap_or_default()).any(|(id, history)| {
+        let config = app.consumer().config();
+        let source = app.config().changelog.as_ref().or(config.topics.first());
+        let is_short = self.topic(source.map_or("", |topic| topic)).any(|(id, history)| {
             let is_awaited = |store: &Store| store.partition.index == id.index && !store.is_restored;
             let own = self.replicas.get(&(broker, id)).filter(|_| !has_learned(id));
             own.is_some_and(|own| own.leads && own.epoch < history.epoch && own.end < history.committed_end())

@@ -2,7 +2,7 @@
 
 use super::results::{unwritten, wrong_total};
 use crate::{Checker, Waiver};
-use partitura_engine::apps::application::{Guarantee, Operation, Restore};
+use partitura_engine::apps::application::{Guarantee, Operation};
 use partitura_engine::apps::systems::{CONNECT_OFFSETS_TOPIC, Database, OtherConsumer, ServiceWrites};
 use partitura_engine::base::{NodeId, System};
 use partitura_engine::log::{Log, LogEntry, Record};
@@ -109,10 +109,10 @@ fn miscounted(focus: Focus, checker: &Checker) -> Option<String> {
                 .count() as u64
     };
     let records: u64 = focus.longest_logs().map(|replica| to_count(replica.log())).sum();
-    let has_changelog = application.stream.restore == Restore::Changelog;
-    let is_promised = !has_changelog || application.guarantee == Guarantee::ExactlyOnce;
+    let changelog = focus.world().setup().changelog_of(focus.group);
+    let is_promised = changelog.is_none() || application.guarantee == Guarantee::ExactlyOnce;
     let history = checker.history();
-    let mut changelog = history.topic(application.output_topics().next().unwrap_or_default());
+    let mut changelog = history.topic(changelog.as_deref().unwrap_or_default());
     let waiver = (!is_promised)
         .then_some(Waiver::Settings)
         .or_else(|| history.topic_loss(&focus.topic().name))

@@ -144,7 +144,7 @@ fn stream(setup: &mut Setup, draw: &mut Draw) -> Vec<String> {
         same_partitions(CHANGELOG, setup);
         set(setup, CHANGELOG, "cleanup.policy", &"compact");
         set(setup, CHANGELOG, "segment.ms", &draw.between(300, 4_000));
-        set(setup, GROUP, "state.restore", &"changelog");
+        set(setup, GROUP, "state.restore", &own.one_of(&["changelog", "internal"]));
         set(setup, GROUP, "output.topic", &CHANGELOG);
         let guarantee = draw.one_of(&["exactly_once_v2", "exactly_once_v2", "at_least_once"]);
         set(setup, GROUP, "processing.guarantee", &guarantee);

@@ -82,6 +82,26 @@ impl Setup {
         })
     }
 
+    /// The name of the internal topic that has each change of a group's counts, with `state.restore=internal`. Kafka
+    /// Streams names it after the application and its store.
+    #[must_use]
+    pub fn internal_changelog(&self, group: usize) -> Option<String> {
+        let own = &self.groups[group];
+        let stream = &own.application.stream;
+        let has_one = stream.operation == Operation::Count && stream.restore == Restore::Internal;
+        has_one.then(|| format!("{}-store-changelog", own.name()))
+    }
+
+    /// The name of the changelog that a group restores its counts from: an internal topic, or its first output.
+    #[must_use]
+    pub fn changelog_of(&self, group: usize) -> Option<String> {
+        let application = &self.groups[group].application;
+        match (application.stream.operation, application.stream.restore) {
+            (Operation::Count, Restore::Changelog) => application.output_topics().next().map(str::to_owned),
+            _ => self.internal_changelog(group),
+        }
+    }
+
     /// The stream settings that a group works with. A merge has the windows of the count that it reads, and writes each
     /// new total. Its input has each change of its state, and so is its changelog, as with
     /// `topology.optimization=reuse.ktable.source.topics`.
@@ -92,7 +112,7 @@ impl Setup {
             let count = self.writers_of(self.topics_of(group)[0]).next();
             stream.window_us = count.map_or(0, |count| self.groups[count].application.stream.window_us);
             stream.emit = Emit::Updates;
-            if stream.restore == Restore::Changelog {
+            if stream.restore != Restore::None {
                 stream.restore = Restore::Replay;
             }
         }

@@ -3,7 +3,7 @@
 //! MirrorMaker and Kafka's tools have no user. They belong to the operator, who is a super user.
 
 use super::Setup;
-use crate::apps::application::{Restore, Role};
+use crate::apps::application::Role;
 use crate::apps::systems::{CONNECT_OFFSETS_TOPIC, SCHEMAS_TOPIC};
 use crate::base::{ServiceWrites, System};
 use crate::client::producer::ProducerConfig;
@@ -180,7 +180,7 @@ impl Setup {
     }
 
     fn needs_of_group(&self, group: usize) -> Vec<NeededRight> {
-        let (user, own, stream) = (self.user_of_group(group), &self.groups[group], self.stream_of(group));
+        let (user, own) = (self.user_of_group(group), &self.groups[group]);
         let (application, mut all) = (&own.application, Vec::new());
         let mut add = |purpose, operation, kind, name: &str| {
             all.push(needed(purpose, Acl::allow(user, operation, kind, name)));
@@ -192,9 +192,11 @@ impl Setup {
         for topic in application.output_topics() {
             add("writes its results", Write, Topic, topic);
         }
-        let has_changelog = stream.has_counts() && stream.restore == Restore::Changelog;
-        if let Some(changelog) = application.output_topics().next().filter(|_| has_changelog) {
-            add("restores its state from its results", Read, Topic, changelog);
+        if let Some(changelog) = self.internal_changelog(group) {
+            add("keeps its state in a changelog", Write, Topic, &changelog);
+            add("keeps its state in a changelog", Read, Topic, &changelog);
+        } else if let Some(changelog) = self.changelog_of(group) {
+            add("restores its state from its results", Read, Topic, &changelog);
         }
         for topic in application.written_topics().skip(application.output_topics().count()) {
             add("writes dead letters", Write, Topic, topic);

@@ -44,6 +44,8 @@ named! {
         Replay = "replay",
         /// It reads `output.topic`, where it has written each change.
         Changelog = "changelog",
+        /// It reads an internal topic with each change of its store, as Kafka Streams does.
+        Internal = "internal",
         /// It begins with nothing.
         None = "none",
     }
@@ -66,9 +68,10 @@ config! {
         #[setting(1751, kafka.streams, Streams, Switch)]
         pub uses_library: bool = true,
         /// How a consumer gets the state of a partition that it takes over. replay: it reads its input again from the
-        /// start. changelog: it reads the first output.topic, which is short if it is compacted. none: the state is
-        /// lost. The changelog of a merge is its input.
-        #[setting(1755, state.restore, Streams, Choice(&["replay", "changelog", "none"]))]
+        /// start. changelog: it reads the first output.topic, which is short if it is compacted. internal: it reads
+        /// GROUP-store-changelog, an internal topic that it creates and writes as Kafka Streams does. none: the state
+        /// is lost. The changelog of a merge is its input.
+        #[setting(1755, state.restore, Streams, Choice(&["replay", "changelog", "internal", "none"]))]
         pub restore: Restore = Restore::Replay,
         /// How long a consumer needs to restore one record. It processes no new ones meanwhile.
         #[setting(1760, restore.ms, Streams, millis(0, 10_000))]

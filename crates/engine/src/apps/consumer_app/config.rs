@@ -16,6 +16,8 @@ pub struct ConsumerAppConfig {
     pub outputs: Vec<Output>,
     /// The repartition topics that it writes or reads.
     pub repartitions: Vec<RepartitionTopic>,
+    /// The changelog that it restores its counts from.
+    pub changelog: Option<Arc<str>>,
     /// Whether its deserializer knows a schema registry.
     pub has_registry: bool,
     /// Set for `kafka-console-consumer`.

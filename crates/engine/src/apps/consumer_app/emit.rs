@@ -56,19 +56,25 @@ impl Unwritten {
         self.cache.insert((update.window, update.key), (self.changes, update));
     }
 
-    /// Empties the cache, in the order of the last changes. Returns the counts that are to be written now.
-    pub(super) fn flush(&mut self, config: &StreamConfig) -> Vec<Update> {
+    /// Empties the cache. Returns its counts in the order of their last changes.
+    pub(super) fn take_cached(&mut self) -> Vec<Update> {
         let mut cached: Vec<(u64, Update)> = std::mem::take(&mut self.cache).into_values().collect();
         sort_by_key(&mut cached, |(change, _)| *change);
         self.cache_bytes = 0;
-        let updates = cached.into_iter().map(|(_, update)| update);
+        cached.into_iter().map(|(_, update)| update).collect()
+    }
+
+    /// Passes on the counts that have left the cache. Returns the results that are to be written now.
+    pub(super) fn emit(&mut self, changes: &[Update], config: &StreamConfig) -> Vec<Update> {
         match (config.emit, self.held_time) {
-            (Emit::Suppress, _) => updates
-                .flat_map(|update| self.suppress(update, Windows::new(config)))
+            (Emit::Updates, _) => changes.to_vec(),
+            (Emit::Suppress, _) => changes
+                .iter()
+                .flat_map(|update| self.suppress(*update, Windows::new(config)))
                 .collect(),
             // The next owner takes all that was closed at the commit for written.
             (Emit::OnWindowClose, Some(time)) => self.search(time, config),
-            _ => updates.collect(),
+            (Emit::OnWindowClose, None) => Vec::new(),
         }
     }
 

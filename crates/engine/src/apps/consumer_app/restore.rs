@@ -61,7 +61,7 @@ impl ConsumerApp {
                 let topic = match stream.operation {
                     Operation::Join => stream.table.as_str().into(),
                     _ if is_replay => self.consumer.config().topics[0].clone(),
-                    _ => config.application.output_topics().next().unwrap_or_default().into(),
+                    _ => config.changelog.clone().unwrap_or_default(),
                 };
                 let restoring = restoring.get_or_insert_with(|| {
                     ctx.record_as_cause(Fact::RestoreBegun {
@@ -147,7 +147,13 @@ impl ConsumerApp {
                         store.unwritten.restore(update, windows);
                     }
                 }
-                (.., Some(key)) => store.set_count(key, (read.timestamp, read.record.sequence), windows),
+                (.., Some(key)) => {
+                    let update = store.set_count(key, (read.timestamp, read.record.sequence), windows);
+                    // Kafka Streams has a second changelog for the buffer of `suppress`. Both tell the same here.
+                    if stream.emit != Emit::Updates {
+                        store.unwritten.restore(update, windows);
+                    }
+                }
             }
         }
     }
@@ -176,13 +182,9 @@ impl ConsumerApp {
                 stream.is_kafka_streams() && (stream.has_repartition || consumer.protocol != Protocol::Classic);
             (checks && inputs().min() != inputs().max()).then_some(StreamRefusal::Join)
         } else {
-            let differs = application
-                .output_topics()
-                .next()
-                .and_then(count)
-                .zip(inputs().max())
-                .is_some_and(|(own, tasks)| own != tasks);
-            (stream.has_counts() && stream.restore == Restore::Changelog && differs).then_some(StreamRefusal::Changelog)
+            let partitions = self.config.changelog.as_deref().and_then(count);
+            let differs = partitions.zip(inputs().max()).is_some_and(|(own, tasks)| own != tasks);
+            differs.then_some(StreamRefusal::Changelog)
         };
         if refusal.is_some() {
             ctx.downstream.stream.refusal = refusal;

@@ -106,10 +106,16 @@ impl Store {
         })
     }
 
-    /// Takes over a record of the changelog.
-    pub(super) fn set_count(&mut self, key: KeyId, (timestamp, count): (Timestamp, u32), windows: Windows) {
+    /// Takes over a record of the changelog, and returns the change that it stands for.
+    pub(super) fn set_count(&mut self, key: KeyId, (timestamp, count): (Timestamp, u32), windows: Windows) -> Update {
         let window = self.advance(timestamp, windows);
         self.counts.insert((window, key), count);
+        Update {
+            window,
+            key,
+            count,
+            timestamp,
+        }
     }
 
     /// Moves the stream time. Returns the start of the timestamp's window.

@@ -3,7 +3,7 @@
 use super::ConsumerApp;
 use super::emit::Update;
 use super::store::Windows;
-use crate::apps::application::{Emit, MigrationSide, Operation};
+use crate::apps::application::{Emit, MigrationSide, Operation, Restore};
 use crate::base::{KeyId, PartitionId};
 use crate::client::consumer::RecordRange;
 use crate::handover::Partitioning;
@@ -86,9 +86,16 @@ impl ConsumerApp {
         }
         let from = store.partition;
         if !stream.is_kafka_streams() {
+            self.write_changelog(from, &[update], ctx);
             self.write_counts(from, &[update], ctx);
         } else if stream.emit == Emit::OnWindowClose {
             let closed = store.unwritten.on_window_close(update, stream, ctx.now());
+            // These results are read from the store, so only the changelog is behind the cache.
+            if stream.restore == Restore::Internal && stream.cache_bytes > 0 {
+                store.unwritten.put(update, ctx.dictionary().key_bytes(update.key));
+            } else {
+                self.write_changelog(from, &[update], ctx);
+            }
             self.write_counts(from, &closed, ctx);
         } else {
             store.unwritten.put(update, ctx.dictionary().key_bytes(update.key));
@@ -112,8 +119,24 @@ impl ConsumerApp {
 
     fn flush_cache(&mut self, task: u16, ctx: &mut AppCtx) {
         if let Some(store) = self.state.stores.iter_mut().find(|store| store.partition.index == task) {
-            let (from, updates) = (store.partition, store.unwritten.flush(&self.config.application.stream));
-            self.write_counts(from, &updates, ctx);
+            let from = store.partition;
+            let changes = store.unwritten.take_cached();
+            let results = store.unwritten.emit(&changes, &self.config.application.stream);
+            self.write_changelog(from, &changes, ctx);
+            self.write_counts(from, &results, ctx);
+        }
+    }
+
+    /// Writes changes of a store to the internal changelog, if the application has one.
+    fn write_changelog(&mut self, from: PartitionId, changes: &[Update], ctx: &mut AppCtx) {
+        let application = &self.config.application;
+        if application.stream.restore != Restore::Internal {
+            return;
+        }
+        let place = application.written_topics().count();
+        for change in changes {
+            let route = (Partitioning::Index(from.index), None);
+            self.send_to(place, route, record_of(change), Some(change.timestamp), ctx);
         }
     }
 
@@ -121,17 +144,9 @@ impl ConsumerApp {
         // The timestamp tells the window. Kafka Streams has that in the key, too.
         let has_timestamps = self.is_kafka_streams() || self.config.application.stream.window_us > 0;
         for update in updates {
-            let record = Record {
-                key: Some(update.key),
-                subject: update.key,
-                sequence: update.count,
-                value: None,
-                value_bytes: COUNT_BYTES,
-                timestamp_delta_us: 0,
-            };
             self.send_result(
                 (from, Partitioning::Index(from.index)),
-                record,
+                record_of(update),
                 has_timestamps.then_some(update.timestamp),
                 ctx,
             );
@@ -172,6 +187,18 @@ impl ConsumerApp {
     #[must_use]
     pub fn stores(&self) -> &[super::Store] {
         &self.state.stores
+    }
+}
+
+/// The record of a count. Its sequence number is the count.
+fn record_of(update: &Update) -> Record {
+    Record {
+        key: Some(update.key),
+        subject: update.key,
+        sequence: update.count,
+        value: None,
+        value_bytes: COUNT_BYTES,
+        timestamp_delta_us: 0,
     }
 }
 

@@ -40,6 +40,7 @@ pub(super) fn names(setup: &Setup) -> Result<(), SetupProblem> {
     topics.extend([OFFSETS_TOPIC, TRANSACTIONS_TOPIC].map(str::to_owned));
     for (index, group) in setup.groups.iter().enumerate() {
         groups.push(group.name_for(Role::Main));
+        topics.extend(setup.internal_changelog(index));
         for role in group.side_roles() {
             let topic = setup.topic_for(index, role);
             if !(group.shares_topic_for(role) && topics[setup.topics.len()..].contains(&topic)) {

@@ -45,6 +45,9 @@ pub(super) fn operation(setup: &Setup, group: usize) -> Result<(), SetupProblem>
             "a count of several topics needs Kafka Streams, and another state.restore than replay"
         }
         (_, None) if has_changelog => "state.restore=changelog needs an output.topic, which is the changelog",
+        (Operation::Count, None) if stream.restore == Restore::Internal => {
+            "state.restore=internal needs an output.topic: without one, the application has no producer here"
+        }
         _ if has_changelog && has_other_writers => "only the application itself may write its changelog",
         (_, Some(output)) if has_changelog && Some(output.partitions) != tasks => {
             "the changelog needs as many partitions as the input"

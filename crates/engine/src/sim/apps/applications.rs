@@ -16,8 +16,8 @@ use crate::wire::{Acks, Credentials, IsolationLevel, OffsetSpec};
 use std::sync::Arc;
 
 impl World {
-    /// Requests that create the topics as soon as all brokers are up. Retry topics and dead-letter topics come last,
-    /// and have the settings of the topic that their records come from.
+    /// Requests that create the topics as soon as all brokers are up. Internal changelogs, retry topics and DLQs come
+    /// last, and have the settings of the topic that their records come from.
     pub(crate) fn topics_wanted(&self) -> Vec<NewTopic> {
         let setup = &self.setup;
         let new = |name: &str, like: &TopicSetup| NewTopic {
@@ -36,6 +36,20 @@ impl World {
         let own = setup.topics.iter().filter(|topic| !topic.is_created_by_client);
         let mut wanted: Vec<NewTopic> = own.map(|topic| new(&topic.name, topic)).collect();
         for (group, own) in setup.groups.iter().enumerate() {
+            if let Some(name) = setup.internal_changelog(group) {
+                // It has one partition for each task.
+                let inputs = setup.topics_of(group).into_iter().map(|topic| &setup.topics[topic]);
+                let mut log = LogConfig::default();
+                // A key does not have its window here, so compaction would delete the counts of open windows.
+                if own.application.stream.window_us == 0 {
+                    (log.cleanup.compact, log.cleanup.delete) = (true, false);
+                }
+                let widest = inputs.max_by_key(|input| input.partitions);
+                wanted.extend(widest.map(|like| NewTopic {
+                    log,
+                    ..new(&name, like)
+                }));
+            }
             for role in own.side_roles() {
                 let name = setup.topic_for(group, role);
                 if wanted.iter().any(|shared| *shared.name == name) {
@@ -94,8 +108,9 @@ impl World {
         }
         let mut relay = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
         let topic = |role| self.setup.topic_for(group, role).into();
+        let changelog = self.setup.internal_changelog(group).map(Arc::from);
         relay.make_relay(
-            application.written_topics().map(Into::into).collect(),
+            application.written_topics().map(Arc::from).chain(changelog).collect(),
             (1..=application.tiers()).map(|tier| topic(Role::Retry(tier))).collect(),
             Some(topic(Role::DeadLetter)).filter(|_| application.has_dead_letters()),
         );
@@ -183,6 +198,7 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
     let config = ConsumerAppConfig {
         outputs: outputs.map(|topic| output(setup, group, topic)).collect(),
         repartitions: setup.repartitions_of(group),
+        changelog: setup.changelog_of(group).map(Arc::from),
         application,
         role,
         has_registry: setup.systems.has_registry,
