@@ -57,9 +57,7 @@ fn of_updates(way: &Way) -> Option<Cause> {
 fn of_repeats(way: &Way) -> Cause {
     let setup = &way.design.setup;
     let is_count = |step: &Focus| step.group().application.stream.operation == Operation::Count;
-    // A total that comes again only replaces its row. So it is too high because of a repeat before the count.
     let count = way.groups.iter().position(is_count);
-    let count = count.filter(|_| way.database.needs == DatabaseNeed::Counts);
     if let Some(step) = count.map(|count| way.groups[count]).filter(counts_again) {
         return Hint::ExactCount.because(format!(
             "{} has crashed between its changelog and its commit, and counts the same {} again",
@@ -67,6 +65,8 @@ fn of_repeats(way: &Way) -> Cause {
             way.records()
         ));
     }
+    // A total that comes again only replaces its row. So it is too high because of a repeat before the count.
+    let count = count.filter(|_| way.database.needs == DatabaseNeed::Counts);
     let (groups, mut hint, harm) = match count {
         Some(count) => (
             &way.groups[..count],
@@ -120,7 +120,7 @@ fn of_repeats(way: &Way) -> Cause {
 /// Whether a step has restored counts that were ahead of its committed offsets.
 fn counts_again(step: &Focus) -> bool {
     let application = &step.group().application;
-    let has_changelog = application.stream.restore == Restore::Changelog;
+    let has_changelog = matches!(application.stream.restore, Restore::Changelog | Restore::Internal);
     has_changelog && !application.has_transactions() && read(*step, Measure::MISCOUNTED) > 0
 }
 

@@ -1,6 +1,7 @@
 //! What a candidate may choose, and what the challenge gives: the workload, the cluster's timing, and the work.
 
 use super::{Challenge, DatabaseNeed};
+use partitura_engine::apps::application::{Operation, Restore};
 use partitura_engine::apps::workload::{Rate, Workload};
 use partitura_engine::setup::{Setting, Setup};
 
@@ -167,6 +168,11 @@ impl Challenge {
             });
             if application.stream.has_counts() {
                 application.stream.window_us = self.window_us();
+            }
+            // Kafka Streams cannot replay the input of a count. A replay would also hide what a crash counts twice.
+            let is_replayed = application.stream.restore == Restore::Replay;
+            if application.stream.operation == Operation::Count && application.has_output() && is_replayed {
+                application.stream.restore = Restore::Internal;
             }
         }
         // A design with few brokers gets internal topics that fit, as a person would set them.
