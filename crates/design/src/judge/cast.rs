@@ -2,15 +2,19 @@
 
 use super::Design;
 use super::deliveries::Deliveries;
-use partitura_engine::apps::application::CallName;
+use super::examination::troubles;
+use super::words::retry_waits;
+use partitura_engine::apps::application::{CallName, FailurePolicy};
 use partitura_engine::base::{Micros, NodeId, Offset};
 use partitura_engine::observe::PartitionView;
-use partitura_engine::setup::{Scope, Setting};
+use partitura_engine::setup::{GroupSetup, Scope, Setting};
 use partitura_engine::sim::{Command, World};
-use partitura_lesson::challenge::{BROKEN_KEY, TroubleAction, TroubleRole, TroubleStep};
+use partitura_lesson::challenge::{BROKEN_KEY, ChallengeTrouble, TroubleAction, TroubleRole, TroubleStep};
 
 /// A longer stall would keep the candidate waiting. Such rare commits get an objection anyway.
 const MAX_STALL_US: Micros = 120_000_000;
+/// The time that a longer outage leaves for the last attempt at a record.
+const LAST_ATTEMPT_US: Micros = 1_000_000;
 /// How far the search for the next record looks ahead at a time, and at most.
 const LOOK_AHEAD_US: Micros = 250_000;
 const MAX_LOOK_AHEAD_US: Micros = 30_000_000;
@@ -84,20 +88,50 @@ impl Cast {
         }
     }
 
-    /// How much longer the consumers of a step have to hang, so that each of their timers commits meanwhile. Only with
-    /// workers does a consumer poll, and so commit, while its records hang.
-    pub(super) fn longer_stall_us(step: &TroubleStep, design: &Design) -> Micros {
-        if !matches!(&step.action, TroubleAction::Do(action) if action.starts_with("stall:")) {
-            return 0;
-        }
+    /// How much longer the fault of a step lasts, so that it outlasts a timer of the design.
+    pub(super) fn extension_us(step: &TroubleStep, trouble: &ChallengeTrouble, design: &Design) -> Micros {
         let writer = (step.database).map(|place| design.writer_of(&design.challenge.databases[place]));
         let groups = design.setup.groups.iter().enumerate();
-        let timers = groups
-            .filter(|(index, _)| writer.is_none_or(|writer| writer == Some(*index)))
-            .filter(|(_, group)| group.application.workers > 1 && group.consumer.auto_commit)
-            .map(|(_, group)| group.consumer.auto_commit_interval_us);
-        timers.max().unwrap_or(0).min(MAX_STALL_US)
+        let groups = groups.filter(|(index, _)| writer.is_none_or(|writer| writer == Some(*index)));
+        let groups = groups.map(|(_, group)| group);
+        let extension_us = match &step.action {
+            TroubleAction::Do(action) if action.starts_with("stall:") => groups.filter_map(longer_stall_us).max(),
+            TroubleAction::Set(setting, value) if *setting == Setting::DOWNSTREAM && value == "down" => {
+                let is_demanded = |index: &usize| design.challenge.troubles[*index].id == trouble.id;
+                let is_end = |end: &&TroubleStep| end.at_us > step.at_us && end.database == step.database;
+                let end_us = trouble
+                    .steps
+                    .iter()
+                    .find(is_end)
+                    .map_or(trouble.lasts_us, |end| end.at_us);
+                // A follow-up asks about an outage of exactly its length.
+                let groups = groups.filter(|_| troubles(design, true).iter().any(is_demanded));
+                groups
+                    .filter_map(|group| longer_outage_us(group, end_us - step.at_us))
+                    .max()
+            }
+            _ => None,
+        };
+        extension_us.unwrap_or(0)
     }
+}
+
+/// A stall lasts until the group's timer has committed. Only with workers does a consumer poll, and so commit, while its
+/// records hang.
+fn longer_stall_us(group: &GroupSetup) -> Option<Micros> {
+    let commits_meanwhile = group.application.workers > 1 && group.consumer.auto_commit;
+    commits_meanwhile.then(|| group.consumer.auto_commit_interval_us.min(MAX_STALL_US))
+}
+
+/// An outage lasts until the retries of a database's writer have run out, if that makes it at most half as long again.
+/// No real outage ends just in time.
+fn longer_outage_us(group: &GroupSetup, outage_us: Micros) -> Option<Micros> {
+    let gives_up = !group.downstream.name.is_empty() && group.application.policy != FailurePolicy::Stop;
+    let spare_us = retry_waits(&group.application)
+        .iter()
+        .sum::<Micros>()
+        .checked_sub(outage_us)?;
+    (gives_up && 2 * spare_us < outage_us).then(|| (spare_us + LAST_ATTEMPT_US).min(outage_us / 2))
 }
 
 /// An application that writes a topic has two worst moments. After a record, it holds the most results back. Inside its

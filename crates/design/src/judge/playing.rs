@@ -92,13 +92,13 @@ impl Playing {
     ) -> Result<Vec<Arrivals>, String> {
         let start_us = self.world.now();
         let cast = Cast::new(design, &self.world, &self.deliveries);
-        // All that follows a stall comes that much later.
-        let (mut delay_us, mut stall) = (0, None);
+        // All that follows an extended fault comes that much later.
+        let (mut delay_us, mut extension) = (0, None);
         for step in trouble.steps.iter().chain(&ending(design, trouble)) {
-            if let Some((_, longer_us)) = stall.take_if(|(at_us, _)| *at_us < step.at_us) {
+            if let Some((_, longer_us)) = extension.take_if(|(at_us, _)| *at_us < step.at_us) {
                 delay_us += longer_us;
             }
-            stall = stall.max(Some((step.at_us, Cast::longer_stall_us(step, design))));
+            extension = extension.max(Some((step.at_us, Cast::extension_us(step, trouble, design))));
             self.advance(start_us + delay_us + step.at_us);
             for command in cast.commands_of(step, design, &self.world)? {
                 match (check_nodes(&command, &design.setup), &command) {

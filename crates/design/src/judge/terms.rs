@@ -38,7 +38,7 @@ pub fn demand_terms(challenge: &Challenge, demand: &Demand) -> String {
     format!("{}. {}.", troubles.join(". "), capitalised(&limits.join(", ")))
 }
 
-/// What no design can change: the time for the work, the limit of a broker, and the restart of a consumer.
+/// What no design can change: the time for the work, the limit of a broker, and the length of faults.
 #[must_use]
 pub fn given_terms(challenge: &Challenge) -> Vec<String> {
     let databases = challenge.databases.iter().map(|database| {
@@ -53,14 +53,19 @@ pub fn given_terms(challenge: &Challenge) -> Vec<String> {
         };
         format!("{name} needs {needs}. A write takes a consumer {write}{dedup}.")
     });
+    let restart = "A consumer that crashes starts again after 2 s. An outage can last half as long again.".to_owned();
+    databases.chain(capacity_terms(challenge)).chain([restart]).collect()
+}
+
+/// How much a stream step and a broker can handle.
+pub(super) fn capacity_terms(challenge: &Challenge) -> impl Iterator<Item = String> {
     let step = format!(
         "Any other step takes {} for each record.",
         time_exact(challenge.step_us)
     );
-    let restart = "A consumer that crashes starts again after 2 s.".to_owned();
     let broker = (challenge.broker_records_per_s > 0).then(|| {
         let limit = grouped(challenge.broker_records_per_s);
         format!("A broker stores up to {limit} records a second. Each replica counts, and each commit.")
     });
-    databases.chain([step]).chain(broker).chain([restart]).collect()
+    [step].into_iter().chain(broker)
 }
