@@ -1,0 +1,77 @@
+//! The faults of a trouble, at other moments and on other nodes.
+
+use super::pick;
+use partitura_design::judge::Design;
+use partitura_engine::base::{Micros, Random};
+use partitura_engine::setup::Setting;
+use partitura_engine::sim::World;
+use partitura_lesson::challenge::{ChallengeTrouble, TroubleAction, TroubleRole};
+
+/// The calls after which a consumer can crash.
+const CALLS: [&str; 5] = ["poll", "process", "send", "send-offsets", "commit"];
+/// It is more than the default of `auto.commit.interval.ms`, so a fault can come at any phase of that timer.
+const MAX_SHIFT_US: Micros = 6_000_000;
+
+/// Whether something fails in the trouble. The other troubles only bring more load.
+pub(super) fn has_fault(trouble: &ChallengeTrouble) -> bool {
+    let is_load = |action: &TroubleAction| matches!(action, TroubleAction::Set(setting, _) if ![Setting::DOWNSTREAM, Setting::FAILURE_PERCENT].contains(setting));
+    trouble.steps.iter().any(|step| !is_load(&step.action))
+}
+
+/// The same kinds of fault, later and at another pace. Half of the time they strike random nodes.
+pub(super) fn at_random(trouble: &ChallengeTrouble, design: &Design, random: &mut Random) -> ChallengeTrouble {
+    let mut moved = trouble.clone();
+    let shift_us = random.below_u64(MAX_SHIFT_US);
+    let first_us = trouble.steps.first().map_or(0, |step| step.at_us);
+    let last_us = trouble.steps.last().map_or(0, |step| step.at_us);
+    // A demand says how long an outage lasts, so an outage only gets shorter. A stall or a cut also gets longer.
+    let span_us = (last_us - first_us).max(1);
+    let new_span_us = 1 + random.below_u64(span_us + if trouble.has_faults() { MAX_SHIFT_US } else { 0 });
+    let moment = |at_us: Micros| shift_us + first_us + (at_us - first_us) * new_span_us / span_us;
+    moved.lasts_us = moment(last_us) + trouble.lasts_us - last_us;
+    let victims = Victims::draw(design, random).filter(|_| random.below(2) == 0);
+    for step in &mut moved.steps {
+        step.at_us = moment(step.at_us);
+        if let (TroubleAction::Do(action), Some(victims)) = (&mut step.action, &victims) {
+            if TroubleRole::Consumer.is_in(action) {
+                step.database = None;
+            }
+            *action = victims.name_in(action);
+        }
+    }
+    moved
+}
+
+/// The nodes that stand for the roles of a trouble.
+struct Victims {
+    consumer: u32,
+    call: &'static str,
+    leader: String,
+    followers: Vec<String>,
+}
+
+impl Victims {
+    /// `None` for a design without consumers.
+    fn draw(design: &Design, random: &mut Random) -> Option<Self> {
+        let consumers = World::new(&design.setup).consumer_count() as u32;
+        let mut followers: Vec<String> = (1..=design.setup.brokers).map(|id| format!("b{id}")).collect();
+        let leader = followers.remove(random.below(design.setup.brokers.into()) as usize);
+        (consumers > 0).then(|| Self {
+            consumer: 1 + random.below(consumers),
+            call: pick::<&str>(&CALLS, random),
+            leader,
+            followers,
+        })
+    }
+
+    fn name_in(&self, action: &str) -> String {
+        let named = |word: &str| match word {
+            "consumer" => format!("c{}", self.consumer),
+            "process" => self.call.to_owned(),
+            "leader" => self.leader.clone(),
+            "followers" => self.followers.join(","),
+            _ => word.to_owned(),
+        };
+        action.split(':').map(named).collect::<Vec<_>>().join(":")
+    }
+}

@@ -1,0 +1,133 @@
+//! Searches for designs that pass a challenge by luck.
+//!
+//! ```text
+//! cargo run --profile test -p partitura-design --example false_passes -- MINUTES [SEED]
+//! ```
+//!
+//! It varies the passing designs of the tests. A variant that passes without an objection is then played under the
+//! faults that the demands name, at random moments and on random nodes. Each one that breaks a demand there is printed
+//! as a design's file, and the exit status is 1.
+
+mod faults;
+mod variants;
+
+use partitura_board::plan_with_design;
+use partitura_design::judge::{Design, Examination, Examiner, TestRun};
+use partitura_engine::base::Random;
+use partitura_lesson::Scenario;
+use partitura_lesson::challenge::CHALLENGES;
+use partitura_run::Plan;
+use std::error::Error;
+use std::fs;
+use std::path::Path;
+use std::process::ExitCode;
+use std::rc::Rc;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+/// How often each trouble with a fault is played anew for one design.
+const ROUNDS: usize = 3;
+
+fn main() -> Result<ExitCode, Box<dyn Error>> {
+    let mut arguments = std::env::args().skip(1);
+    let minutes: u64 = arguments
+        .next()
+        .ok_or("give the minutes, and perhaps a seed")?
+        .parse()?;
+    let seed = arguments.next().map_or(Ok(1), |seed| seed.parse())?;
+    let mut random = Random::named(seed, "false passes");
+    let originals = passing_designs()?;
+    let end = Instant::now() + Duration::from_secs(60 * minutes);
+    let (mut varied, mut passed, mut broken) = (0, 0, 0);
+    while Instant::now() < end {
+        let original = pick(&originals, &mut random);
+        let plan = variants::vary(original, &mut random);
+        let Ok(design) = Design::new(&plan) else {
+            continue;
+        };
+        varied += 1;
+        if !is_good(&design)? {
+            continue;
+        }
+        passed += 1;
+        if let Some(failure) = break_at_random(&design, &mut random) {
+            broken += 1;
+            println!("{failure}{}", plan.scenario.write_design(&design.setup));
+        }
+    }
+    println!("{varied} variants, {passed} passed without an objection, {broken} of those broke a demand");
+    Ok(ExitCode::from(u8::from(broken > 0)))
+}
+
+fn pick<'a, T>(all: &'a [T], random: &mut Random) -> &'a T {
+    &all[random.below(all.len() as u32) as usize]
+}
+
+fn passing_designs() -> Result<Vec<Plan>, Box<dyn Error>> {
+    let mut plans = Vec::new();
+    for (id, _) in CHALLENGES {
+        let challenge = Rc::new(Scenario::built_in(id).ok_or("a challenge is missing")?);
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/designs").join(id);
+        let mut files = fs::read_dir(&folder)?
+            .map(|entry| Ok(entry?.path()))
+            .collect::<std::io::Result<Vec<_>>>()?;
+        files.retain(|file| {
+            file.file_name()
+                .is_some_and(|name| name.to_string_lossy().starts_with("pass-"))
+        });
+        files.sort();
+        for file in files {
+            let setup = challenge
+                .read_design(&fs::read_to_string(file)?)
+                .map_err(|errors| errors.to_string())?;
+            plans.push(plan_with_design(challenge.clone(), &setup)?);
+        }
+    }
+    Ok(plans)
+}
+
+/// Whether the design passes without an objection. The first failure ends its test.
+fn is_good(design: &Design) -> Result<bool, String> {
+    let mut examination = Examination::new(design.clone());
+    let mut examiner = Examiner::new(design.clone());
+    let mut seed = None;
+    while examination.played() < examination.runs() {
+        let Some(run) = examination.next_run(seed) else { break };
+        seed = Some(run.seed);
+        let outcome = examiner.play(run)?;
+        if outcome.findings.iter().any(|finding| finding.failure.is_some()) {
+            return Ok(false);
+        }
+        examination.add(outcome);
+    }
+    Ok(examination.has_passed() && design.objections()?.is_empty())
+}
+
+/// Returns comments that describe the first run in which the design breaks a demand.
+fn break_at_random(design: &Design, random: &mut Random) -> Option<String> {
+    for _ in 0..ROUNDS {
+        let mut moved = design.clone();
+        let troubles = &design.challenge.troubles;
+        let at_random = troubles
+            .iter()
+            .map(|trouble| faults::at_random(trouble, design, random));
+        Arc::make_mut(&mut moved.challenge).troubles = at_random.collect();
+        let (mut examiner, seed) = (Examiner::new(moved), 1_000 + random.below_u64(1_000_000));
+        for (index, trouble) in troubles.iter().enumerate() {
+            if !faults::has_fault(trouble) || design.challenge.demands_on(index).next().is_none() {
+                continue;
+            }
+            // Some faults are impossible on a random node, such as a crash in a call that it never makes.
+            let Ok(outcome) = examiner.play(TestRun { seed, trouble: index }) else {
+                continue;
+            };
+            if let Some(report) = outcome.findings.iter().find_map(|finding| finding.failure.as_ref()) {
+                return Some(format!(
+                    "# {}, seed {seed}: {:?} {}, limit {}: {}\n# {:?}\n",
+                    trouble.id, report.flaw, report.amount, report.limit, report.cause.words, outcome.actions
+                ));
+            }
+        }
+    }
+    None
+}
