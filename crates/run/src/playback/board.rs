@@ -6,6 +6,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 use partitura_lesson::Speed;
 use partitura_lesson::challenge::Challenge;
+use std::ops::Range;
 
 /// By then the brokers are up, and the groups have their partitions.
 const READY_US: Micros = 5_000_000;
@@ -41,6 +42,11 @@ impl Playback {
     pub(super) fn watch(&mut self, plan: Plan, from_us: Micros) -> Answer {
         self.player.set_speed(Speed::Permille(1_000));
         self.continue_with(plan, from_us, true)
+    }
+
+    /// Skips these spans of virtual time from now on, as a lesson skips its waiting. They must ascend.
+    pub fn skip_waits(&mut self, waits: Vec<Range<Micros>>) {
+        self.waits = waits;
     }
 
     /// Plays another plan alone, from that moment on.

@@ -242,9 +242,12 @@ impl Playback {
         self.runs.iter_mut().for_each(|(_, run)| run.open_step(step));
     }
 
-    /// The waiting that the clip skips next.
+    /// The waiting that is skipped next. A person who goes back into a wait can watch it.
     pub(super) fn next_skip(&self) -> Option<Range<Micros>> {
-        self.playing_clip()?.next_skip(self.now()).cloned()
+        match self.playing_clip() {
+            Some(clip) => clip.next_skip(self.now()).cloned(),
+            None => self.waits.iter().find(|wait| wait.start >= self.now()).cloned(),
+        }
     }
 
     /// The speed of the clip while it plays a wait fast; `None` at all other times.

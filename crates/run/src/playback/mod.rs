@@ -54,6 +54,8 @@ pub struct Playback {
     is_at_summary: bool,
     /// Waiting that was skipped, while it is reported.
     later: Option<Later>,
+    /// The waiting that a run outside of a lesson skips, in ascending order.
+    waits: Vec<std::ops::Range<Micros>>,
     /// Looks ahead for the result of the last change.
     outlook: Option<Outlook>,
     /// That result.
@@ -156,6 +158,7 @@ impl Playback {
             control: control::ControlState::default(),
             is_at_summary: false,
             later: None,
+            waits: Vec::new(),
             outlook: None,
             ahead: None,
             problems: ShortMap::new(),

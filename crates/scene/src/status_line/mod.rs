@@ -3,12 +3,13 @@
 
 use partitura_board::Board;
 use partitura_engine::base::Micros;
+use partitura_engine::sim::Command;
 use partitura_lesson::{Symptom, ViewId};
-use partitura_run::Side;
 use partitura_run::headline::{Headline, HeadlineTone};
 use partitura_run::playback::{Playback, Tried};
 use partitura_run::trouble::{BottleneckCause, Trouble, TroubleArea, TroubleKind, Troubles};
 use partitura_run::tryout::Tryout;
+use partitura_run::{Action, Side};
 
 /// A lasting event of an earlier step is shown for this long, outside of the lesson.
 const LASTING_US: Micros = 15_000_000;
@@ -166,6 +167,13 @@ impl StatusLine {
             return None;
         }
         let run = playback.runs().or_left(side);
+        // After the judge's crash, the lag grows because of that crash, and not because the design is too small.
+        let is_crash = |action: &Action| {
+            action.at_us <= run.now() && matches!(action.command, Command::Process { .. } | Command::CrashAfter { .. })
+        };
+        if run.scenario().challenge.is_some() && run.plan().actions.iter().any(is_crash) {
+            return None;
+        }
         let bottleneck = run.bottleneck()?;
         let of_brokers = bottleneck.cause == BottleneckCause::Brokers;
         let symptom = if of_brokers {
