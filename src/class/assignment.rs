@@ -58,7 +58,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
         <main class="path">
             { heading("Your assignment") }
             <p class="practice-lead">
-                { "Your first guess at each question counts, and your last design. This browser keeps them." }
+                { "Guess at each question: a wrong guess costs nothing. Your last design counts. This browser keeps both." }
             </p>
             <ol class="path-lessons">{ for parts.into_iter().map(|(_, row)| row) }</ol>
             <section class="practice-box stack">

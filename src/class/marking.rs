@@ -155,7 +155,8 @@ pub(super) fn MarkingPage(props: &MarkingPageProps) -> Html {
             }
             if !marking.hand_ins.is_empty() {
                 <h2 aria-live="polite" data-testid="marked">{ status }</h2>
-                { note("✓ right, ✗ wrong, – no answer. The numbers are those of the questions and demands below.") }
+                { note("• a guess, ✓ met, ✗ not met, – no answer. A wrong guess counts like a right one.") }
+                { note("The numbers are those of the questions and demands below, where you see the common mistakes.") }
                 { note("Click a framed ✗ to play the first run that has failed, without the name.") }
                 { super::sheet::view(&context, marking, class.hides_names) }
             }

@@ -32,7 +32,7 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
         let class = match mark {
             Mark::Right => "is-right",
             Mark::Wrong(_) | Mark::Failed(_) => "is-wrong",
-            Mark::Missing | Mark::Waiting => "",
+            Mark::Guess(_) | Mark::Missing | Mark::Waiting => "",
         };
         TableCell::new(content)
             .title(words)
@@ -40,18 +40,21 @@ pub(super) fn view(context: &RunContext, marking: &Marking, hides_names: bool) -
             .class(begins_part(place).then_some("begins-part"))
     };
     let columns = || sheet.columns.iter().enumerate();
-    let mut head = vec![
-        TableCell::heading("Name"),
-        TableCell::heading(format!("Right, of {}", sheet.columns.len())),
-    ];
+    let mut head = vec![TableCell::heading("Name")];
+    head.extend(
+        sheet
+            .total_titles()
+            .map(|title| TableCell::heading(title).class("total")),
+    );
     head.extend(columns().map(|(place, column)| TableCell::heading(place + 1).title(column.title.clone())));
     head.extend(headings(["Notes"]));
     let rows = sheet.rows.iter().enumerate().map(|(row, own)| {
         let name = TableCell::heading(format!("{}. {}", row + 1, if hides_names { "" } else { &own.name }));
         let marks = columns().map(|column| cell(row, column));
         TableRow::new(
-            [name, TableCell::new(sheet.score(row))]
+            [name]
                 .into_iter()
+                .chain(sheet.totals(row).map(TableCell::new))
                 .chain(marks)
                 .chain([TableCell::new(own.notes.join(" "))]),
         )

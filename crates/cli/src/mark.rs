@@ -74,15 +74,16 @@ fn read(source: impl Read) -> std::io::Result<String> {
 
 fn as_text(sheet: &MarkSheet) -> String {
     let numbers: Vec<String> = (1..=sheet.columns.len()).map(|number| number.to_string()).collect();
-    let head: Vec<&str> = ["name", "right"]
+    let head: Vec<&str> = ["name", "guesses made", "demands met"]
         .into_iter()
         .chain(numbers.iter().map(String::as_str))
         .collect();
     let name = |row: usize| format!("{}. {}", row + 1, sheet.rows[row].name);
     let rows = (0..sheet.rows.len()).map(|row| {
         let signs = sheet.columns.iter().map(|column| column.marks[row].sign().to_owned());
-        [name(row), sheet.score(row).to_string()]
+        [name(row)]
             .into_iter()
+            .chain(sheet.totals(row).map(|total| total.to_string()))
             .chain(signs)
             .collect()
     });

@@ -25,7 +25,9 @@ pub use design_marks::{DesignMarks, plan_of};
 pub use hand_in::HandIn;
 pub use homework::{Homework, Work};
 pub use marking::{FORGERY, Marking};
-pub use mock::{MockInterview, MockRuns, MockStage};
-pub use mock_report::{MockReport, ReportLine};
+pub use mock::{
+    Clarification, Criterion, Estimate, MockInterview, MockReport, MockRuns, MockStage, RUBRIC, ReportLine, Submission,
+    brief,
+};
 pub use packing::{pack, unpack};
-pub use sheet::{Mark, MarkColumn, MarkRow, MarkSheet};
+pub use sheet::{ColumnKind, Mark, MarkColumn, MarkRow, MarkSheet};

@@ -15,12 +15,25 @@ pub enum Mark {
     Missing,
     /// The design is not played yet.
     Waiting,
-    /// The guess is right, or the demand is met.
+    /// The demand is met, or nobody would object.
     Right,
-    /// A wrong guess, or the objections to a design.
+    /// A guess, with its words if it is wrong. A student gets the same credit for both kinds.
+    Guess(Option<String>),
+    /// The objections to a design.
     Wrong(String),
     /// The design fails the demand of this column.
     Failed(Rc<DesignMarks>),
+}
+
+/// What the cells of a column are about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ColumnKind {
+    /// The guesses at a question of a lesson.
+    Question,
+    /// A demand of a challenge.
+    Demand,
+    /// The objections to the designs for a challenge.
+    Objections,
 }
 
 /// A question, a demand, or the objections.
@@ -30,6 +43,8 @@ pub struct MarkColumn {
     pub part: &'static str,
     /// The place of its step or of its demand, from 0.
     pub place: usize,
+    /// What its cells are about.
+    pub kind: ColumnKind,
     /// Its words.
     pub title: String,
     /// One for each row.
@@ -62,6 +77,7 @@ impl Mark {
             Self::Missing => "–",
             Self::Waiting => "…",
             Self::Right => "✓",
+            Self::Guess(_) => "•",
             Self::Wrong(_) | Self::Failed(_) => "✗",
         }
     }
@@ -75,6 +91,7 @@ impl MarkColumn {
             Mark::Missing => "no answer".to_owned(),
             Mark::Waiting => "not played yet".to_owned(),
             Mark::Right => "right".to_owned(),
+            Mark::Guess(wrong) => format!("guessed: {}", wrong.as_deref().unwrap_or("the right answer")),
             Mark::Wrong(given) => format!("wrong: {given}"),
             Mark::Failed(marks) => format!("wrong: {}", marks.verdicts[self.place].sentence()),
         }
@@ -95,9 +112,11 @@ impl MarkColumn {
         let wrong = self
             .marks
             .iter()
-            .filter(|mark| matches!(mark, Mark::Wrong(_) | Mark::Failed(_)));
+            .filter(|mark| matches!(mark, Mark::Guess(Some(_)) | Mark::Wrong(_) | Mark::Failed(_)));
         let common = match wrong.rev().max_by_key(|mark| like(mark)) {
-            Some(mark @ Mark::Wrong(given)) => format!(" The most common mistake ({}): {given}.", like(mark)),
+            Some(mark @ (Mark::Guess(Some(given)) | Mark::Wrong(given))) => {
+                format!(" The most common mistake ({}): {given}.", like(mark))
+            }
             Some(mark @ Mark::Failed(marks)) => format!(
                 " The most common mistake ({}), for example: {}",
                 like(mark),
@@ -105,7 +124,8 @@ impl MarkColumn {
             ),
             _ => String::new(),
         };
-        format!("{} of {} right.{common}", like(&Mark::Right), self.marks.len())
+        let right = like(&Mark::Right) + like(&Mark::Guess(None));
+        format!("{right} of {} right.{common}", self.marks.len())
     }
 }
 
@@ -142,9 +162,9 @@ impl MarkSheet {
             let mark = |given: Given| {
                 let verdict = Guess::solved(place, given, *solution).verdict(ask)?;
                 Some(if verdict.right? {
-                    Mark::Right
+                    Mark::Guess(None)
                 } else {
-                    Mark::Wrong(verdict.given?)
+                    Mark::Guess(Some(verdict.given?))
                 })
             };
             let marks = marking
@@ -154,6 +174,7 @@ impl MarkSheet {
             self.columns.push(MarkColumn {
                 part,
                 place,
+                kind: ColumnKind::Question,
                 title: ask.question.to_string(),
                 marks: marks.collect(),
             });
@@ -177,6 +198,11 @@ impl MarkSheet {
             self.columns.push(MarkColumn {
                 part,
                 place,
+                kind: if place < challenge.demands.len() {
+                    ColumnKind::Demand
+                } else {
+                    ColumnKind::Objections
+                },
                 title: title.to_owned(),
                 marks: marks.collect(),
             });
@@ -197,31 +223,50 @@ impl MarkSheet {
         }
     }
 
-    /// The number of cells of a row that are right.
+    /// The two totals of a row: the guesses made, and the demands met. A wrong guess counts like a right one, because
+    /// a student guesses before the lesson explains.
     #[must_use]
-    pub fn score(&self, row: usize) -> usize {
-        self.columns
-            .iter()
-            .filter(|column| column.marks[row] == Mark::Right)
-            .count()
+    pub fn totals(&self, row: usize) -> [usize; 2] {
+        self.count(|column| matches!(column.marks[row], Mark::Guess(_) | Mark::Right))
+    }
+
+    /// The headings of [`MarkSheet::totals`].
+    #[must_use]
+    pub fn total_titles(&self) -> [String; 2] {
+        let [questions, demands] = self.count(|_| true);
+        [
+            format!("Guesses made, of {questions}"),
+            format!("Demands met, of {demands}"),
+        ]
+    }
+
+    /// The numbers of questions and of demands that count.
+    fn count(&self, counts: impl Fn(&MarkColumn) -> bool) -> [usize; 2] {
+        [ColumnKind::Question, ColumnKind::Demand].map(|kind| {
+            self.columns
+                .iter()
+                .filter(|column| column.kind == kind && counts(column))
+                .count()
+        })
     }
 
     /// The table as CSV, with the byte order mark by which a spreadsheet knows UTF-8.
     #[must_use]
     pub fn csv(&self) -> String {
-        let mut head = ["No.", "Name", &format!("Right, of {}", self.columns.len()), "Notes"]
-            .map(str::to_owned)
-            .to_vec();
+        let [guesses, demands] = self.total_titles();
+        let mut head = ["No.", "Name", &guesses, &demands, "Notes"].map(str::to_owned).to_vec();
         head.extend(
             self.columns
                 .iter()
                 .map(|column| format!("{}: {}", column.part, column.title)),
         );
         let rows = self.rows.iter().enumerate().map(|(row, MarkRow { name, notes })| {
+            let [guesses, demands] = self.totals(row).map(|total| total.to_string());
             let start = [
                 (row + 1).to_string(),
                 as_text(name),
-                self.score(row).to_string(),
+                guesses,
+                demands,
                 as_text(&notes.join(" ")),
             ];
             start

@@ -63,12 +63,15 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     };
     assert_eq!(
         [0, 1, 2, 3, 4].map(signs),
-        ["✓✓✓✓✓✓✓✓", "✗✓✗✓✓✓✓✓", "✗✓✗✓✓✓✓✓", "––––––––", "✗✓✓✓✓✓✓✗"]
+        ["•✓✓✓✓✓✓✓", "•✓✗✓✓✓✓✓", "•✓✗✓✓✓✓✓", "––––––––", "•✓✓✓✓✓✓✗"]
     );
     assert_eq!(
         sheet.columns[0].summary(),
         "1 of 5 right. The most common mistake (2): None."
     );
+    // Anna's guess was right, and Emil's was wrong.
+    assert_eq!([0, 3, 4].map(|row| sheet.totals(row)), [[1, 6], [0, 0], [1, 6]]);
+    assert_eq!(sheet.total_titles(), ["Guesses made, of 1", "Demands met, of 6"]);
     assert!(sheet.rows[0].notes.is_empty());
     assert_eq!(sheet.rows[1].notes, ["The same design for payments as no. 3."]);
     assert!(sheet.rows[3].notes[0].contains("the challenge gives processing.ms"));
@@ -76,7 +79,7 @@ fn first_guesses_and_designs_are_marked_and_copies_are_flagged() {
     assert!(
         sheet
             .csv()
-            .contains("\n2,Ben,6,The same design for payments as no. 3.,wrong: None,right,")
+            .contains("\n2,Ben,1,5,The same design for payments as no. 3.,guessed: None,right,")
     );
 }
 
