@@ -12,6 +12,7 @@ pub(super) fn view(assignment: &Assignment) -> Html {
     let link = article::address_of(&address(ClassPage::Assignment));
     let task = Task {
         title: "Scan to open the assignment".to_owned(),
+        text: format!("Or type {link}"),
         ..Task::default()
     };
     html! {

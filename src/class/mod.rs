@@ -8,6 +8,7 @@ mod marking;
 mod ready;
 mod recorder;
 mod sheet;
+mod slide;
 mod worksheet;
 
 pub use recorder::HomeworkRecorder;
@@ -30,6 +31,7 @@ pub fn view(page: &ClassPage) -> Html {
     let has_answers = matches!(page, ClassPage::Answers(_));
     let page = match page {
         ClassPage::Ready => ready::view(),
+        ClassPage::Slide(index) => return html! { <slide::ClassSlide index={*index} /> },
         ClassPage::Compose(parts) => with(parts, &|assignment| compose::view(&assignment)),
         ClassPage::Worksheet(parts) | ClassPage::Answers(parts) => with(
             parts,

@@ -1,24 +1,37 @@
 //! The ready class, with the notes for its teacher.
 
+use super::worksheet::answers;
 use crate::site::{heading, print_button};
 use partitura_exam::ClassPage;
-use partitura_exam::ready_class::{PARTS, assignment};
+use partitura_exam::ready_class::{GOALS, PARTS, PREREQUISITES, address_of, assignment};
 use yew::prelude::*;
 
 pub(super) fn view() -> Html {
     html! {
         <main>
             { heading("A class of 45 minutes") }
-            <p class="practice-lead practice-links">
-                { "Students need a phone or a laptop, and no account. Open their link on the projector, too. Or " }
-                <a href={ClassPage::Compose(String::new()).to_string()}>{ "make your own assignment" }</a>{ "." }
+            <p class="practice-buttons on-screen">
+                <a class="strong" href={address_of(0)}>{ "Present this class" }</a>
+                <a class="quiet" href={ClassPage::Compose(String::new()).to_string()}>{ "Make your own assignment" }</a>
+            </p>
+            <p class="practice-lead">
+                { "Page Down, or a remote control, leads from the QR code through four lessons to the homework. " }
+                { "Page Up goes back." }
             </p>
             { super::hand_out::view(&assignment()) }
+            <h2>{ "Learning goals" }</h2>
+            <ul class="practice-bullets">for goal in GOALS { <li>{ goal }</li> }</ul>
+            <h2>{ "Prerequisites" }</h2>
+            <p>{ PREREQUISITES }</p>
             <h2>{ "Notes for the teacher" }</h2>
             <ol class="class-notes">
-                for part in &PARTS {
+                for (index, part) in PARTS.iter().enumerate() {
                     <li>
-                        <h3>{ part.title }{ " " }<small>{ format!("{} min", part.minutes) }</small></h3><p>{ part.notes }</p>
+                        <h3 class="practice-links">
+                            <a href={address_of(index)}>{ part.title }</a>{ " " }<small>{ format!("{} min", part.minutes) }</small>
+                        </h3>
+                        <p>{ part.notes }</p>
+                        { part.id.and_then(answers) }
                     </li>
                 }
             </ol>

@@ -3,7 +3,7 @@
 use crate::context::library::{self, Loaded, use_loaded};
 use crate::site::{FilesMissing, heading, print_button, waiting};
 use crate::worker::JobWorker;
-use partitura_exam::{Assignment, best_design, title_of};
+use partitura_exam::{Assignment, best_choices, best_design, is_challenge, title_of};
 use partitura_lesson::{Answers, Ask, Scenario, Solution};
 use partitura_run::guess::{Given, Guess};
 use yew::prelude::*;
@@ -75,6 +75,18 @@ fn question(ask: &Ask, solution: Option<&Solution>) -> Html {
     }
 }
 
+/// Each demand of a challenge, with the choices of the best known design that meet it. `None` for a lesson.
+pub(super) fn answers(id: &str) -> Option<Html> {
+    let challenge = Scenario::built_in(id).filter(|_| is_challenge(id))?.challenge?;
+    Some(html! {
+        <ul class="practice-bullets" data-testid="choices">
+            for (demand, choices) in challenge.demands.iter().zip(best_choices(id)) {
+                <li><b>{ &demand.title }{ ". " }</b>{ choices }</li>
+            }
+        </ul>
+    })
+}
+
 fn challenge(id: &str, has_answers: bool) -> Option<Html> {
     let scenario = Scenario::built_in(id)?;
     Some(html! {
@@ -82,6 +94,8 @@ fn challenge(id: &str, has_answers: bool) -> Option<Html> {
             <p>{ scenario.summary.to_string() }{ " Which choice of your design meets each demand?" }</p>
             if has_answers {
                 <p><b>{ "Many designs pass. This is the cheapest that we know:" }</b></p>
+                { answers(id) }
+                <p><b>{ "An engineer would present it like this:" }</b></p>
                 for sentence in best_design(id).ok()?.sentences() { <p>{ sentence }</p> }
             } else {
                 <ol>

@@ -24,6 +24,8 @@ pub struct PageLayout {
     pub is_lab: bool,
     /// Whether runs are shown as slides.
     pub is_presenting: bool,
+    /// Whether the ready class is presented.
+    pub(super) is_class: bool,
     /// Whether the page is a part of another one. It then stays a slide, and remembers nothing.
     pub is_embedded: bool,
     /// Whether the editor is beside the run.

@@ -5,9 +5,11 @@ mod slide;
 mod window;
 
 pub use slide::Slide;
-pub use window::SlideWindow;
+pub use window::{SlideWindow, toggle_full_screen};
 
 use crate::context::{Notices, PageState, RunContext, address};
+use partitura_exam::ready_class;
+use partitura_lesson::practice::PathId;
 use partitura_run::intent::Intent;
 use partitura_scene::lesson::order::next_after;
 use partitura_scene::slides::beat::{Beat, Move};
@@ -70,9 +72,19 @@ pub fn toggle(context: &RunContext) {
 pub fn turn(context: &RunContext, is_forward: bool) {
     let dispatch = context.dispatch::<SlidesState>();
     let show = |beat| dispatch.reduce_mut(|state| state.beat = (beat, context.read().counts.intents));
-    let turn = if is_forward { Beat::forward } else { Beat::back };
-    let next = turn(dispatch.get().beat(&context.read()), &context.read().playback);
+    let page = context.read();
+    let (beat, part) = (dispatch.get().beat(&page), class_part(&page));
+    let is_first_step = page.playback.step_number() == 0;
+    let next = match is_forward {
+        true => beat.forward(&page.playback, steps(&page)),
+        false => beat.back(&page.playback),
+    };
+    drop(page);
     match next {
+        Move::Do(Intent::PreviousStep) if is_first_step && let Some(part) = part => {
+            address::open_fragment(&ready_class::address_of(part.saturating_sub(1)));
+        }
+        Move::NextLesson if let Some(part) = part => address::open_fragment(&ready_class::address_of(part + 1)),
         Move::Do(intent) => context.execute(intent),
         Move::Show(beat) => show(beat),
         Move::Finish(end_us) => {
@@ -95,6 +107,19 @@ pub fn turn(context: &RunContext, is_forward: bool) {
             }
         }
     }
+}
+
+/// The index of the ready class's part that is presented.
+fn class_part(page: &PageState) -> Option<usize> {
+    let is_class = page.layout.path == Some(PathId::Class);
+    is_class.then(|| ready_class::part_of(&page.playback.run().scenario().id))?
+}
+
+/// How many steps of the lesson are presented. The ready class leaves some for homework.
+fn steps(page: &PageState) -> usize {
+    let of_class = class_part(page).and_then(|part| ready_class::PARTS[part].steps);
+    let steps = of_class.unwrap_or(page.playback.run().scenario().steps.len());
+    steps.max(page.playback.step_number() + 1)
 }
 
 fn next_lesson(page: &PageState) -> Option<&'static str> {

@@ -69,9 +69,8 @@ pub(super) fn card(playback: &Playback, beat: Beat, on: &Callback<Msg>) -> Html 
     html! { <div {class} data-testid={class}>{ words }</div> }
 }
 
-/// The controls, and where the run is. `way_out` leads to the whole page.
-pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Html {
-    let scenario = playback.run().scenario();
+/// The controls, and where the run is. `steps` of the lesson are presented, and `way_out` leads to the whole page.
+pub(super) fn foot(playback: &Playback, steps: usize, way_out: Html, on: &Callback<Msg>) -> Html {
     let key = |id: &'static str, label: &'static str, msg: Msg, icon: Icon| {
         let press = on.reform(move |_| msg.clone());
         button(format!("ghost square {id}"), id)
@@ -85,7 +84,7 @@ pub(super) fn foot(playback: &Playback, way_out: Html, on: &Callback<Msg>) -> Ht
                 Some(_) => "Your turn",
                 None => playback.title_of(playback.step_number()).unwrap_or("Your guess"),
             };
-            format!("{} of {} · {title}", playback.step_number() + 1, scenario.steps.len())
+            format!("{} of {steps} · {title}", playback.step_number() + 1)
         }
         None => clock_s(playback.run().now()),
     };

@@ -1,7 +1,8 @@
 //! One slide: the picture, one caption and one number.
 
-use super::{Msg, SlidesState, parts, update};
+use super::{Msg, SlidesState, parts, steps, update};
 use crate::browser::home;
+use crate::challenge::WatchedFigure;
 use crate::compare::SideStatus;
 use crate::components::button::button;
 use crate::components::topics;
@@ -27,7 +28,9 @@ pub fn Slide() -> Html {
         let (name, value) = number::chosen(run, state.turns);
         parts::number((&name, value), false, &on)
     };
-    let lag_matters = shown.details.has(Detail::Lag);
+    // The run of a verdict has its own figure.
+    let is_watched = page.is_challenge() && !playback.run().plan().actions.is_empty();
+    let lag_matters = shown.details.has(Detail::Lag) && !is_watched;
     let one_run = |(side, run): (Side, &Run)| {
         let head = match &contrast {
             Some(contrast) => html! {
@@ -57,13 +60,14 @@ pub fn Slide() -> Html {
     html! {
         <main class="slide" data-testid="slide">
             <h1 class="visually-hidden">{ &playback.run().scenario().title }</h1>
+            if page.is_challenge() { <WatchedFigure /> }
             if page.has_topic_bar() { { topics::bar(playback.run(), &shown, &context.on_intent()) } }
             <div class="slide-runs">{ for playback.runs().iter().map(one_run) }</div>
             if playback.step().is_none() { <Task /> }
             { parts::card(playback, state.beat(&page), &on) }
             if playback.is_lesson() && state.beat(&page) != Beat::Remember { <StepControl /> }
             { time_sign(playback) }
-            { parts::foot(playback, way_out(&page, &on), &on) }
+            { parts::foot(playback, steps(&page), way_out(&page, &on), &on) }
         </main>
     }
 }

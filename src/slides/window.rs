@@ -109,7 +109,7 @@ fn key_of(context: &RunContext, event: &KeyboardEvent) -> Option<Msg> {
 }
 
 /// If the browser refuses, the slide still fills the window.
-pub(super) fn toggle_full_screen() {
+pub fn toggle_full_screen() {
     if document().fullscreen_element().is_some() {
         document().exit_fullscreen();
     } else {

@@ -76,13 +76,13 @@ test("the densest codes can be read from the back row, and a longer link gets no
   await id(page, "share").click();
   const [dialog, link] = [page.getByRole("dialog"), () => field(page, "Link").inputValue()];
   const rest = (await link()).length - 1;
-  for (const [length, height, words] of [
-    [520, 280, "Short enough"],
-    [1273, 560, "has to zoom in"],
+  for (const [length, height, warnings] of [
+    [520, 280, 0],
+    [1273, 560, 1],
   ]) {
     await field(page, "Task").fill(`${noise(length - rest - 1)}x`);
     expect(await link()).toHaveLength(length);
-    await expect(dialog).toContainText(words);
+    await expect(dialog.getByText("has to zoom in")).toHaveCount(warnings);
     expect(await scan(page, height)).toBe(await link());
   }
   await field(page, "Task").fill(noise(1274 - rest));

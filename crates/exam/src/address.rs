@@ -8,6 +8,8 @@ use std::fmt;
 pub enum ClassPage {
     /// The ready class, with the notes for its teacher.
     Ready,
+    /// The slide of the ready class's part with that index. Its address counts from 1.
+    Slide(usize),
     /// A teacher chooses the parts of an assignment.
     Compose(String),
     /// The questions of an assignment, to print.
@@ -23,6 +25,9 @@ pub enum ClassPage {
 }
 
 impl ClassPage {
+    /// The fragment of the ready class's assignment. It is short enough to type.
+    pub const STUDENT: &str = "#class;student";
+
     /// Reads a fragment, with its `#`. `None` for any other address.
     #[must_use]
     pub fn parse(fragment: &str) -> Option<Self> {
@@ -33,6 +38,8 @@ impl ClassPage {
             ("#class", "new") => Self::Compose(parts.to_owned()),
             ("#class", "worksheet") => Self::Worksheet(parts.to_owned()),
             ("#class", "answers") => Self::Answers(parts.to_owned()),
+            ("#class", "slide") => Self::Slide(parts.parse::<usize>().unwrap_or(1).saturating_sub(1)),
+            ("#class", "student") => Self::Assignment(crate::ready_class::assignment().to_string()),
             ("#class", "mark") => Self::Mark,
             ("#class", _) => Self::Ready,
             ("#assignment", _) => Self::Assignment(rest.to_owned()),
@@ -54,6 +61,7 @@ impl fmt::Display for ClassPage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Ready => write!(f, "#class"),
+            Self::Slide(index) => write!(f, "#class;slide={}", index + 1),
             Self::Compose(parts) => write!(f, "#class;new={parts}"),
             Self::Worksheet(parts) => write!(f, "#class;worksheet={parts}"),
             Self::Answers(parts) => write!(f, "#class;answers={parts}"),

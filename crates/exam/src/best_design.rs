@@ -26,11 +26,22 @@ const FILES: [(&str, &str); 8] = files![
 /// # Errors
 /// There is no such challenge.
 pub fn best_design(challenge: &str) -> Result<Design, String> {
-    let file = FILES
+    Design::new(&plan_of(challenge, file_of(challenge))?)
+}
+
+/// For each demand of a challenge, the choices of that design which meet it, in sentences. They are the lines
+/// `# Demand: …` of its file. An unknown challenge has none.
+pub fn best_choices(challenge: &str) -> impl Iterator<Item = &'static str> + use<> {
+    file_of(challenge)
+        .lines()
+        .filter_map(|line| line.strip_prefix("# Demand: "))
+}
+
+fn file_of(challenge: &str) -> &'static str {
+    FILES
         .iter()
         .find(|(id, _)| *id == challenge)
-        .map_or("", |(_, file)| file);
-    Design::new(&plan_of(challenge, file)?)
+        .map_or("", |(_, file)| file)
 }
 
 #[test]
@@ -38,5 +49,6 @@ fn each_challenge_has_its_best_design() {
     for (id, _) in partitura_lesson::challenge::CHALLENGES {
         let design = best_design(id).unwrap();
         assert_eq!(design.cost().total, design.challenge.best_cost, "{id}");
+        assert_eq!(best_choices(id).count(), design.challenge.demands.len(), "{id}");
     }
 }

@@ -20,7 +20,7 @@ mod tests;
 
 pub use address::ClassPage;
 pub use assignment::{Assignment, is_challenge, title_of};
-pub use best_design::best_design;
+pub use best_design::{best_choices, best_design};
 pub use design_marks::{DesignMarks, plan_of};
 pub use hand_in::HandIn;
 pub use homework::{Homework, Work};

@@ -1,6 +1,19 @@
-//! One class of 45 minutes on the five subjects.
+//! One class of 45 minutes on the five subjects, with its notes and the order of its slides.
 
-use crate::Assignment;
+use crate::{Assignment, ClassPage, is_challenge};
+use partitura_lesson::practice::PathId;
+
+/// What the students can do afterwards.
+pub const GOALS: [&str; 4] = [
+    "Say how a key decides the partition, and where Kafka guarantees ordering.",
+    "Recognise a hot partition, and name the trade-off of salting.",
+    "Explain a leader failover, and what replication protects.",
+    "Choose between retries and a DLQ for a record that fails.",
+];
+
+/// What the students need before.
+pub const PREREQUISITES: &str = "Students should know what a server, a database and a hash function are. They need no \
+                                 Kafka and no programming. Each needs a phone or a laptop, and no account.";
 
 /// A part of the class.
 pub struct ClassPart {
@@ -10,63 +23,89 @@ pub struct ClassPart {
     pub minutes: u32,
     /// The id of its lesson or challenge.
     pub id: Option<&'static str>,
+    /// How many steps of its lesson the class sees. `None` for all of them.
+    pub steps: Option<usize>,
+    /// The text of its slide. A lesson has its own slides instead.
+    pub slide: &'static str,
     /// For the teacher.
     pub notes: &'static str,
+}
+
+const fn lesson(title: &'static str, minutes: u32, id: &'static str, notes: &'static str) -> ClassPart {
+    ClassPart {
+        title,
+        minutes,
+        id: Some(id),
+        steps: None,
+        slide: "",
+        notes,
+    }
 }
 
 /// The parts, in their order.
 pub const PARTS: [ClassPart; 7] = [
     ClassPart {
-        title: "Start",
+        title: "Kafka in 45 minutes",
         minutes: 2,
         id: None,
-        notes: "Project the code. Say: producers write records to a topic, a topic has partitions, and each \
-                partition has one consumer in a group. At each question, all guess on their own phones before you \
-                show the answer.",
+        steps: None,
+        slide: "Scan the code, or type the address. At each question, guess on your own screen. A wrong guess costs \
+                nothing.",
+        notes: "Say: producers write records to a topic, a topic has partitions, and each partition has one consumer \
+                in a group. At each question, wait until all have guessed. The next press shows the answer.",
     },
     ClassPart {
-        title: "Keys and partitions",
-        minutes: 7,
-        id: Some("where-does-my-key-go"),
-        notes: "Type a student’s name as the key in step 1. Many expect that a hash spreads a few keys evenly. The \
-                point: the same key goes to the same partition, and ordering holds only within a partition.",
+        steps: Some(4),
+        ..lesson(
+            "Keys and partitions",
+            7,
+            "where-does-my-key-go",
+            "Type a student’s name as the key in step 1. Many expect that a hash spreads a few keys evenly. The point: \
+             a producer sends the same key to the same partition, and ordering holds only within a partition. The \
+             class ends after step 4. Steps 5 and 6 are homework: they show that two client libraries can disagree.",
+        )
     },
-    ClassPart {
-        title: "A hot partition, and salting",
-        minutes: 8,
-        id: Some("celebrity-ad"),
-        notes: "Let neighbours argue at step 3. More consumers and more partitions sound right, but one key has one \
-                consumer. Then ask what the salt costs: the ordering, and a second step for the total.",
-    },
-    ClassPart {
-        title: "Leader failover",
-        minutes: 6,
-        id: Some("broker-dies"),
-        notes: "Ask how the cluster can know that a broker is dead. It cannot: it waits for heartbeats. Shorten the \
-                session timeout in step 2, and ask what a broker that is only slow would suffer.",
-    },
-    ClassPart {
-        title: "Retries and the DLQ",
-        minutes: 7,
-        id: Some("retry-topics"),
-        notes: "Kafka does not notice a failed record: the application builds all of this. Leave the service down in \
-                step 2, until good records land in the DLQ. Waiting helps in an outage, and never for a poison \
-                pill.",
-    },
+    lesson(
+        "A hot partition, and salting",
+        8,
+        "celebrity-ad",
+        "Let neighbours argue at step 3. More consumers and more partitions sound right, but one key has one consumer. \
+         Then ask what the salt costs: the ordering, and a second step for the total.",
+    ),
+    lesson(
+        "Leader failover",
+        6,
+        "broker-dies",
+        "Ask how the cluster can know that a broker is dead. It cannot: it waits for heartbeats. Ask what a shorter \
+         timeout would do to a broker that is only slow.",
+    ),
+    lesson(
+        "Retries and the DLQ",
+        7,
+        "retry-topics",
+        "Kafka does not notice a failed record: the application builds all of this. Ask what happens if the outage of \
+         step 2 outlasts the last retry: good records land in the DLQ. Waiting helps in an outage, and never for a \
+         poison pill.",
+    ),
     ClassPart {
         title: "A design, in pairs",
         minutes: 12,
-        id: Some("ad-clicks"),
-        notes: "Add consumers together, and test. Then each pair follows the hints. One answer: no key, 9 partitions \
-                and 9 consumers, replication factor 3 with min.insync.replicas=2, the DLQ at once for a poison pill, \
-                and an idempotent consumer. What is left is homework.",
+        id: Some("comments"),
+        steps: None,
+        slide: "Open the last part of your assignment. Give each sink its own consumers, and press Test my design. \
+                Each failed demand has a hint.",
+        notes: "Say that each sink gets its own consumer group, and that both groups read the same topic. Then the \
+                pairs test, and follow the hints. One design that passes:",
     },
     ClassPart {
-        title: "Hand in",
+        title: "Homework",
         minutes: 3,
         id: None,
-        notes: "All press Hand in, and send you the link, for example in the chat of the class. Paste that chat into \
-                Mark a class. Play one failed design, and let the room name its cause.",
+        steps: None,
+        slide: "Finish your design, and steps 5 and 6 of the first lesson. Then type your name under Hand in, and send \
+                your teacher the link.",
+        notes: "Paste the links into Mark a class, for example the whole chat of the class. Begin the next class with \
+                one failed design: click its ✗, and let the room name the cause.",
     },
 ];
 
@@ -74,4 +113,20 @@ pub const PARTS: [ClassPart; 7] = [
 #[must_use]
 pub fn assignment() -> Assignment {
     Assignment(PARTS.iter().filter_map(|part| part.id).collect())
+}
+
+/// The index of the part that presents a lesson.
+#[must_use]
+pub fn part_of(lesson: &str) -> Option<usize> {
+    PARTS.iter().position(|part| part.id == Some(lesson))
+}
+
+/// The address that presents the part with that index, with its `#`. After the last part, the notes open.
+#[must_use]
+pub fn address_of(index: usize) -> String {
+    match PARTS.get(index).map(|part| part.id) {
+        Some(Some(id)) if !is_challenge(id) => PathId::Class.address_of(id, None),
+        Some(_) => ClassPage::Slide(index).to_string(),
+        None => ClassPage::Ready.to_string(),
+    }
 }

@@ -4,8 +4,10 @@ use super::{ChangeCounts, PageState};
 use crate::browser::{is_narrower, prefers_stillness, storage};
 use crate::context::address::{self, Opened};
 use crate::context::proof::ProofState;
-use crate::context::{PageLayout, PanelTab, Problems};
+use crate::context::{PageLayout, PanelTab, Problems, SitePage};
+use partitura_exam::ClassPage;
 use partitura_lesson::ViewId;
+use partitura_lesson::practice::PathId;
 use partitura_run::RecordName;
 use partitura_run::link::{Origin, PagePlace};
 use partitura_run::playback::Playback;
@@ -26,7 +28,6 @@ impl PageState {
             address::open(true)
         };
         let is_embedded = address::is_embedded();
-        let presents = storage().and_then(|storage| storage.get_item(PRESENTING).ok()?);
         let mut page = Self {
             playback: opened.playback.unwrap_or_else(address::live),
             origin: opened.place.origin.clone(),
@@ -34,7 +35,7 @@ impl PageState {
                 is_at_start,
                 site_page: address::site_page(),
                 is_embedded,
-                is_presenting: is_embedded || presents.as_deref() == Some("on"),
+                is_presenting: is_embedded || was_presenting(),
                 is_panel_folded: is_narrower(TWO_PANELS_PX),
                 ..PageLayout::default()
             },
@@ -90,6 +91,7 @@ impl PageState {
         self.replace(address::live(), None);
         (self.layout.is_at_start, self.layout.path) = (true, None);
         self.layout.site_page = address::site_page();
+        self.follow_class();
         self.is_touched = false;
     }
 
@@ -164,5 +166,21 @@ impl PageState {
             self.follow_record();
         }
         self.choose_mode(place.is_moment, place.view_id.is_some());
+        self.follow_class();
     }
+
+    /// The ready class is always presented. The page after it is shown as the person has last chosen.
+    fn follow_class(&mut self) {
+        let layout = &mut self.layout;
+        let is_slide = matches!(layout.site_page(), Some(SitePage::Class(ClassPage::Slide(_))));
+        let is_class = is_slide || layout.path == Some(PathId::Class);
+        if std::mem::replace(&mut layout.is_class, is_class) || is_class {
+            layout.is_presenting = is_class || layout.is_embedded || was_presenting();
+        }
+    }
+}
+
+fn was_presenting() -> bool {
+    let stored = storage().and_then(|storage| storage.get_item(PRESENTING).ok()?);
+    stored.as_deref() == Some("on")
 }

@@ -25,10 +25,7 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
             "This page is a file on your computer, so others cannot open its links. Hand out the lesson as a file.",
         );
     }
-    let host = gloo::utils::window().location().hostname().unwrap_or_default();
-    let only_here = ["localhost", "127.0.0.1", "[::1]"].contains(&host.as_str());
-    let only_here =
-        only_here.then(|| warning("This address works only on this computer. Publish the page for a class."));
+    let only_here = only_here();
     let Some(picture) = &*picture else {
         let (length, most) = (link.len(), QrPicture::MOST_BYTES);
         let why = format!("It has {length} characters, and a code for the back row holds {most}.");
@@ -41,8 +38,8 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
         };
     };
     let reach = match picture.reach {
-        QrReach::BackRow => "Short enough for the back row.",
-        QrReach::WithZoom => "The link is long: the back row has to zoom in.",
+        QrReach::BackRow => None,
+        QrReach::WithZoom => Some(note("The link is long: the back row has to zoom in on the code.")),
     };
     let title = if task.title.is_empty() {
         "Scan to open the run"
@@ -64,7 +61,7 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     html! {
         <>
             { code(picture) }
-            { note(reach) }
+            { reach }
             { only_here }
             { button("quiet", "").on(project.reform(|_| true)).text("Project the code") }
             { projected }
@@ -72,8 +69,15 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     }
 }
 
+/// A warning, if others cannot open the address of this page.
+pub fn only_here() -> Option<Html> {
+    let host = gloo::utils::window().location().hostname().unwrap_or_default();
+    let is_local = is_local_file() || ["localhost", "127.0.0.1", "[::1]"].contains(&host.as_str());
+    is_local.then(|| warning("This address works only on this computer. Publish the page for a class."))
+}
+
 /// It is black on white in both themes, because some scanners need that.
-fn code(picture: &QrPicture) -> Html {
+pub fn code(picture: &QrPicture) -> Html {
     let size = picture.size;
     html! {
         <svg class="qr" viewBox={format!("0 0 {size} {size}")} role="img" aria-label="QR code of the link">

@@ -42,6 +42,8 @@ partitura_words::table! {
         Mock = ["mock", "#practice;mock", "Back to the interview"],
         /// A student's assignment.
         Assignment = ["assignment", "#assignment", "Your assignment"],
+        /// The ready class, while its teacher presents it.
+        Class = ["class", "#class", "Back to the class"],
         /// The marks of a class.
         Marks = ["marks", "#class;mark", "Back to the marks"],
     }

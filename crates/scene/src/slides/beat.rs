@@ -30,8 +30,8 @@ pub enum Move {
 }
 
 impl Beat {
-    /// The forward key. Outside of a lesson it plays and pauses.
-    pub fn forward(self, playback: &Playback) -> Move {
+    /// The forward key, if the first `steps` steps of the lesson are presented. Outside of a lesson it plays and pauses.
+    pub fn forward(self, playback: &Playback, steps: usize) -> Move {
         let Some(step) = playback.step().filter(|_| playback.is_lesson()) else {
             return Move::Do(Intent::TogglePlay);
         };
@@ -48,7 +48,7 @@ impl Beat {
             Self::Watch if playback.seek().is_some_and(|seek| seek.to == step.at_us) => Move::Show(self),
             Self::Watch if !playback.is_clip_over() => Move::Finish(step.until_us()),
             Self::Watch => Move::Show(Self::Point),
-            _ if playback.step_number() + 1 < scenario.steps.len() => Move::Do(Intent::NextStep),
+            _ if playback.step_number() + 1 < steps => Move::Do(Intent::NextStep),
             Self::Point if !scenario.remember.is_empty() => Move::Show(Self::Remember),
             _ => Move::NextLesson,
         }

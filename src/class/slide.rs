@@ -1,0 +1,68 @@
+//! A slide of the ready class between its lessons: a task, with the code and the address of the assignment.
+
+use crate::context::{address, article};
+use crate::dialogs::share::qr::{code, only_here};
+use crate::slides::toggle_full_screen;
+use gloo::events::{EventListener, EventListenerOptions};
+use partitura_exam::ready_class::{PARTS, address_of};
+use partitura_exam::{ClassPage, title_of};
+use partitura_run::handout::QrPicture;
+use wasm_bindgen::JsCast;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ClassSlideProps {
+    /// The index of its part.
+    pub index: usize,
+}
+
+#[partitura_component::component]
+pub(super) fn ClassSlide(&ClassSlideProps { index }: &ClassSlideProps) -> Html {
+    let index = index.min(PARTS.len() - 1);
+    use_effect_with(index, |&index| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let listener = EventListener::new_with_options(&gloo::utils::window(), "keydown", options, move |event| {
+            event.dyn_ref().into_iter().for_each(|event| press(event, index));
+        });
+        move || drop(listener)
+    });
+    let (part, link) = (&PARTS[index], article::address_of(ClassPage::STUDENT));
+    html! {
+        <main class="slide class-slide" data-testid="class-slide">
+            <div>
+                { QrPicture::new(&link).as_ref().map(code) }
+                <section>
+                    <h1>{ part.title }</h1>
+                    if let Some(id) = part.id { <h2>{ title_of(id) }</h2> }
+                    <p>{ part.slide }</p>
+                    <p class="mono" data-testid="address">{ link.split_once("://").map_or(&*link, |(_, rest)| rest) }</p>
+                    { only_here() }
+                </section>
+            </div>
+            <footer class="slide-foot">
+                if index > 0 { <a class="ghost" href={address_of(index - 1)}>{ "Back" }</a> }
+                if index + 1 < PARTS.len() { <a class="ghost" href={address_of(index + 1)}>{ "Next (Page Down)" }</a> }
+                <p>{ format!("Part {} of {}", index + 1, PARTS.len()) }</p>
+                <button type="button" class="ghost" onclick={|_| toggle_full_screen()}>{ "Full screen (F)" }</button>
+                <a class="ghost" href={ClassPage::Ready.to_string()}>{ "Leave (Esc)" }</a>
+            </footer>
+        </main>
+    }
+}
+
+/// The last slide stays, so that one press too many does not take the homework off the screen.
+fn press(event: &KeyboardEvent, index: usize) {
+    let has_dialog = matches!(gloo::utils::document().query_selector("dialog[open]"), Ok(Some(_)));
+    if has_dialog || event.ctrl_key() || event.meta_key() || event.alt_key() || event.repeat() {
+        return;
+    }
+    match event.key().as_str() {
+        "PageDown" | "ArrowRight" => address::open_fragment(&address_of((index + 1).min(PARTS.len() - 1))),
+        "PageUp" | "ArrowLeft" => address::open_fragment(&address_of(index.saturating_sub(1))),
+        // The start button of a remote control sends F5.
+        "f" | "F" | "F5" => toggle_full_screen(),
+        "Escape" => address::open_fragment(&ClassPage::Ready.to_string()),
+        _ => return,
+    }
+    event.prevent_default();
+}
