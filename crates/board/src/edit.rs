@@ -109,6 +109,7 @@ impl Board {
     pub fn check_new(&self, kind: PartKind) -> Result<(), &'static str> {
         match kind {
             PartKind::Producers if self.is_challenge => Err("The challenge gives the producers and their traffic."),
+            PartKind::Database if self.is_challenge => Err("The challenge gives the databases."),
             PartKind::Service => Err("A run has one service at most: set service.topic."),
             _ => Ok(()),
         }
