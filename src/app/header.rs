@@ -40,7 +40,11 @@ pub(super) fn Header() -> Html {
             </h1>
             { lessons }
             { views(&context, &page) }
-            if is_lab { { controls(&context, &page) } }
+            if page.is_interview() {
+                { transport::play(page.playback.is_playing(), &context.on_intent()) }
+            } else if is_lab {
+                { controls(&context, &page) }
+            }
             <div class="actions">{ actions(&context, &page) }</div>
         </header>
     }
@@ -112,8 +116,8 @@ fn actions(context: &RunContext, page: &PageState) -> Html {
         .menu(None)
         .on(open_menu(context, MenuOf::More))
         .icon(Icon::More);
-    if address::is_live() {
-        // The others need a run that can be played again.
+    if address::is_live() || page.is_interview() {
+        // The others need a run that can be played again, and a candidate needs none of them.
         html! { <>{ theme }{ legend }</> }
     } else if is_lab {
         html! { <>{ compare(context, page.playback.is_comparing()) }{ share }{ theme }{ legend }{ more }</> }

@@ -20,7 +20,6 @@ use crate::views::{KeysView, Picture};
 use gloo::timers::callback::Timeout;
 use partitura_engine::base::Micros;
 use partitura_lesson::ViewId;
-use partitura_lesson::practice::PathId;
 use partitura_run::Side;
 use partitura_run::intent::Intent;
 use partitura_words::clock_ms;
@@ -31,14 +30,15 @@ pub(super) fn Page() -> Html {
     let context = use_run(Pace::Controls);
     let (page, shown) = (context.read(), context.shown(Side::Left));
     let layout = &page.layout;
-    let has_panel = panel::is_needed(layout, &shown.pointed);
+    let is_interview = page.is_interview();
+    let has_panel = !is_interview && panel::is_needed(layout, &shown.pointed);
     let ondrop = context.callback(|context, event: DragEvent| {
         event.prevent_default();
         files::read(context, files::dropped(&event));
     });
     use_focus_in_view(layout.view);
     let is_challenge = page.is_challenge() && !layout.is_presenting && layout.view.is_of_the_run();
-    let clock = (layout.path == Some(PathId::Mock)).then(|| html! { <MockClock /> });
+    let clock = is_interview.then(|| html! { <MockClock /> });
     let folded = |is_folded: bool| if is_folded { "folded" } else { "open" };
     html! {
         <div
@@ -46,6 +46,7 @@ pub(super) fn Page() -> Html {
             data-mode={if layout.is_lab { "lab" } else { "lesson" }}
             data-draw={shown.details.chosen().map(|details| details.to_string())}
             data-challenge={is_challenge.then_some("")}
+            data-interview={is_interview.then_some("")}
             data-view={layout.view.name()}
             data-presenting={layout.is_presenting.then_some("")}
             data-run-details={layout.has_run_details.then_some("")}
@@ -75,7 +76,7 @@ pub(super) fn Page() -> Html {
                     }
                     <Stage />
                     if has_panel { <Panel /> }
-                    <Timeline />
+                    if !is_interview { <Timeline /> }
                 } else {
                     <Task />
                 }

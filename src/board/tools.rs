@@ -4,6 +4,7 @@ use super::open_card;
 use crate::components::button::button;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_board::{Board, Edit, PartKind};
+use partitura_run::intent::{Intent, UndoDirection};
 use partitura_words::counted;
 use yew::prelude::*;
 
@@ -28,10 +29,13 @@ pub fn BoardTools() -> Html {
     };
     let brokers = button("ghost", "board-brokers").title("Choose the number of brokers");
     let brokers = brokers.on(context.callback(|context, _| open_card(context, None, false, None)));
+    let undo = button("ghost", "undo").on(context.on_intent().reform(|_| Intent::Revert(UndoDirection::Undo)));
     html! {
         <div class="board-tools" role="group" aria-label="Add a part" data-screen-only="">
             <div>
                 { for KINDS.into_iter().filter(|(kind, _)| board.check_new(*kind).is_ok()).map(add) }
+                // The board of an interview has no timeline, where Undo usually is.
+                if page.is_interview() { { undo.text("Undo") } }
                 { brokers.text(counted(run.setup().brokers.into(), "broker")) }
             </div>
         </div>

@@ -5,6 +5,7 @@ use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
+use crate::practice::mock::note_on_board;
 use partitura_design::judge::{DemandState, DemandVerdict, demand_terms};
 use partitura_lesson::challenge::Demand;
 use partitura_lesson::question_of;
@@ -39,10 +40,13 @@ pub(super) fn DemandRow(props: &DemandRowProps) -> Html {
         Some(DemandState::Open) | None => ("open", None, ""),
     };
     let toggle = {
-        let has_hint = has_hint.clone();
+        let (has_hint, index) = (has_hint.clone(), props.place);
         button("link", "hint")
             .pressed(*has_hint)
-            .on(Callback::from(move |_| has_hint.set(!*has_hint)))
+            .on(context.callback(move |context, _| {
+                note_on_board(context, |interview| interview.note_hint(index));
+                has_hint.set(!*has_hint);
+            }))
     };
     let replay = verdict
         .and_then(|verdict| verdict.replay.as_ref())

@@ -4,6 +4,7 @@ mod demand;
 mod objections;
 mod on_path;
 mod result;
+mod task;
 mod test;
 mod watched;
 
@@ -14,9 +15,12 @@ use crate::browser::bring_into_view;
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
-use partitura_design::judge::{DemandState, Design, Examination, dollars, given_terms};
-use partitura_lesson::challenge::{CHALLENGES, DemandTest};
+use crate::practice::mock::use_clarifications;
+use partitura_design::judge::{DemandState, Design, Examination, demand_terms, dollars, given_terms};
+use partitura_exam::brief;
+use partitura_lesson::challenge::{CHALLENGES, Demand, DemandTest};
 use partitura_scene::menu::more::MoreEntry;
+use partitura_words::grouped;
 use test::TestState;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -34,9 +38,11 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let (context, state) = (use_run(Pace::Still), use_store_value::<TestState>());
     let (on_test, is_testing) = test::use_test(&context);
     let body = use_node_ref();
+    let clarifications = use_clarifications(&context);
     let page = context.read();
     let (plan, scenario) = (page.playback.run().plan(), page.playback.run().scenario());
-    let tested = state.of(plan);
+    // A test from before the interview would give its demands away.
+    let tested = state.of(plan).filter(|_| clarifications.is_none());
     let is_current = tested.is_some_and(|test| test.plan == plan.only_settings());
     let examination = tested.map(|test| &test.examination);
     let has_passed = is_current && examination.is_some_and(Examination::has_passed);
@@ -55,6 +61,26 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
     let place = number.map_or(String::new(), |number| {
         format!(" {} of {}", number + 1, CHALLENGES.len())
     });
+    let is_known = |demand: &Demand| {
+        let mut asked = clarifications.iter().flatten();
+        clarifications.is_none() || asked.any(|question| question.uncovers(demand, challenge))
+    };
+    let known = || {
+        challenge
+            .demands
+            .iter()
+            .enumerate()
+            .filter(|(_, demand)| is_known(demand))
+    };
+    let task = match clarifications {
+        Some(_) => format!(
+            "{} Usually {} come each second.",
+            brief(challenge),
+            grouped(design.usual_rate())
+        )
+        .into(),
+        None => prose(&scenario.summary, &scenario.glossary),
+    };
     let verdicts = examination.map(Examination::verdicts);
     let met = verdicts
         .iter()
@@ -62,6 +88,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
         .filter(|one| one.state == DemandState::Met)
         .count();
     let heading = match examination {
+        None if clarifications.is_some() => "The demands that you have asked about".to_owned(),
         None => "The demands".to_owned(),
         Some(_) if !is_current => "You have changed the design: test it again".to_owned(),
         Some(test) if test.played() < test.runs() => format!("Played {} of {} runs", test.played(), test.runs()),
@@ -75,21 +102,22 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 .as_ref()
                 .is_some_and(|all| all[place].state == DemandState::Failed)
     };
-    let (failed, others): (Vec<_>, Vec<_>) = challenge
-        .demands
-        .iter()
-        .enumerate()
-        .partition(|(place, _)| has_failed(*place));
+    let (failed, others): (Vec<_>, Vec<_>) = known().partition(|(place, _)| has_failed(*place));
     let demands = failed.into_iter().chain(others).map(|(place, own)| {
         let verdict = verdicts.as_ref().map(|verdicts| verdicts[place].clone());
         html! { <demand::DemandRow key={place} {place} demand={own.clone()} {verdict} is_stale={!is_current} /> }
     });
     let (cost, is_busy) = (design.cost(), is_testing && is_current && !has_passed);
-    let budget = challenge.demands.iter().find_map(|demand| match demand.test {
+    let budget = known().find_map(|(_, demand)| match demand.test {
         DemandTest::Cost(most) => Some(format!(" of {}", dollars(most))),
         DemandTest::Played { .. } => None,
     });
     let budget = budget.unwrap_or_default();
+    let best = match clarifications {
+        Some(_) => String::new(),
+        None => format!(" · best known: {}", dollars(challenge.best_cost)),
+    };
+    let terms = Vec::from_iter(known().map(|(_, demand)| (demand.title.clone(), demand_terms(challenge, demand))));
     // On a phone the demands are below the board, and only the button is in view.
     let demands_place = body.clone();
     let test = button("strong", "test-design").on(on_test.reform(move |event| {
@@ -106,7 +134,7 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 } else {
                     <details class="challenge-task" open={examination.is_none()}>
                         <summary>{ "The task" }</summary>
-                        <p>{ prose(&scenario.summary, &scenario.glossary) }</p>
+                        <p>{ task.clone() }</p>
                     </details>
                     if let Some(task) = page.task().filter(|task| !task.text.is_empty()) { <p>{ &task.text }</p> }
                 }
@@ -127,9 +155,12 @@ pub fn ChallengePanel(props: &ChallengePanelProps) -> Html {
                 }
                 <p data-testid="cost">
                     <b>{ dollars(cost.total) }</b>
-                    { format!("{budget} a month · best known: {}", dollars(challenge.best_cost)) }
+                    { format!("{budget} a month{best}") }
                 </p>
-                { test.text(if is_busy { "Testing…" } else { "Test my design" }) }
+                <div class="challenge-buttons">
+                    <task::TaskButton title={scenario.title.clone()} {task} demands={terms} />
+                    { test.text(if is_busy { "Testing…" } else { "Test my design" }) }
+                </div>
             </div>
         </aside>
     }

@@ -8,7 +8,6 @@ use crate::dialogs::real_kafka;
 use partitura_design::judge::{DemandState, DemandVerdict, Examination, dollars};
 use partitura_lesson::ViewId;
 use partitura_lesson::challenge::CHALLENGES;
-use partitura_lesson::practice::PathId;
 use partitura_scene::menu::more::MoreEntry;
 use std::cmp::Ordering;
 use yew::prelude::*;
@@ -48,12 +47,13 @@ pub(super) fn view(
                 { format!("It costs {} for {}{beside}.", dollars(cost.total), cost.parts()) }
             </p>
             { examination.objections.as_deref().map(super::objections::view) }
-            if let Some(sentences) = examination.sentences() {
+            // In a mock interview they would answer the follow-ups, so its report has them.
+            if let Some(sentences) = examination.sentences().filter(|_| !context.read().is_interview()) {
                 <h3>{ "Say it in the interview" }</h3>
                 <ol data-testid="sentences">{ for sentences.map(|one| html! { <li>{ one }</li> }) }</ol>
             }
             // In a mock interview these are the questions to come.
-            if context.read().layout.path != Some(PathId::Mock) {
+            if !context.read().is_interview() {
                 <h3>{ "What it still cannot survive" }</h3>
                 <ul data-testid="limits">
                     { for follow_ups.iter().filter(is_failed).map(limit) }
@@ -68,7 +68,7 @@ pub(super) fn view(
                 }
             }
             <p class="stack-row">
-                { exports(context, examination, on_more) }
+                if !context.read().is_interview() { { exports(context, examination, on_more) } }
                 if let Some((id, _)) = next {
                     <a class="quiet" href={format!("#v1;scenario={id}")} data-testid="next-challenge">
                         { "Next challenge" }

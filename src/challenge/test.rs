@@ -1,6 +1,7 @@
 //! *Test my design*: the runs go to a worker on each core, and each outcome shows at once.
 
 use crate::context::RunContext;
+use crate::practice::mock::note_on_board;
 use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped, worker_count};
 use futures::future::try_join_all;
 use partitura_design::judge::{Design, Examination, Replay, TestOutcome};
@@ -47,6 +48,9 @@ pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
         let Ok(design) = Design::new(&plan) else { return };
         let sent = SentDesign::new(&plan, page.origin.as_deref());
         drop(page);
+        note_on_board(context, |interview| {
+            interview.note_test(plan.scenario.write_design(&design.setup))
+        });
         let examination = Examination::new(design);
         store.reduce_mut(|state| (state.test, state.problem) = (Some(Test { plan, examination }), None));
         testing.set(true);

@@ -32,14 +32,20 @@ pub(super) fn watch_button(context: &RunContext, replay: &Replay) -> Html {
     button("link", "watch").on(onclick).text("Watch it")
 }
 
-/// The trouble that is watched, and how much of its flaw there is at this moment.
+/// The trouble that is watched, the demand that it breaks, and how much of its flaw there is at this moment. It also
+/// lets the run skip its waiting.
 #[partitura_component::component]
 pub fn WatchedFigure() -> Html {
     let (context, state) = (use_run(Pace::Picture(Side::Left)), use_store_value::<TestState>());
     let page = context.read();
     let run = page.playback.run();
     let is_shown = |(plan, _): &&(Plan, Replay)| plan.seed == run.plan().seed && plan.actions == run.plan().actions;
-    let Some((_, replay)) = state.watched.as_deref().filter(is_shown) else {
+    let replay = state.watched.as_deref().filter(is_shown).map(|(_, replay)| replay);
+    use_effect_with((replay.map(Replay::waits), page.counts.subjects), {
+        let context = context.clone();
+        move |(waits, _)| context.change(|page| page.playback.skip_waits(waits.clone().unwrap_or_default()))
+    });
+    let Some(replay) = replay else {
         return Html::default();
     };
     let amount = replay.amount_at(run.now());
@@ -54,7 +60,7 @@ pub fn WatchedFigure() -> Html {
     });
     let end = button("link", "end-watching").screen_only().on(calm);
     let end = match page.layout.path {
-        Some(path @ PathId::Mock) => Some(html! { <a class="strong" href={path.row()[1]}>{ "See the answer" }</a> }),
+        Some(path @ PathId::Mock) => Some(html! { <a class="strong" href={path.row()[1]}>{ path.row()[2] }</a> }),
         path @ Some(PathId::Marks) => super::on_path::way_back(path),
         _ => None,
     }
@@ -68,7 +74,10 @@ pub fn WatchedFigure() -> Html {
     });
     html! {
         <div class="watched" data-testid="watched">
-            <p><b>{ &replay.title }</b>{ end }</p>
+            <div>
+                if let Some(demand) = &replay.demand { <p><b>{ format!("Not met: {demand}") }</b></p> }
+                <p>if replay.demand.is_some() { { &replay.title } } else { <b>{ &replay.title }</b> }{ end }</p>
+            </div>
             { figure }
         </div>
     }

@@ -14,7 +14,7 @@ use gloo::file::{Blob, ObjectUrl};
 use gloo::timers::future::TimeoutFuture;
 use gloo::worker::{Registrable, Spawnable, WorkerBridge};
 use partitura_design::judge::{Objection, TestOutcome, TestRun};
-use partitura_exam::{DesignMarks, MockRuns};
+use partitura_exam::{DesignMarks, MockRuns, Submission};
 use partitura_jobs::{Job, JobReply, SentDesign};
 use partitura_lesson::{Scenario, Solution};
 use partitura_run::measure_change::MeasureChange;
@@ -171,9 +171,9 @@ pub async fn answer_question(file: String) -> Result<u64, String> {
     }
 }
 
-/// Plays the file of a design for that challenge, with the follow-ups of a mock interview.
-pub async fn follow_up(challenge: String, file: String) -> Result<MockRuns, String> {
-    match JobWorker::start().await?.run(Job::FollowUp(challenge, file)).await? {
+/// Plays the designs of a mock interview, and its follow-ups.
+pub async fn follow_up(submission: Submission) -> Result<MockRuns, String> {
+    match JobWorker::start().await?.run(Job::FollowUp(submission)).await? {
         JobReply::MockRuns(runs) => Ok(runs),
         _ => Err(STOPPED.to_owned()),
     }

@@ -20,7 +20,36 @@ test("the ready class is on the first screen, with a worksheet and its answers",
   await page.goBack();
   await link(page, "Answers").click();
   await expect(failover.locator("b")).toHaveText("After about 9 seconds.");
-  await expect(page.locator(".worksheet")).toContainText("I salt the key of each ad");
+  await expect(id(page, "choices").getByRole("listitem")).toHaveCount(7);
+  await expect(page.locator(".worksheet")).toContainText("I fan out with one consumer group per sink");
+});
+
+test("the remote control leads from the QR code through the lessons to the homework", async ({ page }) => {
+  await visit(page, "./#class");
+  await link(page, "Present this class").click();
+  const slide = id(page, "class-slide");
+  await expect(slide.getByRole("img", { name: /QR code/ })).toBeInViewport({ ratio: 1 });
+  await expectAccessible(page);
+  const address = await id(page, "address").textContent();
+  const [lessons, places] = [new Set(), new Set()];
+  for (let presses = 0; !page.url().endsWith("slide=7"); presses++) {
+    expect(presses).toBeLessThan(100);
+    await page.keyboard.press("PageDown");
+    await arrive(page);
+    const lesson = page.url().match(/scenario=([^;]+)/)?.[1];
+    if (lesson) lessons.add(lesson);
+    for (const place of await id(page, "slide-place").allTextContents()) places.add(place.slice(0, 6));
+  }
+  expect([...lessons]).toEqual(["where-does-my-key-go", "celebrity-ad", "broker-dies", "retry-topics"]);
+  expect([...places].filter((place) => place.endsWith("of 6"))).toEqual([]);
+  await expect(slide.getByRole("heading")).toHaveText("Homework");
+  await page.keyboard.press("PageUp");
+  await expect(slide).toContainText("Show live comments");
+
+  // A student types the address. Their lessons are no slides.
+  await visit(page, `./${address.slice(address.indexOf("#"))}`);
+  await link(page, /leader dies/).click();
+  await expect(id(page, "step-number")).toContainText("Step 1");
 });
 
 test("homework goes from the teacher's link to the CSV", async ({ page }) => {
@@ -65,6 +94,7 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await page.getByRole("textbox").fill(`${copy.slice(0, -20)} Sorry, again: ${copy}`);
   await expect(page.getByRole("alert")).toContainText("line 1 (Ben): the link is cut off");
   await expect(id(page, "marked")).toHaveText("2 hand-ins marked.");
+  await expect(id(page, "marks").getByRole("row").first()).toContainText("Guesses made, of 1Demands met, of 6");
   await expect(id(page, "marks")).toContainText("The same design for payments as no. 1.");
   await expect(page.getByText("0 of 2 right. The most common mistake (2): At once.")).toBeVisible();
   expect(readFileSync(await saved(page, "Save as CSV"), "utf8")).toBe(partitura("mark", file, copy, "--csv"));
@@ -74,6 +104,9 @@ test("homework goes from the teacher's link to the CSV", async ({ page }) => {
   await expect(id(page, "watched")).toBeInViewport();
   await arrive(page);
   await expect(id(page, "play")).toHaveAttribute("data-playing", "true");
+  await page.keyboard.press("p");
+  await expect(id(page, "slide").getByTestId("watched")).toContainText("Not met: ");
+  await page.keyboard.press("p");
   expect(page.url() + (await page.content()) + requests).not.toContain("Anna");
   await id(page, "watched").getByRole("link").click();
   await press(page, "Another class");

@@ -1,12 +1,11 @@
 // The mock interview. `crates/exam` has the tests of what it asks and reports.
 
+import { readFileSync } from "node:fs";
 import { add } from "./board.mjs";
 import { press } from "./handouts.mjs";
 import { arrive, expect, expectAccessible, expectNothingSticksOut, id, pass, phone, test, visit } from "./support.mjs";
 
-test("a candidate on a phone goes from one button to a report, which prints on one page and opens elsewhere", async ({
-  page,
-}) => {
+test("a candidate on a phone goes from one button to a report, which prints and opens elsewhere", async ({ page }) => {
   const [title, timer] = [page.getByRole("heading", { level: 1 }), page.getByRole("timer")];
   const follow = (name) => page.getByRole("link", { name }).filter({ visible: true }).last().click();
   await page.setViewportSize(phone);
@@ -20,44 +19,92 @@ test("a candidate on a phone goes from one button to a report, which prints on o
   await expect(title).toHaveText("The interview is paused");
   await press(page, "Continue");
   await expect(timer).toHaveText("29:00");
-  for (const points of [[0, 1], [2], [], [0, 1, 2]]) {
+
+  await expect(page.locator(".practice main")).not.toContainText("Costs at most");
+  for (const question of ["What may it cost?", "How many partitions should I use?"]) await press(page, question);
+  await expect(page.locator(".clarifications")).toContainText("Costs at most");
+  await expect(id(page, "questions-left")).toHaveText("6 questions left");
+  await expectAccessible(page);
+  await press(page, "I know enough");
+  await page.getByRole("spinbutton").fill("100000");
+  await page.keyboard.press("Enter");
+  await expect(id(page, "verdict")).toContainText(/is out of range.*×/);
+  await press(page, "Next");
+
+  await follow("Open the board");
+  await expect(id(page, "challenge").getByRole("timer")).toBeInViewport();
+  await arrive(page);
+  for (const tool of ["compare", "speed", "go-to", "add-database"]) await expect(id(page, tool)).toHaveCount(0);
+  await expect(id(page, "cost")).not.toContainText("best known");
+  await id(page, "show-task").click();
+  await expect(id(page, "task").getByRole("listitem")).toHaveText([/^Costs at most/]);
+  await page.keyboard.press("Escape");
+  await add(page, "consumers", "mine");
+  await page.keyboard.press("Escape");
+  await id(page, "test-design").click();
+  await expect(id(page, "verdict")).toHaveText("Your design passes 1 of 7", { timeout: 120_000 });
+  await expect(id(page, "cost")).toContainText("best known");
+  await id(page, "hint").first().click();
+  await follow("Back to the interview");
+  await press(page, "My design is ready");
+  for (let number = 1; number <= 4; number++) {
+    await expect(page.locator(".practice-about")).toContainText(`Follow-up ${number}`);
+    await expect(page.getByRole("img", { name: /^Your design/ })).toBeVisible({ timeout: 120_000 });
+    await page.locator(".answer").first().click();
+    await expect(id(page, "verdict")).toContainText(/That is right|You said/);
+    await press(page, "Next");
+  }
+  for (const points of [[0, 1], [2]]) {
     await press(page, "Reveal the answer");
     for (const point of points) await page.getByRole("checkbox").nth(point).check();
     await press(page, "Next");
   }
 
-  await follow("Open the board");
-  await expect(id(page, "challenge").getByRole("timer")).toBeInViewport();
-  await arrive(page);
-  await add(page, "consumers", "mine");
-  await page.keyboard.press("Escape");
-  await follow("Back to the interview");
-  await press(page, "My design is ready");
-  await expect(title).toHaveText(/^Broker \d leads .* It dies now/);
-  for (const next of ["Next", "Next", "See the report"]) {
-    await page.locator(".answer").first().click();
-    await expect(id(page, "watched")).toBeInViewport();
-    // No frame has passed, so the run is still on its way. Its progress must not cover the link.
-    await expect(page.locator(".seeking")).toBeVisible();
-    await id(page, "watched").getByRole("link").click();
-    await expect(id(page, "verdict")).toContainText("You said");
-    await press(page, next);
-  }
-
+  await expect(title).toHaveText("Not yet junior level");
   await expect(id(page, "lessons-to-take").getByRole("link")).toHaveCount(3);
-  await expect(
-    page
-      .locator("main section")
-      .filter({ hasText: /^Questions/ })
-      .locator("[data-state=met]"),
-  ).toHaveCount(2);
+  await expect(id(page, "sentences").getByRole("listitem")).toHaveCount(5);
+  for (const words of [
+    "you asked about 1 of 7 demands",
+    "The first test met 1 of 7",
+    "You used 1 hint",
+    "Your own ticks, which do not count: 1 of 2",
+  ]) {
+    await expect(page.locator(".mock-report")).toContainText(words);
+  }
   await expectAccessible(page);
   await expectNothingSticksOut(page);
-  expect((await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(1);
+  const sheets = (await page.pdf({ format: "A4" })).toString("latin1").match(/\/Type \/Page\b/g);
+  expect(sheets.length).toBeLessThanOrEqual(2);
   const [score, link] = [await title.textContent(), await page.locator("pre").textContent()];
   await press(page, "New interview");
   await visit(page, link);
-  await expect(title).toHaveText(score);
+  await expect(title).toHaveText(score, { timeout: 120_000 });
   await visit(page, link.slice(0, -9));
   await expect(page.getByRole("alert")).toContainText("cut off");
+});
+
+test("a follow-up is about the candidate's own design, and its run can be watched", async ({ page }) => {
+  const file = new URL("../../crates/design/tests/designs/notifications/pass-retry-topics.toml", import.meta.url);
+  const interview = {
+    ...{ level: "senior", challenge: "notifications", seed: 9, design: readFileSync(file, "utf8"), choices: [] },
+    ...{ questions: [], points: [], stage: { FollowUp: 0 }, used_ms: 0, is_paused: false },
+  };
+  await visit(page);
+  await page.evaluate((json) => localStorage.setItem("partitura.mock", json), JSON.stringify(interview));
+  await visit(page, "./#practice;mock");
+  await page.reload();
+  const title = page.getByRole("heading", { level: 1 });
+  await expect(title).toHaveText(/retry topic.*What about ordering\?$/, { timeout: 120_000 });
+  for (const _ of [1, 2]) {
+    await page.locator(".answer").first().click();
+    await press(page, "Next");
+  }
+  await expect(title).toHaveText(/^Two brokers die at once/);
+  await press(page, "Writes are refused, and nothing acknowledged is lost");
+  await press(page, "Watch the run");
+  await expect(id(page, "watched")).toBeInViewport();
+  // No frame has passed, so the run is still on its way. Its progress must not cover the link.
+  await expect(page.locator(".seeking")).toBeVisible();
+  await id(page, "watched").getByRole("link").click();
+  await expect(id(page, "verdict")).toContainText("That is right");
 });

@@ -434,7 +434,7 @@ const WAYS_ON =
 async function takeInterview() {
   await start("#practice;mock", pick(SIZES), true);
   const next =
-    /^(Junior|Senior|Staff|Continue|Reveal|Next|My design|See the|Open the board|Back to the interview|New interview)/;
+    /^(Junior|Senior|Staff|Continue|I know|I do not|Reveal|Next|My design|See the|Open the board|Back to the interview|New interview)/;
   const goOn = async () => {
     const way = page.locator("button, a").filter({ hasText: next, visible: true }).last();
     if (!(await way.count())) return click(".answer");

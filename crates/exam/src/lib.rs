@@ -11,7 +11,6 @@ mod hand_in;
 mod homework;
 mod marking;
 mod mock;
-mod mock_report;
 mod packing;
 pub mod ready_class;
 mod sheet;

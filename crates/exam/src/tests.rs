@@ -1,7 +1,7 @@
 use super::*;
 use partitura_engine::base::Random;
 use partitura_lesson::Scenario;
-use partitura_lesson::practice::{COMMON, Level, MadePoints, PracticeMemory, QuestionBank};
+use partitura_lesson::practice::{COMMON, PracticeMemory, QuestionBank};
 use partitura_run::guess::Given;
 
 const GOOD: &str = include_str!("../../design/tests/designs/payments/pass-retry-in-place.toml");
@@ -143,11 +143,15 @@ fn the_ready_class_takes_45_minutes_and_has_time_for_its_lessons() {
                 .is_none_or(|id| Scenario::built_in(id).unwrap().minutes() < part.minutes.into())
         );
     }
+    let challenge = ready_class::PARTS
+        .iter()
+        .find_map(|part| Scenario::built_in(part.id?)?.challenge);
+    assert_eq!(challenge.unwrap().level, partitura_lesson::practice::Level::Junior);
     let assignment = ready_class::assignment();
     assert_eq!(Assignment::parse(&assignment.to_string()), Ok(assignment));
 }
 
-fn bank() -> QuestionBank {
+pub(crate) fn bank() -> QuestionBank {
     let read = |path| std::fs::read_to_string(format!("{}/../../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap();
     QuestionBank::parse(&QuestionBank::paths().map(read).collect::<Vec<_>>()).unwrap()
 }
@@ -164,60 +168,4 @@ fn practice_begins_with_the_common_questions_and_each_answer_has_three_points() 
             (3, question.answer.join(" "))
         );
     }
-}
-
-#[test]
-fn each_role_gets_four_questions_and_a_challenge_of_its_level() {
-    let bank = bank();
-    for (seed, level) in (0..30).zip(Level::ALL.into_iter().cycle()) {
-        let interview = MockInterview::new(level, &bank, &mut Random::named(seed, "mock"));
-        assert!(
-            interview
-                .questions
-                .iter()
-                .map(|id| bank.find(id).unwrap().level)
-                .eq([level; 4])
-        );
-        assert_eq!(
-            Scenario::built_in(&interview.challenge)
-                .unwrap()
-                .challenge
-                .unwrap()
-                .level,
-            level
-        );
-        assert_eq!(unpack(&pack(&interview)), Some(interview));
-    }
-}
-
-#[test]
-fn the_follow_ups_and_the_report_are_about_the_candidates_own_design() {
-    let (bank, weak) = (
-        bank(),
-        GOOD.replace("factor = 3", "factor = 1") + "failure.policy = 'in-place'",
-    );
-    let runs = [GOOD, &weak].map(|file| MockRuns::new("payments", file).unwrap());
-    let answers =
-        |runs: &MockRuns| [0, 1].map(|place| runs.follow_ups[place].choices[runs.follow_ups[place].right].clone());
-    assert_eq!(answers(&runs[0]), ["None", "Nothing that the task forbids"]);
-    assert_eq!(answers(&runs[1]), ["More than 20", "Good ones end in the DLQ"]);
-    let interview = MockInterview {
-        challenge: "payments".to_owned(),
-        design: GOOD.to_owned(),
-        points: vec![MadePoints([true, false, true]); 4],
-        choices: runs[0].follow_ups.iter().map(|one| one.right).collect(),
-        ..MockInterview::new(Level::Staff, &bank, &mut Random::named(1, "mock"))
-    };
-    let [good, weak] = runs.map(|runs| MockReport::new(&interview, &runs, &bank));
-    let mistakes = |report: &MockReport| {
-        report
-            .sections
-            .each_ref()
-            .map(|(_, lines)| lines.iter().flat_map(|line| &line.mistake).count())
-    };
-    assert_eq!((mistakes(&good), good.lessons.len()), ([0, 0, 0], 3));
-    assert_eq!(
-        (mistakes(&weak), &weak.lessons[..2]),
-        ([0, 3, 2], &["broker-dies", "retry-topics"][..])
-    );
 }

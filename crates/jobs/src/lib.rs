@@ -2,7 +2,7 @@
 
 use partitura_design::judge::{Design, Examiner, Objection, TestOutcome, TestRun};
 use partitura_engine::base::Micros;
-use partitura_exam::{DesignMarks, MockRuns};
+use partitura_exam::{DesignMarks, MockRuns, Submission};
 use partitura_lesson::challenge::CHALLENGES;
 use partitura_lesson::{Scenario, ScenarioErrors, Solution};
 use partitura_run::export::{Export, ExportFormat};
@@ -41,8 +41,8 @@ pub enum Job {
     Solve(String),
     /// Plays the file of a design for the challenge with that id. The reply is [`JobReply::Marks`].
     Mark(String, String),
-    /// The same with the follow-ups of a mock interview. The reply is [`JobReply::MockRuns`].
-    FollowUp(String, String),
+    /// Plays the designs of a mock interview, and its follow-ups. The reply is [`JobReply::MockRuns`].
+    FollowUp(Submission),
 }
 
 /// The result of a [`Job`].
@@ -169,7 +169,7 @@ impl JobRunner {
             Job::Trial(trial) => trial.play().map(JobReply::Readings),
             Job::Solve(file) => Ok(JobReply::Solutions(parse_clip(file)?.solutions())),
             Job::Mark(challenge, file) => DesignMarks::new(challenge, file).map(JobReply::Marks),
-            Job::FollowUp(challenge, file) => MockRuns::new(challenge, file).map(JobReply::MockRuns),
+            Job::FollowUp(submission) => MockRuns::new(submission).map(JobReply::MockRuns),
             Job::Object(design) => design.read()?.objections().map(JobReply::Objections),
             Job::Examine(design, run) => {
                 let examiner = match self.examiner.take().filter(|(known, _)| known == design) {

@@ -8,6 +8,7 @@ mod views;
 use super::layout::{PageLayout, PanelTab};
 use super::proof::ProofState;
 use crate::browser::prefers_stillness;
+use partitura_lesson::practice::PathId;
 use partitura_lesson::{EMPTY, ViewId};
 use partitura_run::handout::OpenRun;
 use partitura_run::intent::Intent;
@@ -185,6 +186,11 @@ impl PageState {
     /// Whether the run is a design for a challenge, and not the draft of one in the editor.
     pub fn is_challenge(&self) -> bool {
         self.playback.run().scenario().challenge.is_some() && !self.layout.is_editing
+    }
+
+    /// Whether the run is the design of a mock interview. Its page has only the tools that a candidate needs.
+    pub fn is_interview(&self) -> bool {
+        self.is_challenge() && self.layout.path == Some(PathId::Mock)
     }
 
     /// Whether the run is that of the free mode, and no file, task or draft.

@@ -1,11 +1,11 @@
 //! The time that is left, and its pause. Beside the board it also keeps the candidate's design.
 
-use super::changing;
+use super::{changing, note_on_board};
 use crate::challenge::use_design_on;
 use crate::components::button::button;
 use crate::context::{Kept, Pace, use_run};
 use crate::practice::timer::Countdown;
-use partitura_exam::{MockInterview, MockStage};
+use partitura_exam::MockInterview;
 use partitura_lesson::practice::PathId;
 use yew::prelude::*;
 use yewdux::use_store_value;
@@ -13,22 +13,15 @@ use yewdux::use_store_value;
 #[partitura_component::component]
 pub fn MockClock() -> Html {
     let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Option<MockInterview>>>());
-    use_design_on(PathId::Mock, |context, challenge, file| {
-        context.keep(|kept: &mut Option<MockInterview>| {
-            if let Some(one) = kept
-                .as_mut()
-                .filter(|one| one.stage == MockStage::Tasks && one.challenge == challenge)
-            {
-                one.design = file;
-            }
-        });
+    use_design_on(PathId::Mock, |context, _, file| {
+        note_on_board(context, |one| one.design = file)
     });
     let on_tick = changing(&context, |one, ms| {
         one.used_ms = one.used_ms.saturating_add(if one.is_paused { 0 } else { ms });
     });
     let pause = button("mock-pause", "").on(changing(&context, |one, _| one.is_paused ^= true));
     html! {
-        if let Some(interview) = kept.0.as_ref().filter(|one| one.stage != MockStage::Report) {
+        if let Some(interview) = kept.0.as_ref().filter(|one| !one.is_over()) {
             { pause.text(if interview.is_paused { "Continue" } else { "Pause" }) }
             <Countdown seconds={MockInterview::SECONDS} used_seconds={interview.used_ms / 1_000} {on_tick} />
         }

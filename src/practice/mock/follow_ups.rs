@@ -1,5 +1,6 @@
-//! The follow-ups about the candidate's design: an answer, its run, and what was right.
+//! The follow-ups about the candidate's design: an answer, and then what was right.
 
+use super::diagram::Diagram;
 use super::{changing, report};
 use crate::challenge::watch_design;
 use crate::components::button::button;
@@ -9,28 +10,28 @@ use crate::practice::progress::ProgressHandle;
 use crate::site::{heading, problem};
 use crate::worker;
 use partitura_design::judge::FollowUp;
-use partitura_exam::{MockInterview, MockReport, MockRuns, MockStage};
+use partitura_exam::{MockInterview, MockReport, MockRuns, MockStage, Submission};
 use partitura_lesson::practice::PathId;
 use std::rc::Rc;
 use yew::prelude::*;
 use yewdux::Store;
 
-/// The last challenge and design with their runs. They stay while the candidate watches one.
+/// The last submission with its runs. They stay while the candidate watches one.
 #[derive(Default, PartialEq, Store)]
-struct Played(Option<([String; 2], Rc<MockRuns>)>);
+struct Played(Option<(Submission, Rc<MockRuns>)>);
 
-async fn runs_of(context: RunContext, design: [String; 2]) -> Result<Rc<MockRuns>, String> {
+async fn runs_of(context: RunContext, design: Submission) -> Result<Rc<MockRuns>, String> {
     let store = context.dispatch::<Played>();
     if let Some((_, runs)) = store.get().0.as_ref().filter(|(known, _)| *known == design) {
         return Ok(runs.clone());
     }
-    let runs = Rc::new(worker::follow_up(design[0].clone(), design[1].clone()).await?);
+    let runs = Rc::new(worker::follow_up(design.clone()).await?);
     store.set(Played(Some((design, runs.clone()))));
     Ok(runs)
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct AfterTasksProps {
+pub(super) struct AfterDesignProps {
     pub interview: MockInterview,
     pub progress: ProgressHandle,
     /// Whether it is the interview of this browser, and not that of a link.
@@ -39,15 +40,15 @@ pub(super) struct AfterTasksProps {
 
 /// Plays the design, and then shows a follow-up or the report.
 #[partitura_component::component]
-pub(super) fn AfterTasks(
-    AfterTasksProps {
+pub(super) fn AfterDesign(
+    AfterDesignProps {
         interview,
         progress,
         is_own,
-    }: &AfterTasksProps,
+    }: &AfterDesignProps,
 ) -> Html {
     let context = use_run(Pace::Still);
-    let (loading, design) = (context.clone(), [interview.challenge.clone(), interview.design.clone()]);
+    let (loading, design) = (context.clone(), Submission::new(interview));
     match (
         use_loaded(true, move || runs_of(loading.clone(), design.clone())),
         interview.stage,
@@ -64,60 +65,67 @@ pub(super) fn AfterTasks(
                 </p>
             </>
         },
-        (Loaded::Ready(runs), MockStage::FollowUp(place)) if place < runs.follow_ups.len() => {
+        (Loaded::Ready(runs), MockStage::FollowUp(place)) if place < runs.follow_ups.len() && !interview.is_over() => {
             follow_up(&context, interview, &runs.follow_ups, place)
         }
-        (Loaded::Ready(runs), _) => report::view(
-            &context,
-            interview,
-            &MockReport::new(interview, &runs, &progress.bank),
-            *is_own,
-        ),
+        (Loaded::Ready(runs), _) => MockReport::new(interview, &runs, &progress.bank)
+            .map(|report| report::view(&context, interview, &runs, &report, *is_own))
+            .unwrap_or_default(),
     }
 }
 
-fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], place: usize) -> Html {
+fn follow_up(context: &RunContext, interview: &MockInterview, all: &[FollowUp], index: usize) -> Html {
     let FollowUp {
         question,
+        facts,
         choices,
         right,
-        sentence,
+        explanation,
         replay,
         ..
-    } = &all[place];
-    let (own, replay) = (interview.clone(), replay.clone());
-    let watch =
-        context.callback(move |context, ()| watch_design(context, &own.challenge, &own.design, &replay, PathId::Mock));
+    } = &all[index];
+    let watch = replay.clone().map(|replay| {
+        let own = interview.clone();
+        context.callback(move |context, _| watch_design(context, &own.challenge, &own.design, &replay, PathId::Mock))
+    });
     let choice = |(choice, words): (usize, &String)| {
-        let commit = changing(context, move |one, ()| one.choices.resize(place + 1, choice));
-        html! { <li>{ button("answer", "").on(watch.reform(move |_| commit.emit(()))).text(words.clone()) }</li> }
+        let commit = changing(context, move |one, event: MouseEvent| {
+            // The second half of a double click on Next must not count as an answer.
+            if event.detail() <= 1 {
+                one.choices.resize(index + 1, choice);
+            }
+        });
+        html! { <li>{ button("answer", "").on(commit).text(words.clone()) }</li> }
     };
-    let (next, text) = match place + 1 < all.len() {
-        true => (MockStage::FollowUp(place + 1), "Next"),
-        false => (MockStage::Report, "See the report"),
+    let next = match index + 1 < all.len() {
+        true => MockStage::FollowUp(index + 1),
+        false => MockStage::Questions,
     };
-    let given = interview.choices.get(place).and_then(|given| choices.get(*given));
+    let given = interview.choices.get(index).and_then(|given| choices.get(*given));
     let wrong = given.filter(|given| **given != choices[*right]);
     html! {
         <>
             { heading(question) }
-            if given.is_some() {
-                <section class={classes!("verdict", if wrong.is_some() { "wrong" } else { "right" })} data-testid="verdict">
-                    <h2>
-                        { if wrong.is_some() { "The answer: " } else { "That is right: " } }{ &choices[*right] }{ "." }
-                    </h2>
-                    <p>
-                        if let Some(given) = wrong { <strong>{ format!("You said “{given}”. ") }</strong> }{ sentence }
+            if !facts.is_empty() { <ul class="practice-bullets mock-facts">for fact in facts { <li>{ fact }</li> }</ul> }
+            <div aria-live="polite">
+                if given.is_some() {
+                    <section class={classes!("verdict", if wrong.is_some() { "wrong" } else { "right" })} data-testid="verdict">
+                        <h2>
+                            { if wrong.is_some() { "The answer: " } else { "That is right: " } }{ &choices[*right] }{ "." }
+                        </h2>
+                        <p>
+                            if let Some(given) = wrong { <strong>{ format!("You said “{given}”. ") }</strong> }{ explanation }
+                        </p>
+                    </section>
+                    <p class="practice-buttons">
+                        { button("strong", "").on(changing(context, move |one, _| one.stage = next)).text("Next") }
+                        { watch.map(|watch| button("quiet", "").on(watch).text("Watch the run")) }
                     </p>
-                </section>
-                <p class="practice-buttons">
-                    { button("strong", "").on(changing(context, move |one, _| one.stage = next)).text(text) }
-                    { button("quiet", "").on(watch.reform(drop)).text("Watch it again") }
-                </p>
-            } else {
-                <p class="practice-lead">{ "This is about your own design. Choose, and the simulator plays it." }</p>
-                <ol class="answers">{ for choices.iter().enumerate().map(choice) }</ol>
-            }
+                } else {
+                    <ol class="answers">{ for choices.iter().enumerate().map(choice) }</ol>
+                }
+            </div>
+            <Diagram challenge={interview.challenge.clone()} design={interview.design.clone()} />
         </>
     }
 }

@@ -1,19 +1,27 @@
 //! The mock interview. Its rules are in `partitura_exam`.
 
 mod clock;
+mod design;
+mod diagram;
+mod estimate;
 mod follow_ups;
+mod questions;
 mod report;
-mod tasks;
+mod requirements;
 
 pub use clock::MockClock;
+pub use design::{note_on_board, use_clarifications};
 
 use super::progress::{ProgressHandle, random};
 use crate::components::button::button;
 use crate::context::{Keep, Kept, Pace, RunContext, use_run};
 use crate::site::{heading, problem};
-use follow_ups::AfterTasks;
-use partitura_exam::{MockInterview, MockStage, unpack};
+use estimate::EstimateCard;
+use follow_ups::AfterDesign;
+use partitura_exam::{Estimate, MockInterview, MockStage, unpack};
+use partitura_lesson::Scenario;
 use partitura_lesson::practice::Level;
+use questions::ClosingQuestion;
 use yew::prelude::*;
 use yewdux::use_store_value;
 
@@ -51,37 +59,43 @@ pub fn MockPage(MockPageProps { progress, shared }: &MockPageProps) -> Html {
     let Some(interview) = interview else {
         return start(&context, progress);
     };
-    let (is_over, progress) = (interview.stage == MockStage::Report, progress.clone());
-    let end = button("quiet", "").on(changing(&context, |one, _| one.stage = MockStage::Report));
-    let place = match interview.stage {
-        MockStage::FollowUp(place) => format!("Follow-up {}", place.saturating_add(1)),
-        _ if interview.points.len() < interview.questions.len() => format!(
-            "Question {} of {}",
-            interview.points.len() + 1,
-            interview.questions.len()
-        ),
-        _ => "The design".to_owned(),
+    let Some(challenge) = Scenario::built_in(&interview.challenge).and_then(|scenario| scenario.challenge) else {
+        let new = shared.is_none().then(|| report::new_interview(&context));
+        return html! { <main>{ problem("This interview has a challenge that this version does not know.") }{ new }</main> };
     };
-    let is_paused = interview.is_paused && !is_over;
+    let (is_over, progress) = (interview.is_over(), progress.clone());
+    let place = match interview.stage {
+        MockStage::Requirements => "Requirements".to_owned(),
+        MockStage::Estimate => "Estimate".to_owned(),
+        MockStage::Design => "Design".to_owned(),
+        MockStage::FollowUp(index) => format!("Follow-up {}", index.saturating_add(1)),
+        MockStage::Questions | MockStage::Report => format!("Closing question {}", interview.points.len() + 1),
+    };
+    let head = html! {
+        <div class="practice-about"><p>{ format!("{place} · {}", interview.level.name()) }</p><MockClock /></div>
+    };
+    let body = match interview.stage {
+        _ if is_over => html! {
+            <AfterDesign key={shared.clone().unwrap_or_default()} {interview} {progress} is_own={shared.is_none()} />
+        },
+        _ if interview.is_paused => {
+            let end = button("quiet", "").on(changing(&context, |one, _| one.stage = MockStage::Report));
+            html! { <>{ heading("The interview is paused") }{ end.text("End it, and see the report") }</> }
+        }
+        MockStage::Requirements => requirements::view(&context, &interview, &challenge),
+        MockStage::Estimate => html! {
+            if let Some(estimate) = Estimate::of(&interview) { <EstimateCard {estimate} given={interview.estimate} /> }
+        },
+        MockStage::Design => design::view(&context, &interview),
+        MockStage::Questions => {
+            html! { <ClosingQuestion key={interview.points.len()} interview={interview.clone()} {progress} /> }
+        }
+        MockStage::FollowUp(_) | MockStage::Report => html! { <AfterDesign {interview} {progress} is_own=true /> },
+    };
     html! {
         <main class={if is_over { "mock-report" } else { "practice-card" }}>
-            if !is_over {
-                <div class="practice-about">
-                    <p>{ format!("{place} · {}", interview.level.name()) }</p><MockClock />
-                </div>
-            }
-            <div>
-                if is_paused {
-                    { heading("The interview is paused") }
-                    { end.text("End it, and see the report") }
-                } else if interview.stage == MockStage::Tasks {
-                    <tasks::Tasks key={interview.points.len()} interview={interview.clone()} {progress} />
-                } else {
-                    <AfterTasks
-                        key={shared.clone().unwrap_or_default()} {interview} {progress} is_own={shared.is_none()}
-                    />
-                }
-            </div>
+            if !is_over { { head } }
+            <div>{ body }</div>
         </main>
     }
 }
@@ -98,11 +112,12 @@ fn start(context: &RunContext, progress: &ProgressHandle) -> Html {
         <main>
             { heading("A mock interview of 30 minutes") }
             <p class="practice-lead">
-                { "Answer four questions aloud. Then draw a design, and answer three follow-ups about it. " }
-                { "A report says what was right, and which lessons to take. You can pause at any time." }
+                { "It runs like a real system-design interview. You ask for the requirements, make an estimate, draw a " }
+                { "design, and answer follow-ups about it. The report says which level you showed. You can pause at any time." }
             </p>
             <h2>{ "Start it for this role" }</h2>
             <p class="practice-buttons">{ for Level::ALL.map(role) }</p>
+            { report::rubric() }
         </main>
     }
 }

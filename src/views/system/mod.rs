@@ -21,7 +21,7 @@ pub fn SystemView(&ViewProps { side }: &ViewProps) -> Html {
         <div class="drawing" data-testid={view.name()}>
             if page.has_picture_tools() {
                 <DrawingHeader {side}>
-                    { tools(&context, view, side) }
+                    if !page.is_interview() { { tools(&context, view, side) } }
                     if is_board { <p class="board-invitation">{ "Click a part to change or connect it." }</p> }
                 </DrawingHeader>
             }

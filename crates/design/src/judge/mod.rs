@@ -18,13 +18,16 @@ mod hint;
 mod losses;
 mod overload;
 mod playing;
+mod replay;
 mod sentences;
 mod terms;
 #[cfg(test)]
 mod tests;
+mod trade_offs;
 mod verdict;
 mod waits;
 mod way;
+mod what_if;
 mod words;
 
 pub use cost::{Cost, dollars};
@@ -33,8 +36,9 @@ pub use examiner::{Examiner, Finding, FlawReport, TestOutcome, TestRun};
 pub use follow_up::FollowUp;
 pub use hint::{Cause, HINTS, Hint};
 pub use partitura_advisor::Objection;
+pub use replay::Replay;
 pub use terms::{demand_terms, given_terms};
-pub use verdict::{DemandState, DemandVerdict, Replay, flaw_figure};
+pub use verdict::{DemandState, DemandVerdict, flaw_figure};
 
 use partitura_board::{Board, PartId, PartKind};
 use partitura_engine::apps::systems::ServiceWrites;

@@ -37,34 +37,47 @@ impl Design {
         ]
     }
 
-    fn has_service(&self) -> bool {
+    pub(super) fn has_service(&self) -> bool {
         !self.setup.systems.service_topic.is_empty()
     }
 
-    /// The usual rate, and the highest one that a demand tests.
-    fn load(&self) -> String {
-        let source = self.source();
-        let (setting, topic) = match self.has_service() {
-            true => (Setting::SERVICE_RATE, None),
-            false => (Setting::RATE, Some(source)),
-        };
-        let usual = setting.read_of(topic, &self.setup);
-        let whole: Option<u64> = usual.parse().ok();
+    /// The records that come each second on a normal day.
+    #[must_use]
+    pub fn usual_rate(&self) -> u64 {
+        match self.has_service() {
+            true => self.setup.systems.service_rate.into(),
+            false => self.setup.topics[self.source()].workload.rate.per_second.into(),
+        }
+    }
+
+    /// The most records a second that a demand tests. It is at least the usual rate.
+    #[must_use]
+    pub fn peak_rate(&self) -> u64 {
         let tested = troubles(self, true).into_iter();
         let steps = tested.flat_map(|trouble| &self.challenge.troubles[trouble].steps);
         let rates = steps.filter_map(|step| match &step.action {
-            TroubleAction::Set(changed, rate) if *changed == setting => rate.parse::<u64>().ok(),
+            TroubleAction::Set(setting, rate) if [Setting::RATE, Setting::SERVICE_RATE].contains(setting) => {
+                rate.parse().ok()
+            }
             _ => None,
         });
-        let peak = rates.max().filter(|peak| Some(*peak) > whole);
-        let peak = peak.map_or(String::new(), |peak| format!(", with a peak of {}", grouped(peak)));
+        rates.fold(self.usual_rate(), u64::max)
+    }
+
+    /// The usual rate, and the highest one that a demand tests.
+    pub(super) fn load(&self) -> String {
+        let (source, usual) = (self.source(), self.usual_rate());
+        let peak = match self.peak_rate() {
+            peak if peak > usual => format!(", with a peak of {}", grouped(peak)),
+            _ => String::new(),
+        };
         let partitions = match self.setup.topics[source].partitions {
             1 => "One partition is enough for that".to_owned(),
             count => format!("The topic has {count} partitions, for parallelism"),
         };
         format!(
             "I plan for a throughput of {} {}s a second{peak}. {partitions}.",
-            whole.map_or(usual, grouped),
+            grouped(usual),
             self.challenge.record
         )
     }
@@ -107,7 +120,7 @@ impl Design {
     }
 
     /// The key that decides the partition of a record in the first topic. It is no key if the producers ignore it.
-    fn effective_key(&self) -> &KeyRule {
+    pub(super) fn effective_key(&self) -> &KeyRule {
         let topic = &self.setup.topics[self.source()];
         let is_hashed = (topic.producer.partitioners.iter()).all(|class| class.by_key().hash().is_some());
         let is_ignored = !is_hashed || topic.producer.partitioner_ignore_keys;
@@ -120,7 +133,7 @@ impl Design {
         }
     }
 
-    fn key(&self) -> String {
+    pub(super) fn key(&self) -> String {
         let topic = &self.setup.topics[self.source()];
         let (record, subject) = (&self.challenge.record, &self.challenge.subject);
         let spread = |how: &str| {
@@ -158,7 +171,7 @@ impl Design {
     }
 
     /// A design is as durable as its weakest topic.
-    pub(super) fn durability(&self) -> String {
+    fn durability(&self) -> String {
         let (index, record) = (self.weakest_topic(), &self.challenge.record);
         let factor = self.setup.topics[index].replication_factor;
         match (self.acks(index), self.least_copies(index)) {

@@ -38,6 +38,16 @@ fn the_run_that_is_watched_has_the_flaw_of_the_verdict() {
         .unwrap();
     let report = replay.report.as_ref().unwrap();
     assert_eq!((report.flaw, replay.amount_at(replay.from_us)), (Flaw::Twice, 0));
+    assert_eq!(replay.demand.as_deref(), Some("Notifies no user twice"));
+    // The group waits 45 s for the crashed consumer. The duplicate comes within two seconds after that wait.
+    let [wait] = &replay.waits()[..] else {
+        panic!("{:?}", replay.waits())
+    };
+    assert!(wait.end - wait.start > 35_000_000);
+    assert_eq!(
+        [wait.end, wait.end + 2_000_000].map(|now| replay.amount_at(now) > 0),
+        [false, true]
+    );
     let mut run = Run::open(replay.plan(&plan).unwrap()).unwrap();
     run.advance_to(90_000_000, || true);
     assert_eq!(run.focus().sink().repeated, report.amount);

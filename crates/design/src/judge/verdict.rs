@@ -1,19 +1,13 @@
 //! The verdict on each demand, in words and figures.
 
-use super::playing::{PATIENCE_US, TICK_US};
-use super::{Examination, Finding, FlawReport, Hint, TestOutcome, dollars};
-use partitura_engine::base::Micros;
+use super::playing::PATIENCE_US;
+use super::{Examination, Finding, FlawReport, Hint, Replay, TestOutcome, dollars};
 use partitura_engine::trace::{FateCounts, RecordFate};
 use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw, FlawLimits};
 use partitura_lesson::{Glossary, Span, Text};
-use partitura_run::link::read_action;
-use partitura_run::{Action, Plan};
 use partitura_words::{counted, grouped, listed, time_down, time_exact};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
-
-/// A replay begins this long before its trouble.
-const LEAD_US: Micros = 1_000_000;
 
 /// Whether a demand is met.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -67,56 +61,6 @@ impl DemandVerdict {
     #[must_use]
     pub fn lesson(&self, demand: &Demand) -> Option<&'static str> {
         demand.lesson.or(self.hint.map(Hint::lesson))
-    }
-}
-
-/// A run of a trouble, to watch.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Replay {
-    /// What happens in it.
-    pub title: String,
-    /// Where to begin to watch.
-    pub from_us: Micros,
-    /// What goes wrong, if anything does.
-    pub report: Option<FlawReport>,
-    seed: u64,
-    actions: Vec<(Micros, String)>,
-}
-
-impl Replay {
-    pub(super) fn new(challenge: &Challenge, outcome: &TestOutcome, report: Option<&FlawReport>) -> Self {
-        Self {
-            title: challenge.troubles[outcome.run.trouble].title.clone(),
-            from_us: challenge.healthy_until_us - LEAD_US,
-            report: report.cloned(),
-            seed: outcome.run.seed,
-            actions: outcome.actions.clone(),
-        }
-    }
-
-    /// The plan that plays it. `design` is the plan that was tested.
-    ///
-    /// # Errors
-    /// A message if an action cannot be read.
-    pub fn plan(&self, design: &Plan) -> Result<Plan, String> {
-        let (mut plan, ids) = (design.only_settings(), design.setup()?.broker_ids);
-        plan.seed = self.seed;
-        for (at_us, text) in &self.actions {
-            let command = read_action(text, &ids)?;
-            plan.insert(plan.actions.len(), Action { at_us: *at_us, command })?;
-        }
-        Ok(plan)
-    }
-
-    /// The amount of the flaw at a moment of the run.
-    #[must_use]
-    pub fn amount_at(&self, now: Micros) -> u64 {
-        let course = self.report.as_ref().map_or(&[][..], |report| &report.course);
-        course
-            .get((now / TICK_US) as usize)
-            .or(course.last())
-            .copied()
-            .unwrap_or(0)
     }
 }
 
@@ -207,7 +151,7 @@ pub(super) fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding
     }
     let failures = findings
         .iter()
-        .filter_map(|(outcome, finding)| Some((*outcome, finding.failure.as_ref()?)));
+        .filter_map(|(outcome, finding)| Some(((*outcome, *finding), finding.failure.as_ref()?)));
     let worst = (failures.clone()).min_by_key(|(_, report)| (report.flaw, Reverse(report.amount)));
     let (runs, failed_runs) = (findings.len(), failures.count());
     let (state, figure, rest) = match worst {
@@ -226,7 +170,7 @@ pub(super) fn on_runs(challenge: &Challenge, findings: &[(&TestOutcome, &Finding
         ),
         None => (DemandState::Met, String::new(), met(challenge, &amounts, runs)),
     };
-    let replay = worst.map(|(outcome, report)| Replay::new(challenge, outcome, Some(report)));
+    let replay = worst.map(|((outcome, finding), _)| Replay::new(challenge, outcome, finding));
     DemandVerdict {
         state,
         figure,

@@ -1,34 +1,33 @@
-//! The questions to answer aloud, and then the way to the board.
+//! A closing question. The candidate answers it aloud, and ticks the points that they have made.
 
 use super::changing;
-use crate::challenge::board_address;
-use crate::components::button::button;
-use crate::context::{Pace, RunContext, use_run};
+use crate::context::{Pace, use_run};
 use crate::practice::parts::prose;
 use crate::practice::points::{self, Points};
 use crate::practice::progress::{ProgressHandle, ProgressMsg};
 use crate::practice::shortcut::ShortcutButton;
 use crate::site::heading;
-use partitura_exam::{MockInterview, MockStage};
-use partitura_lesson::Scenario;
-use partitura_lesson::practice::{MadePoints, PathId};
+use partitura_exam::MockInterview;
+use partitura_lesson::practice::MadePoints;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct TasksProps {
+pub(super) struct ClosingQuestionProps {
     pub interview: MockInterview,
     pub progress: ProgressHandle,
 }
 
 #[partitura_component::component]
-pub(super) fn Tasks(TasksProps { interview, progress }: &TasksProps) -> Html {
+pub(super) fn ClosingQuestion(ClosingQuestionProps { interview, progress }: &ClosingQuestionProps) -> Html {
     let (context, made) = (use_run(Pace::Still), use_state(|| None::<MadePoints>));
     let Some(question) = interview
         .questions
         .get(interview.points.len())
         .and_then(|id| progress.bank.find(id))
     else {
-        return challenge(&context, interview);
+        // The bank no longer has this question.
+        let skip = changing(&context, |one, _| one.note_points(MadePoints::default()));
+        return html! { <ShortcutButton shortcut="Enter" class="strong" text="Next" onclick={skip} /> };
     };
     let (setter, made) = (made.setter(), *made);
     let on_change = Callback::from(move |made| setter.set(Some(made)));
@@ -36,7 +35,7 @@ pub(super) fn Tasks(TasksProps { interview, progress }: &TasksProps) -> Html {
         None => ("Reveal the answer", on_change.reform(|_| MadePoints::default())),
         Some(made) => {
             let (progress, id) = (progress.dispatcher(), question.id.clone());
-            let note = changing(&context, move |one, ()| one.points.push(made));
+            let note = changing(&context, move |one, ()| one.note_points(made));
             (
                 "Next",
                 Callback::from(move |event: MouseEvent| {
@@ -66,31 +65,6 @@ pub(super) fn Tasks(TasksProps { interview, progress }: &TasksProps) -> Html {
             <div class="practice-buttons practice-grade">
                 <ShortcutButton shortcut="Enter" class="strong" {text} {onclick} />
             </div>
-        </>
-    }
-}
-
-fn challenge(context: &RunContext, MockInterview { challenge, design, .. }: &MockInterview) -> Html {
-    let Some(scenario) = Scenario::built_in(challenge) else {
-        return Html::default();
-    };
-    let href = board_address(challenge, design, PathId::Mock);
-    let done = button("strong", "").on(changing(context, |one, _| one.stage = MockStage::FollowUp(0)));
-    html! {
-        <>
-            { heading(&scenario.title) }
-            <p>{ crate::lesson::text::prose(&scenario.summary, &scenario.glossary) }</p>
-            <p class="practice-lead">
-                { "Draw a design, and test it. Keep five minutes for the follow-ups about it." }
-            </p>
-            <p class="practice-buttons">
-                if design.is_empty() {
-                    <a class="strong" {href}>{ "Open the board" }</a>
-                } else {
-                    { done.text("My design is ready") }
-                    <a class="quiet" {href}>{ "Change it" }</a>
-                }
-            </p>
         </>
     }
 }

@@ -1,0 +1,226 @@
+//! A follow-up about a trouble that no demand names. A run of the design gives its answer.
+
+use super::follow_up::draw;
+use super::terms::capacity_terms;
+use super::verdict::on_runs;
+use super::{Design, Examiner, Finding, FlawReport, FollowUp, Hint, Replay, TestRun};
+use partitura_engine::base::{Micros, Random};
+use partitura_engine::trace::RecordFate;
+use partitura_engine::wire::Acks;
+use partitura_lesson::challenge::{ChallengeTrouble, Flaw};
+use partitura_words::{counted, listed, time_exact};
+
+const CHOICES: usize = 4;
+
+/// The worst that a trouble does to the records. A verdict counts the last four as missing, but an engineer tells them
+/// apart.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Effect {
+    None,
+    /// Any flaw but [`Flaw::Lost`].
+    Flaw(Flaw),
+    /// Good records are in the DLQ.
+    GivenUp,
+    /// The topic takes no writes, so it lacks availability and not durability.
+    Refused,
+    /// No broker has lost the records, but they are skipped or stuck.
+    Undelivered,
+    Lost,
+}
+
+impl Effect {
+    fn of(report: &FlawReport) -> Self {
+        let is_unavailable = matches!(report.cause.hint, Some(Hint::SpareCopy | Hint::PatientProducers));
+        // A partition without a leader counts no record as lost, although its disks are gone.
+        let is_gone = matches!(report.cause.hint, Some(Hint::MoreCopies | Hint::HigherMinimum));
+        match report.flaw {
+            Flaw::Lost if is_gone || report.fates[RecordFate::Lost] > 0 => Self::Lost,
+            Flaw::Lost if is_unavailable => Self::Refused,
+            Flaw::Lost if report.fates[RecordFate::InDeadLetters] > 0 => Self::GivenUp,
+            Flaw::Lost => Self::Undelivered,
+            flaw => Self::Flaw(flaw),
+        }
+    }
+}
+
+impl Design {
+    /// Plays the trouble with that index. `None` if its answer is too close to call.
+    pub(super) fn what_if(
+        &self,
+        index: usize,
+        examiner: &mut Examiner,
+        random: &mut Random,
+    ) -> Result<Option<FollowUp>, String> {
+        let (challenge, trouble) = (&self.challenge, &self.challenge.troubles[index]);
+        // Without acks=all, chance decides whether a fault loses a record. A question about the trade-off covers that.
+        if trouble.has_faults() && self.acks(self.weakest_topic()) != Acks::All {
+            return Ok(None);
+        }
+        let outcome = examiner.play(TestRun {
+            seed: challenge.seeds[0],
+            trouble: index,
+        })?;
+        let finding = &outcome.findings[0];
+        if self.is_close(trouble, finding) {
+            return Ok(None);
+        }
+        let report = finding.failure.as_ref();
+        let verdict = on_runs(challenge, &[(&outcome, finding)], 1);
+        let is_load = !trouble.has_faults() && !self.is_outage(trouble);
+        let effect = match report {
+            // The run ends before the consumers have worked off their lag.
+            Some(report) if report.still_waits && is_load => Effect::Flaw(Flaw::Late),
+            Some(report) => Effect::of(report),
+            None => Effect::None,
+        };
+        let effects = self.choices(trouble, effect, random);
+        Ok(Some(FollowUp {
+            question: format!(
+                "{}. What is the worst that happens to the {}s?",
+                trouble.title, challenge.record
+            ),
+            facts: self.facts(trouble),
+            choices: effects.iter().map(|one| self.choice(*one, trouble)).collect(),
+            right: effects.iter().take_while(|one| **one != effect).count(),
+            explanation: match effect {
+                Effect::None => why_it_survives(trouble).to_owned(),
+                Effect::Lost => format!("{} What only those disks had is lost for good.", verdict.sentence()),
+                Effect::Refused => format!("{} That costs availability, and not durability.", verdict.sentence()),
+                _ => verdict.sentence(),
+            },
+            lesson: verdict.hint.map(|hint| hint.lesson().to_owned()),
+            replay: Some(Replay::new(challenge, &outcome, finding)),
+        }))
+    }
+
+    /// The latency that each database allows in a trouble, with its name.
+    fn latency_limits(&self, trouble: &ChallengeTrouble) -> Vec<(Micros, &str)> {
+        let databases = self.challenge.databases.iter().enumerate();
+        let limits = databases.filter_map(|(index, database)| {
+            let limits = self.challenge.laxest_limits(index, trouble.takes_down(index));
+            Some((*limits.get(&Flaw::Late)?, database.name.as_str()))
+        });
+        limits.collect()
+    }
+
+    /// Whether the latency is within a factor of two of its limit. Nobody can tell that without a run.
+    fn is_close(&self, trouble: &ChallengeTrouble, finding: &Finding) -> bool {
+        match &finding.failure {
+            Some(report) => report.flaw == Flaw::Late && report.amount < 2 * report.limit,
+            None => {
+                let slowest = finding.amounts.iter().find(|(flaw, _)| *flaw == Flaw::Late);
+                let laxest = self.latency_limits(trouble).into_iter().max();
+                slowest
+                    .zip(laxest)
+                    .is_some_and(|((_, took_us), (limit_us, _))| 2 * took_us > limit_us)
+            }
+        }
+    }
+
+    fn is_outage(&self, trouble: &ChallengeTrouble) -> bool {
+        (0..self.challenge.databases.len()).any(|database| trouble.takes_down(database))
+    }
+
+    /// What the answer depends on.
+    fn facts(&self, trouble: &ChallengeTrouble) -> Vec<String> {
+        let limits = self.latency_limits(trouble).into_iter();
+        let limits = listed(limits.map(|(us, name)| format!("{} for {name}", time_exact(us))));
+        let mut facts = self.facts_of_the_design(trouble);
+        if !limits.is_empty() && !self.is_outage(trouble) {
+            facts.push(format!("The limit on latency is {limits}."));
+        }
+        facts
+    }
+
+    fn facts_of_the_design(&self, trouble: &ChallengeTrouble) -> Vec<String> {
+        if trouble.has_faults() {
+            let index = self.weakest_topic();
+            let topic = &self.setup.topics[index];
+            let acks = match self.acks(index) {
+                Acks::All => "all",
+                Acks::Leader => "1",
+                Acks::None => "0",
+            };
+            vec![
+                format!(
+                    "You have {}. The topic {} has replication factor {}, min.insync.replicas={} and acks={acks}.",
+                    counted(self.setup.brokers.into(), "broker"),
+                    topic.name,
+                    topic.replication_factor,
+                    self.least_copies(index),
+                ),
+                "The fault strikes the leader of its busiest partition first, and then a follower. A broker that dies \
+                 loses its disk, and does not come back. A failover takes about 9 s."
+                    .to_owned(),
+            ]
+        } else if self.is_outage(trouble) {
+            vec![format!("Your design says: “{}”", self.failures())]
+        } else {
+            let lasts = format!("It lasts {}.", time_exact(trouble.lasts_us));
+            let design = format!("Your design says: “{} {} {}”", self.load(), self.work(), self.key());
+            [lasts, design]
+                .into_iter()
+                .chain(capacity_terms(&self.challenge))
+                .collect()
+        }
+    }
+
+    /// The right effect and three others, the mildest first. Those that an engineer weighs are always among them.
+    fn choices(&self, trouble: &ChallengeTrouble, right: Effect, random: &mut Random) -> Vec<Effect> {
+        let late = Effect::Flaw(Flaw::Late);
+        let mut chosen = match (trouble.has_faults(), self.is_outage(trouble)) {
+            (true, _) => vec![Effect::None, Effect::Refused, Effect::Lost],
+            (false, true) => vec![Effect::None, Effect::GivenUp, Effect::Lost],
+            (false, false) if self.latency_limits(trouble).is_empty() => vec![Effect::None, Effect::Lost],
+            (false, false) => vec![Effect::None, late, Effect::Lost],
+        };
+        if !chosen.contains(&right) {
+            chosen.push(right);
+        }
+        // A flaw that the task allows may well happen, and so is no wrong answer.
+        let is_forbidden = |flaw: &Flaw| {
+            let mut databases = 0..self.challenge.databases.len();
+            databases.all(|index| {
+                self.challenge
+                    .laxest_limits(index, trouble.takes_down(index))
+                    .contains_key(flaw)
+            })
+        };
+        let forbidden = [Flaw::OutOfOrder, Flaw::Twice].into_iter().filter(is_forbidden);
+        let mut others = Vec::from_iter(forbidden.map(Effect::Flaw).chain([Effect::GivenUp, Effect::Refused]));
+        others.retain(|other| !chosen.contains(other));
+        while chosen.len() < CHOICES
+            && let Some(other) = draw(&mut others, random)
+        {
+            chosen.push(other);
+        }
+        let flaws = Flaw::ALL.into_iter().rev().map(Effect::Flaw);
+        let missing = [Effect::GivenUp, Effect::Refused, Effect::Undelivered, Effect::Lost];
+        let all = [Effect::None].into_iter().chain(flaws).chain(missing);
+        all.filter(|effect| chosen.contains(effect)).collect()
+    }
+
+    fn choice(&self, effect: Effect, trouble: &ChallengeTrouble) -> String {
+        match effect {
+            Effect::None if self.is_outage(trouble) => "They wait in the topic, and then all arrive",
+            Effect::None => "All arrive in time",
+            Effect::Flaw(Flaw::Late) => "All arrive, but some too late",
+            Effect::Flaw(Flaw::Discarded) => "A poison pill is thrown away",
+            Effect::Flaw(Flaw::OutOfOrder) => "Some arrive out of order",
+            Effect::Flaw(Flaw::Twice) => "Some take effect twice",
+            Effect::Flaw(Flaw::Invented) => "Some arrive that were never stored",
+            Effect::GivenUp => "Good ones end in the DLQ",
+            Effect::Refused => "Writes are refused, and nothing acknowledged is lost",
+            Effect::Undelivered => "The brokers lose none, but some never reach the sink",
+            Effect::Lost | Effect::Flaw(Flaw::Lost) => "The brokers lose some that they have acknowledged",
+        }
+        .to_owned()
+    }
+}
+
+fn why_it_survives(trouble: &ChallengeTrouble) -> &'static str {
+    match trouble.has_faults() {
+        true => "Another replica becomes the leader, and the producers retry what was not acknowledged.",
+        false => "The topic buffers what the consumers cannot take, as consumer lag. They catch up afterwards.",
+    }
+}

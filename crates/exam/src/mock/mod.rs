@@ -1,0 +1,162 @@
+//! A mock interview. It follows the course of a real one: requirements, an estimate, a design, follow-ups about that
+//! design, and two closing questions.
+
+mod estimate;
+mod report;
+mod requirements;
+mod rubric;
+mod runs;
+#[cfg(test)]
+mod tests;
+
+pub use estimate::Estimate;
+pub use report::{MockReport, ReportLine};
+pub use requirements::{Clarification, brief};
+pub use rubric::{Criterion, RUBRIC};
+pub use runs::{MockRuns, Submission};
+
+use partitura_lesson::Scenario;
+use partitura_lesson::challenge::CHALLENGES;
+use partitura_lesson::practice::{COMMON, Level, MadePoints, QuestionBank};
+use rand::Rng;
+use rand::seq::SliceRandom;
+use serde::{Deserialize, Serialize};
+
+const QUESTIONS: usize = 2;
+
+/// What was asked and answered. Browsers and links have it as JSON, so the names of its fields must not change, and a
+/// new field needs a default.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MockInterview {
+    /// The level of the role, which decides the challenge and the questions.
+    pub level: Level,
+    /// The id of the challenge.
+    pub challenge: String,
+    /// It draws the estimate and the follow-ups. An interview of an earlier version has none.
+    #[serde(default)]
+    pub seed: Option<u64>,
+    /// What the candidate has asked the interviewer, in that order.
+    #[serde(default)]
+    pub clarifications: Vec<Clarification>,
+    /// The estimate as it was typed. `None` until it is given.
+    #[serde(default)]
+    pub estimate: Option<String>,
+    /// The file of the design; empty until the candidate has changed something.
+    pub design: String,
+    /// The file of the design at its first test. `None` until then.
+    #[serde(default)]
+    pub first_design: Option<String>,
+    /// How often the design was tested.
+    #[serde(default)]
+    pub tests: u32,
+    /// The indexes of the demands whose hints were opened, each once.
+    #[serde(default)]
+    pub hints: Vec<usize>,
+    /// The index of the choice at each follow-up that is answered.
+    pub choices: Vec<usize>,
+    /// The ids of the closing questions.
+    pub questions: Vec<String>,
+    /// What the candidate has ticked at each closing question that is answered.
+    pub points: Vec<MadePoints>,
+    /// Where the candidate is.
+    pub stage: MockStage,
+    /// The time so far, without the pauses.
+    pub used_ms: u64,
+    /// Whether the clock stands still.
+    pub is_paused: bool,
+}
+
+/// A part of the interview. The parts are declared in their order.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum MockStage {
+    /// The candidate asks the interviewer.
+    Requirements,
+    /// The candidate estimates one number.
+    Estimate,
+    /// The candidate draws. Only here can the design change.
+    #[serde(alias = "Tasks")]
+    Design,
+    /// The follow-up with that index.
+    FollowUp(usize),
+    /// The first closing question without an answer.
+    Questions,
+    /// The interview is over.
+    Report,
+}
+
+impl MockInterview {
+    /// How long it is meant to take.
+    pub const SECONDS: u64 = 30 * 60;
+
+    /// Draws a challenge of that level, and common questions on different subjects.
+    pub fn new(level: Level, bank: &QuestionBank, random: &mut impl Rng) -> Self {
+        let (mut common, mut challenges) = (COMMON, CHALLENGES.map(|(id, _)| id));
+        common.shuffle(random);
+        challenges.shuffle(random);
+        let (mut questions, subject) = (Vec::<String>::new(), |id: &str| {
+            bank.subject_of(id).map(|subject| &subject.id)
+        });
+        for id in common
+            .into_iter()
+            .filter(|id| bank.find(id).is_some_and(|one| one.level == level))
+        {
+            if questions.len() < QUESTIONS && questions.iter().all(|other| subject(other) != subject(id)) {
+                questions.push(id.to_owned());
+            }
+        }
+        let level_of = |id: &str| Some(Scenario::built_in(id)?.challenge?.level);
+        let challenge = challenges.into_iter().find(|id| level_of(id) == Some(level));
+        Self {
+            level,
+            challenge: challenge.unwrap_or(challenges[0]).to_owned(),
+            // JavaScript can read a number of this size.
+            seed: Some(random.next_u32().into()),
+            clarifications: Vec::new(),
+            estimate: None,
+            design: String::new(),
+            first_design: None,
+            tests: 0,
+            hints: Vec::new(),
+            choices: Vec::new(),
+            questions,
+            points: Vec::new(),
+            stage: MockStage::Requirements,
+            used_ms: 0,
+            is_paused: false,
+        }
+    }
+
+    /// Whether only its report is left. An interview of an earlier version cannot be continued.
+    #[must_use]
+    pub fn is_over(&self) -> bool {
+        self.stage == MockStage::Report || self.seed.is_none()
+    }
+
+    /// Asks the interviewer, unless the candidate has asked that before, or has used up the questions.
+    pub fn ask(&mut self, question: Clarification) {
+        if self.clarifications.len() < Clarification::MAX_ASKED && !self.clarifications.contains(&question) {
+            self.clarifications.push(question);
+        }
+    }
+
+    /// Counts a test of the design in that file.
+    pub fn note_test(&mut self, file: String) {
+        self.tests = self.tests.saturating_add(1);
+        self.first_design.get_or_insert(file);
+    }
+
+    /// Counts the hint for the demand with that index. Opening it again costs nothing.
+    pub fn note_hint(&mut self, demand: usize) {
+        if !self.hints.contains(&demand) {
+            self.hints.push(demand);
+        }
+    }
+
+    /// Notes the ticks at a closing question. The last one ends the interview.
+    pub fn note_points(&mut self, made: MadePoints) {
+        self.points.push(made);
+        if self.points.len() >= self.questions.len() {
+            self.stage = MockStage::Report;
+        }
+    }
+}

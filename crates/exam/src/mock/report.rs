@@ -1,0 +1,230 @@
+//! The report on a mock interview: its level, what was right and what was not, and which three lessons to take.
+
+use super::rubric::Performance;
+use crate::{Clarification, Estimate, MockInterview, MockRuns};
+use partitura_design::judge::DemandState;
+use partitura_lesson::challenge::{Challenge, Demand};
+use partitura_lesson::practice::{COMMON, Level, QuestionBank};
+use partitura_lesson::{ListedLesson, Scenario};
+use partitura_words::{counted, listed};
+use std::cmp::Reverse;
+use tiny_sort::stable::sort_by_key;
+
+/// One thing that was asked.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ReportLine {
+    /// What it was. Kafka's names stand between backticks.
+    pub title: String,
+    /// What was wrong, and what is true. `None` if it was right.
+    pub mistake: Option<String>,
+    lesson: Option<&'static str>,
+}
+
+/// The report.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MockReport {
+    /// The level by the [rubric](super::RUBRIC). `None` below junior.
+    pub level: Option<Level>,
+    /// The level above it, with the criteria that were missed there.
+    pub next_level: Option<(Level, Vec<&'static str>)>,
+    /// The parts of the interview, each with a heading that has its count. The last one has the candidate's own ticks,
+    /// which do not count for the level.
+    pub sections: Vec<(String, Vec<ReportLine>)>,
+    /// The ids of three lessons: first those that most mistakes point to, and then some for the role.
+    pub lessons: Vec<&'static str>,
+}
+
+impl MockReport {
+    /// What was not answered counts as a mistake. `None` for an unknown challenge.
+    #[must_use]
+    pub fn new(interview: &MockInterview, runs: &MockRuns, bank: &QuestionBank) -> Option<Self> {
+        let challenge = Scenario::built_in(&interview.challenge)?.challenge?;
+        let unasked = unasked(interview, &challenge);
+        let estimate = Vec::from_iter(estimate(interview));
+        let demands = demands(&challenge, runs);
+        let follow_ups = follow_ups(interview, runs);
+        let questions = questions(interview, bank);
+        let right = |lines: &[ReportLine]| lines.iter().filter(|line| line.mistake.is_none()).count();
+        let score = |lines: &[ReportLine]| format!("{} of {}", right(lines), lines.len());
+        let all = challenge.demands.len();
+        let performance = Performance {
+            unasked: unasked.len(),
+            is_estimate_right: right(&estimate) > 0,
+            first_failures: runs.first_test.iter().filter(|is_met| !**is_met).count(),
+            last_failures: all - right(&demands),
+            objections: runs.marks.objections.len(),
+            hints: interview.hints.len(),
+            right_follow_ups: right(&follow_ups),
+        };
+        let design = (
+            format!("Design: {} demands met", score(&demands)),
+            [effort(interview, &challenge, runs), demands, objections(runs)].concat(),
+        );
+        let ticks = (
+            format!("Your own ticks, which do not count: {}", score(&questions)),
+            questions,
+        );
+        // An earlier version had only these two parts in the same form.
+        let sections = match interview.seed {
+            None => vec![design, ticks],
+            Some(_) => vec![
+                (
+                    format!("Requirements: you asked about {} of {all} demands", all - unasked.len()),
+                    unasked,
+                ),
+                ("Estimate".to_owned(), estimate),
+                design,
+                (format!("Follow-ups: {} right", score(&follow_ups)), follow_ups),
+                ticks,
+            ],
+        };
+        Some(Self {
+            level: performance.level(),
+            next_level: performance.next_level(),
+            lessons: lessons(interview, &sections, bank),
+            sections,
+        })
+    }
+}
+
+fn lessons(
+    interview: &MockInterview,
+    sections: &[(String, Vec<ReportLine>)],
+    bank: &QuestionBank,
+) -> Vec<&'static str> {
+    let mistakes = sections
+        .iter()
+        .flat_map(|(_, lines)| lines)
+        .filter(|line| line.mistake.is_some());
+    let needed: Vec<&str> = mistakes.filter_map(|line| line.lesson).collect();
+    let for_the_role = COMMON
+        .into_iter()
+        .filter(|id| interview.questions.iter().all(|asked| asked != id))
+        .filter_map(|id| bank.find(id))
+        .filter(|one| one.level == interview.level)
+        .filter_map(|one| listed_id(one.lesson()));
+    let mut lessons = Vec::new();
+    for id in needed.iter().copied().chain(for_the_role) {
+        if !lessons.contains(&id) {
+            lessons.push(id);
+        }
+    }
+    sort_by_key(&mut lessons, |id| {
+        Reverse(needed.iter().filter(|other| *other == id).count())
+    });
+    lessons.truncate(3);
+    lessons
+}
+
+fn listed_id(id: Option<&str>) -> Option<&'static str> {
+    Some(ListedLesson::find(id?)?.id)
+}
+
+/// The demands that no question of the candidate has uncovered.
+fn unasked(interview: &MockInterview, challenge: &Challenge) -> Vec<ReportLine> {
+    let line = |demand: &Demand| {
+        let uncovers = |question: &Clarification| question.uncovers(demand, challenge);
+        if interview.clarifications.iter().any(uncovers) {
+            return None;
+        }
+        let question = Clarification::ALL.into_iter().rfind(uncovers)?.question(challenge);
+        Some(ReportLine {
+            title: demand.title.clone(),
+            mistake: Some(format!("You never asked: “{question}”")),
+            lesson: None,
+        })
+    };
+    challenge.demands.iter().filter_map(line).collect()
+}
+
+fn estimate(interview: &MockInterview) -> Option<ReportLine> {
+    let estimate = Estimate::of(interview)?;
+    let given = interview.estimate.as_deref().unwrap_or_default();
+    let said = match given {
+        "" => "You gave no estimate".to_owned(),
+        _ => format!("You said {given} {}", estimate.unit),
+    };
+    Some(ReportLine {
+        title: estimate.question.to_owned(),
+        mistake: (!estimate.accepts(given)).then(|| format!("{said}. {}", estimate.arithmetic)),
+        lesson: listed_id(Some("how-big")),
+    })
+}
+
+/// The first test, and the hints.
+fn effort(interview: &MockInterview, challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
+    let titles = |has: &dyn Fn(usize) -> bool| {
+        let demands = challenge.demands.iter().enumerate().filter(|(index, _)| has(*index));
+        Some(listed(demands.map(|(_, demand)| format!("“{}”", demand.title)))).filter(|titles| !titles.is_empty())
+    };
+    let met = runs.first_test.iter().filter(|is_met| **is_met).count();
+    let first_test = ReportLine {
+        title: format!(
+            "The first test met {met} of {}. You ran {}",
+            challenge.demands.len(),
+            counted(interview.tests.into(), "test")
+        ),
+        mistake: titles(&|index| runs.first_test.get(index) == Some(&false))
+            .map(|titles| format!("It failed {titles}.")),
+        lesson: None,
+    };
+    let hints = ReportLine {
+        title: match interview.hints.len() {
+            0 => "You used no hint".to_owned(),
+            hints => format!("You used {}", counted(hints as u64, "hint")),
+        },
+        mistake: titles(&|index| interview.hints.contains(&index))
+            .map(|titles| format!("You needed help with {titles}.")),
+        lesson: None,
+    };
+    match interview.seed {
+        Some(_) => vec![first_test, hints],
+        None => Vec::new(),
+    }
+}
+
+fn demands(challenge: &Challenge, runs: &MockRuns) -> Vec<ReportLine> {
+    let demands = challenge.demands.iter().zip(&runs.marks.verdicts);
+    let lines = demands.map(|(demand, verdict)| ReportLine {
+        title: demand.title.clone(),
+        mistake: (verdict.state != DemandState::Met).then(|| verdict.sentence()),
+        lesson: verdict.lesson(demand),
+    });
+    lines.collect()
+}
+
+fn objections(runs: &MockRuns) -> Vec<ReportLine> {
+    let line = ReportLine {
+        title: "An interviewer would object".to_owned(),
+        mistake: Some(listed(&runs.marks.objections) + "."),
+        lesson: None,
+    };
+    Vec::from_iter((!runs.marks.objections.is_empty()).then_some(line))
+}
+
+fn follow_ups(interview: &MockInterview, runs: &MockRuns) -> Vec<ReportLine> {
+    let lines = runs.follow_ups.iter().enumerate().map(|(index, one)| {
+        let choice = interview.choices.get(index);
+        let said = choice.and_then(|choice| one.choices.get(*choice));
+        let said = said.map_or("You gave no answer".to_owned(), |said| format!("You said “{said}”"));
+        ReportLine {
+            title: one.question.clone(),
+            mistake: (choice != Some(&one.right))
+                .then(|| format!("{said}. The answer is “{}”.", one.choices[one.right])),
+            lesson: listed_id(one.lesson.as_deref()),
+        }
+    });
+    lines.collect()
+}
+
+fn questions(interview: &MockInterview, bank: &QuestionBank) -> Vec<ReportLine> {
+    let line = |(place, id): (usize, &String)| {
+        let (question, made) = (bank.find(id)?, interview.points.get(place).copied().unwrap_or_default());
+        Some(ReportLine {
+            title: question.question.clone(),
+            mistake: (!made.is_known()).then(|| format!("{} of 3 points. {}", made.count(), question.line)),
+            lesson: listed_id(question.lesson()),
+        })
+    };
+    interview.questions.iter().enumerate().filter_map(line).collect()
+}

@@ -1,0 +1,126 @@
+//! The first part of a mock interview. The task starts short, and the candidate's questions uncover its demands.
+
+use crate::plan_of;
+use partitura_design::judge::{Design, demand_terms};
+use partitura_engine::setup::Setting;
+use partitura_lesson::challenge::{Challenge, ChallengeTrouble, Demand, DemandTest, Flaw, TroubleAction};
+use partitura_words::{grouped, joined};
+use serde::{Deserialize, Serialize};
+
+partitura_words::table! {
+    /// A clarifying question, with the interviewer's answer if no demand is about it. `{}` stands for the name of a
+    /// record. Browsers and links have the names of the variants.
+    #[derive(Serialize, Deserialize)]
+    pub enum Clarification: [&'static str; 2] {
+        /// It uncovers the demands that are tested with more load.
+        Traffic = ["How much traffic is there, and how does it peak?", "The traffic is steady."],
+        /// It uncovers nothing.
+        Version = ["Which version of Kafka do you run?", "A current one. It does not change the design."],
+        /// It uncovers the limits on latency.
+        Latency = ["How soon must each {} arrive?", "There is no limit on latency."],
+        /// It uncovers the demands that are tested with a broker or a consumer that dies.
+        Durability = ["May we lose {}s when a machine dies?", "No demand is about that."],
+        /// It uncovers nothing.
+        Partitions = ["How many partitions should I use?", "That is for you to decide."],
+        /// It uncovers the limits on duplicates.
+        Duplicates = ["Do duplicates matter?", "No, a duplicate does no harm here."],
+        /// It uncovers the demands for ordering.
+        Ordering = ["Does the ordering matter?", "No, any order will do."],
+        /// It uncovers nothing.
+        Language = ["Which language are the services written in?", "Any that you like. It does not change the design."],
+        /// It uncovers the demands that are tested with a sink that fails.
+        Outage = ["Can the sink fail, or be down?", "You need not plan for that."],
+        /// It uncovers the demands that are tested with a poison pill.
+        PoisonPill = ["Can there be malformed {}s?", "You need not plan for that."],
+        /// It uncovers nothing.
+        Dashboards = ["Which tool do you use for dashboards?", "That does not matter for this design."],
+        /// It uncovers the limit on the cost.
+        Budget = ["What may it cost?", "There is no fixed budget."],
+    }
+}
+
+impl Clarification {
+    /// How many a candidate has time for. That is enough for all that can uncover a demand, and for no other.
+    pub const MAX_ASKED: usize = 8;
+
+    /// The question, in the words of a challenge.
+    #[must_use]
+    pub fn question(self, challenge: &Challenge) -> String {
+        self.row()[0].replace("{}", &challenge.record)
+    }
+
+    /// Whether the answer to it states that demand.
+    #[must_use]
+    pub fn uncovers(self, demand: &Demand, challenge: &Challenge) -> bool {
+        let DemandTest::Played { troubles, limits, .. } = &demand.test else {
+            return self == Self::Budget;
+        };
+        let any = |is: &dyn Fn(&ChallengeTrouble) -> bool| troubles.iter().any(|index| is(&challenge.troubles[*index]));
+        let sets = |settings: &[&Setting]| {
+            let is_set = |action: &_| matches!(action, TroubleAction::Set(setting, _) if settings.contains(setting));
+            any(&|trouble| trouble.steps.iter().any(|step| is_set(&step.action)))
+        };
+        let is_outage = sets(&[Setting::DOWNSTREAM, Setting::FAILURE_PERCENT]);
+        let is_peak = sets(&[Setting::RATE, Setting::KEYS, Setting::SERVICE_RATE]);
+        let is_poison_pill = any(&ChallengeTrouble::has_broken_record);
+        let limits_any = |flaws: &[Flaw]| flaws.iter().any(|flaw| limits.contains_key(flaw));
+        match self {
+            Self::Traffic => is_peak,
+            // After an outage or a poison pill, the time is only a part of the demand.
+            Self::Latency => limits_any(&[Flaw::Late]) && (is_peak || !is_outage && !is_poison_pill),
+            Self::Durability => any(&ChallengeTrouble::has_faults) && !limits_any(&[Flaw::Twice, Flaw::Late]),
+            Self::Duplicates => limits_any(&[Flaw::Twice]) && !is_outage,
+            Self::Ordering => limits_any(&[Flaw::OutOfOrder]),
+            Self::Outage => is_outage,
+            Self::PoisonPill => is_poison_pill,
+            Self::Budget | Self::Version | Self::Partitions | Self::Language | Self::Dashboards => false,
+        }
+    }
+
+    /// The interviewer's answer for the challenge with that id: pairs of a statement and its details, which may be
+    /// empty. An unknown id has none.
+    #[must_use]
+    pub fn answer(self, id: &str) -> Vec<(String, String)> {
+        let Ok(design) = plan_of(id, "").and_then(|plan| Design::new(&plan)) else {
+            return Vec::new();
+        };
+        let challenge = &design.challenge;
+        let demands = challenge
+            .demands
+            .iter()
+            .filter(|demand| self.uncovers(demand, challenge));
+        let mut answer: Vec<_> = demands
+            .map(|demand| (demand.title.clone(), demand_terms(challenge, demand)))
+            .collect();
+        if answer.is_empty() {
+            answer.push((self.row()[1].to_owned(), String::new()));
+        }
+        if self == Self::Traffic {
+            let usual = format!(
+                "Usually {} {}s come each second.",
+                grouped(design.usual_rate()),
+                challenge.record
+            );
+            answer.insert(0, (usual, String::new()));
+        }
+        answer
+    }
+}
+
+/// The task as the interviewer first gives it: what each database needs, and no demand.
+#[must_use]
+pub fn brief(challenge: &Challenge) -> String {
+    let needs = challenge.databases.iter();
+    let needs = needs.map(|database| {
+        format!(
+            "The sink “{}” needs {}.",
+            database.name,
+            database.needs.words(challenge)
+        )
+    });
+    format!(
+        "Design a Kafka pipeline for {}s. {}",
+        challenge.record,
+        joined(needs, " ")
+    )
+}

@@ -1,0 +1,86 @@
+//! The rubric of the mock interview: what a junior, a senior and a staff engineer show in it.
+
+use partitura_lesson::practice::Level;
+
+/// What the rubric looks at. Ticks that the candidate gave are no part of it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Performance {
+    /// The number of demands that the candidate never asked about.
+    pub(super) unasked: usize,
+    pub(super) is_estimate_right: bool,
+    /// The number of demands that the design failed at its first test, and in the end.
+    pub(super) first_failures: usize,
+    pub(super) last_failures: usize,
+    pub(super) objections: usize,
+    pub(super) hints: usize,
+    pub(super) right_follow_ups: usize,
+}
+
+/// One line of the rubric.
+#[derive(Debug, Clone, Copy)]
+pub struct Criterion {
+    /// What it asks for, as a sentence.
+    pub words: &'static str,
+    is_met: fn(&Performance) -> bool,
+}
+
+const fn criterion(words: &'static str, is_met: fn(&Performance) -> bool) -> Criterion {
+    Criterion { words, is_met }
+}
+
+/// The criteria of each level, the lowest first. A level needs all of its own.
+pub const RUBRIC: [(Level, &[Criterion]); 3] = [
+    (
+        Level::Junior,
+        &[
+            criterion("The final design fails at most two demands.", |one| {
+                one.last_failures <= 2
+            }),
+            criterion("At least one follow-up is right.", |one| one.right_follow_ups >= 1),
+        ],
+    ),
+    (
+        Level::Senior,
+        &[
+            criterion("Your questions miss at most two demands.", |one| one.unasked <= 2),
+            criterion("The first test fails at most two demands.", |one| {
+                one.first_failures <= 2
+            }),
+            criterion("The final design meets all demands.", |one| one.last_failures == 0),
+            criterion("You use at most two hints.", |one| one.hints <= 2),
+            criterion("At least two follow-ups are right.", |one| one.right_follow_ups >= 2),
+        ],
+    ),
+    (
+        Level::Staff,
+        &[
+            criterion("Your questions uncover all demands.", |one| one.unasked == 0),
+            criterion("The estimate is in range.", |one| one.is_estimate_right),
+            criterion("The first test fails at most one demand.", |one| {
+                one.first_failures <= 1
+            }),
+            criterion("The final design meets all demands, without an objection.", |one| {
+                one.last_failures + one.objections == 0
+            }),
+            criterion("You use no hint.", |one| one.hints == 0),
+            criterion("At least three follow-ups are right.", |one| one.right_follow_ups >= 3),
+        ],
+    ),
+];
+
+impl Performance {
+    /// The lowest level that it has not reached, with the criteria that it misses there. `None` for a staff engineer.
+    pub(super) fn next_level(&self) -> Option<(Level, Vec<&'static str>)> {
+        RUBRIC.iter().find_map(|(level, criteria)| {
+            let missed = criteria.iter().filter(|criterion| !(criterion.is_met)(self));
+            let missed: Vec<_> = missed.map(|criterion| criterion.words).collect();
+            (!missed.is_empty()).then_some((*level, missed))
+        })
+    }
+
+    /// The highest level that it has reached. `None` below junior.
+    pub(super) fn level(&self) -> Option<Level> {
+        let next = self.next_level().map(|(level, _)| level);
+        Level::ALL.into_iter().take_while(|level| Some(*level) != next).last()
+    }
+}

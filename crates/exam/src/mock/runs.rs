@@ -1,0 +1,71 @@
+//! What the simulator says about the designs of a mock interview.
+
+use crate::{DesignMarks, MockInterview, best_design, plan_of};
+use partitura_design::judge::{DemandState, Design, FollowUp};
+use serde::{Deserialize, Serialize};
+
+/// The part of an interview that its runs depend on.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Submission {
+    challenge: String,
+    design: String,
+    first_design: Option<String>,
+    seed: u64,
+}
+
+impl Submission {
+    /// The designs of an interview, and its seed.
+    #[must_use]
+    pub fn new(interview: &MockInterview) -> Self {
+        Self {
+            challenge: interview.challenge.clone(),
+            design: interview.design.clone(),
+            first_design: interview.first_design.clone(),
+            seed: interview.seed.unwrap_or(0),
+        }
+    }
+}
+
+/// The verdicts, the follow-ups and the sentences for a [`Submission`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct MockRuns {
+    /// The demands and the objections of the final design.
+    pub marks: DesignMarks,
+    /// For each demand: whether the first test met it. Without a test, the final design counts as the first.
+    pub first_test: Vec<bool>,
+    /// The interviewer's questions about the final design.
+    pub follow_ups: Vec<FollowUp>,
+    /// How to present the final design, or the best known one if [`MockRuns::is_good`] is false.
+    pub sentences: [String; 5],
+    /// Whether the final design passes without an objection.
+    pub is_good: bool,
+}
+
+impl MockRuns {
+    /// Plays the first and the final design.
+    ///
+    /// # Errors
+    /// Those of [`DesignMarks::new`].
+    pub fn new(submission: &Submission) -> Result<Self, String> {
+        let Submission {
+            challenge,
+            design: file,
+            ..
+        } = submission;
+        let met = |marks: &DesignMarks| Vec::from_iter(marks.verdicts.iter().map(|one| one.state == DemandState::Met));
+        let marks = DesignMarks::new(challenge, file)?;
+        let first_test = match &submission.first_design {
+            Some(first) if first != file => met(&DesignMarks::new(challenge, first)?),
+            _ => met(&marks),
+        };
+        let design = Design::new(&plan_of(challenge, file)?)?;
+        let is_good = !met(&marks).contains(&false) && marks.objections.is_empty();
+        Ok(Self {
+            follow_ups: design.follow_ups(submission.seed)?,
+            sentences: if is_good { design } else { best_design(challenge)? }.sentences(),
+            marks,
+            first_test,
+            is_good,
+        })
+    }
+}

@@ -1,0 +1,186 @@
+use super::*;
+use crate::tests::bank;
+use crate::{best_design, pack, unpack};
+use partitura_design::judge::FollowUp;
+use partitura_engine::base::Random;
+use partitura_lesson::ListedLesson;
+
+const GOOD: &str = include_str!("../../../design/tests/designs/payments/pass-retry-in-place.toml");
+const RETRY_TOPICS: &str = include_str!("../../../design/tests/designs/notifications/pass-retry-topics.toml");
+
+fn interview(challenge: &str, design: &str, seed: u64) -> MockInterview {
+    MockInterview {
+        challenge: challenge.to_owned(),
+        design: design.to_owned(),
+        seed: Some(seed),
+        ..MockInterview::new(Level::Staff, &bank(), &mut Random::named(1, "mock"))
+    }
+}
+
+fn follow_ups(challenge: &str, design: &str, seed: u64) -> Vec<FollowUp> {
+    let design = partitura_design::judge::Design::new(&crate::plan_of(challenge, design).unwrap()).unwrap();
+    design.follow_ups(seed).unwrap()
+}
+
+fn answer(follow_up: &FollowUp) -> &str {
+    &follow_up.choices[follow_up.right]
+}
+
+#[test]
+fn each_role_gets_two_questions_and_a_challenge_of_its_level() {
+    let bank = bank();
+    for (seed, level) in (0..30).zip(Level::ALL.into_iter().cycle()) {
+        let interview = MockInterview::new(level, &bank, &mut Random::named(seed, "mock"));
+        let levels = interview.questions.iter().map(|id| bank.find(id).unwrap().level);
+        assert!(levels.eq([level; 2]));
+        let challenge = Scenario::built_in(&interview.challenge).unwrap().challenge.unwrap();
+        assert_eq!(challenge.level, level);
+        assert_eq!(unpack(&pack(&interview)), Some(interview));
+    }
+}
+
+#[test]
+fn the_questions_that_a_candidate_has_time_for_can_uncover_each_demand() {
+    let mut useful = Vec::new();
+    for (id, _) in CHALLENGES {
+        let challenge = Scenario::built_in(id).unwrap().challenge.unwrap();
+        for demand in &challenge.demands {
+            let uncovers = |question: &Clarification| question.uncovers(demand, &challenge);
+            let question = Clarification::ALL.into_iter().find(uncovers).expect(&demand.title);
+            assert!(question.answer(id).iter().any(|(title, _)| *title == demand.title));
+            useful.extend(Clarification::ALL.into_iter().filter(uncovers));
+        }
+    }
+    let useful = Clarification::ALL.iter().filter(|question| useful.contains(question));
+    assert_eq!(useful.count(), Clarification::MAX_ASKED);
+
+    let mut interview = interview("payments", "", 0);
+    for question in [Clarification::Traffic].into_iter().chain(Clarification::ALL) {
+        interview.ask(question);
+    }
+    assert_eq!(interview.clarifications, Clarification::ALL[..Clarification::MAX_ASKED]);
+}
+
+#[test]
+fn an_estimate_accepts_a_sensible_range() {
+    let [consumers, disk, throughput] = [0, 1, 2].map(|seed| Estimate::of(&interview("ad-clicks", "", seed)).unwrap());
+    // 1,500 clicks a second at the peak, and 3 ms for each.
+    assert_eq!(
+        ["4", "5", "11", "12", "", "NaN"].map(|one| consumers.accepts(one)),
+        [false, true, true, false, false, false]
+    );
+    // 1,000 × 200 bytes × 604,800 s are 121 GB for one replica.
+    assert_eq!(["121", "360", "400"].map(|one| disk.accepts(one)), [false, true, true]);
+    assert!(disk.arithmetic.contains("= 362.9 GB"), "{}", disk.arithmetic);
+    assert_eq!(["300", "900"].map(|one| throughput.accepts(one)), [false, true]);
+}
+
+#[test]
+fn a_salt_and_retry_topics_provoke_their_questions() {
+    let salted = best_design("ad-clicks").unwrap().follow_ups(1).unwrap();
+    assert_eq!(salted[0].question, "You salt the key. What did you give up?");
+    assert!(answer(&salted[0]).starts_with("Ordering"));
+    let retried = follow_ups("notifications", RETRY_TOPICS, 1);
+    assert!(retried[0].question.ends_with("What about ordering?"));
+    assert_eq!(answer(&retried[0]), "Later records of its key overtake it");
+}
+
+#[test]
+fn follow_ups_are_drawn_by_lot_and_tell_refused_from_lost() {
+    let two_brokers = |design: &str| {
+        let mut all = (0..).flat_map(|seed| follow_ups("payments", design, seed));
+        all.find(|one| one.question.starts_with("Two brokers die")).unwrap()
+    };
+    let safe = two_brokers(GOOD);
+    assert_eq!(answer(&safe), "Writes are refused, and nothing acknowledged is lost");
+    assert!(safe.facts[0].contains("replication factor 3, min.insync.replicas=2 and acks=all"));
+    let weak = two_brokers(&GOOD.replace("factor = 3", "factor = 1"));
+    assert_eq!(answer(&weak), "The brokers lose some that they have acknowledged");
+    assert_eq!(follow_ups("payments", GOOD, 1), follow_ups("payments", GOOD, 1));
+    assert_ne!(follow_ups("payments", GOOD, 1), follow_ups("payments", GOOD, 2));
+}
+
+#[test]
+fn each_design_gets_four_follow_ups_with_four_choices_and_a_lesson_that_exists() {
+    for (id, _) in CHALLENGES {
+        for all in [best_design(id).unwrap().follow_ups(3).unwrap(), follow_ups(id, "", 3)] {
+            assert_eq!(all.len(), 4, "{id}");
+            for one in all {
+                assert_eq!(one.choices.len(), 4, "{one:?}");
+                assert!(
+                    one.lesson.is_none_or(|lesson| ListedLesson::find(&lesson).is_some()),
+                    "{}",
+                    one.question
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn the_report_ranks_candidates_by_their_first_test_and_their_hints() {
+    let bank = bank();
+    let mut strong = interview("payments", GOOD, 0);
+    let challenge = Scenario::built_in("payments").unwrap().challenge.unwrap();
+    for question in Clarification::ALL {
+        if challenge
+            .demands
+            .iter()
+            .any(|demand| question.uncovers(demand, &challenge))
+        {
+            strong.ask(question);
+        }
+    }
+    strong.estimate = Some("3".to_owned());
+    let runs = MockRuns::new(&Submission::new(&strong)).unwrap();
+    strong.choices = runs.follow_ups.iter().map(|one| one.right).collect();
+    let report = MockReport::new(&strong, &runs, &bank).unwrap();
+    assert_eq!(
+        (report.level, report.next_level, report.lessons.len()),
+        (Some(Level::Staff), None, 3)
+    );
+    assert_eq!(report.sections[4].0, "Your own ticks, which do not count: 0 of 2");
+
+    let mut helped = strong.clone();
+    helped
+        .clarifications
+        .retain(|question| *question != Clarification::Duplicates);
+    helped.note_hint(1);
+    let report = MockReport::new(&helped, &runs, &bank).unwrap();
+    assert_eq!(report.level, Some(Level::Senior));
+    assert_eq!(report.sections[0].1[0].title, "Books no payment twice");
+
+    // The same final design, found by trial and error.
+    let mut lucky = strong.clone();
+    lucky.note_test(String::new());
+    lucky.note_test(GOOD.to_owned());
+    (0..4).for_each(|demand| lucky.note_hint(demand));
+    let report = MockReport::new(&lucky, &MockRuns::new(&Submission::new(&lucky)).unwrap(), &bank).unwrap();
+    assert_eq!(report.level, Some(Level::Junior));
+    assert_eq!(
+        report.sections[2].1[0].title,
+        "The first test met 1 of 6. You ran 2 tests"
+    );
+    assert_eq!(
+        report.next_level.unwrap().1,
+        [
+            "The first test fails at most two demands.",
+            "You use at most two hints."
+        ]
+    );
+
+    let mut empty = interview("payments", "", 0);
+    empty.points = vec![MadePoints([true; 3]); 2];
+    let runs = MockRuns::new(&Submission::new(&empty)).unwrap();
+    assert_eq!(MockReport::new(&empty, &runs, &bank).unwrap().level, None);
+    assert_eq!(runs.sentences, best_design("payments").unwrap().sentences());
+}
+
+#[test]
+fn an_interview_of_an_earlier_version_still_opens_as_a_report() {
+    let json = r#"{"level":"junior","questions":["acks"],"points":[],"challenge":"comments","design":"","choices":[0],
+        "stage":"Tasks","used_ms":5,"is_paused":false}"#;
+    let old: MockInterview = serde_json::from_str(json).unwrap();
+    let report = MockReport::new(&old, &MockRuns::new(&Submission::new(&old)).unwrap(), &bank()).unwrap();
+    assert_eq!((old.is_over(), report.sections.len()), (true, 2));
+}

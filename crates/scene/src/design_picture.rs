@@ -1,0 +1,31 @@
+//! A design as a still picture of the view *System*, for a page that has no run.
+
+use crate::choices::Choices;
+use crate::drawing::DrawingRequest;
+use crate::shown::ShownRun;
+use crate::views::DrawnView;
+use partitura_draw::{Motion, Still};
+use partitura_lesson::ViewId;
+use partitura_run::playback::Playback;
+use partitura_run::{Plan, Run, Side};
+
+/// The map of a challenge's design at work, for a room of that size in CSS pixels. A large design outgrows the room.
+/// `None` if the plan cannot be played.
+#[must_use]
+pub fn design_picture(plan: Plan, size: (f64, f64)) -> Option<Still> {
+    let mut playback = Playback::new(Run::open(plan).ok()?).without_scouts();
+    playback.open_challenge(false);
+    while playback.seek().is_some() {
+        playback.frame(0, || true);
+    }
+    let request = DrawingRequest {
+        playback: &playback,
+        side: Side::Left,
+        shown: &ShownRun::from_playback(&playback, Side::Left, true, &ShownRun::default()),
+        size,
+        choices: &Choices::default(),
+        wants_words: true,
+    };
+    let drawing = DrawnView::of(ViewId::System)?.draw(request, Motion::default().at(0.0, true, false));
+    Some(drawing.still(playback.run()))
+}

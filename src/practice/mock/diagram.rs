@@ -1,0 +1,38 @@
+//! The candidate's design as a still picture.
+
+use crate::browser::is_phone;
+use crate::components::svg::px;
+use partitura_draw::svg_elements;
+use partitura_exam::plan_of;
+use partitura_scene::design_picture::design_picture;
+use yew::prelude::*;
+
+/// The room for the picture, in CSS pixels. The page scales it to its width.
+const DESK: (f64, f64) = (760.0, 260.0);
+const PHONE: (f64, f64) = (460.0, 230.0);
+
+#[derive(PartialEq, Properties)]
+pub(super) struct DiagramProps {
+    pub challenge: String,
+    /// The file of the design.
+    pub design: String,
+}
+
+#[partitura_component::component]
+pub(super) fn Diagram(DiagramProps { challenge, design }: &DiagramProps) -> Html {
+    let room = if is_phone() { PHONE } else { DESK };
+    let Some(picture) = plan_of(challenge, design)
+        .ok()
+        .and_then(|plan| design_picture(plan, room))
+    else {
+        return Html::default();
+    };
+    html! {
+        <svg
+            class="drawing-picture mock-diagram" role="img" aria-label={format!("Your design. {}", picture.description)}
+            viewBox={format!("0 0 {} {}", px(picture.size.0), px(picture.size.1))}
+        >
+            { Html::from_html_unchecked(svg_elements(&picture.shapes, None).into()) }
+        </svg>
+    }
+}

@@ -1,0 +1,59 @@
+//! The estimate before the board, and afterwards its arithmetic.
+
+use super::changing;
+use crate::components::button::button;
+use crate::components::form::NumberField;
+use crate::context::{Pace, use_run};
+use crate::site::heading;
+use partitura_exam::{Estimate, MockStage};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct EstimateCardProps {
+    pub estimate: Estimate,
+    /// The answer, once it is given. An empty one means that the candidate does not know.
+    pub given: Option<String>,
+}
+
+#[partitura_component::component]
+pub(super) fn EstimateCard(EstimateCardProps { estimate, given }: &EstimateCardProps) -> Html {
+    let (context, typed) = (use_run(Pace::Still), use_state(String::new));
+    let give = changing(&context, |one, answer: String| _ = one.estimate.get_or_insert(answer));
+    let value = (*typed).clone();
+    let onsubmit = give.reform({
+        let value = value.clone();
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            value.clone()
+        }
+    });
+    let body = match given {
+        None => html! {
+            <form class="practice-buttons" {onsubmit}>
+                <NumberField
+                    label={format!("Your estimate, in {}", estimate.unit)} value={value.clone()} has_decimals=true
+                    on_input={move |text| typed.set(text)}
+                />
+                <button class="strong" disabled={value.is_empty()}>{ "That is my estimate" }</button>
+                { button("quiet", "").on(give.reform(|_| String::new())).text("I do not know") }
+            </form>
+        },
+        Some(given) => {
+            let (class, title) = match (estimate.accepts(given), given.is_empty()) {
+                (true, _) => ("right", format!("{given} {} is in range.", estimate.unit)),
+                (false, false) => ("wrong", format!("{given} {} is out of range.", estimate.unit)),
+                (false, true) => ("wrong", "This is the arithmetic.".to_owned()),
+            };
+            let next = button("strong", "").on(changing(&context, |one, _| one.stage = MockStage::Design));
+            html! {
+                <>
+                    <section class={classes!("verdict", class)} role="status" data-testid="verdict">
+                        <h2>{ title }</h2><p>{ &estimate.arithmetic }</p>
+                    </section>
+                    <p class="practice-buttons">{ next.text("Next") }</p>
+                </>
+            }
+        }
+    };
+    html! { <>{ heading(estimate.question) }<p class="practice-lead">{ &estimate.facts }</p>{ body }</> }
+}

@@ -1,0 +1,47 @@
+//! The short task, and the questions that the candidate asks about it.
+
+use super::changing;
+use crate::components::button::button;
+use crate::context::RunContext;
+use crate::site::heading;
+use partitura_exam::{Clarification, MockInterview, MockStage, brief, title_of};
+use partitura_lesson::challenge::Challenge;
+use partitura_words::counted;
+use yew::prelude::*;
+
+pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &Challenge) -> Html {
+    let left = Clarification::MAX_ASKED.saturating_sub(interview.clarifications.len());
+    let row = |question: Clarification| {
+        let is_asked = interview.clarifications.contains(&question);
+        let ask = button("answer", "")
+            .pressed(is_asked)
+            .disabled(!is_asked && left == 0)
+            .on(changing(context, move |one, _| one.ask(question)));
+        let answer = is_asked
+            .then(|| question.answer(&interview.challenge))
+            .unwrap_or_default();
+        html! {
+            <li>
+                { ask.text(question.question(challenge)) }
+                <div aria-live="polite">
+                    for (statement, details) in answer { <p><b>{ statement }</b>{ details }</p> }
+                </div>
+            </li>
+        }
+    };
+    let next = button("strong", "").on(changing(context, |one, _| one.stage = MockStage::Estimate));
+    html! {
+        <>
+            { heading(title_of(&interview.challenge)) }
+            <p>{ brief(challenge) }</p>
+            <p class="practice-lead">
+                { "An interviewer tells you the requirements only if you ask. Choose the questions that can change your design." }
+            </p>
+            <ol class="answers clarifications">{ for Clarification::ALL.map(row) }</ol>
+            <div class="practice-buttons practice-grade">
+                <p data-testid="questions-left">{ format!("{} left", counted(left as u64, "question")) }</p>
+                { next.text("I know enough") }
+            </div>
+        </>
+    }
+}
