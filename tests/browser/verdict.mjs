@@ -1,7 +1,7 @@
 // Measures how long *Test my design* and *Mark a class* take, on the wall clock. `bench.mjs` prints the results, and so
 // does this file:
 //
-//   node verdict.mjs
+//   node verdict.mjs [DIST]     DIST is the folder of another build
 
 import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
@@ -13,7 +13,9 @@ const COUNTER = "#v1;scenario=ad-clicks;group.id=writers;replication.factor=3;si
 const DESIGNS = {
   "a click counter that fails": `${COUNTER};partitions=6;consumers=6`,
   "one that passes": `${COUNTER};partitions=8;consumers=8;key=none;sink.dedup=on;retry.poison=off`,
+  "an exactly-once count that passes": "#v1;scenario=ad-clicks",
 };
+const COUNT_FILE = new URL("../../crates/design/tests/designs/ad-clicks/pass-count-exactly-once.toml", import.meta.url);
 
 /** Returns the milliseconds until the first run and until the whole verdict, and the longest pause between frames. */
 function timeTest() {
@@ -40,7 +42,11 @@ export async function measureVerdict(browser, url, rounds = 3) {
     for (let round = 0; round < rounds; round++) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
       await page.goto(url + link);
-      await page.getByTestId("part-writers").waitFor();
+      if (!link.startsWith(COUNTER)) {
+        await page.getByTestId("challenge").waitFor();
+        await page.getByTestId("file").setInputFiles(fileURLToPath(COUNT_FILE));
+      }
+      await page.getByTestId(/^part-writers?$/).waitFor();
       results.push(await page.evaluate(timeTest));
       await page.close();
     }
@@ -94,7 +100,7 @@ export async function measureMarking(browser, url) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [site, browser] = [await serve(), await chromium.launch(launchOptions)];
+  const [site, browser] = [await serve({ root: process.argv[2] }), await chromium.launch(launchOptions)];
   await measureVerdict(browser, site.url);
   await measureMarking(browser, site.url);
   await browser.close();
