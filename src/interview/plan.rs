@@ -23,14 +23,13 @@ pub(super) fn PathPlan() -> Html {
     };
     html! {
         <main class="path">
-            <h1 ref={heading} tabindex="-1">{ "Before an interview" }</h1>
+            <h1 ref={heading} tabindex="-1">{ "Study plan for an interview" }</h1>
             <p class="practice-lead">
                 <b data-testid="path-length">{ format!("{} lessons, {minutes} minutes", lessons.len()) }</b>
                 { ". The basics come first. At the end you get one page to say aloud, and a system to design." }
             </p>
             <p class="practice-buttons">
                 <a class="strong" href={PathId::Interview.address_of(id, None)}>{ start }</a>
-                <a class="quiet" href={PathId::Mock.row()[1]}>{ "Mock interview" }</a>
             </p>
             <ol class="path-lessons">{ for lessons.iter().filter_map(row) }</ol>
             <a class="quiet" href={PathPage::Result.address()}>{ "Your guesses, and the page to say aloud" }</a>

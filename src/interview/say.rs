@@ -28,7 +28,7 @@ pub(super) fn PathSay() -> Html {
             <ol class="path-answers" aria-label="Answers">{ for lessons.iter().filter_map(answer) }</ol>
             <div class="practice-buttons practice-grade">
                 <a class="strong" href={CHALLENGE}>{ "Challenge" }</a>
-                <a class="quiet" href={PracticePage::PathRound.to_string()}>{ "Practise" }</a>
+                <a class="quiet" href={PracticePage::PathRound.to_string()}>{ "Flashcards" }</a>
             </div>
         </main>
     }

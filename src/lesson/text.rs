@@ -141,7 +141,7 @@ fn score(shown: &Shown) -> Html {
                 <h3>{ format!("You guessed {right} of {} right.", judged.len()) }</h3>
                 if right < judged.len() && !shown.is_file {
                     <p>
-                        { "Tomorrow " }<a class="path-place" href="#practice">{ "Practice" }</a>{ " asks what you missed." }
+                        { "Tomorrow the " }<a class="path-place" href="#practice">{ "flashcards" }</a>{ " ask what you missed." }
                     </p>
                 }
             </section>

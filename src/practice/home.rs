@@ -49,7 +49,7 @@ pub fn PracticeHome(HomeProps { progress, notice }: &HomeProps) -> Html {
     html! {
         <main>
             { notice.clone() }
-            <h1 ref={heading} tabindex="-1">{ "Practise for a Kafka interview" }</h1>
+            <h1 ref={heading} tabindex="-1">{ "Flashcards for a Kafka interview" }</h1>
             <p class="practice-lead">
                 { "Answer aloud, compare with a model answer, and watch the run that proves it." }
             </p>
@@ -125,7 +125,6 @@ fn round_buttons(progress: &ProgressHandle) -> Html {
                 { format!("Start a round of {}", counted(size as u64, "question")) }
             </button>
             { true_or_false_button(progress) }
-            <a class="quiet" href={PracticePage::Mock(None).to_string()}>{ "Mock interview" }</a>
             { repeat_button(progress) }
         </div>
     }

@@ -59,7 +59,11 @@ pub fn Practice() -> Html {
 }
 
 fn framed(address: &PracticeAddress, page: Html) -> Html {
-    html! { <SiteFrame section={SiteSection::from(address.page().section())}>{ page }</SiteFrame> }
+    let section = match address.page() {
+        PracticePage::Mock(_) => SiteSection::Mock,
+        other => SiteSection::from(other.section()),
+    };
+    html! { <SiteFrame {section}>{ page }</SiteFrame> }
 }
 
 #[derive(PartialEq, Properties)]

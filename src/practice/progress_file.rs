@@ -11,7 +11,7 @@ use yew::platform::spawn_local;
 use yew::prelude::*;
 
 /// The first line of the file.
-const TITLE: &str = "Progress in Partitura. Open it with Practice, Load progress.";
+const TITLE: &str = "Progress in Partitura. Open it with Flashcards, Load progress.";
 const KEYS: [&str; 5] = [
     crate::lesson::progress::DONE,
     super::progress::STORAGE_KEY,

@@ -11,8 +11,9 @@ use yew::prelude::*;
 partitura_words::table! {
     /// A part of the site: its address, its name in the header, and the title of the window.
     pub enum SiteSection: [&'static str; 3] {
-        Interview = ["#interview", "Interview", "Before a Kafka interview"],
-        Practice = ["#practice", "Practice", "Kafka interview practice"],
+        Interview = ["#interview", "Study plan", "A study plan for a Kafka interview"],
+        Practice = ["#practice", "Flashcards", "Flashcards for Kafka interview practice"],
+        Mock = ["#practice;mock", "Mock interview", "A mock interview on Kafka"],
         CheatSheet = ["#cheat-sheet", "Cheat sheet", "Kafka cheat sheet"],
         Handbook = ["#handbook", "Handbook", "Kafka handbook"],
         Class = ["#class", "Class", "Kafka in class"],

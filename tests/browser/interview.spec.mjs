@@ -61,7 +61,7 @@ test("each lesson leads to the next one, and the last one to the wrong guesses, 
   await expect(answers).toHaveCount(count);
   await expect(answers.filter({ hasText: "Leader failover" })).toContainText("elects a new leader from the ISR");
   await expectAccessibleEverywhere(page);
-  await link(page, "Practise").click();
+  await link(page.getByRole("main"), "Flashcards").click();
   await expect(page.locator(".practice-about")).toContainText(`1 of ${count}`);
   await page.goBack();
   await link(page, "Challenge").click();

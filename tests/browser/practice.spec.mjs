@@ -36,7 +36,7 @@ async function answer(page, isKnown) {
 
 test("a round has a timer, and a missed question comes back until it was known twice", async ({ page }) => {
   await visit(page);
-  await link(page, /^Practice/).click();
+  await link(page, /^Flashcards/).click();
   await page.getByLabel("Level").selectOption("Senior");
   await page.getByRole("combobox", { name: "Questions" }).selectOption("5");
   await page.getByLabel("Time for each").selectOption("30 seconds");
@@ -209,7 +209,7 @@ test("a lesson ends with its score, a missed guess comes back on the next day, a
   for (const name of ["answer-1", "finish-clip", "next", "next", "next"]) await id(page, name).click();
   await expect(id(page, "score")).toContainText("You guessed 0 of 1 right");
   await id(page, "score").getByRole("link").click();
-  await expect(title(page)).toContainText("Practise");
+  await expect(title(page)).toContainText("Flashcards");
   await expect(id(page, "missed-guesses")).toHaveCount(0);
 
   const file = await saved(page, "Save progress as a file");
@@ -229,6 +229,6 @@ test("a lesson ends with its score, a missed guess comes back on the next day, a
   for (const name of ["answer-2", "finish-clip"]) await id(page, name).click();
   await playUntil(page, (expect) => expect(id(page, "verdict")).toHaveClass(/right/));
   await id(page, "path-result").click();
-  await expect(title(page)).toContainText("Practise");
+  await expect(title(page)).toContainText("Flashcards");
   await expect(id(page, "missed-guesses")).toHaveCount(0);
 });

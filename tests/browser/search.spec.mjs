@@ -16,7 +16,7 @@ test("the texts are fetched on first use, and the keyboard leads from a typo to 
 
   await page.keyboard.type("dead lettre");
   await expectStatus(page, /results for “dead letter”/);
-  for (const kind of ["Glossary", "Practice", "Handbook"]) await expect(hits(page, kind).first()).toBeVisible();
+  for (const kind of ["Glossary", "Flashcards", "Handbook"]) await expect(hits(page, kind).first()).toBeVisible();
   await expect(page.locator(".subjects")).toBeHidden();
   await expectAccessibleEverywhere(page);
   await page.keyboard.press("ArrowDown");

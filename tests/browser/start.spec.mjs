@@ -119,7 +119,7 @@ test("an open lesson can be continued, and a finished one has a mark", async ({ 
 test("lessons and practice have the same subjects", async ({ page }) => {
   await visit(page);
   const ofLessons = await page.locator(".subjects section:has([data-lesson]) h3").allTextContents();
-  await question(page, /^Practice/).click();
+  await question(page, /^Flashcards/).click();
   const ofPractice = page.getByLabel("Subject").locator("option");
   await expect(ofPractice).toHaveText(["All subjects", ...ofLessons, "True or false?"]);
 });

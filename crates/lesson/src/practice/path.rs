@@ -37,7 +37,7 @@ partitura_words::table! {
         /// The lessons before an interview, which follow each other.
         Interview = ["interview", PathPage::Result.address(), "Your guesses"],
         /// A guess that was missed on an earlier day.
-        Practice = ["practice", "#practice", "Back to Practice"],
+        Practice = ["practice", "#practice", "Back to the flashcards"],
         /// A mock interview.
         Mock = ["mock", "#practice;mock", "Back to the interview"],
         /// A student's assignment.

@@ -39,7 +39,7 @@ impl HitKind {
         match self {
             Self::Lesson => "Lessons",
             Self::Term => "Glossary",
-            Self::Question => "Practice",
+            Self::Question => "Flashcards",
             Self::Section => "Handbook",
         }
     }

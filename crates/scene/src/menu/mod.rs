@@ -421,7 +421,7 @@ pub fn lessons(open: Option<&str>) -> Menu {
     }
     entries.push(Entry {
         heading: Some("On your own"),
-        ..entry("Practise for an interview", "", MenuAction::Visit("#practice"))
+        ..entry("Flashcards for an interview", "", MenuAction::Visit("#practice"))
     });
     entries.push(entry("Cheat sheet", "", MenuAction::Visit("#cheat-sheet")));
     entries.push(entry("Handbook", "", MenuAction::Visit("#handbook")));
