@@ -1,11 +1,11 @@
 //! One demand: whether it is met, why not, and the ways to watch that and to learn more.
 
+use super::note_on_board;
 use super::watched::watch_button;
 use crate::components::button::button;
 use crate::components::icon::{Icon, sign};
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
-use crate::practice::mock::note_on_board;
 use partitura_design::judge::{DemandState, DemandVerdict, demand_terms};
 use partitura_lesson::challenge::Demand;
 use partitura_lesson::question_of;

@@ -1,6 +1,7 @@
 //! A challenge on the page: its task and its demands beside the board, and the test of the design.
 
 mod demand;
+mod interview;
 mod objections;
 mod on_path;
 mod result;
@@ -8,6 +9,7 @@ mod task;
 mod test;
 mod watched;
 
+pub use interview::note_on_board;
 pub use on_path::{board_address, use_design_on, watch_design};
 pub use watched::WatchedFigure;
 
@@ -15,7 +17,7 @@ use crate::browser::bring_into_view;
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use crate::lesson::text::prose;
-use crate::practice::mock::use_clarifications;
+use interview::use_clarifications;
 use partitura_design::judge::{DemandState, Design, Examination, demand_terms, dollars, given_terms};
 use partitura_exam::brief;
 use partitura_lesson::challenge::{CHALLENGES, Demand, DemandTest};

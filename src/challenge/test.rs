@@ -1,7 +1,7 @@
 //! *Test my design*: the runs go to a worker on each core, and each outcome shows at once.
 
+use super::note_on_board;
 use crate::context::RunContext;
-use crate::practice::mock::note_on_board;
 use crate::worker::{JobWorker, OwnedTask, spawn_until_dropped, worker_count};
 use futures::future::try_join_all;
 use partitura_design::judge::{Design, Examination, Replay, TestOutcome};
@@ -49,7 +49,7 @@ pub(super) fn use_test(context: &RunContext) -> (Callback<MouseEvent>, bool) {
         let sent = SentDesign::new(&plan, page.origin.as_deref());
         drop(page);
         note_on_board(context, |interview| {
-            interview.note_test(plan.scenario.write_design(&design.setup))
+            interview.note_test(plan.scenario.write_design(&design.setup));
         });
         let examination = Examination::new(design);
         store.reduce_mut(|state| (state.test, state.problem) = (Some(Test { plan, examination }), None));

@@ -13,7 +13,6 @@ pub(super) fn view(assignment: &Assignment) -> Html {
     let task = Task {
         title: "Scan to open the assignment".to_owned(),
         text: format!("Or type {link}"),
-        ..Task::default()
     };
     html! {
         <section class="practice-box class-hand-out on-screen">

@@ -11,7 +11,7 @@ use web_sys::{DedicatedWorkerGlobalScope, js_sys};
 pub(crate) enum WorkerMessage {
     Started,
     /// The outcome of a job. `Err` has a sentence for the visitor.
-    Reply(Result<JobReply, String>),
+    Reply(Box<Result<JobReply, String>>),
     /// It has panicked or run out of memory, and has closed itself.
     Died,
 }
@@ -49,6 +49,6 @@ impl Worker for JobActor {
     }
 
     fn received(&mut self, scope: &WorkerScope<Self>, job: Job, page: HandlerId) {
-        scope.respond(page, WorkerMessage::Reply(self.runner.run(&job)));
+        scope.respond(page, WorkerMessage::Reply(Box::new(self.runner.run(&job))));
     }
 }

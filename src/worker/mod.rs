@@ -78,7 +78,7 @@ impl JobWorker {
     pub async fn run(&mut self, job: Job) -> Result<JobReply, String> {
         self.bridge.send(job);
         match self.messages.next().await {
-            Some(WorkerMessage::Reply(reply)) => reply,
+            Some(WorkerMessage::Reply(reply)) => *reply,
             _ => Err(STOPPED.to_owned()),
         }
     }

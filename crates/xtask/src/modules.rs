@@ -290,6 +290,7 @@ mod tests {
         "marks",
         "shown",
         "drawing",
+        "design_picture",
         "alerts",
         "menu",
         "panel",
@@ -350,9 +351,9 @@ mod tests {
         "practice",
         "handbook",
         "interview",
+        "slides",
         "class",
         "start",
-        "slides",
         "articles",
         "app",
     ];

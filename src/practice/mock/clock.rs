@@ -1,6 +1,7 @@
 //! The time that is left, and its pause. Beside the board it also keeps the candidate's design.
 
-use super::{changing, note_on_board};
+use super::changing;
+use crate::challenge::note_on_board;
 use crate::challenge::use_design_on;
 use crate::components::button::button;
 use crate::context::{Kept, Pace, use_run};
@@ -14,7 +15,7 @@ use yewdux::use_store_value;
 pub fn MockClock() -> Html {
     let (context, kept) = (use_run(Pace::Still), use_store_value::<Kept<Option<MockInterview>>>());
     use_design_on(PathId::Mock, |context, _, file| {
-        note_on_board(context, |one| one.design = file)
+        note_on_board(context, |one| one.design = file);
     });
     let on_tick = changing(&context, |one, ms| {
         one.used_ms = one.used_ms.saturating_add(if one.is_paused { 0 } else { ms });

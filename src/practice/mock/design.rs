@@ -1,14 +1,13 @@
-//! The way to the board, and what the interview and the board tell each other.
+//! The way from the interview to the board.
 
 use super::changing;
 use crate::challenge::board_address;
 use crate::components::button::button;
-use crate::context::{Kept, RunContext};
+use crate::context::RunContext;
 use crate::site::heading;
-use partitura_exam::{Clarification, MockInterview, MockStage, title_of};
+use partitura_exam::{MockInterview, MockStage, title_of};
 use partitura_lesson::practice::PathId;
 use yew::prelude::*;
-use yewdux::use_selector;
 
 pub(super) fn view(context: &RunContext, interview: &MockInterview) -> Html {
     let href = board_address(&interview.challenge, &interview.design, PathId::Mock);
@@ -30,35 +29,4 @@ pub(super) fn view(context: &RunContext, interview: &MockInterview) -> Html {
             </p>
         </>
     }
-}
-
-/// What the candidate has asked, while the open board is that of the interview and has not been tested. The board then
-/// shows only the demands that these questions have uncovered.
-#[hook]
-pub fn use_clarifications(context: &RunContext) -> Option<Vec<Clarification>> {
-    // The clock changes the interview each second, and the board need not follow that.
-    let untested = use_selector(|kept: &Kept<Option<MockInterview>>| {
-        let interview = kept
-            .0
-            .as_ref()
-            .filter(|one| one.stage == MockStage::Design && one.tests == 0)?;
-        Some((interview.challenge.clone(), interview.clarifications.clone()))
-    });
-    let page = context.read();
-    let (challenge, asked) = (*untested).clone()?;
-    (page.is_interview() && page.playback.run().scenario().id == challenge).then_some(asked)
-}
-
-/// Changes the interview, if the open board is the one on which its candidate draws.
-pub fn note_on_board(context: &RunContext, change: impl FnOnce(&mut MockInterview)) {
-    let page = context.read();
-    let challenge = page.is_interview().then(|| page.playback.run().scenario().id.clone());
-    drop(page);
-    context.keep(|kept: &mut Option<MockInterview>| {
-        let is_drawing =
-            |one: &&mut MockInterview| one.stage == MockStage::Design && Some(&one.challenge) == challenge.as_ref();
-        if let Some(interview) = kept.as_mut().filter(is_drawing) {
-            change(interview);
-        }
-    });
 }

@@ -10,7 +10,6 @@ mod report;
 mod requirements;
 
 pub use clock::MockClock;
-pub use design::{note_on_board, use_clarifications};
 
 use super::progress::{ProgressHandle, random};
 use crate::components::button::button;

@@ -17,14 +17,12 @@ pub(super) fn view(context: &RunContext, interview: &MockInterview, challenge: &
             .pressed(is_asked)
             .disabled(!is_asked && left == 0)
             .on(changing(context, move |one, _| one.ask(question)));
-        let answer = is_asked
-            .then(|| question.answer(&interview.challenge))
-            .unwrap_or_default();
+        let answer = is_asked.then(|| question.answer(&interview.challenge));
         html! {
             <li>
                 { ask.text(question.question(challenge)) }
                 <div aria-live="polite">
-                    for (statement, details) in answer { <p><b>{ statement }</b>{ details }</p> }
+                    for (statement, details) in answer.into_iter().flatten() { <p><b>{ statement }</b>{ details }</p> }
                 </div>
             </li>
         }

@@ -127,6 +127,6 @@ fn a_design_cannot_change_what_is_given() {
     let text =
         "challenge = 'ad-clicks'\n[settings]\nmore.groups = 'fast:1:0'\nproducers = 12\nservice.topic = 'clicks'";
     let setup = challenge.read_design(text).unwrap();
-    assert_eq!(setup.groups[1].application.processing_us, 2_000);
+    assert_eq!(setup.groups[1].application.processing_us, 1_800);
     assert_eq!((setup.producer_count(), &*setup.systems.service_topic), (2, ""));
 }

@@ -1,0 +1,37 @@
+//! What a mock interview and the board of its challenge tell each other.
+
+use crate::context::{Kept, RunContext};
+use partitura_exam::{Clarification, MockInterview, MockStage};
+use yew::prelude::*;
+use yewdux::use_selector;
+
+/// What the candidate has asked, while the open board is that of the interview and has not been tested. The board then
+/// shows only the demands that these questions have uncovered.
+#[hook]
+pub fn use_clarifications(context: &RunContext) -> Option<Vec<Clarification>> {
+    // The clock changes the interview each second, and the board need not follow that.
+    let untested = use_selector(|kept: &Kept<Option<MockInterview>>| {
+        let interview = kept
+            .0
+            .as_ref()
+            .filter(|one| one.stage == MockStage::Design && one.tests == 0)?;
+        Some((interview.challenge.clone(), interview.clarifications.clone()))
+    });
+    let page = context.read();
+    let (challenge, asked) = (*untested).clone()?;
+    (page.is_interview() && page.playback.run().scenario().id == challenge).then_some(asked)
+}
+
+/// Changes the interview, if the open board is the one on which its candidate draws.
+pub fn note_on_board(context: &RunContext, change: impl FnOnce(&mut MockInterview)) {
+    let page = context.read();
+    let challenge = page.is_interview().then(|| page.playback.run().scenario().id.clone());
+    drop(page);
+    context.keep(|kept: &mut Option<MockInterview>| {
+        let is_drawing =
+            |one: &&mut MockInterview| one.stage == MockStage::Design && Some(&one.challenge) == challenge.as_ref();
+        if let Some(interview) = kept.as_mut().filter(is_drawing) {
+            change(interview);
+        }
+    });
+}
