@@ -146,6 +146,18 @@ test("pasted keys are counted, and a frequent key makes its partition hot", asyn
   await expect(id(page, "keys-top")).toContainText("user-1");
 });
 
+test("a file with partitions shows their real load, until a partitioner is chosen", async ({ page }) => {
+  await open(page, view);
+  await id(page, "keys-own").click();
+  await id(page, "keys-paste").fill(Array.from({ length: 200 }, (_, n) => `Partition:0\tuser-${n}\tv`).join("\n"));
+  await expect(id(page, "keys-writers").first()).toHaveText("All records are in partition 0.");
+  await partitions(page, 12);
+  await expect(id(page, "keys-P0")).toContainText("100 %");
+  await id(page, "keys-partitioner").selectOption("consistent_random");
+  await expect(id(page, "keys-view")).toContainText("Computed with the partitioner consistent_random, as chosen.");
+  await expect(id(page, "keys-P0")).not.toContainText("100 %");
+});
+
 test("a dropped file is read with the selected column, and its bad rows are shown", async ({ page }) => {
   await open(page, view);
   await id(page, "keys-own").click();

@@ -32,7 +32,7 @@ fn temporary(name: &str, text: &str) -> PathBuf {
 fn each_file_has_the_expected_report() {
     let answers: Value = serde_json::from_slice(&std::fs::read(file("answers.json")).unwrap()).unwrap();
     for (name, answer) in answers.as_object().unwrap() {
-        let report = report(&file(name), &["--partitions", "6"]);
+        let report = report(&file(name), &["--partitions", "6", "--partitioner", "default"]);
         let top = report["top"].as_array().unwrap();
         let expected = answer["keys"].as_object().unwrap();
         assert_eq!(top.len(), expected.len(), "{name}");
@@ -139,4 +139,80 @@ fn the_help_describes_each_field_of_the_json() {
     for name in report.as_object().unwrap().keys() {
         assert!(help.contains(name), "--help says nothing of {name}");
     }
+}
+
+/// The report on the console consumer's output for these partitions and keys, with 12 partitions.
+fn report_of_records(name: &str, records: impl Iterator<Item = (u32, String)>) -> (Value, String) {
+    let text: String = records
+        .map(|(partition, key)| format!("Partition:{partition}\t{key}\tv\n"))
+        .collect();
+    let (path, arguments) = (temporary(name, &text), ["--partitions", "12"]);
+    (
+        report(&path, &arguments),
+        String::from_utf8(keys(&path, &arguments).stdout).unwrap(),
+    )
+}
+
+fn share_now(report: &Value, partition: usize) -> &Value {
+    &report["now"]["partitions"][partition]["share_permille"]
+}
+
+#[test]
+fn a_producer_that_ignores_the_key_has_its_hot_partition_shown() {
+    let (report, text) = report_of_records("rsyslog", (0..1200).map(|index| (0, format!("user-{index}"))));
+    assert_eq!(
+        (share_now(&report, 0), &report["now"]["skew_permille"]),
+        (&1000.into(), &12_000.into())
+    );
+    assert_eq!(report["partitioner_source"], "assumed");
+    assert!(
+        text.contains("All records are in partition 0.") && text.contains("ignores the key"),
+        "{text}"
+    );
+}
+
+#[test]
+fn records_without_a_key_count_in_the_load_of_a_file() {
+    let (report, text) = report_of_records("keyless", (0..1200).map(|_| (0, "null".to_owned())));
+    assert_eq!(
+        (share_now(&report, 0), &report["rows_without_key"]),
+        (&1000.into(), &1200.into())
+    );
+    assert!(text.contains("All records are in partition 0."), "{text}");
+}
+
+#[test]
+fn a_what_if_uses_the_partitioner_of_the_file() {
+    let crc32 = |key: String| {
+        let partition = partitura_keys::ClientHash::ConsistentRandom.partition(key.as_bytes(), 12);
+        (partition.unwrap(), key)
+    };
+    let (report, text) = report_of_records("bytewax", (1..=12).map(|index| crc32(format!("user-{index}"))));
+    assert_eq!(
+        (share_now(&report, 0), share_now(&report, 8)),
+        (&166.into(), &83.into())
+    );
+    assert_eq!(report["computed"], report["now"]);
+    assert!(
+        text.contains("Computed with the partitioner consistent_random"),
+        "{text}"
+    );
+}
+
+#[test]
+fn keys_in_several_partitions_are_named() {
+    let (report, text) = report_of_records("spark", (0..36).map(|index| (index % 3, format!("user-{}", index / 3))));
+    assert_eq!(
+        (share_now(&report, 1), &report["keys_in_several"]),
+        (&333.into(), &12.into())
+    );
+    assert!(text.contains("12 keys are in more than one partition"), "{text}");
+}
+
+#[test]
+fn protobuf_keys_are_refused_with_the_way_out() {
+    let record = |index| format!("Partition:{index}\t\0\0\0\0-\0\n\x06user-{index}\tv\n");
+    let output = keys(&temporary("protobuf", &(1..10).map(record).collect::<String>()), &[]);
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("BytesDeserializer"));
 }

@@ -2,6 +2,7 @@
 
 use crate::key_encoding::{KeyEncoding, escape};
 use partitura_engine::base::murmur2::{murmur2, to_positive};
+use partitura_engine::client::producer::key_hash::{ClientHash, KeyHash};
 use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, BinaryHeap};
@@ -47,6 +48,10 @@ pub struct Keys {
     rows: Vec<u64>,
     weights: Vec<Weight>,
     total: Tally,
+    /// The partitioner that places the keys. `None` is Java's.
+    partitioner: Option<ClientHash>,
+    /// The empty key and its tally, while the partitioner treats it as no key. The key then counts with a weight of 0.
+    empty_key: Option<(KeyAt, Tally)>,
 }
 
 impl Keys {
@@ -144,10 +149,47 @@ impl Keys {
         self.hashes.get(at as usize).copied().unwrap_or(0)
     }
 
-    /// The partition of a key with Kafka's default partitioner (`BuiltInPartitioner.partitionForKey`).
+    /// The partitioner that places the keys: Java's (`BuiltInPartitioner.partitionForKey`), unless another was set.
+    #[must_use]
+    pub fn partitioner(&self) -> ClientHash {
+        self.partitioner.unwrap_or(ClientHash::Java)
+    }
+
+    /// Sets the partitioner for all that is computed from these keys. If it treats an empty key as no key, the rows
+    /// with that key are left out until another partitioner is set.
+    pub fn set_partitioner(&mut self, partitioner: ClientHash) {
+        if let Some((at, tally)) = self.empty_key.take() {
+            self.replace_tally(at, tally);
+        }
+        self.partitioner = Some(partitioner);
+        if partitioner.key_hash().skips_empty {
+            self.empty_key = self.find(b"").map(|at| (at, self.replace_tally(at, Tally::default())));
+        }
+    }
+
+    /// The number of rows that are left out because the partitioner treats their empty key as no key.
+    pub(crate) fn rows_treated_as_keyless(&self) -> u64 {
+        self.empty_key.map_or(0, |(_, tally)| tally.rows)
+    }
+
+    /// Gives a key another tally, and returns the old one.
+    fn replace_tally(&mut self, at: KeyAt, new: Tally) -> Tally {
+        let old = self.tally(at);
+        (self.rows[at as usize], self.weights[at as usize]) = (new.rows, new.weight);
+        self.total.rows = self.total.rows - old.rows + new.rows;
+        self.total.weight = self.total.weight - old.weight + new.weight;
+        old
+    }
+
+    /// The partition that the [partitioner](Self::partitioner) chooses for a key; 0 if it chooses none.
     #[must_use]
     pub fn partition(&self, at: KeyAt, partitions: u32) -> u32 {
-        self.hash(at).checked_rem(partitions).unwrap_or(0)
+        let partition = match self.partitioner().key_hash() {
+            // Java's hash is stored, so it need not be computed again.
+            KeyHash::JAVA => self.hash(at).checked_rem(partitions),
+            other => other.partition(&self.bytes(at), partitions),
+        };
+        partition.unwrap_or(0)
     }
 
     /// Finds a key by its bytes.
@@ -184,11 +226,6 @@ impl Keys {
     /// The weights, in the order of the keys.
     pub(crate) fn weights(&self) -> &[Weight] {
         &self.weights
-    }
-
-    /// The hashes, in the order of the keys.
-    pub(crate) fn hashes(&self) -> &[u32] {
-        &self.hashes
     }
 
     /// Adds a new key. The caller checks the limits, and that the key is new.

@@ -76,10 +76,11 @@ pub fn moved(keys: &Keys, from: u32, to: u32) -> Moved {
 impl Keys {
     /// The keys that move when the number of partitions changes from `from` to `to`, in the order of their first rows.
     pub fn moves(&self, from: u32, to: u32) -> impl Iterator<Item = Move> + '_ {
-        let hashes = (0..).zip(self.hashes());
-        let places = hashes.filter_map(move |(key, hash)| {
-            let (from, to) = (hash.checked_rem(from)?, hash.checked_rem(to)?);
-            Some(Move { key, from, to })
+        let keys = self.ids().filter(move |_| from > 0 && to > 0);
+        let places = keys.map(move |key| Move {
+            key,
+            from: self.partition(key, from),
+            to: self.partition(key, to),
         });
         places.filter(|place| place.from != place.to)
     }

@@ -2,7 +2,7 @@
 
 use crate::distinct::distinct;
 use crate::keys::{KeyAt, Keys};
-use crate::places::KeyPartitions;
+use crate::places::{KeyPartitions, MAX_PARTITIONS};
 use partitura_engine::client::producer::key_hash::ClientHash;
 use std::borrow::Cow;
 use tiny_sort::stable::sort_by_key;
@@ -29,6 +29,10 @@ pub enum PlacedBy {
     BeforeAndAfter(ClientHash, u32),
     /// There are too few keys: these rules, and perhaps others, put the keys into the same partitions.
     TooFew(Vec<ClientHash>),
+    /// All keys are in partition 0, and no rule explains that with more than one partition.
+    OnlyPartitionZero,
+    /// No record has a key.
+    NoKeys,
     /// No known rule fits.
     Unknown,
 }
@@ -69,8 +73,17 @@ impl Placed {
                 who(*client)
             ),
             PlacedBy::TooFew(_) => "There are too few keys to tell which client wrote them.".to_owned(),
+            PlacedBy::OnlyPartitionZero if n == 1 => {
+                "If the topic has more partitions, and all were read, then the producer ignores the key.".to_owned()
+            }
+            PlacedBy::OnlyPartitionZero => format!(
+                "With {n} partitions, no hash puts all these keys there. The producer ignores the key, or names the \
+                 partition itself."
+            ),
+            PlacedBy::NoKeys => "No record has a key, so no hash chose these partitions.".to_owned(),
             PlacedBy::Unknown => "No known client puts these keys into these partitions. The producer may have a \
-                                  partitioner of its own, partitions may have been added, or the keys may not be text."
+                                  partitioner of its own or name the partition itself, partitions may have been \
+                                  added, or the keys may not be text."
                 .to_owned(),
         }
     }
@@ -100,7 +113,12 @@ pub fn placed(keys: &Keys, places: &KeyPartitions, asked: Option<u32>) -> Option
         .take(MOST_COMPARED)
         .collect();
     let numbers = numbers(highest, asked);
-    let (partitions, by) = who(&seen, &numbers);
+    let (partitions, by) = match who(&seen, &numbers) {
+        _ if seen.is_empty() => (numbers[0], PlacedBy::NoKeys),
+        // With one partition every rule fits, which says nothing about the producer.
+        (1, _) => (numbers[0], PlacedBy::OnlyPartitionZero),
+        found => found,
+    };
     Some(Placed {
         partitions,
         keys: seen.len(),
@@ -116,7 +134,7 @@ pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
         .iter()
         .map(|(_, partition)| *partition)
         .max()
-        .filter(|highest| *highest < 10_000)
+        .filter(|highest| *highest < MAX_PARTITIONS)
     else {
         return false;
     };
@@ -250,7 +268,7 @@ mod tests {
         let mut places = KeyPartitions::default();
         for key in keys.ids() {
             for partition in place(key as usize, &keys.bytes(key)).into_iter().flatten() {
-                places.note(key, partition);
+                places.note(Some(key), partition, 1);
             }
         }
         placed(&keys, &places, asked).unwrap()

@@ -1,6 +1,10 @@
-//! The partitions in which the records of each key were.
+//! The partitions in which the records of a file were: those of each key, and the load of each partition.
 
-use crate::keys::KeyAt;
+use crate::import::MAX_DISTINCT_KEYS;
+use crate::keys::{KeyAt, Keys, Weight};
+use crate::shares::{PartitionShare, Shares};
+use partitura_words::{counted, percent_exact};
+use std::collections::BTreeSet;
 
 /// The number of partitions kept per key. Two of them show that the key has moved. A third shows that two client rules
 /// cannot explain it.
@@ -9,25 +13,31 @@ const KEPT: usize = 3;
 /// Marks an unused place.
 const NONE: u32 = u32::MAX;
 
-/// The partitions of each key, from the rows of a file.
+/// The largest number of partitions. A higher number in a file is not taken for a partition.
+pub const MAX_PARTITIONS: u32 = 10_000;
+
+/// The partitions that the rows of a file name.
 #[derive(Clone, Debug, Default)]
 pub struct KeyPartitions {
-    /// Indexed by the number of the key.
+    /// The first partitions of each key, indexed by the number of the key.
     seen: Vec<[u32; KEPT]>,
-    highest: Option<u32>,
+    /// The further partitions of keys, so that a partition counts each key once. Its size is limited.
+    further: BTreeSet<(KeyAt, u32)>,
+    /// The keys and rows of each partition, up to the highest one.
+    loads: Vec<PartitionShare>,
 }
 
 impl KeyPartitions {
     /// Returns whether no row has a partition.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.highest.is_none()
+        self.loads.is_empty()
     }
 
     /// The highest partition; `None` if no row has one.
     #[must_use]
     pub fn highest(&self) -> Option<u32> {
-        self.highest
+        (self.loads.len() as u32).checked_sub(1)
     }
 
     /// The first partitions of a key, at most three.
@@ -36,19 +46,69 @@ impl KeyPartitions {
         seen.take_while(|partition| *partition != NONE)
     }
 
-    /// Adds a partition in which a record with this key was.
-    pub(crate) fn note(&mut self, key: KeyAt, partition: u32) {
-        let key = key as usize;
-        if self.seen.len() <= key {
-            self.seen.resize(key + 1, [NONE; KEPT]);
+    /// The number of keys that are in more than one partition.
+    #[must_use]
+    pub fn keys_in_several(&self) -> u64 {
+        self.seen.iter().filter(|seen| seen[1] != NONE).count() as u64
+    }
+
+    /// The load that the file shows, with the rows that have no key; `None` if no row has a partition. Empty partitions
+    /// are added up to `partitions`.
+    #[must_use]
+    pub fn shares(&self, keys: &Keys, partitions: u32) -> Option<Shares> {
+        let mut loads = self.loads.clone();
+        loads.resize(partitions.max(self.highest()? + 1) as usize, PartitionShare::default());
+        Some(Shares::new(loads, keys.hottest()))
+    }
+
+    /// Says which partition of the file is the busiest, and how many keys are in more than one.
+    #[must_use]
+    pub fn sentences(&self) -> Vec<String> {
+        let Some((busiest, share)) = Shares::new(self.loads.clone(), None).busiest() else {
+            return Vec::new();
+        };
+        let rows: u64 = self.loads.iter().map(|load| load.tally.rows).sum();
+        let mut sentences = vec![if share.tally.rows == rows {
+            format!("All records are in partition {busiest}.")
+        } else {
+            let share = percent_exact(share.permille.into());
+            format!("In the file, partition {busiest} is the busiest, with {share} of the load.")
+        }];
+        match self.keys_in_several() {
+            0 => {}
+            1 => sentences.push("1 key is in more than one partition, so its records have no ordering.".to_owned()),
+            keys => sentences.push(format!(
+                "{} are in more than one partition, so their records have no ordering.",
+                counted(keys, "key")
+            )),
         }
-        let slot = self.seen[key]
-            .iter_mut()
-            .find(|seen| **seen == partition || **seen == NONE);
-        if let Some(slot) = slot {
-            *slot = partition;
+        sentences
+    }
+
+    /// Counts a row that was in `partition`. `key` is `None` for a row without a key.
+    pub(crate) fn note(&mut self, key: Option<KeyAt>, partition: u32, weight: Weight) {
+        if partition >= MAX_PARTITIONS {
+            return;
         }
-        self.highest = self.highest.max(Some(partition));
+        let is_new_here = key.is_some_and(|key| self.add_partition(key, partition));
+        if self.loads.len() <= partition as usize {
+            self.loads.resize(partition as usize + 1, PartitionShare::default());
+        }
+        let load = &mut self.loads[partition as usize];
+        load.keys += u64::from(is_new_here);
+        load.tally.add(weight);
+    }
+
+    /// Adds a partition to those of a key, and returns whether the key did not have it yet.
+    fn add_partition(&mut self, key: KeyAt, partition: u32) -> bool {
+        if self.seen.len() <= key as usize {
+            self.seen.resize(key as usize + 1, [NONE; KEPT]);
+        }
+        let mut slots = self.seen[key as usize].iter_mut();
+        match slots.find(|seen| **seen == partition || **seen == NONE) {
+            Some(slot) => std::mem::replace(slot, partition) == NONE,
+            None => self.further.len() < MAX_DISTINCT_KEYS && self.further.insert((key, partition)),
+        }
     }
 }
 
@@ -61,10 +121,23 @@ mod tests {
         let mut places = KeyPartitions::default();
         assert!(places.is_empty());
         for (key, partition) in [(2, 5), (0, 1), (2, 5), (2, 3), (2, 5), (0, 1)] {
-            places.note(key, partition);
+            places.note(Some(key), partition, 1);
         }
         let of = |key| places.of(key).collect::<Vec<_>>();
         assert_eq!((of(0), of(1), of(2), of(9)), (vec![1], vec![], vec![5, 3], vec![]));
         assert_eq!(places.highest(), Some(5));
+    }
+
+    #[test]
+    fn a_partition_counts_each_key_once_and_all_rows() {
+        let mut places = KeyPartitions::default();
+        for partition in (0..5).chain(0..5) {
+            places.note(Some(0), partition, 1);
+        }
+        places.note(None, 4, 10);
+        let shares = places.shares(&Keys::default(), 6).unwrap();
+        let load = |share: &PartitionShare| (share.keys, share.tally.rows, share.permille);
+        let loads: Vec<_> = shares.partitions.iter().map(load).collect();
+        assert_eq!(loads[3..], [(1, 2, 100), (1, 3, 600), (0, 0, 0)]);
     }
 }

@@ -1,6 +1,6 @@
 //! The effect of salting: a key's records are spread over `key#0` … `key#K-1`.
 
-use crate::keys::{KeyAt, Keys, Weight, hash_of};
+use crate::keys::{KeyAt, Keys, Weight};
 use crate::skew::Skew;
 
 /// The keys to salt.
@@ -42,6 +42,7 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
     let mut after = before.clone();
     let mut heaviest = 0;
     let mut name = Vec::new();
+    let hash = keys.partitioner().key_hash();
     for at in keys.ids().filter(|_| partitions > 0) {
         let (weight, partition) = (keys.tally(at).weight, keys.partition(at, partitions) as usize);
         let whole = weight * Weight::from(shards);
@@ -54,7 +55,7 @@ pub fn salted(keys: &Keys, partitions: u32, shards: u32, which: SaltWhich) -> Sa
             for suffix in &suffixes {
                 name.truncate(key.len());
                 name.extend_from_slice(suffix.as_bytes());
-                after[(hash_of(&name) % partitions) as usize] += weight;
+                after[hash.partition(&name, partitions).unwrap_or(0) as usize] += weight;
             }
         } else {
             heaviest = heaviest.max(whole);
@@ -92,6 +93,7 @@ fn chosen(keys: &Keys, which: SaltWhich) -> Vec<bool> {
 mod tests {
     use super::*;
     use crate::import::list;
+    use crate::keys::hash_of;
 
     #[test]
     fn salting_spreads_a_hot_key() {

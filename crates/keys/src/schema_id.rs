@@ -17,7 +17,7 @@ pub fn schema_id(key: &[u8]) -> Option<u32> {
 pub fn about_schema_id(id: u32) -> String {
     format!(
         "With a schema registry, the first five bytes are a zero and the id of the schema, {id}. They are hashed, too, \
-         so a new schema id moves nearly every key to another partition."
+         so a new schema id moves nearly every key to another partition. With the id in a header, no key moves."
     )
 }
 

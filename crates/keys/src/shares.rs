@@ -1,16 +1,16 @@
 //! The share of each partition, and whether more partitions can help.
 
-use crate::keys::{KeyAt, Keys, Tally};
+use crate::keys::{KeyAt, Keys, Tally, Weight};
 use crate::skew::Skew;
 
-/// The share of a partition in the records with keys.
+/// The share of a partition in the load of its topic.
 #[derive(Clone, Copy, Debug, Default, Eq, PartialEq)]
 pub struct PartitionShare {
     /// The number of distinct keys.
     pub keys: u64,
     /// The rows and their weight.
     pub tally: Tally,
-    /// The weight as a part of the weight of all keys, in thousandths.
+    /// The weight as a part of the weight of all partitions, in thousandths.
     pub permille: u32,
 }
 
@@ -30,7 +30,7 @@ pub struct Hottest {
 
 /// The load of a topic's partitions.
 ///
-/// Only records with a key are included. The built-in partitioner spreads records without a key evenly in sticky
+/// Computed shares include only records with a key. The built-in partitioner spreads records without a key evenly in sticky
 /// batches (KIP-480, KIP-794), so they add the same load to each partition.
 #[derive(Clone, Debug, Eq, PartialEq)]
 pub struct Shares {
@@ -43,6 +43,20 @@ pub struct Shares {
 }
 
 impl Shares {
+    /// Computes the shares and the skew from the tallies of the partitions.
+    pub(crate) fn new(mut partitions: Vec<PartitionShare>, hottest: Option<Hottest>) -> Self {
+        let weights: Vec<Weight> = partitions.iter().map(|share| share.tally.weight).collect();
+        let total: Weight = weights.iter().sum();
+        for share in &mut partitions {
+            share.permille = (share.tally.weight * 1000).checked_div(total).unwrap_or(0) as u32;
+        }
+        Self {
+            partitions,
+            skew: Skew::from_parts(weights),
+            hottest,
+        }
+    }
+
     /// The partition with the largest weight. If several are equal, the first one.
     #[must_use]
     pub fn busiest(&self) -> Option<(u32, PartitionShare)> {
@@ -71,7 +85,7 @@ fn least_possible(hottest: Hottest, partitions: u64) -> Option<u32> {
     Some(hottest.permille.max(fair))
 }
 
-/// Computes the share of each partition with Kafka's murmur2.
+/// Computes the share of each partition with the [partitioner](Keys::partitioner) of the keys.
 ///
 /// Memory grows with `partitions`, so the caller must limit the number to what a topic can have.
 #[must_use]
@@ -84,15 +98,7 @@ pub fn shares(keys: &Keys, partitions: u32) -> Shares {
         share.tally.rows += rows;
         share.tally.weight += weight;
     }
-    let total = keys.total().weight;
-    for share in &mut shares {
-        share.permille = (share.tally.weight * 1000).checked_div(total).unwrap_or(0) as u32;
-    }
-    Shares {
-        skew: Skew::from_parts(shares.iter().map(|share| share.tally.weight).collect()),
-        partitions: shares,
-        hottest: keys.hottest(),
-    }
+    Shares::new(shares, keys.hottest())
 }
 
 impl Keys {

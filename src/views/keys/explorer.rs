@@ -4,10 +4,13 @@ use super::feed::{Feed, FeedUpdate, LayoutChoice, RowSource};
 use crate::components::never_empty;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Command;
-use partitura_keys::{Guess, Import, KeyAt, KeyEncoding, Keys, Layout, placed};
+use partitura_keys::{
+    ClientHash, Guess, Import, KeyAt, KeyEncoding, KeyPartitions, Keys, Layout, Partitioner, PartitionerSource, Placed,
+    placed,
+};
 use partitura_run::intent::Intent;
 use partitura_scene::palette::mark_of_rank;
-use partitura_scene::views::keys::change::{PartitionCountChange, change};
+use partitura_scene::views::keys::change::{PartitionCountChange, change, way};
 use partitura_scene::views::keys::figures::{LoadFigures, figures};
 use partitura_scene::views::keys::run_load::RunLoad;
 use partitura_scene::views::keys::{MOST_PARTITIONS, use_own};
@@ -40,6 +43,8 @@ pub enum ExplorerMsg {
     To(u32),
     /// Whether the person's own data are shown, and not the load of the run.
     Own(bool),
+    /// The partitioner for the own data. `None` leaves the choice to the file.
+    Partitioner(Option<ClientHash>),
     /// Pasted or typed.
     Text(String),
     /// Dropped or chosen.
@@ -66,8 +71,48 @@ pub(super) struct Own {
     pub(super) told: Vec<String>,
     /// Who wrote the data.
     pub(super) writers: Vec<String>,
-    /// Number of partitions of the topic, according to the data.
-    pub(super) partitions: Option<u32>,
+    /// The number of partitions and the partitioner that the data show.
+    placed: Option<Placed>,
+    /// The partitioner of the what-if figures.
+    pub(super) partitioner: Partitioner,
+}
+
+impl Own {
+    fn new(import: Import, layout: Layout, chosen: Option<ClientHash>) -> Self {
+        let placed = placed(&import.keys, &import.places, None);
+        let mut own = Self {
+            told: Vec::new(),
+            writers: use_own::writers(&import, placed.as_ref()),
+            partitioner: Partitioner::new(chosen, placed.as_ref()),
+            placed,
+            import,
+            layout,
+        };
+        own.choose(chosen);
+        own
+    }
+
+    fn choose(&mut self, chosen: Option<ClientHash>) {
+        self.partitioner = Partitioner::new(chosen, self.placed.as_ref());
+        self.import.keys.set_partitioner(self.partitioner.hash);
+        self.told = use_own::told(&self.import);
+    }
+
+    fn partitions(&self) -> Option<u32> {
+        self.placed.as_ref().map(|placed| placed.partitions)
+    }
+
+    /// The partitions of the file, if the bars show them with `n` partitions. If no partitioner explains the file, a
+    /// higher number only adds empty partitions: computed bars would hide the hot one.
+    fn in_file(&self, n: u32) -> Option<&KeyPartitions> {
+        let places = &self.import.places;
+        let is_shown = match self.partitioner.source {
+            PartitionerSource::Chosen => false,
+            PartitionerSource::Recognised => self.partitions() == Some(n),
+            PartitionerSource::Assumed => places.highest().is_some_and(|highest| highest < n),
+        };
+        is_shown.then_some(places)
+    }
 }
 
 #[derive(Default)]
@@ -78,6 +123,8 @@ pub struct Explorer {
     /// `None`: as many as the data say, or as the run has.
     pub(super) partitions: Option<u32>,
     pub(super) to: Option<u32>,
+    /// The partitioner that the person has chosen for their own data.
+    pub(super) partitioner: Option<ClientHash>,
     /// Whether the person's own data are shown.
     pub(super) is_own: bool,
     pub(super) origin: Option<(RowSource, String)>,
@@ -101,13 +148,34 @@ impl Explorer {
 
     /// The number of partitions of the shown data, if they say so, and else of the run.
     pub(super) fn given(&self, props: &ExplorerProps) -> u32 {
-        let of_file = self.own.as_ref().filter(|_| self.is_own).and_then(|own| own.partitions);
+        let of_file = self.shown_own().and_then(Own::partitions);
         of_file.unwrap_or(props.run.partitions)
     }
 
     /// The number of partitions after the change; by default, twice as many.
     pub(super) fn m(&self, props: &ExplorerProps) -> u32 {
         self.to.unwrap_or(self.n(props) * 2).clamp(1, 2 * MOST_PARTITIONS)
+    }
+
+    /// The person's own data, if they are shown.
+    fn shown_own(&self) -> Option<&Own> {
+        self.own.as_ref().filter(|_| self.is_own)
+    }
+
+    /// Says where the bars come from.
+    pub(super) fn about_bars(&self, props: &ExplorerProps) -> String {
+        match self.shown_own().filter(|_| self.has_figures()) {
+            None => "The keys of this run.".to_owned(),
+            Some(own) if own.in_file(self.n(props)).is_some() => {
+                "Your data, in the partitions that the file names.".to_owned()
+            }
+            Some(own) => format!("Your data. {}", own.partitioner.sentence(&own.import.keys)),
+        }
+    }
+
+    /// The partitions of the typed key with `from` and with `to` partitions.
+    pub(super) fn way(&self, props: &ExplorerProps, from: u32, to: u32) -> Option<(u32, u32)> {
+        way(&self.bytes().ok()?, self.keys(props).partitioner(), from, to)
     }
 
     /// The person's own keys, if they are chosen and there.
@@ -129,7 +197,8 @@ impl Explorer {
             if is_own { None } else { of_run() }.unwrap_or_else(|| mark_of_rank(rank))
         };
         let keys = self.keys(props);
-        let (figures, change) = (figures(keys, n, &tile), change(keys, n, m, &tile));
+        let in_file = self.shown_own().and_then(|own| own.in_file(n));
+        let (figures, change) = (figures(keys, in_file, n, &tile), change(keys, n, m, &tile));
         self.apart = partitura_scene::views::keys::clients::apart(keys, n);
         (self.figures, self.change) = (Rc::new(figures), Rc::new(change));
     }
@@ -153,14 +222,7 @@ impl Explorer {
                 self.reading = None;
                 self.guess = guess.or(self.guess.take());
                 self.problem = use_own::problem(&import, &layout);
-                let placed = placed(&import.keys, &import.places, None);
-                self.own = Some(Own {
-                    told: use_own::told(&import),
-                    writers: use_own::writers(&import, placed.as_ref()),
-                    partitions: placed.map(|placed| placed.partitions),
-                    import,
-                    layout,
-                });
+                self.own = Some(Own::new(import, layout, self.partitioner));
             }
         }
     }
@@ -223,6 +285,12 @@ impl Component for Explorer {
             ExplorerMsg::AsInRun => self.partitions = Some(props.run.partitions).filter(|n| *n != self.given(props)),
             ExplorerMsg::To(m) => self.to = Some(m.clamp(1, 2 * MOST_PARTITIONS)),
             ExplorerMsg::Own(is_own) => self.is_own = is_own,
+            ExplorerMsg::Partitioner(chosen) => {
+                self.partitioner = chosen;
+                if let Some(own) = &mut self.own {
+                    own.choose(chosen);
+                }
+            }
             ExplorerMsg::Text(text) if text.trim().is_empty() => {
                 ctx.link().send_message(ExplorerMsg::Clear);
                 return false;
@@ -247,11 +315,12 @@ impl Component for Explorer {
             ExplorerMsg::Problem(problem) => self.problem = Some(problem),
             ExplorerMsg::Stop => self.reading = None,
             ExplorerMsg::Clear => {
+                self.partitioner = None;
                 (self.reading, self.own, self.guess, self.origin, self.problem) = (None, None, None, None, None);
             }
             ExplorerMsg::Use => {
                 if let Some(own) = &self.own {
-                    let partitions = self.partitions.or(own.partitions);
+                    let partitions = self.partitions.or(own.partitions());
                     props.on_use.emit(use_own::settings(&own.import, partitions));
                 }
                 return false;

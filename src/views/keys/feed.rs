@@ -2,7 +2,8 @@
 
 use crate::browser::now_ms as now;
 use partitura_keys::{
-    Format, Guess, Import, Importer, Layout, detect, detect_as, detect_with_header, detect_written, is_text,
+    Format, Guess, Import, Importer, Layout, check_binary_keys, detect, detect_as, detect_with_header, detect_written,
+    is_text,
 };
 use std::cell::Cell;
 use std::rc::Rc;
@@ -132,6 +133,7 @@ async fn import_rows(
     }
     let mut chunk = origin.chunk(0).await?;
     let start = &chunk[..chunk.len().min(START_BYTES)];
+    check_binary_keys(start)?;
     if !is_text(start) {
         return Err("This is not a text file. Use CSV, JSON, the output of a tool, or a list of keys.".to_owned());
     }

@@ -5,7 +5,7 @@ use super::feed::{LayoutChoice, RowSource};
 use crate::components::button::button;
 use crate::components::data_table::{DataTable, TableCell, TableRow};
 use crate::components::icon::{Icon, sign};
-use partitura_keys::{Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
+use partitura_keys::{ClientHash, Field, FieldGuess, Format, KeyEncoding, Layout, Pattern};
 use partitura_scene::views::keys::use_own;
 use partitura_words::{bytes_down, counted, grouped, shortened};
 use wasm_bindgen::JsCast;
@@ -181,6 +181,7 @@ impl Explorer {
                         }) }
                     </select>
                 </label>
+                { self.partitioner_choice(ctx, own) }
                 if !layout.format.is_json() {
                     <label class="keys-check">
                         <input
@@ -193,6 +194,29 @@ impl Explorer {
                     </label>
                 }
             </div>
+        }
+    }
+
+    fn partitioner_choice(&self, ctx: &Context<Self>, own: &Own) -> Html {
+        let on_change = ctx.link().callback(|event: Event| {
+            let name = event.target_unchecked_into::<HtmlSelectElement>().value();
+            ExplorerMsg::Partitioner(ClientHash::ALL.into_iter().find(|hash| hash.name() == name))
+        });
+        let automatic = if own.import.places.is_empty() {
+            "not known: Java’s"
+        } else {
+            "as in the file"
+        };
+        html! {
+            <label>
+                { "Partitioner" }
+                <select class="field" data-testid="keys-partitioner" onchange={on_change}>
+                    <option selected={self.partitioner.is_none()}>{ automatic }</option>
+                    { for ClientHash::ALL.into_iter().map(|hash| html! {
+                        <option selected={self.partitioner == Some(hash)}>{ hash.name() }</option>
+                    }) }
+                </select>
+            </label>
         }
     }
 

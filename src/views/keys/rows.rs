@@ -11,7 +11,7 @@ use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_run::trouble::Heat;
 use partitura_scene::views::keys::MOST_PARTITIONS;
-use partitura_scene::views::keys::change::{self, MoveRow};
+use partitura_scene::views::keys::change::MoveRow;
 use partitura_scene::views::keys::figures::{LoadFigures, PartitionLoad, TopKey};
 use partitura_scene::views::keys::words::both_ends;
 use partitura_words::{counted, grouped};
@@ -26,7 +26,7 @@ impl Explorer {
     pub(super) fn middle(&self, ctx: &Context<Self>) -> Html {
         let (props, n) = (ctx.props(), self.n(ctx.props()));
         let run = props.run.partitions;
-        let way = self.bytes().ok().map(|key| change::way(&key, n, run.max(1)));
+        let way = self.way(props, n, run.max(1));
         let (here, before) = way.unzip();
         let before = before.filter(|_| n != run).map(|before| (before, run));
         let set = ctx.link().callback(ExplorerMsg::Partitions);
@@ -36,8 +36,8 @@ impl Explorer {
                     <div>
                         <h2>{ "Load of each partition" }</h2>
                         <p>
-                            { if self.is_own && self.has_figures() { "Your data. " } else { "The keys of this run. " } }
-                            { "Each bar is the share of the load that a partition gets. The line is a fair share." }
+                            { self.about_bars(props) }
+                            { " Each bar is the share of the load that a partition gets. The line is a fair share." }
                         </p>
                         <p class="keys-trouble"><RunTrouble /></p>
                     </div>
@@ -181,9 +181,11 @@ impl Explorer {
         }
     }
 
-    /// Whether the person's own data have keys.
+    /// Whether the person's own data have keys or partitions.
     pub(super) fn has_figures(&self) -> bool {
-        self.own.as_ref().is_some_and(|own| !own.import.keys.is_empty())
+        self.own
+            .as_ref()
+            .is_some_and(|own| !own.import.keys.is_empty() || !own.import.places.is_empty())
     }
 
     fn figures_part(&self, ctx: &Context<Self>) -> Html {
@@ -249,7 +251,7 @@ impl Explorer {
     pub(super) fn changing(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (n, m, change) = (self.n(props), self.m(props), &self.change);
-        let way = match self.bytes().ok().map(|key| change::way(&key, n, m)) {
+        let way = match self.way(ctx.props(), n, m) {
             None => "–".to_owned(),
             Some((from, to)) if from == to => format!("stays in P{from}"),
             Some((from, to)) => format!("P{from} → P{to}"),

@@ -3,7 +3,7 @@
 /// A file of keys, without its keys and values.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct KeySummary {
-    /// Each key's murmur2 hash without its sign. The remainder by the number of partitions is its partition.
+    /// Each key's hash by the partitioner that the file shows, or by Java's. The remainder by the number of partitions is its partition.
     pub hashes: Vec<u32>,
     /// The weight of each key, in the same order: its number of rows, or the sum of a column. Their sum is above 0.
     pub weights: Vec<f64>,

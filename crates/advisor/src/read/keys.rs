@@ -7,7 +7,8 @@ use super::{Paste, Refusal, commands};
 use crate::cluster::{Cluster, KeySummary};
 use partitura_engine::setup::Setting;
 use partitura_keys::{
-    Field, FieldKind, Format, Guess, Import, Importer, KeyEncoding, Layout, ONE, detect, detect_with_header, placed,
+    ClientHash, Field, FieldKind, Format, Guess, Import, Importer, KeyEncoding, Layout, ONE, Partitioner, detect,
+    detect_with_header, placed,
 };
 
 /// The bytes from which the layout is guessed.
@@ -133,8 +134,18 @@ fn is_console_record(line: &str) -> bool {
 fn summary(guess: &Guess, import: &Import) -> Result<Paste, Refusal> {
     let keys = &import.keys;
     let weight = |key| keys.tally(key).weight as f64 / ONE as f64;
+    let placed = placed(keys, &import.places, None);
+    // SHA-1 has more bits than the summary keeps.
+    let usable = placed
+        .as_ref()
+        .filter(|placed| placed.client() != Some(ClientHash::PyKafka));
+    let partitioner = Partitioner::new(None, usable);
+    let rule = partitioner.hash.key_hash();
     let summary = KeySummary {
-        hashes: keys.ids().map(|key| keys.hash(key)).collect(),
+        hashes: keys
+            .ids()
+            .map(|key| rule.sign.of(rule.algorithm.hash(&keys.bytes(key))))
+            .collect(),
         weights: keys.ids().map(weight).collect(),
     };
     if !summary.weights.iter().any(|weight| *weight > 0.0) {
@@ -150,7 +161,10 @@ fn summary(guess: &Guess, import: &Import) -> Result<Paste, Refusal> {
         1 => remarks.push("1 record without a key was left out.".to_owned()),
         rows => remarks.push(format!("{rows} records without a key were left out.")),
     }
-    remarks.extend(placed(keys, &import.places, None).map(|placed| placed.sentence()));
+    if let Some(placed) = placed {
+        remarks.extend(import.places.sentences());
+        remarks.extend([placed.sentence(), partitioner.sentence(keys)]);
+    }
     if import.bad.total() > import.bad.shown().len() as u64 {
         remarks.push(format!("In all, {} rows could not be read.", import.bad.total()));
     }

@@ -2,6 +2,7 @@
 
 use crate::support::{bytes, cluster, file, paste, refusal};
 use partitura_advisor::read::read;
+use partitura_keys::ClientHash;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -17,8 +18,15 @@ fn each_file_of_keys_gives_its_weights_and_partitions_and_none_of_its_keys() {
             Some(wide) => wide.iter().copied().step_by(2).collect(),
             None => dropped.clone(),
         };
-        let key = |key: &Value| format!("{}: {}", key["partition_of_6"], key["weight"].as_f64().unwrap());
-        let mut expected: Vec<String> = answer["keys"].as_object().unwrap().values().map(key).collect();
+        let key = |(text, key): (&String, &Value)| {
+            // The answers have Java's partitions, also for the file that librdkafka has written.
+            let partition = match answer["placed_by"].as_str() {
+                Some("consistent_random") => ClientHash::ConsistentRandom.partition(text.as_bytes(), 6).into(),
+                _ => key["partition_of_6"].clone(),
+            };
+            format!("{partition}: {}", key["weight"].as_f64().unwrap())
+        };
+        let mut expected: Vec<String> = answer["keys"].as_object().unwrap().iter().map(key).collect();
         expected.sort();
         for bytes in [dropped, pasted] {
             let paste = read(&bytes, None).unwrap_or_else(|refusal| panic!("{name}: {refusal:?}"));

@@ -5,7 +5,10 @@ mod reading;
 mod report;
 
 use crate::end::Failure;
-use partitura_keys::{Doubt, Import, Importer, Layout};
+use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
+use partitura_keys::{
+    ClientHash, Doubt, Import, Importer, Layout, MAX_PARTITIONS, Partitioner, check_binary_keys, placed,
+};
 use std::fs::File;
 use std::io::{self, Read, Write as _};
 use std::path::PathBuf;
@@ -14,7 +17,8 @@ use std::path::PathBuf;
 ///
 /// The file is what people have: the output of kafka-console-consumer with any of its print.… properties, of kcat with -J, -K or
 /// -f, of rpk; JSON in lines, in an array, or over several lines; CSV and spreadsheets; sort | uniq -c; one key a line. UTF-8 or
-/// UTF-16. What is guessed is said, with the argument that reads it otherwise.
+/// UTF-16. What is guessed is said, with the argument that reads it otherwise. If the file has partitions, their real load comes
+/// first.
 #[derive(Debug, clap::Args)]
 #[command(after_help = EXAMPLES, after_long_help = [EXAMPLES, JSON].concat())]
 pub(crate) struct Args {
@@ -25,6 +29,10 @@ pub(crate) struct Args {
     /// or 6
     #[arg(long, value_name = "N[,M]", value_parser = partitions)]
     partitions: Option<Partitions>,
+    /// The partitioner to compute with, such as default (Java), consistent_random (librdkafka) or sarama. If not given: the
+    /// one that explains the partitions in the file, or Java's
+    #[arg(long, value_name = "NAME", value_parser = partitioner)]
+    partitioner: Option<ClientHash>,
     #[command(flatten)]
     choice: layout::Choice,
     /// Also show what salting would do, with this number of shards for each key: key#0, key#1, …
@@ -53,13 +61,18 @@ Rows that cannot be read are counted and shown, and left out. Exit status: 0, al
 const JSON: &str = "
 
 The object of --json. Weights are numbers as in the file; a share_permille is a part of all keys' weight, in thousandths.
-  top                   the heaviest keys: key (as in the file), rows, weight, share_permille, partition, and partition_then
-                        if --partitions has a second number
+  top                   the heaviest keys: key (as in the file), rows, weight, share_permille, partition (computed),
+                        partitions_in_file (at most 3), and partition_then if --partitions has a second number
   keys, rows            how many different keys, and how many records
-  rows_without_key      records without a key; they are in no share
+  rows_without_key      records without a key; they are in no computed share
   records_per_second    by the times in the file; null without times (rows_per_s: the same in whole records)
   partitions            how many partitions were computed with
-  now, then, salted     the shares of the partitions: now, with the second number of --partitions, and with --salt
+  now                   the shares of the partitions: those in the file if it has partitions, and else as in computed
+  in_file               what the partitions in the file show, in sentences; empty if it has none
+  keys_in_several       how many keys are in more than one partition of the file
+  partitioner           the partitioner that was computed with; partitioner_source is chosen, recognised or assumed
+  computed, then, salted
+                        the shares with that partitioner: as the topic is, with the second number of --partitions, with --salt
   hottest, clients      the heaviest key; how many keys other clients put elsewhere than Java's
   placed_by             whose rule put the records into the partitions that the file has: murmur2 (Java), consistent_random
                         (librdkafka), …; null without partitions in the file, and when no rule is clear
@@ -81,8 +94,6 @@ struct Partitions {
     then: Option<u32>,
 }
 
-/// The largest number of partitions that the command accepts. Longer tables are not useful.
-const MOST_PARTITIONS: u32 = 10_000;
 /// The number of partitions if neither the arguments nor the file tell it.
 const USUAL_PARTITIONS: u32 = 6;
 
@@ -92,8 +103,8 @@ fn partitions(text: &str) -> Result<Partitions, String> {
             .trim()
             .parse()
             .ok()
-            .filter(|number| (1..=MOST_PARTITIONS).contains(number));
-        number.ok_or_else(|| format!("write one number from 1 to {MOST_PARTITIONS}, or two with a comma"))
+            .filter(|number| (1..=MAX_PARTITIONS).contains(number));
+        number.ok_or_else(|| format!("write one number from 1 to {MAX_PARTITIONS}, or two with a comma"))
     };
     match text.split_once(',') {
         None => Ok(Partitions {
@@ -107,6 +118,19 @@ fn partitions(text: &str) -> Result<Partitions, String> {
     }
 }
 
+/// Finds a hash by a name that `partitioner.class` takes, or by the name that the report gives it.
+fn partitioner(name: &str) -> Result<ClientHash, String> {
+    let class = NamedPartitioner::all().find(|class| class.name == name);
+    let mut all = ClientHash::ALL.into_iter();
+    let by_name = all.clone().find(|hash| hash.name() == name);
+    let by_class = || all.find(|hash| Some(hash.key_hash()) == class.and_then(|class| class.by_key.hash()));
+    by_name.or_else(by_class).ok_or_else(|| {
+        let hashing = NamedPartitioner::all().filter(|class| class.by_key.hash().is_some());
+        let names: Vec<&str> = hashing.map(|class| class.name).collect();
+        format!("name a partitioner that hashes the key: {}", names.join(", "))
+    })
+}
+
 impl Args {
     /// The number of keys to list.
     fn most(&self) -> usize {
@@ -115,8 +139,12 @@ impl Args {
 }
 
 pub(crate) fn keys(args: &Args) -> Result<(), Failure> {
-    let (layout, doubt, import) = read(args)?;
-    let report = report::Report::of(args, &layout, doubt.as_ref(), &import);
+    let (layout, doubt, mut import) = read(args)?;
+    let placed = placed(&import.keys, &import.places, args.partitions.map(|asked| asked.now));
+    let partitioner = Partitioner::new(args.partitioner, placed.as_ref());
+    import.keys.set_partitioner(partitioner.hash);
+    let reading = reading::Reading::of(&layout, doubt.as_ref());
+    let report = report::Report::of(args, reading, &import, placed.as_ref(), partitioner);
     let text = if args.json {
         serde_json::to_string_pretty(&report).map_err(|error| Failure::stdout(error.into()))? + "\n"
     } else {
@@ -140,9 +168,8 @@ fn read(args: &Args) -> Result<(Layout, Option<Doubt>, Import), Failure> {
         .take(START_BYTES)
         .read_to_end(&mut start)
         .map_err(cannot)?;
-    let (layout, doubt) = args
-        .choice
-        .layout(&start)
+    let (layout, doubt) = check_binary_keys(&start)
+        .and_then(|()| args.choice.layout(&start))
         .map_err(|message| Failure::BadInput(format!("{name}: {message}")))?;
     let mut importer = Importer::new(layout.clone());
     importer.push(&start);

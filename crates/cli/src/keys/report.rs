@@ -4,8 +4,8 @@ use super::reading::Reading;
 use super::{Args, USUAL_PARTITIONS};
 use crate::table;
 use partitura_keys::{
-    BadRow, ClientHash, Doubt, Import, KeyAt, Layout, ONE, Placed, SaltWhich, Shares, Tally, Weight, about_schema_id,
-    disagreement, moved, placed, salted, schema_ids, shares,
+    BadRow, ClientHash, Import, KeyAt, ONE, Partitioner, Placed, SaltWhich, Shares, Tally, Weight, about_schema_id,
+    disagreement, moved, salted, schema_ids, shares,
 };
 use partitura_words::{percent_exact, ratio_rounded};
 use serde::{Serialize, Serializer, ser::Error as _};
@@ -36,6 +36,13 @@ pub(super) struct Report {
     schema_ids: Vec<u32>,
     schema: Option<String>,
     now: Spread,
+    in_file: Vec<String>,
+    keys_in_several: u64,
+    partitioner: &'static str,
+    partitioner_source: &'static str,
+    #[serde(skip)]
+    about_partitioner: String,
+    computed: Spread,
     hottest: Option<Hottest>,
     then: Option<Then>,
     salted: Option<Salt>,
@@ -63,11 +70,13 @@ struct Key {
     weight: Option<String>,
     share_permille: u32,
     partition: u32,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    partitions_in_file: Vec<u32>,
     #[serde(skip_serializing_if = "Option::is_none")]
     partition_then: Option<u32>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, PartialEq, Serialize)]
 struct Spread {
     skew_permille: u64,
     gini_permille: u64,
@@ -76,7 +85,7 @@ struct Spread {
     partitions: Vec<Partition>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, PartialEq, Serialize)]
 struct Partition {
     partition: u32,
     keys: u64,
@@ -142,10 +151,15 @@ struct For {
 }
 
 impl Report {
-    pub(super) fn of(args: &Args, layout: &Layout, doubt: Option<&Doubt>, import: &Import) -> Self {
+    pub(super) fn of(
+        args: &Args,
+        reading: Reading,
+        import: &Import,
+        placed: Option<&Placed>,
+        partitioner: Partitioner,
+    ) -> Self {
         let keys = &import.keys;
-        let placed = placed(keys, &import.places, args.partitions.map(|asked| asked.now));
-        let of_file = placed.as_ref().map(|placed| placed.partitions);
+        let of_file = placed.map(|placed| placed.partitions);
         let numbers = For {
             now: args
                 .partitions
@@ -154,7 +168,8 @@ impl Report {
             most: args.most(),
         };
         let name = |at: KeyAt| keys.key(at).to_owned();
-        let now = shares(keys, numbers.now);
+        let computed = shares(keys, numbers.now);
+        let in_file = import.places.shares(keys, numbers.now);
         let whole = keys.total().weight;
         let top = keys.top(numbers.most).into_iter().map(|at| {
             let Tally { rows, weight } = keys.tally(at);
@@ -164,6 +179,7 @@ impl Report {
                 weight: Some(decimal(weight)),
                 share_permille: (weight * 1000).checked_div(whole).unwrap_or(0) as u32,
                 partition: keys.partition(at, numbers.now),
+                partitions_in_file: import.places.of(at).collect(),
                 partition_then: numbers.then.map(|then| keys.partition(at, then)),
             }
         });
@@ -174,7 +190,7 @@ impl Report {
             excerpt: row.excerpt.clone(),
         };
         Self {
-            reading: Reading::of(layout, doubt),
+            reading,
             rows: import.rows,
             blank_lines: import.blank_lines,
             notices: import.notices,
@@ -197,17 +213,23 @@ impl Report {
             keys: keys.len(),
             partitions: numbers.now,
             top: top.collect(),
-            placed_by: placed.as_ref().and_then(Placed::client).map(ClientHash::name),
+            placed_by: placed.and_then(Placed::client).map(ClientHash::name),
             placed_partitions: of_file,
-            placed: placed.as_ref().map(Placed::sentence),
+            placed: placed.map(Placed::sentence),
             schema: schema_ids.first().map(|id| about_schema_id(*id)),
             schema_ids,
-            hottest: now.hottest.map(|hot| Hottest {
+            hottest: computed.hottest.map(|hot| Hottest {
                 key: name(hot.key),
                 share_permille: hot.permille,
                 fits_until: hot.fits_until,
             }),
-            now: Spread::of(&now),
+            now: Spread::of(in_file.as_ref().unwrap_or(&computed)),
+            in_file: import.places.sentences(),
+            keys_in_several: import.places.keys_in_several(),
+            partitioner: partitioner.hash.name(),
+            partitioner_source: partitioner.source.name(),
+            about_partitioner: partitioner.sentence(keys),
+            computed: Spread::of(&computed),
             then: numbers.then.map(|then| Then::of(import, numbers, then)),
             salted: args.salt.map(|shards| Salt::of(import, args, numbers.now, shards)),
             clients: clients(import, numbers.now),
@@ -216,18 +238,18 @@ impl Report {
 
     pub(super) fn table(&self) -> String {
         let mut text = self.read();
-        let rows = self.top.iter().map(|key| {
-            vec![
-                quoted(&key.key),
-                key.rows.to_string(),
-                key.weight.clone().unwrap_or_default(),
-                percent_exact(key.share_permille.into()),
-                key.partition.to_string(),
-            ]
-        });
-        let head = ["key", "rows", "weight", "share", "partition"];
-        let _ = write!(text, "\n{}\n", table::render(&head, &rows.collect::<Vec<_>>()));
-        text.push_str(&self.now.table());
+        let has_partitions = !self.in_file.is_empty();
+        if has_partitions {
+            let _ = write!(text, "\nThe load in the file\n{}", self.now.table());
+        }
+        if self.keys == 0 {
+            return text;
+        }
+        let _ = writeln!(text, "\n{} --partitioner chooses another.", self.about_partitioner);
+        let _ = writeln!(text, "\n{}", self.top_keys());
+        if !has_partitions || self.computed != self.now {
+            text.push_str(&self.computed.table());
+        }
         if let Some(hot) = &self.hottest {
             text.push_str(&hot.sentence());
         }
@@ -252,6 +274,25 @@ impl Report {
         text
     }
 
+    /// Returns the table of the heaviest keys. If the file has partitions, they are in a further column.
+    fn top_keys(&self) -> String {
+        let head = ["key", "rows", "weight", "share", "partition", "in the file"];
+        let columns = head.len() - usize::from(self.in_file.is_empty());
+        let rows = self.top.iter().map(|key| {
+            let in_file: Vec<String> = key.partitions_in_file.iter().map(u32::to_string).collect();
+            let row = [
+                quoted(&key.key),
+                key.rows.to_string(),
+                key.weight.clone().unwrap_or_default(),
+                percent_exact(key.share_permille.into()),
+                key.partition.to_string(),
+                in_file.join(", "),
+            ];
+            row[..columns].to_vec()
+        });
+        table::render(&head[..columns], &rows.collect::<Vec<_>>())
+    }
+
     /// Describes the rows that were read, and the bad rows.
     fn read(&self) -> String {
         let mut text = self.reading.text();
@@ -270,7 +311,7 @@ impl Report {
         for row in &self.bad_shown {
             let _ = writeln!(text, "  line {} {}: {}", row.line, row.reason, row.excerpt);
         }
-        for sentence in self.placed.iter().chain(&self.schema) {
+        for sentence in self.in_file.iter().chain(&self.placed).chain(&self.schema) {
             let _ = writeln!(text, "{sentence}");
         }
         text

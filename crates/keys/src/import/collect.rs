@@ -128,13 +128,11 @@ impl Collector {
             None => None,
         };
         match key {
-            Some(at) => {
-                self.keys.count(at, weight);
-                if let Some(partition) = picked.partition() {
-                    self.places.note(at, partition);
-                }
-            }
+            Some(at) => self.keys.count(at, weight),
             None => self.without_key.add(weight),
+        }
+        if let Some(partition) = picked.partition() {
+            self.places.note(key, partition, weight);
         }
         if let Some(at_us) = at_us {
             let times = self.times.get_or_insert(TimeSpan {

@@ -2,8 +2,7 @@
 
 use super::words::part;
 use partitura_draw::KeyMark;
-use partitura_engine::base::murmur2::partition_for_key;
-use partitura_keys::{KeyAt, Keys, moved};
+use partitura_keys::{ClientHash, KeyAt, Keys, moved};
 use partitura_words::{counted, grouped, percent_exact};
 
 /// A key that gets another partition.
@@ -100,9 +99,9 @@ fn breaks(moved: u64, from: u32, to: u32) -> String {
         .to_owned()
 }
 
-/// The partition of a key before and after.
-pub fn way(key: &[u8], from: u32, to: u32) -> (u32, u32) {
-    (partition_for_key(key, from), partition_for_key(key, to))
+/// The partition of a key before and after; `None` if the partitioner treats the key as no key.
+pub fn way(key: &[u8], partitioner: ClientHash, from: u32, to: u32) -> Option<(u32, u32)> {
+    partitioner.partition(key, from).zip(partitioner.partition(key, to))
 }
 
 #[cfg(test)]
@@ -140,6 +139,6 @@ mod tests {
     fn kafka_cannot_remove_partitions() {
         assert!(of(6, 4).breaks.contains("cannot remove partitions"));
         assert_eq!(of(6, 6).breaks, "Nothing changes.");
-        assert_eq!(way(b"user-1", 6, 8), (2, 4));
+        assert_eq!(way(b"user-1", ClientHash::Java, 6, 8), Some((2, 4)));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::words;
 use partitura_draw::KeyMark;
-use partitura_keys::{KeyAt, Keys, Skew, shares};
+use partitura_keys::{KeyAt, KeyPartitions, Keys, Skew, shares};
 use partitura_run::trouble::Heat;
 use partitura_words::{counted, percent_exact, ratio_rounded};
 
@@ -34,7 +34,7 @@ pub struct TopKey {
     pub share: String,
     /// Length of its bar in percent.
     pub bar: u64,
-    /// The index of its partition, by the Java client's hash.
+    /// The index of its partition. If a file has the key in several, this is the first of them.
     pub partition: u32,
 }
 
@@ -69,15 +69,31 @@ const PLACED: usize = 400;
 /// Most keys that a row names.
 const NAMED: usize = 6;
 
-/// `tile` is the sign of a key, given its place and its rank.
-pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyMark) -> LoadFigures {
-    let shares = shares(keys, partitions);
+/// Returns the load that a file shows if `in_file` is given, and else the load that the keys' partitioner causes.
+/// `tile` returns the mark of a key, given its number and its rank.
+pub fn figures(
+    keys: &Keys,
+    in_file: Option<&KeyPartitions>,
+    partitions: u32,
+    tile: &dyn Fn(KeyAt, usize) -> KeyMark,
+) -> LoadFigures {
+    let observed = in_file.and_then(|places| places.shares(keys, partitions));
+    let shares = observed.unwrap_or_else(|| shares(keys, partitions));
+    let partitions = shares.partitions.len() as u32;
+    let partitions_of_key = |at: KeyAt| match in_file {
+        Some(places) => places.of(at).collect(),
+        None => vec![keys.partition(at, partitions)],
+    };
     let Skew {
         max_over_mean_permille,
         gini_permille,
     } = shares.skew;
-    let total = keys.total().weight.max(1);
     let partitions_of = shares.partitions.iter();
+    let total = partitions_of
+        .clone()
+        .map(|share| share.tally.weight)
+        .sum::<u128>()
+        .max(1);
     let most = partitions_of.clone().map(|share| share.tally.weight).max().unwrap_or(0);
     // The longest bar is that of the busiest partition, or of twice a fair share if that is more.
     let count = u128::from(partitions.max(1));
@@ -85,9 +101,10 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyM
     let mut rows: Vec<PartitionLoad> = partitions_of.map(|share| row(share, total, count, full)).collect();
     let top = keys.top(PLACED);
     for (rank, at) in top.iter().enumerate() {
-        let place = keys.partition(*at, partitions) as usize;
-        if let Some(row) = rows.get_mut(place).filter(|row| row.tiles.len() < NAMED) {
-            row.tiles.push((tile(*at, rank), words::both_ends(keys.key(*at))));
+        for partition in partitions_of_key(*at) {
+            if let Some(row) = rows.get_mut(partition as usize).filter(|row| row.tiles.len() < NAMED) {
+                row.tiles.push((tile(*at, rank), words::both_ends(keys.key(*at))));
+            }
         }
     }
     let heaviest = top.first().map_or(1, |at| keys.tally(*at).weight.max(1));
@@ -96,9 +113,9 @@ pub fn figures(keys: &Keys, partitions: u32, tile: &dyn Fn(KeyAt, usize) -> KeyM
         TopKey {
             tile: tile(*at, rank),
             text: keys.key(*at).to_owned(),
-            share: words::part((weight * 1000 / total) as u32, weight > 0),
+            share: words::part((weight * 1000 / keys.total().weight.max(1)) as u32, weight > 0),
             bar: (weight * 100 / heaviest) as u64,
-            partition: keys.partition(*at, partitions),
+            partition: partitions_of_key(*at).first().copied().unwrap_or(0),
         }
     };
     let busiest = shares.busiest().filter(|(_, share)| share.tally.weight > 0);
@@ -146,7 +163,7 @@ mod tests {
 
     fn of(list: &[(&str, u128)], partitions: u32) -> LoadFigures {
         let keys = Keys::weighted(list.iter().map(|(key, weight)| (*key, weight * ONE)));
-        figures(&keys, partitions, &|_, rank| crate::palette::mark_of_rank(rank))
+        figures(&keys, None, partitions, &|_, rank| crate::palette::mark_of_rank(rank))
     }
 
     #[test]

@@ -1,8 +1,9 @@
 //! The person's own keys as the workload of a run, and messages about a file.
 
+use partitura_engine::client::producer::partitioner_class::NamedPartitioner;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_keys::{
-    Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
+    ClientHash, Doubt, Field, Format, Guess, Import, Layout, Placed, Workload, about_schema_id, schema_ids, workload,
 };
 use partitura_words::{capitalised, counted, grouped, percent_exact};
 
@@ -18,6 +19,11 @@ pub fn settings(import: &Import, partitions: Option<u32>) -> Vec<(&'static Setti
         (Setting::KEYS, "weights".to_owned()),
         (Setting::KEY, "subject".to_owned()),
     ];
+    let hash = import.keys.partitioner();
+    if hash != ClientHash::Java {
+        let class = NamedPartitioner::all().find(|class| class.by_key.hash() == Some(hash.key_hash()));
+        settings.extend(class.map(|class| (Setting::PARTITIONER_CLASS, class.name.to_owned())));
+    }
     if let Some(rate) = made.rows_per_s {
         settings.push((Setting::RATE, within(Setting::RATE, rate)));
     }
@@ -52,7 +58,19 @@ pub fn told(import: &Import) -> Vec<String> {
         counted(keys.len() as u64, "key"),
         percent_exact(u64::from(covered_permille))
     )];
-    let renamed = "that a run cannot hold (too long, or not plain text). They go to the same partitions";
+    let partitioner = import.keys.partitioner();
+    if !import.places.is_empty() || partitioner != ClientHash::Java {
+        told.push(format!(
+            "The run places them with the partitioner {}.",
+            partitioner.name()
+        ));
+    }
+    // A short name has the same hash as its key only with murmur2.
+    let renamed = if partitioner.key_hash() == ClientHash::Java.key_hash() {
+        "that a run cannot hold (too long, or not plain text). They go to the same partitions"
+    } else {
+        "that a run cannot hold (too long, or not plain text). They may go to other partitions"
+    };
     for (before, count, thing, after) in [
         ("Left out:", left_out.lighter, "key", "with the least load"),
         ("Short names stand for", stand_ins as u64, "key", renamed),
@@ -79,19 +97,23 @@ pub fn summary(import: &Import) -> String {
         counted(import.keys.len() as u64, "key")
     );
     if import.without_key.rows > 0 {
-        text.push_str(&format!(
-            ". {} without a key: they spread evenly, and are not in the bars",
-            counted(import.without_key.rows, "row")
-        ));
+        let counted_in = if import.places.is_empty() {
+            "they spread evenly, and are not in the bars"
+        } else {
+            "they count only in the load that the file shows"
+        };
+        let rows = counted(import.without_key.rows, "row");
+        text.push_str(&format!(". {rows} without a key: {counted_in}"));
     }
     text
 }
 
-/// Whose rule placed the keys, and whether they have a schema.
+/// What the partitions of a file show, whose rule placed the keys, and whether they have a schema.
 pub fn writers(import: &Import, placed: Option<&Placed>) -> Vec<String> {
     let placed = placed.map(Placed::sentence);
     let schema = schema_ids(&import.keys).first().map(|id| about_schema_id(*id));
-    placed.into_iter().chain(schema).collect()
+    let in_file = import.places.sentences();
+    in_file.into_iter().chain(placed).chain(schema).collect()
 }
 
 /// An assumption about a file, with the opposite one.
@@ -136,6 +158,9 @@ pub fn problem(import: &Import, layout: &Layout) -> Option<String> {
         return weightless.then(|| "All weights are 0: is that the right column?".to_owned());
     }
     let rows = grouped(import.rows);
+    if !import.places.is_empty() {
+        return None;
+    }
     if import.bad.total() == import.rows {
         let last = import.bad.kinds().last();
         let reason = last.map_or("cannot be read", |(kind, _)| kind.reason());
@@ -257,7 +282,7 @@ mod tests {
         let import = import(&guess.layout, &text);
         let placed = placed(&import.keys, &import.places, None);
         let told = writers(&import, placed.as_ref());
-        assert!(told.len() == 1 && told[0].contains("consistent_random"), "{told:?}");
+        assert!(told.len() == 2 && told[1].contains("consistent_random"), "{told:?}");
     }
 
     #[test]
