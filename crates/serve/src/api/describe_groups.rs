@@ -104,10 +104,11 @@ fn classic(group: &GroupDescription, mut described: DescribedGroup, cx: &Context
             .with_member_id(text(&member.member))
             .with_group_instance_id(member.instance.as_deref().map(text));
         if let Some(subscription) = member.subscription.as_ref().filter(|_| assignor.is_some()) {
-            (own.member_metadata, own.member_assignment) = (
-                subscription_bytes(subscription, cx),
-                assignment_bytes(&member.assignment, cx),
-            );
+            own.member_metadata = subscription_bytes(subscription, cx);
+            own.member_assignment = assignment_bytes(&member.assignment, cx);
+        } else if group.state == "PreparingRebalance" && !member.assignment.partitions.is_empty() {
+            // Kafka keeps the old assignment until the next one comes. It shows who holds up the rebalance.
+            own.member_assignment = assignment_bytes(&member.assignment, cx);
         }
         described.members.push(
             own.with_client_id(client_id(member, cx))

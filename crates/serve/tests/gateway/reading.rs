@@ -22,6 +22,20 @@ struct Member {
     joined: JoinGroupResponse,
 }
 
+fn join_request(group: &StrBytes) -> m::JoinGroupRequest {
+    let range = with!(m::join_group_request::JoinGroupRequestProtocol {
+        name: "range",
+        metadata: SUBSCRIPTION
+    });
+    with!(m::JoinGroupRequest {
+        group_id: group.clone(),
+        session_timeout_ms: 45_000,
+        rebalance_timeout_ms: 45_000,
+        protocol_type: "consumer",
+        protocols: [range]
+    })
+}
+
 impl Watched {
     fn new() -> Self {
         let mut cluster = Cluster::new(&[]);
@@ -33,18 +47,7 @@ impl Watched {
     fn join(&mut self, group: &'static str) -> Member {
         let group = StrBytes::from(group);
         let coordinator = self.cluster.coordinator(0, &group);
-        let range = with!(m::join_group_request::JoinGroupRequestProtocol {
-            name: "range",
-            metadata: SUBSCRIPTION
-        });
-        let join = with!(m::JoinGroupRequest {
-            group_id: group.clone(),
-            session_timeout_ms: 45_000,
-            rebalance_timeout_ms: 45_000,
-            protocol_type: "consumer",
-            protocols: [range]
-        });
-        let joined = self.cluster.call(coordinator, &join, 2).unwrap();
+        let joined = self.cluster.call(coordinator, &join_request(&group), 2).unwrap();
         let own = with!(m::sync_group_request::SyncGroupRequestAssignment {
             member_id: joined.member_id.clone(),
             assignment: ASSIGNMENT
@@ -112,4 +115,27 @@ fn two_groups_of_a_client_id_get_what_they_commit() {
     assert_eq!((watched.reached(&billing), watched.reached(&audit)), (4, 0));
     watched.commit(&audit, 2);
     assert_eq!((watched.reached(&billing), watched.reached(&audit)), (4, 2));
+}
+
+#[test]
+fn a_group_that_prepares_a_rebalance_shows_its_old_assignment() {
+    let mut watched = Watched::new();
+    let owner = watched.join("billing");
+    let cluster = &mut watched.cluster;
+    // The second member gets no response while the owner has not joined again.
+    assert!(
+        cluster
+            .call(owner.coordinator, &join_request(&owner.group), 2)
+            .is_none()
+    );
+    let describe = with!(m::DescribeGroupsRequest {
+        groups: [m::GroupId(owner.group)]
+    });
+    let group = cluster.call(owner.coordinator, &describe, 5).unwrap().groups.remove(0);
+    assert_eq!((&*group.group_state, &*group.protocol_data), ("PreparingRebalance", ""));
+    for member in group.members {
+        let is_owner = member.member_id == owner.joined.member_id;
+        assert_eq!(member.member_assignment, if is_owner { ASSIGNMENT } else { &[] });
+        assert!(member.member_metadata.is_empty());
+    }
 }
