@@ -47,7 +47,14 @@ impl Replica {
         is_late: bool,
         ctx: &mut Ctx,
     ) -> Result<Offset, ErrorCode> {
-        let remote = ctx.remote_store.find(partition, offset, self.log.epochs().at(offset));
+        // Compaction can have emptied a segment before it was copied. The read then continues in the next one.
+        let first = self
+            .log
+            .entries_from(offset)
+            .next()
+            .map(|entry| entry.base_offset.max(offset));
+        let first = first.filter(|first| self.is_only_remote(*first)).unwrap_or(offset);
+        let remote = ctx.remote_store.find(partition, first, self.log.epochs().at(first));
         let remote = remote.ok_or(ErrorCode::OffsetOutOfRange)?;
         let [first, last] =
             call_store(StoreCall::Read, partition, &remote, ctx).ok_or(ErrorCode::UnknownServerError)?;
