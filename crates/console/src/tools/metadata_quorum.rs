@@ -1,4 +1,4 @@
-//! `kafka-metadata-quorum` (`MetadataQuorumCommand`). The quorum is static, so its voters have no directory ids.
+//! `kafka-metadata-quorum` (`MetadataQuorumCommand`). Voters have directory ids from `kraft.version` 1 on.
 
 use super::{Tool, message_and_trace, misread_with_trace};
 use crate::call::Call;
@@ -8,7 +8,7 @@ use crate::subcommands::Syntax;
 use crate::table::{row, tabbed};
 use crate::thrown::{Outcome, Stop, Thrown};
 use partitura_engine::observe::QuorumReplica;
-use partitura_engine::wire::AdminApi;
+use partitura_engine::wire::{AdminApi, Feature};
 use partitura_words::joined;
 
 pub(super) static TOOL: Tool = Tool {
@@ -125,10 +125,15 @@ fn status(call: &Call) -> Outcome {
             call.world().setup().controller_id(number),
             CONTROLLER_PORT + u32::from(number) - 1,
         );
-        format!("{{\"id\": {id}, \"endpoints\": [\"CONTROLLER://localhost:{port}\"]}}")
+        let directory = match voter_directory(call, id) {
+            Some(directory) => format!("\"directoryId\": \"{directory}\", "),
+            None => String::new(),
+        };
+        format!("{{\"id\": {id}, {directory}\"endpoints\": [\"CONTROLLER://localhost:{port}\"]}}")
     };
     let observers = replicas.iter().filter(|replica| replica.status == "Observer");
-    let observers = observers.map(|one| format!("{{\"id\": {}, \"directoryId\": \"{}\"}}", one.id, directory(one)));
+    let observers =
+        observers.map(|one| format!("{{\"id\": {}, \"directoryId\": \"{}\"}}", one.id, directory(call, one)));
     let voters = format!("[{}]", joined((1..=call.world().setup().controllers).map(voter), ", "));
     let observers = format!("[{}]", joined(observers, ", "));
     let values = row(&[
@@ -149,12 +154,17 @@ fn status(call: &Call) -> Outcome {
     Ok(())
 }
 
-fn directory(replica: &QuorumReplica) -> String {
+fn directory(call: &Call, replica: &QuorumReplica) -> String {
     if replica.status == "Observer" {
         super::uuid(&replica.id.to_string())
     } else {
-        NO_DIRECTORY.to_owned()
+        voter_directory(call, replica.id).unwrap_or_else(|| NO_DIRECTORY.to_owned())
     }
+}
+
+/// `None` while the quorum is static.
+fn voter_directory(call: &Call, id: u32) -> Option<String> {
+    (call.world().features().of(Feature::Kraft) > 0).then(|| super::uuid(&id.to_string()))
 }
 
 fn replication(call: &Call) -> Outcome {
@@ -168,7 +178,7 @@ fn replication(call: &Call) -> Outcome {
         let lag = replicas[0].log_end - replica.log_end;
         row(&[
             &replica.id,
-            &directory(replica),
+            &directory(call, replica),
             &replica.log_end,
             &lag,
             &time,

@@ -166,6 +166,10 @@ fn comparable_lines<'l>(lines: impl Iterator<Item = &'l str>) -> Vec<String> {
         ("Epoch: ", ' '),
         ("Local controller ", ' '),
         ("\"logDir\":\"", '"'),
+        ("\"directoryId\": \"", '"'),
+        ("CONTROLLER://", '"'),
+        // A real controller writes a record twice a second while it is idle.
+        ("HighWatermark:", '\n'),
     ];
     let without = |line: String, (name, end): (&str, char)| match line.split_once(name) {
         Some((before, rest)) => format!("{before}{name}{}", rest.trim_start_matches(|letter| letter != end)),
