@@ -43,6 +43,8 @@ pub(super) struct Application<'s> {
     pub(super) node: NodeId,
     pub(super) topics: Vec<Arc<str>>,
     pub(super) started_us: Micros,
+    /// The end of its last watch. An error that an act causes at once belongs to the next one.
+    pub(super) watched_us: Micros,
     /// The kinds of errors in the last watch: of the recording, and of the simulation.
     pub(super) errors_before: [Vec<String>; 2],
     /// For how long its user has not had the right on its group.
@@ -53,6 +55,8 @@ pub(super) struct Application<'s> {
     /// When it sends or polls next.
     next_us: Micros,
     sent: u32,
+    /// Whether `initTransactions()` has returned. Until then the application calls it again and again.
+    is_initialized: bool,
     /// Whether the library commits at a place of its loop, and not by a timer.
     commits: bool,
 }
@@ -96,12 +100,14 @@ impl<'s> Application<'s> {
             partitions: partitions?,
             topics,
             started_us: world.now(),
+            watched_us: world.now(),
             errors_before: Default::default(),
             seconds_without_group: 0,
             done: Vec::new(),
             errors: Vec::new(),
             next_us: world.now(),
             sent: 0,
+            is_initialized: false,
             commits: false,
         };
         if node_of(role).is_none() {
@@ -139,7 +145,7 @@ impl<'s> Application<'s> {
             producer.login = login;
         }
         let client = world
-            .open_client(consumer, producer, Vec::new())
+            .open_client(consumer, producer, self.topics[1..].to_vec())
             .ok_or("room for more clients")?;
         self.node = NodeId::Consumer(client);
         let (topics, partitions) = (self.topics.clone(), self.partitions.clone());
@@ -211,11 +217,17 @@ impl<'s> Application<'s> {
                     } else if call == ProducerCall::Commit {
                         self.done.push(done(self.partitions[0], self.sent - 1));
                     }
+                    self.is_initialized |= call == ProducerCall::Init && result.is_ok();
                     self.continue_transaction(&call, result.is_ok(), world);
                 }
                 if at >= self.next_us {
                     self.next_us = Micros::MAX;
-                    world.call_producer(client, Handover::Call(ProducerCall::Begin));
+                    let call = if self.is_initialized {
+                        ProducerCall::Begin
+                    } else {
+                        ProducerCall::Init
+                    };
+                    world.call_producer(client, Handover::Call(call));
                 }
             }
         }
@@ -223,7 +235,10 @@ impl<'s> Application<'s> {
 
     fn continue_transaction(&mut self, call: &ProducerCall, has_returned: bool, world: &mut World) {
         let next = match (call, has_returned) {
-            (ProducerCall::Init, false) => return,
+            (ProducerCall::Init, false) => {
+                self.next_us = world.now() + INTERVAL_US;
+                return;
+            }
             (ProducerCall::Init | ProducerCall::Commit, true) | (ProducerCall::Abort, _) => {
                 self.next_us = world.now() + INTERVAL_US;
                 return;
@@ -251,7 +266,11 @@ impl<'s> Application<'s> {
         let subject = world.dictionary_mut().key(&self.node.to_string());
         let relayed = RelayedRecord {
             ticket: self.sent,
-            to: Destination::Main,
+            // It writes to its topics in turn.
+            to: match (self.sent as usize - 1) % self.topics.len() {
+                0 => Destination::Main,
+                other => Destination::Output(other as u8 - 1),
+            },
             partition: Partitioning::Index(0),
             record: Record {
                 key: None,

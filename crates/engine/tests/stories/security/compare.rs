@@ -95,8 +95,13 @@ impl Player<'_> {
             let first_us = micros(&error["first_s"]).unwrap_or(0);
             add(0, class(error), first_us, error["times"].as_u64().unwrap_or(1));
         }
-        for (at, class) in application.errors(world).into_iter().filter(|(at, _)| *at >= start) {
-            add(1, class, at - start, 1);
+        let watched_us = std::mem::replace(&mut application.watched_us, world.now());
+        for (at, class) in application
+            .errors(world)
+            .into_iter()
+            .filter(|(at, _)| *at >= watched_us)
+        {
+            add(1, class, at.saturating_sub(start), 1);
         }
         let [real, played] = [0, 1].map(|side| {
             let now = errors[side].keys().cloned().collect();
@@ -175,6 +180,7 @@ impl Player<'_> {
         }
 
         let writer = self.applications.values().find(|own| own.writes());
+        let turns = writer.map_or(1, |own| own.topics.len() as u64);
         let succeeded: Vec<u64> = writer
             .iter()
             .flat_map(|own| own.done(&self.world))
@@ -184,6 +190,7 @@ impl Player<'_> {
             let real = Shape::of_ranges(&look["succeeded"], &Value::Null);
             self.expect("the records that succeeded", &Shape::of_values(&succeeded), &real);
         }
+        let mut stored: [Vec<u64>; 2] = Default::default();
         for (topic, real) in fields(&look["log"]) {
             let reader = Application::of_operator(Role::Consumer, topic, &mut self.world)?;
             self.feeders.push(reader);
@@ -194,11 +201,21 @@ impl Player<'_> {
                 .into_iter()
                 .flat_map(|reader| reader.done(&self.world));
             let log: Vec<u64> = done.map(|one| one.value).collect();
-            let shape = Shape::of_ranges(&real["values"], &real["twice"]);
-            self.expect(&format!("the log of {topic}"), &Shape::of_values(&log), &shape);
-            let loses = |succeeded: &[u64], log: &[u64]| succeeded.iter().any(|value| !log.contains(value));
-            let real = loses(&values(&look["succeeded"]), &values(&real["values"]));
-            self.expect("records that succeeded are lost", &loses(&succeeded, &log), &real);
+            // A producer with several topics writes every second or third number to each.
+            let shape_of =
+                |values: &[u64]| Shape::of_values(&values.iter().map(|value| value / turns).collect::<Vec<_>>());
+            let shape = Shape {
+                has_repeats: real["twice"].as_u64() > Some(0),
+                ..shape_of(&values(&real["values"]))
+            };
+            self.expect(&format!("the log of {topic}"), &shape_of(&log), &shape);
+            stored[0].extend(values(&real["values"]));
+            stored[1].extend(log);
+        }
+        if look["log"].is_object() {
+            let loses = |succeeded: &[u64], stored: &[u64]| succeeded.iter().any(|value| !stored.contains(value));
+            let real = loses(&values(&look["succeeded"]), &stored[0]);
+            self.expect("records that succeeded are lost", &loses(&succeeded, &stored[1]), &real);
         }
         Ok(())
     }

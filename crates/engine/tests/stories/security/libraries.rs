@@ -4,7 +4,7 @@
 //! enough, or where the broker alone decides what happens.
 
 use super::Player;
-use super::application::Role;
+use super::application::{Application, Role};
 use crate::program::{Needs, text};
 use partitura_engine::wire::AclOperation::{Describe, Read, Write};
 use partitura_engine::wire::ResourceType::{Group, Topic};
@@ -17,6 +17,15 @@ impl Player<'_> {
     pub(super) fn check_library(&mut self, seconds: u64) -> Result<(), Needs> {
         let (world, library) = (&self.world, self.library);
         let readers = self.applications.values().filter(|own| !own.writes()).count();
+        // The real one threw for 18 s after it had the right again, and read no record twice. This one reads at once.
+        let has_lost_read = |own: &Application| {
+            let rights = world.authorizer().of_user(text(&own.step["user"]));
+            let may = |operation| own.topics.iter().all(|topic| rights.allows(operation, Topic, topic));
+            own.role == Role::Share && may(Describe) && !may(Read) && !own.done(world).is_empty()
+        };
+        if self.applications.values().any(has_lost_read) {
+            return Err("the way of a share consumer that loses Read on its topic, and keeps Describe".to_owned());
+        }
         for own in self.applications.values_mut().filter(|_| library != "java") {
             let (user, config) = (text(&own.step["user"]), &own.step["config"]);
             let (rights, is_new) = (world.authorizer().of_user(user), own.started_us == world.now());
@@ -72,6 +81,11 @@ impl Player<'_> {
                     reads && is_hidden,
                     "a topic that it may not describe",
                     "confluent-kafka kafkajs platformatic franz-go sarama kafka-go",
+                ),
+                (
+                    reads && is_hidden && !is_new && own.topics.len() == 1,
+                    "its only topic, which it may no longer describe",
+                    "confluent-kafka kafkajs platformatic franz-go sarama",
                 ),
                 (
                     !reads && has_acks_0 && lacks(Write),
