@@ -192,6 +192,7 @@ fn key_rule(rule: &KeyRule) -> String {
             },
             shards.saturating_sub(1)
         ),
+        KeyRule::TimeSalt { bucket_ms } => format!("salt each key: it adds # and the time divided by {bucket_ms} ms."),
         KeyRule::Compound { part, .. } => format!("make each key of what the record is about, a |, and its {part}."),
     }
 }

@@ -139,7 +139,7 @@ fn of_disorder(way: &Way) -> Cause {
     if let Some(topic) = way.topics.iter().find(|topic| read(**topic, Measure::KEYS_SPREAD) > 0) {
         let why = match way.design.setup.topics[way.design.source()].workload.key {
             KeyRule::None => "without a key".to_owned(),
-            KeyRule::Salt { .. } => "with a salt".to_owned(),
+            KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => "with a salt".to_owned(),
             KeyRule::Compound { .. } => format!("with more than the {subject} in the key"),
             KeyRule::Subject => "with this partitioner".to_owned(),
         };

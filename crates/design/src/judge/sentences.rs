@@ -163,6 +163,9 @@ impl Design {
                      a salted {subject} loses its ordering."
                 )
             }
+            KeyRule::TimeSalt { .. } => format!(
+                "I add a time bucket to the key. That only moves a hot partition, and a {subject} loses its ordering."
+            ),
             KeyRule::Compound { part, .. } => format!(
                 "Against a hot partition, I use a compound key of {subject} and {part}. The trade-off is that \
                  ordering holds only for each such pair."

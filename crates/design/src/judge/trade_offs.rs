@@ -80,7 +80,7 @@ impl Design {
         let choice = match self.effective_key() {
             _ if self.partitions() == 1 => return None,
             KeyRule::Subject => return None,
-            KeyRule::Salt { .. } => "You salt the key".to_owned(),
+            KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => "You salt the key".to_owned(),
             KeyRule::Compound { part, .. } => format!("You use a compound key of {subject} and {part}"),
             KeyRule::None => format!("No key decides the partition of your {record}s"),
         };

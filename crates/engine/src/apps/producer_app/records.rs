@@ -69,7 +69,7 @@ impl ProducerApp {
         let subject = sampler.draw(ctx.random());
         let last_sequence = subjects.last(subject);
         let record = Record {
-            key: self.keying.key(subject, ctx.random()),
+            key: self.keying.key(subject, ctx.now(), ctx.random()),
             subject,
             sequence: *last_sequence + 1,
             value: None,
@@ -95,7 +95,7 @@ impl ProducerApp {
             return;
         }
         while let Some((_, listed)) = self.listed.pop_front_if(|(at, _)| *at <= ctx.now()) {
-            let key = self.keying.key(listed.subject, ctx.random());
+            let key = self.keying.key(listed.subject, ctx.now(), ctx.random());
             let mut pending = with_text(key, listed.subject, Some(listed.value), ctx);
             pending.timestamp = listed.timestamp;
             self.send(pending, producer, subjects, ctx);

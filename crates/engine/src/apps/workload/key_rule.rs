@@ -2,7 +2,7 @@
 
 use super::KeyDistribution;
 use super::shares::{AliasTable, weights};
-use crate::base::{Dictionary, KeyId, Random};
+use crate::base::{Dictionary, KeyId, Micros, Random};
 use std::fmt::Write as _;
 use std::sync::Arc;
 
@@ -21,6 +21,12 @@ pub enum KeyRule {
         /// The salted subjects; empty for all. Others have their subject as key.
         only: Vec<String>,
     },
+    /// The subject with the number of the current time bucket, `ad-1#0`, then `ad-1#1`. At any time, a subject has one
+    /// key. The numbers repeat after [`KeyRule::TIME_BUCKETS`].
+    TimeSalt {
+        /// The length of a bucket, in milliseconds. It is not 0.
+        bucket_ms: u32,
+    },
     /// The subject with another property of the record, `ad-1|region-0` to `ad-1|region-5`. Keeps the records of a
     /// subject *and* region together.
     Compound {
@@ -36,6 +42,8 @@ pub enum KeyRule {
 impl KeyRule {
     /// The most keys per salted subject.
     pub(crate) const MAX_SHARDS: u32 = 1_000;
+    /// The number of time buckets after which the keys of a salt by time repeat.
+    pub const TIME_BUCKETS: u32 = 200;
     /// The most values in a compound key.
     pub(crate) const MAX_PARTS: u32 = 100_000;
     /// The most keys of a rule, over all subjects. All are stored with their hashes, so that sending a
@@ -53,6 +61,7 @@ impl KeyRule {
         match self {
             KeyRule::None | KeyRule::Subject => 0,
             KeyRule::Salt { shards, .. } => *shards,
+            KeyRule::TimeSalt { .. } => Self::TIME_BUCKETS,
             KeyRule::Compound { count, .. } => *count,
         }
     }
@@ -71,7 +80,7 @@ impl KeyRule {
         text.push_str(subject);
         let _ = match self {
             KeyRule::None | KeyRule::Subject => Ok(()),
-            KeyRule::Salt { .. } => write!(text, "#{number}"),
+            KeyRule::Salt { .. } | KeyRule::TimeSalt { .. } => write!(text, "#{number}"),
             KeyRule::Compound { part, .. } => write!(text, "|{part}-{number}"),
         };
     }
@@ -167,25 +176,26 @@ impl Keying {
         keys.unwrap_or_default()
     }
 
-    /// The key of the subject's next record. Draws a random number only if there is a choice.
+    /// The key of a record about the subject that is sent at `now`. Draws a random number only if there is a choice.
     #[must_use]
     #[inline(always)]
-    pub fn key(&self, subject: KeyId, random: &mut Random) -> Option<KeyId> {
+    pub fn key(&self, subject: KeyId, now: Micros, random: &mut Random) -> Option<KeyId> {
         match *self.rule {
             KeyRule::None => None,
             KeyRule::Subject => Some(subject),
-            _ => self.spread_key(subject, random),
+            _ => self.spread_key(subject, now, random),
         }
     }
 
-    fn spread_key(&self, subject: KeyId, random: &mut Random) -> Option<KeyId> {
+    fn spread_key(&self, subject: KeyId, now: Micros, random: &mut Random) -> Option<KeyId> {
         let keys = self.keys_of(subject);
         if keys.is_empty() {
             return Some(subject);
         }
-        let number = match &self.sampler {
-            Some(sampler) => sampler.draw(random),
-            None => random.below(u32::try_from(keys.len()).unwrap_or(u32::MAX)) as usize,
+        let number = match (&*self.rule, &self.sampler) {
+            (KeyRule::TimeSalt { bucket_ms }, _) => (now / 1000 / u64::from(*bucket_ms) % keys.len() as u64) as usize,
+            (_, Some(sampler)) => sampler.draw(random),
+            (_, None) => random.below(u32::try_from(keys.len()).unwrap_or(u32::MAX)) as usize,
         };
         keys.get(number).copied().or(Some(subject))
     }
@@ -208,7 +218,7 @@ mod tests {
         let mut random = Random::named(3, "p1");
         let mut counts = std::collections::BTreeMap::new();
         for _ in 0..60_000 {
-            let key = keying.key(subjects[about], &mut random);
+            let key = keying.key(subjects[about], 0, &mut random);
             *counts
                 .entry(key.map_or("null", |key| dictionary.key_text(key)).to_owned())
                 .or_default() += 1;
@@ -253,7 +263,7 @@ mod tests {
             let subjects = subjects(&mut dictionary, &["ad-1"]);
             let keying = Keying::new(&rule, &subjects, &mut dictionary).unwrap();
             let (mut random, mut untouched) = (Random::named(1, "p1"), Random::named(1, "p1"));
-            let key = keying.key(subjects[0], &mut random);
+            let key = keying.key(subjects[0], 0, &mut random);
             assert_eq!(key, (rule == KeyRule::Subject).then_some(subjects[0]));
             assert_eq!(random.bits(), untouched.bits(), "{rule:?} has drawn");
             assert_eq!(dictionary.key_count(), 1);

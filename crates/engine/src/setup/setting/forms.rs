@@ -201,8 +201,8 @@ fn read_distribution(text: &str) -> Option<KeyDistribution> {
 }
 
 impl Written for KeyRule {
-    const ALLOWED: &'static str =
-        "subject, none, salt:8, salt:8:ad-1,ad-2 (only these), compound:region:6 or compound:user:1000:zipf:1";
+    const ALLOWED: &'static str = "subject, none, salt:8, salt:8:ad-1,ad-2 (only these), salt:time:20000 (by time, \
+                                   in ms), compound:region:6 or compound:user:1000:zipf:1";
 
     fn read(text: &str) -> Result<Self, String> {
         // A trailing line end distinguishes one key with a comma from two keys.
@@ -212,6 +212,13 @@ impl Written for KeyRule {
         match name {
             "none" if text == name => Ok(KeyRule::None),
             "subject" if text == name => Ok(KeyRule::Subject),
+            "salt" if rest.starts_with("time:") => {
+                let bucket_ms = decimal::parse(rest.trim_start_matches("time:").trim(), 0).map_err(|_| wrong())?;
+                match u32::try_from(bucket_ms) {
+                    Ok(bucket_ms @ 1..) => Ok(KeyRule::TimeSalt { bucket_ms }),
+                    _ => Err(format!("must have a time bucket of 1 to {} ms", u32::MAX)),
+                }
+            }
             "salt" => {
                 let (shards, only) = rest.split_once(':').unwrap_or((rest, ""));
                 Ok(KeyRule::Salt {
@@ -245,6 +252,7 @@ impl Written for KeyRule {
             KeyRule::Subject => "subject".to_owned(),
             KeyRule::Salt { shards, only } if only.is_empty() => format!("salt:{shards}"),
             KeyRule::Salt { shards, only } => format!("salt:{shards}:{}", only.write()),
+            KeyRule::TimeSalt { bucket_ms } => format!("salt:time:{bucket_ms}"),
             KeyRule::Compound {
                 part,
                 count,

@@ -290,6 +290,11 @@ pub enum KeyFact {
         /// Number of second parts.
         count: u32,
     },
+    /// The subject and the number of a time bucket.
+    TimeSalt {
+        /// The length of a bucket, in milliseconds.
+        bucket_ms: u32,
+    },
 }
 
 impl Kept<KeyRule> for KeyFact {
@@ -301,6 +306,7 @@ impl Kept<KeyRule> for KeyFact {
                 shards: *shards,
                 only: Kept::kept(only),
             },
+            KeyRule::TimeSalt { bucket_ms } => KeyFact::TimeSalt { bucket_ms: *bucket_ms },
             KeyRule::Compound { count, .. } => KeyFact::Compound { count: *count },
         }
     }

@@ -206,6 +206,10 @@ commands! {
             trace "records about {only} subjects have them and one of {shards} numbers as key"
             page "salted the keys: subject and one of {shards} numbers"
             mark "salted keys"
+        | (KeyFact::TimeSalt { bucket_ms }) [bucket_ms]
+            trace "records have their subject and a time bucket of {bucket_ms} ms as key"
+            page "salted the keys: subject and a time bucket of {bucket_ms} ms"
+            mark "keys salted by time"
         | (KeyFact::Compound { count }) [count]
             trace "records have their subject and one of {count} second parts as key"
             page "set the key to the subject and one of {count} second parts"

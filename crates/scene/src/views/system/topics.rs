@@ -171,7 +171,9 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         (None, _) => "topic".to_owned(),
         (Some(_), KeyRule::None) => "no key".to_owned(),
         (Some(challenge), KeyRule::Subject) => format!("key: {}", challenge.subject),
-        (Some(challenge), KeyRule::Salt { .. }) => format!("key: {} + salt", challenge.subject),
+        (Some(challenge), KeyRule::Salt { .. } | KeyRule::TimeSalt { .. }) => {
+            format!("key: {} + salt", challenge.subject)
+        }
         (Some(challenge), KeyRule::Compound { part, .. }) => format!("key: {} + {part}", challenge.subject),
     };
     let mut facts = vec![counted(count.into(), "partition"), counted(card.total(kept), "record")];
