@@ -129,11 +129,6 @@ fn every_error_is_reported_with_line_and_column() {
             "12:18: own.keys must be a text in quotes, not a number",
         ),
         (
-            "[\"a\", \"b\"]",
-            "[]",
-            "12:12: rate is 10, but own.keys is empty: there is nothing to send records about",
-        ),
-        (
             "{ rate = 20 }",
             "{ brokers = 2 }",
             "17:42: brokers cannot be changed during a run",

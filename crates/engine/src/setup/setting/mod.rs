@@ -6,6 +6,7 @@
 
 mod catalogue;
 mod copy_forms;
+mod default_keys;
 mod forms;
 mod implied;
 mod kind;

@@ -212,6 +212,7 @@ pub fn apply_all(settings: &[(ScopedSetting, String)], setup: &mut Setup) -> Res
         setting.choose(value, setup).map_err(|message| (place, message))?;
     }
     super::implied::apply_implied(settings, setup).map_err(|message| (0, message))?;
+    super::default_keys::apply_default_keys(setup).map_err(|message| (0, message))?;
     for place in places {
         let chosen = &settings[place].0;
         for index in chosen.reached(setup) {

@@ -1,0 +1,20 @@
+//! The keys of a topic that has traffic, and whose settings name no keys.
+
+use super::Setting;
+use crate::setup::Setup;
+
+const DEFAULT_KEYS: &str = "key-1,key-2,key-3,key-4,key-5,key-6,key-7,key-8,key-9,key-10,key-11,key-12";
+
+/// Gives the default keys to each topic with a rate and without keys.
+pub(super) fn apply_default_keys(setup: &mut Setup) -> Result<(), String> {
+    for index in 0..setup.topics.len() {
+        let topic = &setup.topics[index];
+        let rate = &topic.workload.rate;
+        let has_traffic = rate.per_second > 0 || !rate.bursts.is_empty();
+        if topic.producers > 0 && has_traffic && topic.workload.keys.is_empty() {
+            let own = (setup.topics.len() > 1).then_some(index);
+            Setting::OWN_KEYS.apply_to(own, DEFAULT_KEYS, setup)?;
+        }
+    }
+    Ok(())
+}
