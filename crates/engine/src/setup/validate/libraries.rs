@@ -68,6 +68,9 @@ type NotPlayed<Part> = (&'static [ClientLibrary], &'static str, fn(&Part) -> boo
 const NOT_PLAYED_OF_CONSUMERS: &[NotPlayed<GroupSetup>] = &[
     (&[ConfluentKafka], "leaves up to 45 s after max.poll.interval.ms with group.protocol=consumer",
         |group| group.consumer.protocol == Protocol::Consumer),
+    (&[ConfluentKafka], "balances only the number of partitions with cooperative-sticky, so one consumer can get all \
+        partitions of a busy topic. The run plays Java's assignment, which gives each consumer some of each topic",
+        |group| assigns_by(&group.consumer, CooperativeSticky) && group.consumer.topics.len() > 1),
     (&[ConfluentKafka, Aiokafka, KafkaGo], "hands over one record at a time, whatever max.poll.records says",
         |group| group.consumer.max_poll_records > 1),
     (&[Aiokafka, Platformatic], "sends no heartbeats while a handler works without await", |_| true),
