@@ -148,7 +148,7 @@ fn is_about(event: &Event, of: &Target, world: Focus) -> bool {
     match of {
         Target::Partition(row) => fact
             .partition()
-            .is_some_and(|partition| partition.index == row.index(world.partition_count())),
+            .is_some_and(|partition| partition.index == row.index(world.partition_count(), &world.topic().producer)),
         Target::Broker(n) => event.node == NodeId::Broker(*n) || fact.broker().is_some_and(|broker| broker.0 == *n),
         Target::Producer(n) => [Some(event.node), fact.client()].contains(&Some(NodeId::Producer(*n))),
         Target::Consumer(n) => {

@@ -4,8 +4,8 @@ use crate::file::doubts::Doubts;
 use crate::file::faults::Faults;
 use crate::file::lists::read_name;
 use crate::file::reader::Table;
-use partitura_engine::base::murmur2::partition_of;
 use partitura_engine::base::{BrokerIds, Micros, System};
+use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::setup::decimal::{self, format_seconds};
 use partitura_engine::setup::{Limits, Scope, Setting, Setup, TopicSetup, all_groups, did_you_mean};
 use partitura_engine::sim::{Command, Selection};
@@ -71,12 +71,12 @@ pub enum PartitionRef {
 }
 
 impl PartitionRef {
-    /// Returns the partition's number in a topic with that number of partitions.
+    /// Returns the partition's number in a topic with that number of partitions, whose producers have these settings.
     #[must_use]
-    pub fn index(&self, partitions: u16) -> u16 {
+    pub fn index(&self, partitions: u16, producer: &ProducerConfig) -> u16 {
         match self {
             PartitionRef::Index(index) => *index,
-            PartitionRef::OfKey(key) => partition_of(key, partitions),
+            PartitionRef::OfKey(key) => producer.partition_of(key, partitions),
         }
     }
 }
@@ -491,9 +491,10 @@ mod tests {
 
     #[test]
     fn a_key_determines_its_partition() {
-        assert_eq!(partition_of("match-7", 4), 2, "311 360 154 mod 4");
-        assert_eq!(PartitionRef::OfKey("match-7".to_owned()).index(4), 2);
-        assert_eq!(PartitionRef::Index(9).index(4), 9);
+        let java = ProducerConfig::default();
+        assert_eq!(java.partition_of("match-7", 4), 2, "311 360 154 mod 4");
+        assert_eq!(PartitionRef::OfKey("match-7".to_owned()).index(4, &java), 2);
+        assert_eq!(PartitionRef::Index(9).index(4, &java), 9);
     }
 
     #[test]

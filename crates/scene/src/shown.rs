@@ -87,7 +87,7 @@ impl ShownRun {
         };
         let pointed = Pointed {
             is_marking: drafted.is_some_and(|step| step.is_marking),
-            ..pointed(targets, &view, (world.dictionary(), &palette))
+            ..pointed(targets, &view, &world.topic().producer, (world.dictionary(), &palette))
         };
         let details = ShownDetails::from_playback(playback);
         let mut other_troubles = before.other_troubles.borrow().clone();

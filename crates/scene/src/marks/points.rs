@@ -4,6 +4,7 @@ use super::StepMark;
 use crate::palette::Palette;
 use crate::target::Target;
 use partitura_engine::base::{BrokerId, Dictionary};
+use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::observe::ClusterView;
 use partitura_lesson::{self as lesson, Pointer, Step};
 use partitura_run::RecordName;
@@ -66,9 +67,14 @@ pub fn after_a_change(pointers: &[Pointer]) -> Vec<Pointer> {
 }
 
 /// Resolves the pointers at this moment, and leaves out things that are not there yet.
-pub fn pointed(pointers: &[Pointer], view: &ClusterView, (texts, palette): (&Dictionary, &Palette)) -> Pointed {
+pub fn pointed(
+    pointers: &[Pointer],
+    view: &ClusterView,
+    producer: &ProducerConfig,
+    (texts, palette): (&Dictionary, &Palette),
+) -> Pointed {
     let partitions = u16::try_from(view.partitions.len()).unwrap_or(u16::MAX);
-    let row = |row: &lesson::PartitionRef| row.index(partitions);
+    let row = |row: &lesson::PartitionRef| row.index(partitions, producer);
     let mut found = Pointed::default();
     for Pointer { target, label, during } in pointers {
         let in_picture = match target {
@@ -135,7 +141,12 @@ mod tests {
             })
             .into();
         let mut view = ClusterView::default();
-        let found = pointed(&targets, &view, (&Dictionary::default(), &Palette::default()));
+        let found = pointed(
+            &targets,
+            &view,
+            &ProducerConfig::default(),
+            (&Dictionary::default(), &Palette::default()),
+        );
         assert_eq!(
             found.targets,
             [Target::Broker(BrokerId(2)), Target::Consumer(3)],
@@ -145,7 +156,12 @@ mod tests {
         assert!(found.page && !found.timeline);
         assert_eq!(found.settings, ["rate"]);
         (view.group.coordinator, view.now_us) = (Some(BrokerId(3)), 5);
-        let found = pointed(&targets, &view, (&Dictionary::default(), &Palette::default()));
+        let found = pointed(
+            &targets,
+            &view,
+            &ProducerConfig::default(),
+            (&Dictionary::default(), &Palette::default()),
+        );
         assert!(found.targets.contains(&Target::Broker(BrokerId(3))));
         assert!(found.labels.is_empty(), "their time is over");
         assert!(found.ringed_now().is_empty());

@@ -158,6 +158,19 @@ config! {
 }
 
 impl ProducerConfig {
+    /// The partition of a key with the first of its partitioners. Java's hash counts if that one ignores the key.
+    #[must_use]
+    pub fn partition_of(&self, key: &str, partitions: u16) -> u16 {
+        let hashed = self.partitioners.first().and_then(|class| {
+            let hash = class.by_key().hash()?;
+            hash.partition(class.part_of(key).as_bytes(), partitions.into())
+        });
+        hashed.map_or_else(
+            || crate::base::murmur2::partition_of(key, partitions),
+            |index| index as u16,
+        )
+    }
+
     /// Settings for a topic, with Kafka's defaults.
     #[must_use]
     pub fn new(topic: &str) -> Self {

@@ -3,7 +3,6 @@
 use super::{Measure, MeasureScope};
 use crate::apps::application::NeverRead;
 use crate::apps::systems::{OtherBroker, OtherBrokerFigures};
-use crate::base::murmur2::partition_of;
 use crate::base::{BrokerId, KeyId, Micros, System};
 use crate::log::{LogEntry, Record};
 use crate::observe::{
@@ -64,7 +63,7 @@ impl<'w> Readings<'w> {
             (None, Some(key)) if by_key => MeasureSubject::Key(self.world.dictionary().find_key(key)),
             (None, Some(key)) => {
                 let partitions = self.world.topic().partitions.max(self.world.partition_count());
-                MeasureSubject::Partition(partition_of(key, partitions))
+                MeasureSubject::Partition(self.world.topic().producer.partition_of(key, partitions))
             }
             (None, None) => MeasureSubject::Run,
         };

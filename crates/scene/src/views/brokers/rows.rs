@@ -45,7 +45,13 @@ impl<'v> Rows<'v> {
         // The rows of a step are the same before and after its question.
         let step = playback.step().filter(|_| playback.is_lesson());
         let pointers = step.map_or(&[][..], |step| &step.highlight);
-        let mut pinned = pointed(pointers, &shown.view, (sheet.world.dictionary(), &shown.palette)).targets;
+        let mut pinned = pointed(
+            pointers,
+            &shown.view,
+            &sheet.world.topic().producer,
+            (sheet.world.dictionary(), &shown.palette),
+        )
+        .targets;
         let mut partitions: Vec<&PartitionView> = shown.view.partitions.iter().collect();
         let is_marked = |partition: &&PartitionView| pinned.contains(&Target::Partition(partition.index));
         if !shown.details.is_free() && shown.details.has(Detail::CloseUp) && partitions.iter().any(is_marked) {
