@@ -266,3 +266,15 @@ fn a_restart_keeps_the_counts_of_many_windows_with_late_records() {
     let [counted, miscounted] = figures(&run, "counter", ["counted", "miscounted"]);
     assert!(counted > 300 && miscounted == 0, "{counted}, {miscounted}");
 }
+
+#[test]
+fn a_schema_is_cached_for_each_topic() {
+    let settings = [("more.topics", "returns"), ("billing/group.topics", "orders,returns")];
+    let waits_for_schema = |actions: &[(u64, &str)]| {
+        let run = Played::new("schema-registry", &settings, actions).until(10);
+        run.0.consumer_app(1).unwrap().waits_for_schema()
+    };
+    let crash = (6_000, "crash:registry");
+    assert!(!waits_for_schema(&[crash]), "the service goes on writing to orders");
+    assert!(waits_for_schema(&[crash, (7_000, "returns/send-to:0:lamp:schema 1")]));
+}

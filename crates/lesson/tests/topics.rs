@@ -302,6 +302,10 @@ fn a_new_topic_or_group_gets_no_setting_that_is_not_inherited() {
     setup.topics[0].assignment.0 = vec![vec![1]];
     for (name, value) in [
         ("retry.poison", "off"),
+        ("failure.scope", "poll"),
+        ("retry.commit", "before-ack"),
+        ("retry.auto.offset.reset", "latest"),
+        ("retry.wait", "sleep"),
         ("retry.producer", "acks:1"),
         ("retry.max.message.bytes", "500"),
         ("dead.letter.max.message.bytes", "500"),

@@ -2,6 +2,7 @@
 
 use super::{Intervals, KeyId};
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 /// A set of records. A record is identified by its subject and its sequence number, wherever it is stored.
 #[derive(Debug, Clone, Default)]
@@ -14,6 +15,15 @@ impl RecordSet {
     pub(crate) fn insert(&mut self, subject: KeyId, sequence: u32) -> bool {
         let sequences = self.subjects.entry(subject).or_default();
         !sequences.contains(sequence) && sequences.add(sequence..sequence.saturating_add(1)) > 0
+    }
+
+    /// Adds the records of a subject that have these sequence numbers.
+    pub(crate) fn insert_range(&mut self, subject: KeyId, sequences: Range<u32>) {
+        self.subjects.entry(subject).or_default().add(sequences);
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.subjects.is_empty()
     }
 
     pub(crate) fn contains(&self, subject: KeyId, sequence: u32) -> bool {
@@ -35,7 +45,7 @@ impl RecordSet {
         let (mut rest, none) = (Self::default(), Intervals::default());
         for (subject, sequences) in self.by_subject() {
             for range in sequences.without(other.subjects.get(&subject).unwrap_or(&none)) {
-                rest.subjects.entry(subject).or_default().add(range);
+                rest.insert_range(subject, range);
             }
         }
         rest

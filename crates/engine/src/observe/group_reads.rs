@@ -46,6 +46,13 @@ impl Focus<'_> {
         self.downstreams[self.group].handled.has(partition, offset)
     }
 
+    /// How often `commitSync()` has thrown in the group or in its retry groups, because the user was not authorized or
+    /// could not authenticate.
+    #[must_use]
+    pub fn denied_commits(&self) -> u64 {
+        self.downstreams[self.group].denied_commits
+    }
+
     /// Number of results in the outbox of the group's application that are not published yet.
     #[must_use]
     pub fn outbox_rows(&self) -> usize {

@@ -8,7 +8,6 @@ use crate::base::{NodeId, Offset, PartitionId, grown};
 use crate::client::consumer::OwnedPartition;
 use crate::log::Log;
 use crate::sim::Focus;
-use crate::wire::IsolationLevel;
 use std::ops::Range;
 
 /// The most records that one search reads, because a page searches for each picture. Further ones count by offset.
@@ -21,6 +20,8 @@ pub(crate) struct Missed {
     pub(crate) partitions: Vec<NeverRead>,
     /// Those in its retry topics.
     pub(crate) in_retry_topics: NeverRead,
+    /// Those that are still in a log, by identity.
+    pub(super) records: Sink,
 }
 
 impl Missed {
@@ -43,6 +44,11 @@ impl<'w> Focus<'w> {
     /// The records that the group has passed without processing them, skipping them on purpose, or sending them on.
     /// Each counts once.
     pub(crate) fn missed(self) -> Missed {
+        self.missed_within(MOST_READ)
+    }
+
+    /// Like [`Self::missed`], but reads up to `budget` records.
+    pub(super) fn missed_within(self, budget: u64) -> Missed {
         if self.is_real_group() {
             let partitions = self.topic_partitions().map(|_| NeverRead::default()).collect();
             return Missed {
@@ -54,7 +60,7 @@ impl<'w> Focus<'w> {
         let mut search = Search {
             processed: [self.applied(), west.and_then(Focus::applied)],
             counted: Sink::default(),
-            budget: MOST_READ,
+            budget,
         };
         let mut missed = Missed::default();
         for focus in [Some(self), west].into_iter().flatten() {
@@ -68,6 +74,7 @@ impl<'w> Focus<'w> {
             .filter(|role| *role != Role::DeadLetter)
             .flat_map(|role| self.partitions_for(role).map(move |id| (role, id)).collect::<Vec<_>>());
         missed.in_retry_topics = of_retries.map(|(role, id)| search.partition(self, role, id)).sum();
+        missed.records = search.counted;
         missed
     }
 
@@ -96,7 +103,7 @@ impl<'w> Focus<'w> {
     }
 
     /// The next offset that a group would read, also after a crash.
-    fn next_to_read(self, group: &str, id: PartitionId, log_start: Offset) -> Offset {
+    pub(super) fn next_to_read(self, group: &str, id: PartitionId, log_start: Offset) -> Offset {
         let reset_to = self.downstreams[self.group].handled.reset_to(id);
         let coordinator = self.group_named(group).map(|(_, group)| group);
         let resumes = match self.committed_by(group, coordinator, id) {
@@ -158,7 +165,7 @@ impl Search<'_> {
                 focus,
                 (role, id),
                 log,
-                from..reused.end.min(next).min(from + self.budget),
+                from..reused.end.min(next).min(from.saturating_add(self.budget)),
             ));
         }
         parts.into_iter().sum()
@@ -168,16 +175,21 @@ impl Search<'_> {
     fn read(&mut self, focus: Focus, (role, id): (Role, PartitionId), log: &Log, offsets: Range<Offset>) -> NeverRead {
         self.budget = self.budget.saturating_sub(length(&offsets));
         let handled = &focus.downstreams[focus.group].handled;
-        let skips_aborted = focus.group().consumer.isolation == IsolationLevel::ReadCommitted;
+        let skips_aborted = focus.group().reads_committed() || role != Role::Main;
         let entries = log.entries_between(offsets.start, offsets.end);
         let mut never = NeverRead::default();
         for entry in entries.filter(|entry| !(skips_aborted && log.is_aborted(entry))) {
             // A dead letter that was sent back has left this topic before, and must be read all the same.
             let is_redriven = role == Role::Main && !entry.batch.headers().is_empty();
-            let passed_on = handled.passed_on(id.topic).filter(|_| !is_redriven);
+            let passed_on =
+                [handled.skipped(id.topic), handled.sent_on(id.topic)].map(|set| set.filter(|_| !is_redriven));
             for (offset, record) in entry.records().filter(|(offset, _)| offsets.contains(offset)) {
                 let has = |sink: &Sink| sink.has(record.subject, record.sequence);
-                if !has(&self.counted) && !self.processed.into_iter().chain([passed_on]).flatten().any(has) {
+                let is_passed_on = passed_on
+                    .into_iter()
+                    .flatten()
+                    .any(|set| set.contains(record.subject, record.sequence));
+                if !is_passed_on && !has(&self.counted) && !self.processed.into_iter().flatten().any(has) {
                     self.counted.apply(record.subject, record.sequence, true);
                     never.records += 1;
                     never.skipped_by_reset += u64::from(offset < handled.reset_to(id));

@@ -9,7 +9,8 @@ use crate::wire::Acks;
 impl Setup {
     /// The settings of the producer for a group's retries and dead letters. Without `retry.producer` it has acks=all,
     /// and no linger, because the application calls `flush()` after `send()`.
-    pub(crate) fn copy_producer(&self, group: usize) -> ProducerConfig {
+    #[must_use]
+    pub fn copy_producer(&self, group: usize) -> ProducerConfig {
         let mut producer = self.topics[self.topics_of(group)[0]].producer.clone();
         (producer.acks, producer.linger_us) = (Acks::All, 0);
         let overrides = &self.groups[group].application.copies.producer.0;

@@ -40,6 +40,15 @@ config! {
 }
 
 impl GroupSetup {
+    /// Whether its consumers skip aborted records. Kafka Streams does that with exactly-once, whatever its user has set.
+    #[must_use]
+    pub fn reads_committed(&self) -> bool {
+        let application = &self.application;
+        self.consumer.isolation == crate::wire::IsolationLevel::ReadCommitted
+            || application.stream.is_kafka_streams()
+                && application.guarantee == crate::apps::application::Guarantee::ExactlyOnce
+    }
+
     /// `group.id`.
     #[must_use]
     pub fn name(&self) -> &str {

@@ -130,4 +130,27 @@ mod tests {
         assert_eq!(allowed(Compatibility::Full), [true, true, false, false, false]);
         assert_eq!(allowed(Compatibility::None), [true; 5]);
     }
+
+    #[test]
+    fn the_verdicts_are_those_of_a_real_registry() {
+        let names = [
+            "first",
+            "optional-field",
+            "required-field",
+            "without-field",
+            "other-type",
+        ];
+        let schema = |name| Schema::ALL[names.iter().position(|known| *known == name).unwrap()];
+        let rows: Vec<&str> = include_str!("../../tests/vectors/compatibility.csv")
+            .lines()
+            .skip(1)
+            .collect();
+        assert_eq!(rows.len(), 20);
+        for row in rows {
+            let cells: Vec<&str> = row.split(',').collect();
+            let levels = [Compatibility::Backward, Compatibility::Forward, Compatibility::Full];
+            let allowed = levels.map(|level| level.allows(schema(cells[0]), schema(cells[1])));
+            assert_eq!(allowed, [2, 3, 4].map(|column| cells[column] == "accepted"), "{row}");
+        }
+    }
 }

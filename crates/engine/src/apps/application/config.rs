@@ -39,7 +39,7 @@ pub enum FailurePolicy {
 impl FailurePolicy {
     /// Whether the application polls again after each failure, and reads the rest of its records again.
     #[must_use]
-    pub(crate) fn seeks_back(self) -> bool {
+    pub fn seeks_back(self) -> bool {
         matches!(self, Self::SeekBack | Self::SpringDefault)
     }
 
@@ -98,6 +98,14 @@ config! {
         /// How long the application works on each record. If records come faster, the lag grows.
         #[setting(760, processing.ms, Consumers, millis(0, HOUR_MS))]
         pub processing_us: Micros = 0,
+        /// The fixed time of each call to the database or service, beside processing.ms for each of its records. A
+        /// batch pays it only once.
+        #[setting(761, processing.call.ms, Consumers, millis(0, HOUR_MS))]
+        pub call_us: Micros = 0,
+        /// Batch processing: the largest number of records in one call. They come from one poll and one partition. If
+        /// one of them fails, all fail, and the error handling applies to all. Consumers of retry topics use no batches.
+        #[setting(763, processing.batch.size, Consumers, number(1, 10_000))]
+        pub batch_size: u32 = 1,
         /// How many threads of each consumer process records. With more than 1, the consumer only polls and hands the
         /// records to its workers. It commits up to the first unfinished record, so a crash causes more duplicates.
         /// With enable.auto.commit, a crash loses all that the workers had.
@@ -156,6 +164,11 @@ config! {
             Choice(&["stop", "skip", "in-place", "retry-topics", "seek-back", "spring-default"]), inherited(false)
         )]
         pub policy: FailurePolicy = FailurePolicy::Stop,
+        /// What a failure affects. record: only the failed record. poll: with skip, the rest of its partition in that
+        /// poll is skipped, too, as in Micronaut. With seek-back and spring-default, each attempt repeats the good
+        /// records of that poll, as in Camel with breakOnFirstError.
+        #[setting(945, failure.scope, Consumers, Choice(&["record", "poll"]), inherited(false))]
+        pub fails_whole_poll: bool = false,
         /// The waits before the second attempt, the third, and so on: 1000,5000,30000. exponential:1000:3:4 means four
         /// waits from 1 000 ms on, each three times the one before. With retry-topics, each wait has its own topic.
         /// More waits survive a longer outage, but keep a hopeless record longer.
@@ -174,10 +187,22 @@ config! {
         /// attempt, where people can look at it and send it back. If not, it is skipped.
         #[setting(970, dead.letters, Consumers, Choice(&["off", "on"]))]
         pub dead_letters: bool = true,
+        /// When the offset of a failed record is committed: after its retry topic or the DLQ has acknowledged it, or
+        /// without waiting for that. Then the record is lost if the write fails.
+        #[setting(972, retry.commit, Consumers, Choice(&["after-ack", "before-ack"]), inherited(false))]
+        pub commits_before_ack: bool = false,
         /// With retry-topics: whether later records of a key follow the one that is retried, so that they stay in
         /// order. Consumers then have to look up each key, and one failure delays the whole key.
         #[setting(980, retry.keep.order, Consumers, Choice(&["off", "on"]))]
         pub keep_order: bool = false,
+        /// With retry-topics: auto.offset.reset of the groups that read them. With latest, a consumer that restarts
+        /// before its first commit skips the records that wait.
+        #[setting(986, retry.auto.offset.reset, Consumers, Choice(&["earliest", "latest"]), inherited(false))]
+        pub retries_start_at_latest: bool = false,
+        /// With retry-topics: how a consumer waits until a record is due. pause: it pauses the partition, and keeps
+        /// polling. sleep: its thread sleeps, and max.poll.interval.ms runs.
+        #[setting(988, retry.wait, Consumers, Choice(&["pause", "sleep"]), inherited(false))]
+        pub sleeps_until_due: bool = false,
         /// With retry-topics: number of consumers of each retry topic.
         #[setting(990, retry.consumers, Consumers, number(1, 3))]
         pub retry_consumers: u8 = 1,
@@ -207,6 +232,11 @@ impl ApplicationConfig {
             FailurePolicy::SpringDefault => (attempts < Self::SPRING_ATTEMPTS).then_some(0),
             _ => self.delays.after(attempts),
         }
+    }
+
+    /// Whether each attempt at a failed record repeats the good records of its poll.
+    pub(crate) fn repeats_poll(&self) -> bool {
+        self.fails_whole_poll && self.policy.seeks_back()
     }
 
     /// Whether a record that fails for this reason gets no further attempt (Spring's `ExceptionClassifier`).

@@ -68,6 +68,8 @@ pub(crate) struct Downstream {
     pub keys: KeysInRetry,
     /// The progress of the application, in all partitions that it reads.
     pub handled: Handled,
+    /// Calls of `commitSync()` that threw, because the user was not authorized or could not authenticate.
+    pub denied_commits: u64,
     /// One for each topic of `group.topics`, because each topic numbers its records for itself.
     sinks: Vec<Sink>,
 }

@@ -1,8 +1,7 @@
 //! The records that a group has handled, by partition. A record that the group has passed without handling
 //! it is never read.
 
-use super::Sink;
-use crate::base::{Intervals, LeaderEpoch, Offset, PartitionId, ShortMap, TopicId};
+use crate::base::{Intervals, LeaderEpoch, Offset, PartitionId, RecordSet, ShortMap, TopicId};
 use crate::log::{Log, Record};
 use std::iter::Sum;
 use std::ops::Range;
@@ -11,8 +10,10 @@ use std::ops::Range;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Handled {
     partitions: ShortMap<PartitionId, Lane>,
-    /// By the topic that they came from: the records that were skipped on purpose, or sent to another topic.
-    passed_on: ShortMap<TopicId, Sink>,
+    /// By the topic that they came from: the records that were skipped on purpose.
+    skipped: ShortMap<TopicId, RecordSet>,
+    /// By the topic that they came from: the records that were sent to a retry topic, to the DLQ, or back.
+    sent_on: ShortMap<TopicId, RecordSet>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -20,8 +21,8 @@ struct Lane {
     /// The offset of the group's last `auto.offset.reset`.
     reset_to: Offset,
     done: Intervals,
-    /// For each leader epoch: the offset after its last processed record.
-    epochs: ShortMap<LeaderEpoch, Offset>,
+    /// For each leader epoch: the offsets from its first to its last handled record.
+    epochs: ShortMap<LeaderEpoch, Range<Offset>>,
 }
 
 /// Records of a partition that a group has passed without reading them.
@@ -64,20 +65,39 @@ impl Handled {
     pub(crate) fn processed(&mut self, partition: PartitionId, epoch: LeaderEpoch, offsets: Range<Offset>) {
         let lane = self.partitions.or_default(partition);
         lane.done.add(narrow(offsets.start)..narrow(offsets.end));
-        let end = lane.epochs.or_default(epoch);
-        *end = offsets.end.max(*end);
+        let span = lane.epochs.or_default(epoch);
+        let start = if span.is_empty() {
+            offsets.start
+        } else {
+            offsets.start.min(span.start)
+        };
+        *span = start..offsets.end.max(span.end);
     }
 
-    /// Records that a record was skipped on purpose, or sent to another topic.
-    pub(crate) fn pass_on(&mut self, partition: PartitionId, offset: Offset, record: &Record) {
-        self.done(partition, offset..offset + 1);
-        let passed_on = self.passed_on.or_default(partition.topic);
-        passed_on.apply(record.subject, record.sequence, true);
+    /// Notes that the record with this leader epoch and offset was skipped on purpose.
+    pub(crate) fn skip(&mut self, partition: PartitionId, (epoch, offset): (LeaderEpoch, Offset), record: &Record) {
+        self.processed(partition, epoch, offset..offset + 1);
+        self.skipped
+            .or_default(partition.topic)
+            .insert(record.subject, record.sequence);
     }
 
-    /// The records of a topic that were skipped on purpose, or sent to another topic.
-    pub(crate) fn passed_on(&self, topic: TopicId) -> Option<&Sink> {
-        self.passed_on.get(&topic)
+    /// Notes that the record with this leader epoch and offset was sent to another topic.
+    pub(crate) fn send_on(&mut self, partition: PartitionId, (epoch, offset): (LeaderEpoch, Offset), record: &Record) {
+        self.processed(partition, epoch, offset..offset + 1);
+        self.sent_on
+            .or_default(partition.topic)
+            .insert(record.subject, record.sequence);
+    }
+
+    /// The records of a topic that were skipped on purpose.
+    pub(crate) fn skipped(&self, topic: TopicId) -> Option<&RecordSet> {
+        self.skipped.get(&topic)
+    }
+
+    /// The records of a topic that were sent to another topic.
+    pub(crate) fn sent_on(&self, topic: TopicId) -> Option<&RecordSet> {
+        self.sent_on.get(&topic)
     }
 
     /// Whether the group has handled this offset.
@@ -94,15 +114,21 @@ impl Handled {
         all.without(done).map(|gap| gap.start.into()..gap.end.into()).collect()
     }
 
-    /// The offsets at which the group has processed records that this log does not have, for example after an unclean
+    /// The offsets at which the group has handled records that this log does not have, for example after an unclean
     /// election. Other records can be there now.
     pub(crate) fn reused(&self, partition: PartitionId, log: &Log) -> impl Iterator<Item = Range<Offset>> {
-        let epochs = self
-            .partitions
-            .get(&partition)
-            .into_iter()
-            .flat_map(|lane| lane.epochs.iter());
-        let lost = epochs.filter_map(|(epoch, end)| Some(log.end_offset_for(*epoch)?.end_offset..*end));
+        let lane = self.partitions.get(&partition);
+        let epochs = lane.into_iter().flat_map(|lane| lane.epochs.iter());
+        let lost = epochs.filter_map(|(epoch, span)| {
+            let in_log = log.end_offset_for(*epoch)?;
+            // If the log lacks the whole epoch, it answers with the end of an earlier one, which can be longer there.
+            let start = if in_log.epoch == *epoch {
+                in_log.end_offset
+            } else {
+                in_log.end_offset.min(span.start)
+            };
+            Some(start..span.end)
+        });
         lost.filter(|offsets| !offsets.is_empty())
     }
 }

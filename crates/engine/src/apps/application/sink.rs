@@ -82,13 +82,15 @@ impl Sink {
         both.sum()
     }
 
-    /// The number of these records that the sink has not applied.
-    pub(crate) fn lacks(&self, records: &RecordSet) -> u64 {
-        let lacking = records.by_subject().map(|(subject, sequences)| {
-            let applied = self.applied(subject.index());
-            sequences.without(&applied).map(|part| part.len() as u64).sum::<u64>()
-        });
-        lacking.sum()
+    /// Those of the records that the sink has not applied.
+    pub(crate) fn lacking(&self, records: &RecordSet) -> RecordSet {
+        let mut lacking = RecordSet::default();
+        for (subject, sequences) in records.by_subject() {
+            for range in sequences.without(&self.applied(subject.index())) {
+                lacking.insert_range(subject, range);
+            }
+        }
+        lacking
     }
 
     fn applied(&self, index: usize) -> Intervals {

@@ -109,8 +109,9 @@ config! {
         /// LEAVE_GROUP. If not, its partitions are not read until session.timeout.ms is over.
         #[setting(1811, leave.group.on.close, Streams, Switch)]
         pub leaves_on_close: bool = false,
-        /// With Kafka Streams and an output.topic: the topic for a copy of each record that fails (KIP-1034). Empty for
-        /// none. The application still ends at such a record, unless failure.policy is skip.
+        /// With Kafka Streams and an output.topic: the topic for the input that Streams was working on when it
+        /// failed (KIP-1034). Empty for none.
+        /// The application still ends at such a record, unless failure.policy is skip.
         #[setting(1821, errors.dead.letter.queue.topic.name, Streams, OPTIONAL_NAME)]
         pub dead_letter_topic: String = String::new(),
     }

@@ -74,6 +74,7 @@ impl ConsumerApp {
     /// `commitSync()` has returned or thrown.
     pub(super) fn after_commit(&mut self, result: CommitResult, ctx: &mut AppCtx) {
         if result == CommitResult::Refused {
+            ctx.downstream.denied_commits += 1;
             self.catch_refusal(ctx);
             if self.consumer.is_closed() {
                 return;

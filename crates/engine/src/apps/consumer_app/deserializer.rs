@@ -1,8 +1,9 @@
-//! The deserializer of records that name their schema. It asks the registry once for each id (`KafkaAvroDeserializer`).
+//! The deserializer of records that name their schema. It asks the registry once for each id and topic, because
+//! the topic is a part of the subject (`KafkaAvroDeserializer`).
 
 use super::ConsumerApp;
 use crate::apps::application::AttemptOutcome;
-use crate::base::{Micros, NodeId, System};
+use crate::base::{Micros, NodeId, System, TopicId};
 use crate::log::{FailureWhy, Record};
 use crate::node::AppCtx;
 use crate::trace::Fact;
@@ -14,20 +15,21 @@ const ASKS_AGAIN_US: Micros = 1_000_000;
 
 impl ConsumerApp {
     /// Reads a record's value. `None` while the application waits for the schema.
-    pub(super) fn deserialize(&mut self, record: &Record, ctx: &mut AppCtx) -> Option<AttemptOutcome> {
+    pub(super) fn deserialize(&mut self, topic: TopicId, record: &Record, ctx: &mut AppCtx) -> Option<AttemptOutcome> {
         let value = record
             .value
             .filter(|_| self.config.has_registry && !record.is_tombstone());
         let Some(id) = value.and_then(|value| Schema::id_in(ctx.dictionary().value_text(value))) else {
             return Some(AttemptOutcome::Done);
         };
-        match self.state.schemas.iter().find(|(known, _)| *known == id) {
+        let is_known = self.state.schema_topics.contains(&(topic, id));
+        match self.state.schemas.iter().find(|(known, _)| is_known && *known == id) {
             Some((_, writer)) if self.config.application.schema.reads(*writer) => Some(AttemptOutcome::Done),
             Some(_) => Some(AttemptOutcome::Failed(FailureWhy::Unreadable)),
             None => {
                 ctx.record_as_cause(Fact::SchemaRequested { id });
                 ctx.work(NodeId::System(System::Registry), WorkMessage::FindSchema(id));
-                self.state.waits_for_schema = true;
+                self.state.awaited_schema = Some((topic, id));
                 self.try_in(ASKS_AGAIN_US, ctx);
                 None
             }
@@ -38,7 +40,10 @@ impl ConsumerApp {
         if !self.state.schemas.contains(&(id, schema)) {
             self.state.schemas.push((id, schema));
         }
-        if std::mem::take(&mut self.state.waits_for_schema) {
+        if let Some((topic, awaited)) = self.state.awaited_schema.take() {
+            if awaited == id {
+                self.state.schema_topics.push((topic, id));
+            }
             self.try_in(0, ctx);
         }
     }
@@ -47,6 +52,7 @@ impl ConsumerApp {
     pub(crate) fn deploy(&mut self, schema: Schema) {
         Arc::make_mut(&mut self.config).application.schema = schema;
         self.state.schemas.clear();
+        self.state.schema_topics.clear();
     }
 
     /// The deserializer's cache: each id with its schema.
@@ -58,6 +64,6 @@ impl ConsumerApp {
     /// Whether the application waits for the schema registry.
     #[must_use]
     pub fn waits_for_schema(&self) -> bool {
-        self.state.waits_for_schema
+        self.state.awaited_schema.is_some()
     }
 }

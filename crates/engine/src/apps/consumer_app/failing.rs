@@ -2,6 +2,7 @@
 
 use super::ConsumerApp;
 use super::processing::InHand;
+use super::seek_back::BackOff;
 use crate::apps::application::{FailurePolicy, Role};
 use crate::base::Micros;
 use crate::handover::Destination;
@@ -23,7 +24,7 @@ impl ConsumerApp {
         let attempt = self.attempts_at(&hand, why) + 1;
         hand.record_failure(attempt, why, ctx);
         match self.config.application.policy {
-            FailurePolicy::Skip => self.skip(&hand, ctx),
+            FailurePolicy::Skip => self.skip_failed(&hand, attempt, why, ctx),
             FailurePolicy::Stop if self.is_kafka_streams() => self.shut_down_at(&hand, ctx),
             // Without an `ErrorHandlingDeserializer`, `poll()` throws. Spring's handler gets no record that it could
             // skip (`SeekUtils.seekOrRecover`).
@@ -31,12 +32,12 @@ impl ConsumerApp {
             FailurePolicy::SeekBack | FailurePolicy::SpringDefault => self.back_off(&hand, attempt, why, ctx),
             _ if self.config.application.is_fatal(why) => {
                 self.state.stopped.passed(hand.partition);
-                self.give_up_on(&hand, attempt, why, ctx);
+                self.handle_failed_batch((&hand, attempt, why), Self::give_up_on, ctx);
                 self.state.failed = None;
             }
             FailurePolicy::Stop => self.stop(&hand, attempt, why, ctx),
             FailurePolicy::InPlace => return self.try_again_in_place(&hand, attempt, why, ctx),
-            FailurePolicy::RetryTopics => self.retry_later(&hand, attempt, why, ctx),
+            FailurePolicy::RetryTopics => self.handle_failed_batch((&hand, attempt, why), Self::retry_later, ctx),
         }
         true
     }
@@ -82,12 +83,12 @@ impl ConsumerApp {
     fn try_again_in_place(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) -> bool {
         let since = self.state.failed.map_or(ctx.now(), |(_, since)| since);
         let Some(delay_us) = self.config.application.delays.after(attempt) else {
-            self.give_up_on(hand, attempt, why, ctx);
+            self.handle_failed_batch((hand, attempt, why), Self::give_up_on, ctx);
             self.state.failed = None;
             return true;
         };
         self.state.failed = Some((attempt, since));
-        let wait_us = self.jittered(delay_us, ctx) + self.processing_us();
+        let wait_us = self.jittered(delay_us, ctx) + self.next_call_us();
         self.try_in(wait_us, ctx);
         false
     }
@@ -98,6 +99,17 @@ impl ConsumerApp {
             self.send_on(hand, Destination::DeadLetters, (attempt, why, ctx.now()), ctx);
         } else {
             self.skip(hand, ctx);
+        }
+    }
+
+    /// Skips the failed record with its batch, or with the rest of its partition in the poll (`failure.scope`).
+    fn skip_failed(&mut self, hand: &InHand, attempt: u32, why: FailureWhy, ctx: &mut AppCtx) {
+        if self.config.application.fails_whole_poll {
+            for hand in self.rest_of_partition().collect::<Vec<_>>() {
+                self.skip(&hand, ctx);
+            }
+        } else {
+            self.handle_failed_batch((hand, attempt, why), Self::give_up_on, ctx);
         }
     }
 
@@ -117,7 +129,7 @@ impl ConsumerApp {
         }
         ctx.downstream
             .handled
-            .pass_on(hand.partition, hand.offset, &hand.record);
+            .skip(hand.partition, (hand.leader_epoch, hand.offset), &hand.record);
         self.pass(hand);
     }
 
@@ -136,6 +148,22 @@ impl ConsumerApp {
             return delay_us;
         }
         delay_us - most + ctx.random().below_u64(2 * most + 1)
+    }
+
+    /// Sleeps in the thread if the record in hand is not due yet, and `retry.wait` says so. Returns whether it sleeps.
+    pub(super) fn sleeps_until_due(&mut self, ctx: &mut AppCtx) -> bool {
+        if !self.config.application.sleeps_until_due || self.tier() == 0 {
+            return false;
+        }
+        let due_us = self
+            .in_hand()
+            .and_then(|hand| hand.headers)
+            .map_or(0, |headers| headers.due_us);
+        if due_us > ctx.now() {
+            self.state.back_off = Some(BackOff::UntilDue);
+            self.try_in(due_us - ctx.now(), ctx);
+        }
+        due_us > ctx.now()
     }
 
     /// Checks the record in hand before its first attempt. If the record is not due yet, its partition is paused. If an

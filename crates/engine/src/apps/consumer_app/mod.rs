@@ -5,6 +5,7 @@
 //! `kafka-console-consumer`. `run_thread` takes the place of its thread. It runs after every input, and continues as
 //! far as it can.
 
+mod batch;
 mod by_hand;
 mod commit;
 mod config;

@@ -17,9 +17,20 @@ pub(super) struct Pace {
 }
 
 impl ConsumerApp {
-    /// How long the application will work on the next record.
+    /// How long the application works on a record. With batches, that includes its part of a full batch's call.
     #[must_use]
     pub fn processing_us(&self) -> Micros {
+        let application = &self.config.application;
+        let full_batch = application.batch_size.min(self.consumer.config().max_poll_records);
+        self.record_us() + application.call_us.div_ceil(full_batch.max(1).into())
+    }
+
+    /// How long the next call takes, with all of its records.
+    pub(super) fn next_call_us(&self) -> Micros {
+        self.config.application.call_us + self.record_us() * self.batch_len() as u64
+    }
+
+    fn record_us(&self) -> Micros {
         self.state
             .pace
             .processing_us

@@ -11,7 +11,7 @@ use super::transform::Transform;
 use super::workers::Workers;
 use super::{ConsumerApp, FailedCopy, Store};
 use crate::apps::application::{CallName, CommitStrategy, Guarantee, Role};
-use crate::base::{Micros, Offset, PartitionId};
+use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::client::consumer::{Call, RecordRange};
 use crate::handover::ProducerCall;
 use crate::node::AppCtx;
@@ -70,7 +70,10 @@ pub(super) struct AppState {
     pub(super) restoring: Option<Box<Restoring>>,
     /// The deserializer's cache, by id.
     pub(super) schemas: Vec<(u8, Schema)>,
-    pub(super) waits_for_schema: bool,
+    /// The topics in which the cache knows an id.
+    pub(super) schema_topics: Vec<(TopicId, u8)>,
+    /// The topic and the id for which the registry's answer is awaited.
+    pub(super) awaited_schema: Option<(TopicId, u8)>,
     /// The end of the pause after a refusal.
     pub(super) next_poll_us: Micros,
 }

@@ -26,16 +26,20 @@ pub(super) struct InHand {
 impl InHand {
     /// The first record of a run.
     pub(super) fn first_of(run: &RecordRange) -> Option<Self> {
-        let batch = &run.entry.batch;
-        let record = *batch.records().get(run.from as usize)?;
+        Self::at(run, run.from)
+    }
+
+    /// The record with this index in the batch of a run.
+    pub(super) fn at(run: &RecordRange, index: u32) -> Option<Self> {
+        let (batch, index) = (&run.entry.batch, index as usize);
         Some(Self {
             slot: run.slot,
             partition: run.partition,
-            offset: run.entry.offset_at(run.from as usize),
+            record: *batch.records().get(index)?,
+            offset: run.entry.offset_at(index),
             leader_epoch: run.entry.leader_epoch,
-            record,
-            sent_us: batch.sent_us(run.from as usize),
-            headers: batch.headers().get(run.from as usize).copied(),
+            sent_us: batch.sent_us(index),
+            headers: batch.headers().get(index).copied(),
         })
     }
 
@@ -76,10 +80,15 @@ impl ConsumerApp {
                 self.take_dead_letters(ctx);
                 continue;
             }
-            if !self.is_plain(ctx) && self.sets_aside(ctx) {
-                continue;
+            if !self.is_plain(ctx) {
+                if self.sleeps_until_due(ctx) {
+                    return;
+                }
+                if self.sets_aside(ctx) {
+                    continue;
+                }
             }
-            if self.processing_us() > 0 || self.is_stalled() {
+            if self.next_call_us() > 0 || self.is_stalled() {
                 return self.start_record(ctx);
             }
             if !self.handle_front(ctx) {
@@ -97,7 +106,7 @@ impl ConsumerApp {
     }
 
     fn start_record(&mut self, ctx: &mut AppCtx) {
-        self.try_in(self.processing_us(), ctx);
+        self.try_in(self.next_call_us(), ctx);
     }
 
     /// Schedules the next attempt at the record in hand.
@@ -114,6 +123,9 @@ impl ConsumerApp {
         if self.state.back_off == Some(BackOff::Sleeping) {
             self.seek_back(ctx);
             self.work(ctx);
+        } else if self.state.back_off == Some(BackOff::UntilDue) {
+            self.state.back_off = None;
+            self.work(ctx);
         } else if !self.state.work.is_empty() && self.handle_front(ctx) {
             self.work(ctx);
         }
@@ -122,10 +134,13 @@ impl ConsumerApp {
     /// Processes the first record in hand, or its whole run if records take no time. Returns whether the application
     /// continues immediately.
     fn handle_front(&mut self, ctx: &mut AppCtx) -> bool {
+        if self.has_batches() {
+            return self.attempt_batch(ctx);
+        }
         if !self.is_plain(ctx) {
             return self.attempt(ctx);
         }
-        let whole = self.processing_us() == 0 && !self.commits_by_itself(CommitStrategy::EachRecord);
+        let whole = self.next_call_us() == 0 && !self.commits_by_itself(CommitStrategy::EachRecord);
         let record = if whole {
             self.state.work.pop_front()
         } else {
@@ -138,7 +153,7 @@ impl ConsumerApp {
     }
 
     /// Finishes a processed record, unless the process is to be killed there. Returns whether it lives.
-    fn survives_record(&mut self, ctx: &mut AppCtx) -> bool {
+    pub(super) fn survives_record(&mut self, ctx: &mut AppCtx) -> bool {
         let dies = self.dies_after(CallName::Process, ctx);
         if !dies {
             self.after_record();
@@ -176,15 +191,14 @@ impl ConsumerApp {
     /// Tries to process the record in hand. Returns whether the application continues immediately.
     fn attempt(&mut self, ctx: &mut AppCtx) -> bool {
         let Some(hand) = self.in_hand() else { return true };
-        let outcome = match self.deserialize(&hand.record, ctx) {
+        let outcome = match self.deserialize(hand.partition.topic, &hand.record, ctx) {
             None => return false,
             Some(AttemptOutcome::Done) => ctx.attempt(&hand.record, hand.first_at()),
             Some(failed) => failed,
         };
         match outcome {
             AttemptOutcome::Done => {
-                self.state.failed = None;
-                self.state.stopped.passed(hand.partition);
+                self.forget_failures(&hand);
                 if let Some(key) = hand.record.key.filter(|_| self.config.application.keep_order) {
                     ctx.downstream
                         .keys
@@ -200,6 +214,16 @@ impl ConsumerApp {
                 self.die_of(&hand, ctx);
                 false
             }
+        }
+    }
+
+    /// Forgets the failed attempts in the partition of a record that has succeeded.
+    pub(super) fn forget_failures(&mut self, hand: &InHand) {
+        self.state.failed = None;
+        let stopped = &mut self.state.stopped;
+        // If the poll is repeated, the records in front of the failing one succeed between its attempts.
+        if !self.config.application.repeats_poll() || stopped.attempts(hand.partition, hand.offset).is_some() {
+            stopped.passed(hand.partition);
         }
     }
 

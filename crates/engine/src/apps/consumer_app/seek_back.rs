@@ -12,13 +12,15 @@ use crate::log::FailureWhy;
 use crate::node::AppCtx;
 use crate::trace::Fact;
 
-/// The way from a failed attempt to the next poll.
+/// A wait of the thread before the next attempt at a failed record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum BackOff {
     /// The thread will sleep that long after its commit.
     Due(Micros),
     /// The thread sleeps.
     Sleeping,
+    /// The thread sleeps until a record of a retry topic is due.
+    UntilDue,
 }
 
 impl ConsumerApp {
@@ -28,20 +30,35 @@ impl ConsumerApp {
         let Some(delay_us) = delay_us.filter(|_| !self.config.application.is_fatal(why)) else {
             // If the dead letter cannot be written, the attempts start again (`resetStateOnRecoveryFailure`).
             self.state.stopped.passed(hand.partition);
-            self.give_up_on(hand, attempt, why, ctx);
+            self.handle_failed_batch((hand, attempt, why), Self::give_up_on, ctx);
             return self.seek_back(ctx);
         };
         self.state.stopped.failed(hand.partition, hand.offset, attempt, why);
         self.state.back_off = Some(BackOff::Due(self.jittered(delay_us, ctx)));
         // An application with results commits them at the end of its poll.
-        if self.guarantee().is_none() {
+        if self.config.application.repeats_poll() {
+            self.rewind_poll(ctx);
+        } else if self.guarantee().is_none() {
             self.settle();
+        }
+    }
+
+    /// Moves each partition of this poll back to where the poll began, so that nothing of the poll is committed.
+    fn rewind_poll(&mut self, ctx: &mut AppCtx) {
+        for (partition, offset) in self.state.polled.clone() {
+            if let Some(slot) = self.consumer.slot(partition) {
+                ctx.record(Fact::SoughtBack { partition, offset });
+                self.consumer.seek_now(slot, offset);
+            }
         }
     }
 
     /// Drops the records in hand, and moves each of their partitions back to the first one.
     pub(super) fn seek_back(&mut self, ctx: &mut AppCtx) {
-        self.state.back_off = None;
+        if self.state.back_off.take().is_some() && self.config.application.repeats_poll() {
+            // The partitions are back at the start of the poll already.
+            return self.state.work.clear();
+        }
         let mut sought = Vec::new();
         for run in std::mem::take(&mut self.state.work) {
             if !sought.contains(&run.slot) {

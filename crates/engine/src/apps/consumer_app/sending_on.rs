@@ -8,10 +8,11 @@
 use super::poll::Phase;
 use super::processing::InHand;
 use super::{ConsumerApp, FailedCopy};
-use crate::base::{ErrorCode, Micros, NodeId, Offset, PartitionId};
+use crate::apps::application::Role;
+use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
 use crate::handover::{Destination, Exception, Handover, Partitioning, RelayedRecord};
 use crate::log::size::estimate_upper_bound;
-use crate::log::{FailureWhy, RetryHeaders};
+use crate::log::{FailureWhy, Record, RetryHeaders};
 use crate::node::{AppCtx, Bug};
 use crate::trace::Fact;
 
@@ -20,7 +21,8 @@ use crate::trace::Fact;
 #[derive(Debug, Clone, Default)]
 pub(super) struct SendingOn {
     under_way: Vec<UnderWay>,
-    /// Whether commits do not wait for the relay, which is a deliberate bug ([`Bug::CommittedBeforeStored`]).
+    /// Whether commits do not wait for the relay, with `retry.commit=before-ack` or as a deliberate bug
+    /// ([`Bug::CommittedBeforeStored`]).
     is_not_awaited: bool,
 }
 
@@ -28,6 +30,7 @@ pub(super) struct SendingOn {
 struct UnderWay {
     from: PartitionId,
     offset: Offset,
+    leader_epoch: LeaderEpoch,
     /// When `send()` was last called for it.
     sent_us: Micros,
     relayed: RelayedRecord,
@@ -109,8 +112,14 @@ impl ConsumerApp {
     /// Calls `send()` of the producer in this process.
     pub(super) fn hand_to_relay(&mut self, hand: &InHand, to: Destination, headers: RetryHeaders, ctx: &mut AppCtx) {
         let ticket = self.next_ticket();
+        let commits_before_ack = self.commits_before_ack();
+        if commits_before_ack {
+            ctx.downstream
+                .handled
+                .send_on(hand.partition, (hand.leader_epoch, hand.offset), &hand.record);
+        }
         let sending = &mut self.state.sending;
-        sending.is_not_awaited = ctx.has_bug(Bug::CommittedBeforeStored);
+        sending.is_not_awaited = commits_before_ack || ctx.has_bug(Bug::CommittedBeforeStored);
         let relayed = RelayedRecord {
             ticket,
             to,
@@ -123,6 +132,7 @@ impl ConsumerApp {
         sending.under_way.push(UnderWay {
             from: hand.partition,
             offset: hand.offset,
+            leader_epoch: hand.leader_epoch,
             sent_us: ctx.now(),
             relayed: relayed.clone(),
         });
@@ -138,6 +148,16 @@ impl ConsumerApp {
         });
         self.call_relay(relayed, ctx);
         ctx.set_cause(cause);
+    }
+
+    /// Whether the application ignores the result of the `send()` of a failed record. A redrive always waits for it.
+    fn commits_before_ack(&self) -> bool {
+        self.config.application.commits_before_ack && self.config.role != Role::DeadLetter
+    }
+
+    /// The records that were handed to the producer, and are not acknowledged yet.
+    pub(crate) fn records_under_way(&self) -> impl Iterator<Item = &Record> {
+        self.state.sending.under_way.iter().map(|sent| &sent.relayed.record)
     }
 
     fn call_relay(&self, relayed: RelayedRecord, ctx: &mut AppCtx) {
@@ -186,7 +206,7 @@ impl ConsumerApp {
         failed.retain(|copy| (copy.partition, copy.offset) != (done.from, done.offset));
         ctx.downstream
             .handled
-            .pass_on(done.from, done.offset, &done.relayed.record);
+            .send_on(done.from, (done.leader_epoch, done.offset), &done.relayed.record);
     }
 
     /// Sends the copy again if that may help. Otherwise the partition stops at the record. A transaction fails
@@ -198,6 +218,7 @@ impl ConsumerApp {
         // A send that fails at once would fail at once again. Spring's handler never sends a copy again.
         let is_resent = sent.sent_us < ctx.now()
             && !has_transactions
+            && !self.commits_before_ack()
             && !matches!(
                 error,
                 ErrorCode::MessageTooLarge | ErrorCode::RecordListTooLarge | ErrorCode::InvalidRecord
@@ -215,6 +236,10 @@ impl ConsumerApp {
         if has_transactions {
             self.state.sending.under_way.remove(index);
             return self.on_result_failed(exception, ctx);
+        }
+        if self.commits_before_ack() {
+            self.state.sending.under_way.remove(index);
+            return;
         }
         let copy = FailedCopy {
             partition: sent.from,

@@ -38,10 +38,17 @@ const NEEDS: &[Need] = &[
         "failure.policy",
         &["skip", "spring-default"],
     ),
+    need(
+        &["failure.scope"],
+        "failure.policy",
+        &["stop", "in-place", "retry-topics"],
+    ),
     need(&["retry.jitter.percent"], "failure.policy", &["skip"]),
     need(&["dead.letters"], "failure.policy", &["stop", "skip", "spring-default"]),
     need(
         &[
+            "retry.auto.offset.reset",
+            "retry.wait",
             "retry.consumers",
             "retry.keep.order",
             "retry.topics.shared",

@@ -8,6 +8,7 @@ mod merge;
 mod notes;
 mod other_brokers;
 mod outputs;
+mod plain_loop;
 mod retries;
 mod streams;
 mod systems;
@@ -111,6 +112,7 @@ pub fn problems(setup: &Setup) -> Vec<SetupProblem> {
         (Scope::Group, lists::subscription),
         (Scope::Group, retries::retries),
         (Scope::Group, workers::workers),
+        (Scope::Group, plain_loop::plain_loop),
         (Scope::Topic, workload),
         (Scope::Topic, keying::keying),
         (Scope::Run, |setup, _| links(setup)),

@@ -15,6 +15,8 @@ pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
     let has_producer = !copies.producer.0.is_empty();
     let unused = if has_producer && !application.sends_on() {
         Some(("retry.producer", "retry topics or dead letters"))
+    } else if application.commits_before_ack && !application.sends_on() {
+        Some(("retry.commit", "retry topics or dead letters"))
     } else if copies.retry_limit.0.is_some() && application.tiers() == 0 {
         Some(("retry.max.message.bytes", "retry topics"))
     } else if copies.dead_letter_limit.0.is_some() && !application.has_dead_letters() {

@@ -185,14 +185,19 @@ pub(crate) fn new_application(setup: &Setup, group: usize, role: Role, number: u
     if role != Role::Main {
         consumer.topics = vec![setup.topic_for(group, role).into()];
         consumer.group = own.name_for(role).into();
-        // Records that arrive before the group's first commit must not be skipped.
-        consumer.auto_offset_reset = Some(OffsetSpec::Earliest);
+        // Records that arrive before the group's first commit are skipped only if a setting asks for that mistake.
+        let starts_late = application.retries_start_at_latest && role != Role::DeadLetter;
+        consumer.auto_offset_reset = Some(if starts_late {
+            OffsetSpec::Latest
+        } else {
+            OffsetSpec::Earliest
+        });
         // A consumer that waits until a record is due must not commit past that record.
         if application.commit == CommitStrategy::BeforeProcessing {
             application.commit = CommitStrategy::EachPoll;
         }
         consumer.auto_commit &= role != Role::DeadLetter;
-        application.workers = 1;
+        (application.workers, application.batch_size) = (1, 1);
     }
     let outputs = application.output_topics().filter_map(|name| setup.find_topic(name));
     let config = ConsumerAppConfig {

@@ -249,7 +249,8 @@ impl World {
         Some(Mirrored {
             written,
             not_copied,
-            never_copied: in_copy.map_or_else(|| deleted.count(), |all| all.lacks(deleted)) - still_there.count(),
+            never_copied: in_copy.map_or_else(|| deleted.count(), |all| all.lacking(deleted).count())
+                - still_there.count(),
             aborted_copied,
             processed_twice: twice,
         })

@@ -1,0 +1,71 @@
+//! Batch processing: one call to the database or service has several records, which succeed or fail together.
+//!
+//! The fixed cost of a call is then paid once for all of them. But the application does not learn which record was at
+//! fault. Spring's batch listener does the same when it throws a plain exception.
+
+use super::ConsumerApp;
+use super::processing::InHand;
+use crate::apps::application::AttemptOutcome;
+use crate::log::FailureWhy;
+use crate::node::AppCtx;
+
+impl ConsumerApp {
+    pub(super) fn has_batches(&self) -> bool {
+        self.config.application.batch_size > 1
+    }
+
+    /// The number of records in the next call; 1 without batches.
+    pub(super) fn batch_len(&self) -> usize {
+        if self.has_batches() { self.batch().count() } else { 1 }
+    }
+
+    /// The records in hand that are in the partition of the first one.
+    pub(super) fn rest_of_partition(&self) -> impl Iterator<Item = InHand> {
+        let slot = self.state.work.front().map(|run| run.slot);
+        let runs = self.state.work.iter().take_while(move |run| Some(run.slot) == slot);
+        runs.flat_map(|run| (run.from..run.to).filter_map(|index| InHand::at(run, index)))
+    }
+
+    fn batch(&self) -> impl Iterator<Item = InHand> {
+        self.rest_of_partition()
+            .take(self.config.application.batch_size as usize)
+    }
+
+    /// Tries to process the next batch. Returns whether the application continues immediately.
+    pub(super) fn attempt_batch(&mut self, ctx: &mut AppCtx) -> bool {
+        let Some(first) = self.in_hand() else { return true };
+        let batch: Vec<InHand> = self.batch().collect();
+        for hand in &batch {
+            match ctx.attempt(&hand.record, hand.first_at()) {
+                AttemptOutcome::Done => {}
+                AttemptOutcome::Failed(why) => return self.fail(first, why, ctx),
+                AttemptOutcome::Crash => {
+                    self.die_of(hand, ctx);
+                    return false;
+                }
+            }
+        }
+        self.forget_failures(&first);
+        for _ in &batch {
+            if let Some(record) = self.take_one() {
+                self.process(&record, ctx);
+            }
+        }
+        self.survives_record(ctx)
+    }
+
+    /// Takes the failed record out of the way with `handle`, and with it the other records of its batch.
+    pub(super) fn handle_failed_batch(
+        &mut self,
+        (first, attempt, why): (&InHand, u32, FailureWhy),
+        handle: fn(&mut Self, &InHand, u32, FailureWhy, &mut AppCtx),
+        ctx: &mut AppCtx,
+    ) {
+        let others: Vec<InHand> = self.batch().skip(1).collect();
+        handle(self, first, attempt, why, ctx);
+        for hand in &others {
+            hand.record_failure(attempt, why, ctx);
+            handle(self, hand, attempt, why, ctx);
+        }
+    }
+}

@@ -1,0 +1,38 @@
+//! Refuses settings that only a plain consumer loop can play, in an application that is more than that.
+
+use super::{SetupProblem, problem};
+use crate::apps::application::{CommitStrategy, FailurePolicy, Operation};
+use crate::setup::Setup;
+
+pub(super) fn plain_loop(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
+    let (application, consumer) = (&setup.groups[group].application, &setup.groups[group].consumer);
+    let (has_batches, repeats_poll) = (application.batch_size > 1, application.repeats_poll());
+    let setting = if has_batches {
+        "processing.batch.size"
+    } else if application.fails_whole_poll {
+        "failure.scope"
+    } else if application.commits_before_ack {
+        "retry.commit"
+    } else {
+        return Ok(());
+    };
+    let other = if application.workers > 1 {
+        "workers"
+    } else if application.stream.operation != Operation::None {
+        "stream.operation"
+    } else if application.has_output() {
+        "output.topic"
+    } else if application.keep_order && application.policy == FailurePolicy::RetryTopics {
+        "retry.keep.order"
+    } else if has_batches && setup.systems.has_registry {
+        "schema.registry"
+    } else if repeats_poll && consumer.auto_commit {
+        "enable.auto.commit"
+    } else if repeats_poll && application.commit != CommitStrategy::EachPoll {
+        "commit"
+    } else {
+        return Ok(());
+    };
+    let message = format!("the simulator cannot play this {setting} together with this {other}: change one of them");
+    problem([setting, other], message)
+}
