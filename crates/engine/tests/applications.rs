@@ -292,3 +292,37 @@ fn the_journey_of_a_dead_letter_is_complete() {
     expected.sort_unstable();
     assert_eq!(found, expected, "{told:?}");
 }
+
+#[test]
+fn a_batch_pays_the_fixed_cost_of_a_call_once() {
+    let waiting = |batch_size| {
+        let setup = setup(|app| (app.call_us, app.batch_size) = (500_000, batch_size));
+        run(&setup, 7).first().balance().unwrap().waiting
+    };
+    assert!(waiting(1) > 30, "two calls a second cannot keep up with ten records");
+    assert_eq!(waiting(100), 0);
+}
+
+#[test]
+fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
+    for policy in [
+        FailurePolicy::Stop,
+        FailurePolicy::Skip,
+        FailurePolicy::SeekBack,
+        FailurePolicy::RetryTopics,
+    ] {
+        for batch_size in [1, 4] {
+            let mut setup = setup(|app| (app.policy, app.call_us, app.batch_size) = (policy, 150_000, batch_size));
+            setup.groups[0].downstream.poison = poison("bad", false);
+            let mut world = World::new(&setup);
+            for tenths in 1..80 {
+                world.run_until(tenths * SECOND / 10);
+                let balance = world.first().balance().unwrap();
+                let counted = balance.processed + balance.skipped + balance.in_dlq + balance.waiting;
+                let writes = world.first().writes();
+                let is_balanced = (writes.acknowledged..=writes.sent).contains(&counted);
+                assert!(is_balanced && balance.lost == 0, "{policy:?} at {tenths}: {balance:?}");
+            }
+        }
+    }
+}

@@ -52,6 +52,7 @@ impl Symptom {
                 "skipped",
                 &[
                     Measure::LOST_BY_GROUP,
+                    Measure::LOST_IN_RETRY,
                     Measure::SKIPPED_BY_RESET,
                     Measure::DELETED_UNREAD,
                 ],

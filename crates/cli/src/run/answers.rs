@@ -1,7 +1,7 @@
 //! The main results of a run, as lines of text.
 
 use super::fatal_errors::EndedProcess;
-use super::outcome::{Group, Outcome, Refused, Regions};
+use super::outcome::{FailedCommits, Group, Outcome, Refused, Regions};
 use super::summary::Partition;
 use super::waits::Waits;
 use anstyle::{AnsiColor, Style};
@@ -67,7 +67,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
     let by_partition = |of: fn(&Partition) -> u64| in_partitions(partitions.iter().map(|p| (p.partition, of(p))));
     let with_fate = |fate: RecordFate, about| Answer::count(fate.words(), outcome.fates[fate], "record", about);
     let mut answers = vec![
-        with_fate(RecordFate::Lost, by_partition(|p| p.lost)),
+        with_fate(RecordFate::Lost, lost(by_partition(|p| p.lost), outcome.lost_in_retry)),
         with_fate(RecordFate::StoredTwice, by_partition(|p| p.stored_twice)),
         with_fate(RecordFate::Refused, reasons(&outcome.refused_because)),
     ];
@@ -104,6 +104,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
             format!(" in {}", group.group)
         };
         answers.extend(group.waits.iter().flat_map(|own| waits(own, &of_group)));
+        answers.extend(group.failed_commits.iter().map(|own| failed_commits(own, &of_group)));
     }
     answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
@@ -126,6 +127,26 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
     answers.extend(gone(outcome));
     answers.extend(rare(outcome));
     answers
+}
+
+/// Says where records were lost.
+fn lost(in_partitions: String, in_retry: u64) -> String {
+    let after_failure = format!("{in_retry} in or on the way to a retry topic or the DLQ");
+    match (in_partitions.is_empty(), in_retry) {
+        (_, 0) => in_partitions,
+        (true, _) => after_failure,
+        (false, _) => format!("{in_partitions}, {after_failure}"),
+    }
+}
+
+fn failed_commits(failed: &FailedCommits, of_group: &str) -> Answer {
+    let refused = failed
+        .last_error
+        .map(|error| format!("{} refused, the last with {error}", failed.refused));
+    let timed_out = (failed.timed_out > 0).then(|| format!("{} timed out in commitSync()", failed.timed_out));
+    let about: Vec<String> = refused.into_iter().chain(timed_out).collect();
+    let name = format!("failed commits{of_group}");
+    Answer::count(&name, failed.refused + failed.timed_out, "time", about.join("; "))
 }
 
 /// What a group has left waiting. `of_group` ends each name.

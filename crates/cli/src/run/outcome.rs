@@ -5,7 +5,7 @@ use super::fatal_errors::EndedProcess;
 use super::waits::Waits;
 use partitura_engine::apps::application::{Destination, NeverRead, Role};
 use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
-use partitura_engine::observe::{GroupReads, Measure, Readings};
+use partitura_engine::observe::{Balance, GroupReads, Measure, Readings};
 use partitura_engine::setup::{Scope, Setting, write_action_for};
 use partitura_engine::sim::{Command, Focus, NotDone, Selection, World};
 use partitura_engine::trace::FateCounts;
@@ -18,6 +18,8 @@ pub(super) struct Outcome {
     #[serde(flatten)]
     pub(super) fates: FateCounts,
     pub(super) refused_because: Vec<Refused>,
+    /// Those of the lost records that were lost after their processing had failed.
+    pub(super) lost_in_retry: u64,
     pub(super) never_read: u64,
     pub(super) skipped_by_reset: u64,
     /// For the topic that MirrorMaker copies, and for the copy of the other region's.
@@ -165,7 +167,30 @@ pub(super) struct Group {
     pub(super) skipped_by_reset: u64,
     /// `None` for a share group, and for a group that has never had a consumer.
     pub(super) waits: Option<Waits>,
+    /// `None` for a share group.
+    pub(super) balance: Option<Balance>,
+    /// `None` if no commit has failed.
+    pub(super) failed_commits: Option<FailedCommits>,
     pub(super) partitions: Vec<GroupPartition>,
+}
+
+/// The offset commits of a group that were not stored.
+#[derive(Debug, Serialize)]
+pub(super) struct FailedCommits {
+    pub(super) refused: u64,
+    pub(super) last_error: Option<&'static str>,
+    pub(super) timed_out: u64,
+}
+
+impl FailedCommits {
+    fn of(group: Focus) -> Option<Self> {
+        let reads = group.reads();
+        (reads.failed_commits() > 0).then(|| Self {
+            refused: reads.commits_refused,
+            last_error: reads.last_commit_error.map(ErrorCode::name),
+            timed_out: reads.commits_timed_out,
+        })
+    }
 }
 
 /// The records of a partition that a group will never read.
@@ -182,8 +207,8 @@ impl Outcome {
         let mut readings = Readings::new(origin);
         let mut read = |measure| readings.value(measure, None);
         // The share groups come last.
-        let mut waits = world.groups().map(|group| group.waits().map(Waits::from));
-        let group = |reads: &GroupReads| Group::of(reads, waits.next().flatten());
+        let mut consumer_groups = world.groups();
+        let group = |reads: &GroupReads| Group::of(reads, consumer_groups.next());
         let groups: Vec<Group> = world.group_reads().iter().map(group).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
         let partitions = origin.view().partitions.into_iter();
@@ -216,12 +241,16 @@ impl Outcome {
                 .map(Focus::stream)
         };
         let has_service = world.setup().systems.service_topic == world.topic().name;
+        let lost_in_retry = world.groups().map(Focus::lost_in_retry).sum();
+        let fates = origin.ledger().fates;
         Self {
+            lost_in_retry,
             fates: FateCounts {
+                lost: fates.lost + lost_in_retry,
                 refused: origin.writes().failed,
                 dead_letters: world.groups().map(|group| group.retries().dead).sum(),
                 processed_twice: sum(|group| group.processed_again),
-                ..origin.ledger().fates
+                ..fates
             },
             refused_because: refused_because(origin),
             never_read: sum(|group| group.never_read),
@@ -350,7 +379,8 @@ impl Action {
 }
 
 impl Group {
-    fn of(reads: &GroupReads, waits: Option<Waits>) -> Self {
+    /// `group` is `None` for a share group.
+    fn of(reads: &GroupReads, group: Option<Focus>) -> Self {
         let partition = |(partition, never): (u16, &NeverRead)| GroupPartition {
             partition,
             never_read: never.records,
@@ -363,7 +393,9 @@ impl Group {
             processed_again: reads.processed_again,
             never_read: reads.never_read.records,
             skipped_by_reset: reads.never_read.skipped_by_reset,
-            waits,
+            waits: group.and_then(Focus::waits).map(Waits::from),
+            balance: group.and_then(Focus::balance),
+            failed_commits: group.and_then(FailedCommits::of),
             partitions: (0..).zip(&reads.partitions).map(partition).collect(),
         }
     }

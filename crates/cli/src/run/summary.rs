@@ -73,6 +73,9 @@ pub(super) struct Partition {
     pub(super) leader: Option<u32>,
     pub(super) records: u64,
     pub(super) share_permille: u64,
+    /// Whether a running leader has told the two offsets. If not, they are 0 in JSON.
+    #[serde(skip)]
+    pub(super) has_offsets: bool,
     pub(super) log_end: u64,
     pub(super) high_watermark: u64,
     pub(super) consumed: u64,
@@ -109,12 +112,14 @@ impl Topic {
         let origin = world.origin();
         let mut readings = Readings::new(origin);
         let partitions = origin.view().partitions.into_iter().map(|row| {
+            let has_offsets = readings.has_leader(row.index);
             let mut read = |measure| readings.value(measure, Some(row.index));
             Partition {
                 partition: row.index,
                 leader: row.leader.map(|broker| world.setup().broker_ids.of(broker)),
                 records: read(Measure::SENT) + read(Measure::WRITTEN_BY_APPLICATIONS),
                 share_permille: read(Measure::SHARE),
+                has_offsets,
                 log_end: read(Measure::LOG_END),
                 high_watermark: read(Measure::HIGH_WATERMARK),
                 consumed: read(Measure::PROCESSED),

@@ -66,7 +66,12 @@ fn figures(summary: &Summary) -> String {
         ]);
     let section = |topic: &Topic, more: &str| {
         let answers = listed(&answers(&topic.outcome, &topic.partitions));
-        format!("\n{}{more}\n{}\n{answers}", sums(topic), partitions(topic))
+        format!(
+            "\n{}{more}\n{}\n{}{answers}",
+            sums(topic),
+            partitions(topic),
+            balances(topic)
+        )
     };
     if summary.more_topics.is_empty() {
         return text + &section(&summary.first, &of_run);
@@ -109,6 +114,30 @@ fn sums(summary: &Topic) -> String {
         )
 }
 
+/// Says in a line for each group what has become of the records. Classes without a record are left out.
+fn balances(summary: &Topic) -> String {
+    let mut text = String::new();
+    for group in &summary.outcome.groups {
+        let Some(balance) = group.balance else { continue };
+        let classes = [
+            (balance.processed, "processed"),
+            (balance.waiting, "waiting"),
+            (balance.skipped, "skipped"),
+            (balance.aborted, "aborted"),
+            (balance.in_dlq, "in the DLQ"),
+            (balance.never_read, "never read"),
+            (balance.lost, "lost"),
+            (balance.removed, "removed from the log"),
+        ];
+        let classes = classes.into_iter().filter(|(records, _)| *records > 0);
+        let classes: Vec<String> = classes.map(|(records, class)| format!("{records} {class}")).collect();
+        if !classes.is_empty() {
+            text += &format!("records of group {}: {}\n", group.group, classes.join(", "));
+        }
+    }
+    if text.is_empty() { text } else { text + "\n" }
+}
+
 fn aligned(sums: &[(&str, String)]) -> String {
     sums.iter()
         .map(|(name, value)| format!("{name:<18}  {value:>16}\n"))
@@ -129,7 +158,8 @@ fn partitions(summary: &Topic) -> String {
     let rows = summary.partitions.iter().map(|p| {
         let leader = p.leader.map_or("none".to_owned(), |broker| format!("b{broker}"));
         let share = percent_exact(p.share_permille);
-        let counts = [p.log_end, p.high_watermark, p.consumed, p.lag].map(|n| n.to_string());
+        let offsets = [p.log_end, p.high_watermark].map(|n| if p.has_offsets { n.to_string() } else { "–".to_owned() });
+        let counts = offsets.into_iter().chain([p.consumed, p.lag].map(|n| n.to_string()));
         let mut row = vec![p.partition.to_string(), leader, p.records.to_string(), share];
         row.extend(counts);
         row

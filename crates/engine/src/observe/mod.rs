@@ -2,6 +2,7 @@
 //!
 //! **Invariant:** observing changes nothing. A run is the same whether or not it is watched.
 
+mod balance;
 mod configs;
 mod drain;
 mod features;
@@ -21,6 +22,7 @@ mod system_figures;
 mod transactions;
 mod view;
 
+pub use balance::Balance;
 pub use configs::{ConfigSources, DescribedConfig};
 pub use drain::{Drain, Drains, NeverWhy};
 pub use group_reads::GroupReads;

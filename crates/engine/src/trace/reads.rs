@@ -5,8 +5,9 @@ use super::merge::Merge;
 use super::partials::Partials;
 use super::recent::Recent;
 use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeFigures};
-use crate::base::{KeyId, Micros, PartitionId, TopicId, grown};
+use crate::base::{ErrorCode, KeyId, Micros, PartitionId, TopicId, grown};
 use crate::handover::Destination;
+use crate::wire::Api;
 
 /// Sums over a group's work on a topic, including its retry topics.
 #[derive(Debug, Clone, Default)]
@@ -29,6 +30,10 @@ pub struct Reads {
     pub auto_commits: u64,
     /// Calls of `commitSync()` that timed out.
     pub commits_timed_out: u64,
+    /// Offset commits that the coordinator refused, not counting rebalances and a coordinator that has moved.
+    pub commits_refused: u64,
+    /// The error of the last of them.
+    pub last_commit_error: Option<ErrorCode>,
     /// The indexes of the topic and of the group in the setup.
     pub(super) of: (usize, usize),
     /// The id of the topic, once it exists.
@@ -90,7 +95,22 @@ impl RetryCounters {
     }
 }
 
+/// Whether a commit meets this error in normal operation, and simply comes again.
+fn is_routine(error: ErrorCode) -> bool {
+    use ErrorCode::{CoordinatorLoadInProgress, NotCoordinator, RebalanceInProgress, StaleMemberEpoch};
+    matches!(
+        error,
+        NotCoordinator | CoordinatorLoadInProgress | RebalanceInProgress | StaleMemberEpoch
+    )
+}
+
 impl Reads {
+    /// The number of offset commits that were refused or have timed out.
+    #[must_use]
+    pub fn failed_commits(&self) -> u64 {
+        self.commits_refused + self.commits_timed_out
+    }
+
     /// The sums of a subject.
     #[must_use]
     pub fn about(&self, subject: KeyId) -> SubjectReads {
@@ -178,6 +198,13 @@ impl Reads {
             } => self.add_processed(event.at, partition, (subject, sequence), latency_us),
             Fact::AutoCommitted { .. } => self.auto_commits += 1,
             Fact::CommitTimedOut { .. } => self.commits_timed_out += 1,
+            Fact::CoordinatorRefused {
+                api: Api::OffsetCommit,
+                error,
+            } if !is_routine(error) => {
+                self.commits_refused += 1;
+                self.last_commit_error = Some(error);
+            }
             Fact::AttemptFailed { .. } => self.retries.failed_attempts += 1,
             Fact::RecordSkipped { .. } => self.retries.skipped += 1,
             Fact::DeadLetterTaken { .. } => self.retries.dead_letters += 1,

@@ -246,7 +246,7 @@ mod tests {
         let (left, right) = (run(&[]), run(&[]));
         let table = Comparison::from_runs(&left, &right);
         let rows: Vec<_> = table.groups.iter().flat_map(|group| &group.rows).collect();
-        assert_eq!(rows.len(), 32);
+        assert_eq!(rows.len(), 33);
         assert!(rows.iter().all(|row| row.better.is_none()));
         assert_eq!(find(&table, "sent").left, find(&table, "sent").right);
         assert_eq!(find(&table, "moved-records").right.value, Some(0));

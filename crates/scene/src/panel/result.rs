@@ -57,6 +57,9 @@ lines! {
     REDELIVERED (ProcessedTwice.words()) (ProcessedTwice.about()) None, true;
     EFFECTS_REPEATED "took effect twice" "an idempotent consumer prevents this" None, true;
     LOST_BY_GROUP "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
+    IN_RETRY "in retry topics" "they wait for their next attempt" None, false;
+    SKIPPED "skipped" "the application could not process them" None, true;
+    LOST_IN_RETRY "lost after a failure" "committed, but in no retry topic or DLQ" None, true;
     DEAD_LETTERS (InDeadLetters.words()) (InDeadLetters.about()) None, false;
     PROCESSED_IN_BOTH "processed in both regions" "duplicates after a failover" None, true;
     NOT_MIRRORED "only in east" "MirrorMaker has not mirrored them yet" None, false;
@@ -68,6 +71,7 @@ lines! {
     DROPPED_RECORDS "dropped by the stream" "late, or without a key or a value" None, true;
     UNJOINED "not joined" "the table had no row for them" None, true;
     MISSING_EVENTS "only in the database" "rows without an event in the topic" None, true;
+    FAILED_COMMITS "failed commits" "the coordinator did not store the offsets" None, false;
     FATAL_ERRORS "ended by an error" "processes, for example with a full disk" None, true;
 }
 

@@ -166,10 +166,22 @@ impl Readings<'_> {
         heat.map(u64::from)
     }
 
-    /// The leader replicas.
+    /// Whether a partition has an elected leader that runs and knows that it leads.
+    #[must_use]
+    pub fn has_leader(&self, partition: u16) -> bool {
+        let mut replicas = self.view().replicas.iter();
+        replicas.any(|replica| replica.partition == partition && self.leads(replica))
+    }
+
+    /// The leader replicas. A deposed leader that has not heard of its successor is none of them.
     pub(super) fn leaders(&self) -> impl Iterator<Item = &ReplicaView> {
         let replicas = self.view().replicas.iter();
-        replicas.filter(move |replica| replica.is_leader && self.is_asked(replica.partition))
+        replicas.filter(move |replica| self.is_asked(replica.partition) && self.leads(replica))
+    }
+
+    fn leads(&self, replica: &ReplicaView) -> bool {
+        let partition = self.view().partitions.get(usize::from(replica.partition));
+        replica.is_leader && partition.is_some_and(|partition| partition.leader == Some(replica.broker))
     }
 
     /// Sum over the leaders, or the value of the selected partition's leader.

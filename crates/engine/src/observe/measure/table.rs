@@ -132,6 +132,10 @@ measures! { |s|
         crash" [RECORDS (ProcessedTwice.words()) Less] = s.effects().repeated + s.effects().ignored;
     lost_by_group (RunOrPartition) "records that the group will never read: auto.offset.reset skipped them, or the \
         group committed past them" [RECORDS "never read" Less] = s.never_read().records;
+    lost_in_retry (Run) "records that a retry topic or the DLQ has lost, or that never arrived there. Their originals \
+        are committed" [RECORDS "lost after a failure" Less] = s.world.lost_in_retry();
+    failed_commits (Run) "offset commits that the coordinator refused, or that timed out. Retries at a moved \
+        coordinator and rebalances do not count" = s.reads().failed_commits();
     skipped_by_reset (RunOrPartition) "records of lost_by_group that auto.offset.reset skipped"
         = s.never_read().skipped_by_reset;
     deleted_unread (Run) "deleted records that the group has not reached yet. They count in lost_by_group when it \

@@ -1,0 +1,212 @@
+//! Accounts for each record of a topic, as one group has handled it.
+//!
+//! Offsets cannot do that, because a failed record leaves its topic. So the records are followed by their identity,
+//! through the retry topics, the DLQ and a redrive.
+
+use crate::apps::application::{Role, Sink};
+use crate::base::{NodeId, PartitionId, RecordSet};
+use crate::log::{Log, Record};
+use crate::sim::Focus;
+use serde::Serialize;
+
+/// What has become of a topic's records in one group. A record is in the first class that fits. Only a record that is
+/// `removed`, or lost from the topic itself, can also be `processed`.
+///
+/// Its keys in JSON are those of `partitura run --json`.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize)]
+pub struct Balance {
+    /// Records that the application has processed, each counted once.
+    pub processed: u64,
+    /// Records of aborted transactions, which a `read_committed` consumer does not get.
+    pub aborted: u64,
+    /// Records that the application has skipped, because it could not process them.
+    pub skipped: u64,
+    /// Records in the DLQ that were not redriven.
+    pub in_dlq: u64,
+    /// Records that the group has still to read, in the topic or in a retry topic.
+    pub waiting: u64,
+    /// Records that are still in a log, and that the group has passed without reading them.
+    pub never_read: u64,
+    /// Acknowledged records that the topic, a retry topic or the DLQ has lost.
+    pub lost: u64,
+    /// Records that retention, compaction or DeleteRecords has removed.
+    pub removed: u64,
+    /// Records of `never_read` that [`Focus::group_reads`] does not count. Storms check that there are none.
+    #[serde(skip)]
+    pub uncounted: u64,
+}
+
+impl<'w> Focus<'w> {
+    /// Accounts for each record of the topic. `None` for a group of real clients, whose work no broker sees.
+    ///
+    /// This reads the whole topic, so it is too slow for each frame of a picture.
+    #[must_use]
+    pub fn balance(self) -> Option<Balance> {
+        if self.is_real_group() {
+            return None;
+        }
+        let missed = self.missed_within(u64::MAX).records;
+        let (in_dlq, in_retry) = (self.unread_in_dlq(), self.unread_in_retry_topics());
+        let (skipped, lost) = (self.skipped_sets(), self.lost_after_failure());
+        let unread = self.unread_in_topic(|_| true);
+        let mut balance = Balance {
+            processed: self.sink_in_all_regions().applied,
+            lost: self.ledger().fates.lost + lost.count(),
+            removed: self.removed(),
+            ..Balance::default()
+        };
+        let mut counted = RecordSet::default();
+        let skips_aborted = self.group().reads_committed();
+        let sinks = self.sinks();
+        for (_, log) in self.logs_for(Role::Main) {
+            for entry in log.entries_from(log.start()) {
+                for (offset, &Record { subject, sequence, .. }) in entry.records() {
+                    if sinks.into_iter().flatten().any(|sink| sink.has(subject, sequence)) || offset < log.start() {
+                        continue;
+                    }
+                    let has = |set: &RecordSet| set.contains(subject, sequence);
+                    if skips_aborted && log.is_aborted(entry) {
+                        balance.aborted += 1;
+                    } else if !counted.insert(subject, sequence) || has(&lost) {
+                        continue;
+                    } else if skipped.iter().any(|set| has(set)) {
+                        balance.skipped += 1;
+                    } else if has(&in_dlq) {
+                        balance.in_dlq += 1;
+                    } else if has(&in_retry) || has(&unread) {
+                        balance.waiting += 1;
+                    } else {
+                        balance.never_read += 1;
+                        balance.uncounted += u64::from(!missed.has(subject, sequence));
+                    }
+                }
+            }
+        }
+        Some(balance)
+    }
+
+    /// The number of records that the group has sent to a retry topic or to the DLQ, and that are nowhere now. That
+    /// topic has lost them, or they never arrived there. Their originals are committed, so they are never processed.
+    #[must_use]
+    pub fn lost_in_retry(self) -> u64 {
+        self.lost_after_failure().count()
+    }
+
+    fn lost_after_failure(self) -> RecordSet {
+        let handled = &self.downstreams[self.group].handled;
+        let Some(sent_on) = self.topic_id().and_then(|topic| handled.sent_on(topic)) else {
+            return RecordSet::default();
+        };
+        let mut lost = sent_on.clone();
+        for sink in self.sinks().into_iter().flatten() {
+            lost = sink.lacking(&lost);
+        }
+        for skipped in self.skipped_sets() {
+            lost = lost.without(skipped);
+        }
+        // The topic itself comes last. It may be long, and usually nothing is left to look for.
+        let in_topic = |lost: &RecordSet| self.unread_in_topic(|record| lost.contains(record.subject, record.sequence));
+        if !lost.is_empty() {
+            lost = lost
+                .without(&self.unread_in_retry_topics())
+                .without(&self.unread_in_dlq());
+        }
+        if !lost.is_empty() {
+            lost = self.missed().records.lacking(&lost.without(&in_topic(&lost)));
+        }
+        lost
+    }
+
+    /// The sinks of the group in both regions.
+    fn sinks(self) -> [Option<&'w Sink>; 2] {
+        [self.applied(), self.in_west().and_then(Focus::applied)]
+    }
+
+    /// The records that the group has skipped in the topic and in each retry topic.
+    fn skipped_sets(self) -> Vec<&'w RecordSet> {
+        let handled = &self.world().downstreams[self.group].handled;
+        let side = self.group().side_roles().into_iter();
+        let side = side.filter_map(|role| Some(self.partitions_for(role).next()?.topic));
+        let topics = self.topic_id().into_iter().chain(side);
+        topics.filter_map(|topic| handled.skipped(topic)).collect()
+    }
+
+    /// The records that wait in a retry topic, or are on their way to another topic.
+    fn unread_in_retry_topics(self) -> RecordSet {
+        let mut waiting = RecordSet::default();
+        for tier in 1..=self.group().application.tiers() {
+            self.for_each_unread(Role::Retry(tier), |_, record| {
+                waiting.insert(record.subject, record.sequence);
+            });
+        }
+        let numbered = (1..=u8::MAX).map(NodeId::Consumer).zip(&self.nodes.consumers);
+        let own = numbered.filter(|(node, _)| self.application_of(*node) == Some(self.group));
+        for record in own.flat_map(|(_, (app, _))| app.records_under_way()) {
+            waiting.insert(record.subject, record.sequence);
+        }
+        waiting
+    }
+
+    /// The records in the DLQ that were not redriven.
+    fn unread_in_dlq(self) -> RecordSet {
+        let mut letters = RecordSet::default();
+        if self.group().application.has_dead_letters() {
+            self.for_each_unread(Role::DeadLetter, |is_redriven, record| {
+                if !is_redriven {
+                    letters.insert(record.subject, record.sequence);
+                }
+            });
+        }
+        letters
+    }
+
+    /// The wanted records that the group has still to read in the topic itself.
+    fn unread_in_topic(self, is_wanted: impl Fn(&Record) -> bool) -> RecordSet {
+        let mut unread = RecordSet::default();
+        self.for_each_unread(Role::Main, |_, record| {
+            if is_wanted(record) {
+                unread.insert(record.subject, record.sequence);
+            }
+        });
+        unread
+    }
+
+    /// Visits the records that the consumers with this role would read after a crash. The flag tells whether they have
+    /// handled the record's offset already.
+    fn for_each_unread(self, role: Role, mut visit: impl FnMut(bool, &Record)) {
+        let group = self.group().name_for(role);
+        for (id, log) in self.logs_for(role) {
+            let next = self.next_to_read(&group, id, log.start());
+            // A group beyond the end of the log will be reset. Only then does it decide what it skips.
+            let from = if next > log.end() {
+                log.start()
+            } else {
+                next.max(log.start())
+            };
+            for entry in log
+                .entries_from(from)
+                .filter(|entry| role == Role::Main || !log.is_aborted(entry))
+            {
+                for (offset, record) in entry.records().filter(|(offset, _)| *offset >= from) {
+                    visit(self.has_handled(id, offset), record);
+                }
+            }
+        }
+    }
+
+    /// The authoritative log of each partition that the consumers with this role read.
+    fn logs_for(self, role: Role) -> Vec<(PartitionId, &'w Log)> {
+        let world = self.world();
+        let log = |id| Some((id, world.speaker(id, world.image().partitions.get(&id)?)?.1));
+        match role {
+            Role::Main => self.topic_partitions().filter_map(|(id, _)| log(id)).collect(),
+            _ => self.partitions_for(role).filter_map(log).collect(),
+        }
+    }
+
+    fn removed(self) -> u64 {
+        let writes = self.writes();
+        let of_producers: u64 = writes.ledger.lanes().map(|(.., lane)| lane.expired.count()).sum();
+        of_producers + writes.identities.expired.count()
+    }
+}
