@@ -4,14 +4,12 @@ use crate::history::History;
 use crate::history::snapshot::Change;
 use crate::violation::{Broken, Violation};
 use crate::{CheckCount, Coverage, Waiver, invariant};
-use partitura_engine::apps::application::{Guarantee, Role};
+use partitura_engine::apps::application::Role;
 use partitura_engine::base::{BrokerId, EventId, NodeId, NodeSet, Offset, PartitionId};
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::server::broker::{Broker, Replica};
-use partitura_engine::setup::GroupSetup;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Event;
-use partitura_engine::wire::IsolationLevel;
 use std::cell::RefCell;
 
 /// A condition that must always hold.
@@ -118,7 +116,7 @@ impl Moment<'_> {
                 .is_some_and(|app| app.role() != Role::Main)
         };
         let group = group.map(|group| &self.world.setup().groups[group]);
-        group.is_some_and(|group| reads_committed(group) || group.application.has_transactions() && reads_copies())
+        group.is_some_and(|group| group.reads_committed() || group.application.has_transactions() && reads_copies())
     }
 
     /// The events of the step.
@@ -144,13 +142,6 @@ impl Moment<'_> {
 }
 
 /// Whether a group has `isolation.level=read_committed`. Kafka Streams sets that with `exactly_once_v2`
-/// (`StreamsConfig.CONSUMER_EOS_OVERRIDES`).
-pub(super) fn reads_committed(group: &GroupSetup) -> bool {
-    let application = &group.application;
-    group.consumer.isolation == IsolationLevel::ReadCommitted
-        || application.stream.is_kafka_streams() && application.guarantee == Guarantee::ExactlyOnce
-}
-
 /// All invariants with their state.
 pub(super) struct Checker {
     history: History,

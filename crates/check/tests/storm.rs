@@ -313,6 +313,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-producer-of-copies-without-its-id.toml"),
         // The last commit was refused for a right, and no record came after it: a false alarm.
         include_str!("storms/the-last-commit-had-no-right.toml"),
+        // The last commitSync() threw for a wrong password, and no record came after it: a false alarm.
+        include_str!("storms/the-last-commit-could-not-authenticate.toml"),
         // A failed batch renumbered a retry in flight. The response was lost, so the broker stored it twice, as in Kafka.
         include_str!("storms/a-retry-renumbered-in-flight.toml"),
         // A deposed leader committed an offset at which its successor had committed another record: a false alarm.

@@ -1,6 +1,5 @@
 //! What both halves of exactly-once have in common: where it is promised, and what a result is.
 
-use crate::checker::reads_committed;
 use crate::history::History;
 use crate::history::transactions::Part;
 use crate::{Moment, PartitionHistory, Waiver};
@@ -21,7 +20,7 @@ pub(super) fn is_promised(focus: Focus) -> bool {
 
 /// Whether the application gets the records of this batch. Its retry consumers get no aborted ones.
 pub(crate) fn is_input(entry: &LogEntry, history: &PartitionHistory, focus: Focus) -> bool {
-    let reads_all = !reads_committed(focus.group()) && history.topic() == focus.topic().name;
+    let reads_all = !focus.group().reads_committed() && history.topic() == focus.topic().name;
     reads_all || !history.removal().is_aborted(entry)
 }
 

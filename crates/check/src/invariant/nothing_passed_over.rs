@@ -173,7 +173,9 @@ fn commits_after_processing(group: &str, moment: &Moment) -> bool {
     let member = world.consumers_of(group).next();
     let group = member.and_then(|(number, _)| world.application_of(NodeId::Consumer(number)));
     let group = &world.setup().groups[group.unwrap_or(0)];
-    !group.consumer.commits_unfinished() && group.application.commit != CommitStrategy::BeforeProcessing
+    !group.consumer.commits_unfinished()
+        && !group.application.commits_before_ack
+        && group.application.commit != CommitStrategy::BeforeProcessing
 }
 
 #[cfg(test)]

@@ -219,9 +219,12 @@ impl Invariant for Rule {
                 moment.count();
             }
             // After a failed copy in a transaction, the consumer goes back with the abort, which sets its position.
+            // An application that commits before the acknowledgement does not go back at all.
             let app = || moment.world.consumer_app(event.node.number());
             if matches!(event.fact, Fact::CopyFailed { .. })
-                && app().is_some_and(|app| app.config().application.has_transactions())
+                && app()
+                    .map(|app| &app.config().application)
+                    .is_some_and(|own| own.has_transactions() || own.commits_before_ack)
             {
                 continue;
             }

@@ -4,6 +4,7 @@ use super::exactly_once::{RecordId, is_input, results_in, waiver};
 use crate::history::transactions::Part;
 use crate::{Broken, GroupInvariant, Moment, Waiver};
 use partitura_engine::apps::application::{FailurePolicy, Role};
+use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::base::{Offset, PartitionId};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::Focus;
@@ -79,7 +80,12 @@ impl Rule {
                     self.skipped.insert((subject, sequence));
                 }
                 Fact::PositionSet { partition, offset, .. } if focus.is_of_group(event) => {
-                    let may_skip = group.consumer.auto_offset_reset == Some(OffsetSpec::Latest)
+                    let consumer = moment
+                        .world
+                        .consumer_app(event.node.number())
+                        .map(ConsumerApp::consumer);
+                    let may_skip = consumer
+                        .is_some_and(|own| own.config().auto_offset_reset == Some(OffsetSpec::Latest))
                         && matches!(event.fact, Fact::PositionSet { committed: false, .. });
                     if may_skip || moment.history.script().has_moved(group.name()) {
                         let next = self.next.entry(partition).or_default();

@@ -1,8 +1,8 @@
 //! Whether a cluster has recovered from a storm.
 
+use super::balance::unbalanced;
 use super::retried::{unretried, unshared, unworked};
 use super::settled::unsettled;
-use crate::checker::reads_committed;
 use crate::invariant::commits::overtaken;
 use crate::{Checker, PartitionHistory, Waiver};
 use partitura_engine::apps::application::CopyConfig;
@@ -62,6 +62,7 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             })
             .or_else(|| unshared(topic))
             .or_else(|| unkept(topic, checker))
+            .or_else(|| topic.groups().find_map(|focus| unbalanced(focus, checker)))
     };
     replicated
         .or_else(|| world.topics().find_map(unfinished))
@@ -126,7 +127,8 @@ fn gap_at_the_end(leader: &Replica, from: Offset, history: &PartitionHistory) ->
 
 /// Why a group may never reach the end of its input or its changelog.
 fn input_ends_in_a_gap(focus: Focus, checker: &Checker) -> Option<Waiver> {
-    let changelog = focus.group().application.output_topics().next();
+    let changelog = focus.setup().changelog_of(focus.group);
+    let changelog = changelog.as_deref();
     let topics = [Some(focus.topic().name.as_str()), changelog];
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     replicas.find_map(|(id, replica)| {
@@ -154,11 +156,12 @@ fn hanging_transaction(focus: Focus, checker: &Checker) -> Option<Waiver> {
         .into_iter()
         .map(|role| focus.topic_for(role))
         .collect();
+    let changelog = focus.setup().changelog_of(focus.group);
     let waits_for = |id: PartitionId, partition: &PartitionHistory| {
-        partition.topic() == focus.topic().name && (reads_committed(group) || application.stream.is_stateful())
+        partition.topic() == focus.topic().name && (group.reads_committed() || application.stream.is_stateful())
             || application.has_output() && offsets.contains(&id)
             || beside.iter().any(|topic| topic == partition.topic())
-            || application.stream.is_stateful() && application.output_topics().next() == Some(partition.topic())
+            || changelog.as_deref() == Some(partition.topic())
     };
     let mut replicas = focus.world().brokers().flat_map(Broker::replicas);
     replicas.find_map(|(id, replica)| {
@@ -344,6 +347,7 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
         || skips(world)
         || world.reads().commits_timed_out > 0
         || was_overtaken(world)
+        || world.denied_commits() > 0
         || lacked_right_to_commit(world)
 }
 
@@ -424,7 +428,9 @@ fn is_incomplete(focus: Focus, checker: &Checker) -> bool {
 fn skips(world: Focus) -> bool {
     let setup = world.setup();
     let seeks = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::Seek { .. });
-    world.group().consumer.auto_offset_reset != Some(OffsetSpec::Earliest) || setup.commands.iter().any(seeks)
+    world.group().consumer.auto_offset_reset != Some(OffsetSpec::Earliest)
+        || world.group().application.retries_start_at_latest
+        || setup.commands.iter().any(seeks)
 }
 
 fn unmerged(world: Focus) -> Option<String> {

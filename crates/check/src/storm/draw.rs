@@ -148,6 +148,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     super::upgrades::add(&mut setup, calm_us, &mut faults);
     super::tiers::add(&mut setup, calm_us, &mut faults);
     super::rights::add(&mut setup, calm_us, &mut faults);
+    super::mistakes::add(&mut setup);
     Storm {
         theme,
         calm_setup: setup,

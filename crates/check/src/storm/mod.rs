@@ -2,6 +2,7 @@
 
 mod aim;
 mod applications;
+mod balance;
 mod clients;
 mod converge;
 mod draw;
@@ -12,6 +13,7 @@ mod keys;
 mod left_over;
 mod logs;
 mod machines;
+mod mistakes;
 mod pipelines;
 mod play;
 mod removals;

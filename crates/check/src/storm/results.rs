@@ -2,7 +2,6 @@
 
 use super::converge::standstill;
 use super::settled::has_consumer;
-use crate::checker::reads_committed;
 use crate::history::History;
 use crate::invariant::exactly_once::{RecordId, is_input, results_of, waiver};
 use crate::{Checker, Waiver};
@@ -35,7 +34,10 @@ pub(super) fn unwritten(focus: Focus, checker: &Checker) -> Option<String> {
     }
     let inputs = || history.topic(&focus.topic().name);
     let why = inputs().find_map(|(id, _)| waiver(id, history, focus));
+    // A retry group that starts at `latest` skips the records that came before its first position.
+    let has_skipped_retries = application.retries_start_at_latest && focus.effects().skipped_by_reset > 0;
     let why = why
+        .or(has_skipped_retries.then_some(Waiver::Settings))
         .or_else(|| standstill(focus, checker))
         .or_else(|| removal(focus, history));
     if !checker.applies("results-are-complete", why) {
@@ -114,7 +116,7 @@ pub(super) fn wrong_total(merge: Focus, checker: &Checker) -> Option<String> {
             .or_else(|| standstill(step, checker))
             .or_else(|| removal(step, history))
     };
-    let is_promised = reads_committed(merge.group()) && counts().all(|own| own.group().application.has_transactions());
+    let is_promised = merge.group().reads_committed() && counts().all(|own| own.group().application.has_transactions());
     let why = (!is_promised).then_some(Waiver::Settings);
     if !checker.applies(
         "totals-are-exact",

@@ -1,0 +1,49 @@
+//! Batch processing, a salt by time, and common mistakes with retries. Drawn from a random stream of its own, so that
+//! the rest of the storm does not change.
+
+use super::draw::Draw;
+use super::topics::set;
+use partitura_engine::apps::application::FailurePolicy;
+use partitura_engine::apps::workload::KeyRule;
+use partitura_engine::setup::{Setup, validate};
+
+/// Changes some of the groups and topics.
+pub(super) fn add(setup: &mut Setup) {
+    let mut draw = Draw::named(setup.seed, "storm mistakes");
+    for index in 0..setup.groups.len() {
+        let (group, application) = (
+            setup.groups[index].name().to_owned(),
+            setup.groups[index].application.clone(),
+        );
+        let may_fail_poll = application.policy == FailurePolicy::Skip || application.policy.seeks_back();
+        let choices = [
+            ("processing.batch.size", draw.one_of(&["2", "5", "100"]), true, 12),
+            ("processing.call.ms", "0.2", true, 8),
+            ("failure.scope", "poll", may_fail_poll, 20),
+            ("retry.commit", "before-ack", application.sends_on(), 12),
+            ("retry.auto.offset.reset", "latest", application.tiers() > 0, 15),
+            ("retry.wait", "sleep", application.tiers() > 0, 15),
+        ];
+        for (setting, value, has_effect, percent) in choices {
+            if has_effect && draw.percent(percent) {
+                set_if_playable(setup, &group, setting, value);
+            }
+        }
+    }
+    for index in 0..setup.topics.len() {
+        let topic = &setup.topics[index];
+        if matches!(topic.workload.key, KeyRule::Salt { .. }) && draw.percent(25) {
+            let (name, rule) = (topic.name.clone(), draw.one_of(&["salt:time:100", "salt:time:2000"]));
+            set_if_playable(setup, &name, "key", rule);
+        }
+    }
+}
+
+/// Gives a group or a topic its own value of a setting, unless the simulator cannot play the result.
+fn set_if_playable(setup: &mut Setup, of: &str, setting: &str, value: &str) {
+    let mut changed = setup.clone();
+    set(&mut changed, of, setting, &value);
+    if validate(&changed).is_ok() {
+        *setup = changed;
+    }
+}
