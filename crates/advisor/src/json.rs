@@ -146,12 +146,15 @@ impl Report {
             .for_each(|load| by_name.entry(&load.group).or_default().push(load));
         let json = |loads: Vec<&GroupLoad>| {
             let with_topic = loads.iter().filter(|load| !load.topic.is_empty());
-            let lags: BTreeMap<_, _> = with_topic.clone().map(|load| (&load.topic, load.lag())).collect();
+            let lags: BTreeMap<_, _> = with_topic
+                .clone()
+                .map(|load| (&load.topic, load.signed_lag()))
+                .collect();
             json!({
                 "topic": with_topic.map(|load| &load.topic).next(),
                 "members": loads[0].members,
                 "idle_members": loads[0].idle_members,
-                "lag": loads.iter().filter_map(|load| load.lag()).reduce(u64::saturating_add),
+                "lag": loads.iter().filter_map(|load| load.signed_lag()).reduce(i64::saturating_add),
                 "state": loads[0].state_word(),
                 "worst_partition": loads[0].worst().map(|(index, _)| index),
                 "lag_by_topic": lags,

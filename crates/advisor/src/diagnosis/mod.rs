@@ -2,6 +2,8 @@
 
 mod hot;
 mod leaders;
+mod past_the_end;
+mod retry_delay;
 mod slow;
 mod standstill;
 
@@ -65,6 +67,10 @@ pub enum Cause {
     StuckPartition,
     /// The group commits nothing in the topic.
     NotReading,
+    /// The records of a retry topic are not due yet.
+    RetryDelay,
+    /// Committed offsets are past the end of the log.
+    NegativeLag,
     /// Some members have no partition.
     IdleConsumers,
     /// The lag shrinks.
@@ -126,6 +132,8 @@ impl Diagnosis {
             Cause::StuckPartition if self.health == Health::Warning => "A partition that may be stuck",
             Cause::StuckPartition => "A stuck partition",
             Cause::NotReading => "A group that reads no more",
+            Cause::RetryDelay => "Retries that wait for their delay",
+            Cause::NegativeLag => "A negative lag",
             Cause::IdleConsumers => "Idle consumers",
             Cause::CatchingUp => "A lag that shrinks",
             Cause::UnexplainedLag => "A large lag",
@@ -141,14 +149,17 @@ impl Diagnosis {
         match self.cause {
             Cause::HotPartition => Some(("A hot key, and its salt", "v1;scenario=celebrity-ad")),
             Cause::StuckPartition => Some(("The poison pill", "v1;scenario=poison-record")),
+            Cause::RetryDelay => Some(("Retry topics and the dead-letter queue", "v1;scenario=retry-topics")),
             _ => None,
         }
     }
 }
 
 fn of_group(load: &GroupLoad) -> Vec<Diagnosis> {
-    let standstill = standstill::of(load);
-    let reads = standstill.as_ref().is_none_or(|found| found.cause != Cause::NotReading);
+    let standstill = standstill::of(load).map(|found| retry_delay::explain(found, load));
+    let reads = standstill
+        .as_ref()
+        .is_none_or(|found| found.cause == Cause::StuckPartition);
     let mut found = Vec::from_iter(standstill);
     match load.rates.as_ref().filter(|rates| !rates.members.is_empty()) {
         _ if !reads => {}
@@ -169,6 +180,7 @@ fn of_group(load: &GroupLoad) -> Vec<Diagnosis> {
         }
         None => {}
     }
+    found.extend(past_the_end::of(load));
     found.extend(idle(load));
     found
 }

@@ -4,7 +4,7 @@ mod rates;
 
 pub use rates::{MemberRates, Pace, Rates};
 
-use crate::cluster::{Cluster, Group, GroupState, OffsetTable};
+use crate::cluster::{Cluster, Group, GroupState, OffsetTable, PartitionOffsets};
 use crate::words::{and_list, per_second};
 use partitura_words::grouped;
 use std::collections::{BTreeMap, BTreeSet};
@@ -129,6 +129,26 @@ impl GroupLoad {
         self.lags.values().copied().reduce(u64::saturating_add)
     }
 
+    /// The partitions whose committed offset is past the end of the log, each with the distance in records.
+    pub fn past_the_end(&self) -> impl Iterator<Item = (u32, u64)> + '_ {
+        let distance = |offsets: &PartitionOffsets| offsets.committed?.checked_sub(offsets.end?);
+        let all = self
+            .offsets
+            .iter()
+            .filter_map(move |(index, offsets)| Some((*index, distance(offsets)?)));
+        all.filter(|(_, distance)| *distance > 0)
+    }
+
+    /// The sum of the lags as Kafka's tool prints them. A committed offset past the end has a negative lag.
+    pub fn signed_lag(&self) -> Option<i64> {
+        let ahead = self
+            .past_the_end()
+            .map(|(_, distance)| distance)
+            .fold(0, u64::saturating_add);
+        let signed = |records: u64| i64::try_from(records).unwrap_or(i64::MAX);
+        Some(signed(self.lag()?) - signed(ahead))
+    }
+
     /// The partition with the largest lag, and that lag. `None` without a lag.
     pub fn worst(&self) -> Option<(u32, u64)> {
         let lags = self.lags.iter().rev().map(|(index, lag)| (*index, *lag));
@@ -178,6 +198,7 @@ impl GroupLoad {
             (Some(members), 0) => members.to_string(),
             (Some(members), idle) => format!("{members} ({idle} idle)"),
         };
+        let signed = |lag: i64| format!("{}{}", if lag < 0 { "-" } else { "" }, grouped(lag.unsigned_abs()));
         let worst = self
             .worst()
             .map(|(index, lag)| format!("P{index}, with {}", grouped(lag)));
@@ -186,7 +207,7 @@ impl GroupLoad {
             self.topic.clone(),
             self.state_word().to_owned(),
             members,
-            self.lag().map_or_else(|| "not known".to_owned(), grouped),
+            self.signed_lag().map_or_else(|| "not known".to_owned(), signed),
             worst.unwrap_or_else(|| "none".to_owned()),
         ]
     }

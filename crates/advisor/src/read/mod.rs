@@ -3,6 +3,7 @@
 //! **Invariant:** no sentence of a [`Paste`] or a [`Refusal`] quotes the text. A line is named by its number.
 
 mod commands;
+mod connector;
 mod decode;
 mod file;
 mod keys;
@@ -33,11 +34,12 @@ pub fn read(bytes: &[u8], file_name: Option<&str>) -> Result<Paste, Refusal> {
     }
     // Other tools print settings, too. They come before the files, or a topic's value would count for the brokers.
     // Keys come last, because almost any text could be a list of keys.
-    output::read(&text)
+    let read = output::read(&text)
         .or_else(|| keys::read_with_title(bytes, &text))
         .or_else(|| other_formats::other_tool(&text).map(Err))
         .or_else(|| file::read(&text, file_name))
         .or_else(|| other_formats::other_text(&text).map(Err))
         .or_else(|| keys::read(bytes, &text))
-        .unwrap_or_else(|| Err(other_formats::unknown(&text)))
+        .unwrap_or_else(|| Err(other_formats::unknown(&text)));
+    connector::amend(read, &text)
 }

@@ -11,6 +11,9 @@ use partitura_run::trouble::Heat;
 /// The keys that a salt or a second field makes of one key. A hash spreads that many about evenly.
 const KEYS_OF_ONE: usize = 64;
 
+/// The records in one call, with batch processing.
+const BATCH_SIZE: u32 = 100;
+
 impl GroupRun<'_> {
     /// Also those that people try in vain: the runs say so.
     pub(super) fn cures(&self) -> Vec<Remedy> {
@@ -21,12 +24,19 @@ impl GroupRun<'_> {
                 self.more_partitions(),
                 self.compound_key(),
                 self.salt(),
+                self.batches(),
                 self.faster_work(),
             ],
             Cause::SlowMember => vec![sound_member(), self.more_consumers()],
             Cause::StuckPartition => vec![dead_letter(), self.more_consumers()],
-            Cause::NotReading => vec![self.running_consumers()],
-            Cause::IdleConsumers | Cause::CatchingUp | Cause::UnevenLeaders => Vec::new(),
+            // A group whose members own the partitions gains nothing from further ones.
+            Cause::NotReading if self.load.has_no_owner => vec![self.running_consumers()],
+            Cause::NotReading
+            | Cause::RetryDelay
+            | Cause::NegativeLag
+            | Cause::IdleConsumers
+            | Cause::CatchingUp
+            | Cause::UnevenLeaders => Vec::new(),
         }
     }
 
@@ -127,12 +137,27 @@ impl GroupRun<'_> {
         remedy
     }
 
+    fn batches(&self) -> Remedy {
+        let work_ms = self.limit.map_or(0.0, |limit| 1_000.0 / limit) * self.factor();
+        Remedy {
+            label: format!("batches of up to {BATCH_SIZE} records"),
+            price: "The consumer changes: it makes one call to its database for many records. The run assumes that \
+                    nine tenths of the work is the fixed cost of that call. If one record fails, its whole batch fails.",
+            settings: vec![
+                (Setting::PROCESSING_MS, format!("{:.3}", 0.1 * work_ms)),
+                (Setting::PROCESSING_CALL_MS, format!("{:.3}", 0.9 * work_ms)),
+                (Setting::PROCESSING_BATCH_SIZE, BATCH_SIZE.to_string()),
+            ],
+            ..Remedy::default()
+        }
+    }
+
     fn faster_work(&self) -> Remedy {
         let speed_up = self.speed_up();
         let work_ms = self.limit.map_or(0.0, |limit| 1_000.0 / limit / speed_up as f64);
         Remedy {
             label: format!("work that is {speed_up} times as fast"),
-            price: "You must find what is slow. One call to a database for a whole poll is often enough.",
+            price: "You must find what is slow, for example with a profiler.",
             settings: vec![(Setting::PROCESSING_MS, format!("{:.3}", work_ms * self.factor()))],
             ..Remedy::default()
         }

@@ -31,7 +31,7 @@ const CHANCE: f64 = 25.0;
 /// All rates are real records per second.
 pub(super) struct GroupRun<'r> {
     pub(super) diagnosis: &'r Diagnosis,
-    load: &'r GroupLoad,
+    pub(super) load: &'r GroupLoad,
     keys: Option<&'r KeySummary>,
     /// The number of real partitions.
     pub(super) partitions: usize,
@@ -128,7 +128,12 @@ impl<'r> GroupRun<'r> {
     }
 
     fn find_limit(&mut self) {
-        if let Cause::StuckPartition | Cause::NotReading | Cause::IdleConsumers = self.diagnosis.cause {
+        if let Cause::StuckPartition
+        | Cause::NotReading
+        | Cause::IdleConsumers
+        | Cause::RetryDelay
+        | Cause::NegativeLag = self.diagnosis.cause
+        {
             return;
         }
         let behind = self
@@ -215,7 +220,9 @@ impl<'r> GroupRun<'r> {
         if self.diagnosis.cause != Cause::HotPartition {
             let note = match self.diagnosis.cause {
                 Cause::StuckPartition => Some("In the runs, one record fails again and again."),
-                Cause::NotReading => Some("In the runs, a consumer that runs is fast enough."),
+                Cause::NotReading if self.load.has_no_owner => {
+                    Some("In the runs, a consumer that runs is fast enough.")
+                }
                 Cause::UnexplainedLag => Some("The runs take the group to be too slow."),
                 _ => None,
             };

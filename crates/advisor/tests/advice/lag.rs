@@ -106,6 +106,7 @@ fn a_group_that_is_too_slow_needs_partitions_for_more_consumers() {
         [[
             "4 workers in each consumer",
             "8 partitions and 8 consumers",
+            "batches of up to 100 records",
             "work that is 4 times as fast"
         ]]
     );
@@ -125,7 +126,15 @@ fn end_offsets_show_a_hot_partition_and_its_cure_depends_on_the_keys() {
         ],
     );
     let [one_key, many_keys] = helping(&report).try_into().unwrap();
-    assert_eq!(one_key, ["a compound key", "a salt", "work that is 2 times as fast"]);
+    assert_eq!(
+        one_key,
+        [
+            "a compound key",
+            "a salt",
+            "batches of up to 100 records",
+            "work that is 2 times as fast"
+        ]
+    );
     assert_eq!(
         many_keys[..2],
         ["2 workers in each consumer", "8 partitions and 4 consumers"]
@@ -263,6 +272,7 @@ fn a_group_reads_no_more_with_members_or_without() {
     assert_has(&said(&empty), &["it has no members", "grows by 100 per second"]);
     assert_eq!(helping(&empty), [["starting 2 consumers"]]);
     let hanging = twice(&[("a", 900, 50, 0), ("b", 900, 50, 0)]);
+    assert!(advice(&hanging)[0].cures.is_empty(), "further consumers would be idle");
     for report in [empty, hanging, once(&[("-", 10, 900), ("-", 10, 900)])] {
         assert_eq!(causes(&report), [Cause::NotReading]);
     }

@@ -10,6 +10,7 @@ mod client_facts;
 mod compose;
 mod container;
 mod dotnet;
+mod failure_strategy;
 mod helm;
 mod key_path;
 mod kubernetes;

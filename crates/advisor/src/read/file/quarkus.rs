@@ -3,6 +3,7 @@
 use super::Verdict;
 use super::application::{self, ApplicationFile, ProfileDocument};
 use super::client_facts::{CLIENT_ROLES, ClientFacts, ClientScope};
+use super::failure_strategy;
 use super::key_path::{KeyPath, is_plain_name, is_variable};
 use super::pair::Pair;
 use super::reading::Reading;
@@ -15,6 +16,8 @@ const CONNECTOR_DEFAULT: u8 = 0;
 const KAFKA: u8 = 1;
 const CONNECTOR: u8 = 2;
 const CHANNEL: u8 = 3;
+
+const OF_CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
 
 pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Reading) -> Verdict {
     let documents = profile_documents(documents);
@@ -35,6 +38,7 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
             .collect::<BTreeSet<_>>()
     };
     let other_channels = &connectors(false) - &connectors(true);
+    check_failure_strategies(&documents, reading);
     let file = ApplicationFile::new(documents, reading);
     let mut facts = file.begin("quarkus.application.name", syntax, reading);
     let chosen = file.pairs().find(|pair| KeyPath::new(&pair.key).is("quarkus.profile"));
@@ -50,6 +54,37 @@ pub(super) fn read(documents: &[Vec<Pair>], syntax: Syntax, reading: &mut Readin
     });
     application::finish(facts);
     Some(Ok("the settings of Quarkus"))
+}
+
+/// Checks each incoming channel, with the settings that hold in production.
+fn check_failure_strategies(documents: &[ProfileDocument], reading: &mut Reading) {
+    let is_production = |document: &&ProfileDocument| {
+        let mut conditions = document.conditions.iter();
+        conditions.all(|condition| condition.names().iter().any(|name| *name == "prod"))
+    };
+    // Later pairs win.
+    let pairs = || {
+        documents
+            .iter()
+            .filter(is_production)
+            .flat_map(|document| &document.pairs)
+            .rev()
+    };
+    let incoming = pairs().filter_map(channel).filter(|(role, ..)| *role == Role::Consumer);
+    for name in incoming.map(|(_, name, _)| name).collect::<BTreeSet<_>>() {
+        let setting = |words: &str| {
+            let is_own = |pair: &&Pair| {
+                channel(pair).is_some_and(|(role, own, rest)| role == Role::Consumer && own == name && rest.is(words))
+            };
+            let shared =
+                |prefix| pairs().find(|pair| KeyPath::new(&pair.key).after(prefix).is_some_and(|rest| rest.is(words)));
+            pairs()
+                .find(is_own)
+                .or_else(|| shared(OF_CONNECTOR))
+                .or_else(|| shared("kafka"))
+        };
+        failure_strategy::check(setting, reading);
+    }
 }
 
 /// One document for each prefix such as `%prod.`. They follow the keys without a prefix, because they win over those.
@@ -108,11 +143,17 @@ fn read_channel_key(role: Role, name: &str, rest: KeyPath, pair: &Pair, facts: &
     if role == Role::Producer && !is_variable(&pair.key) {
         // The connector's attribute has this default (`KafkaConnector`, 4.28), and always passes it on.
         let key = format!("{prefix}acks");
-        let scope = ClientScope::named(role, name, CONNECTOR_DEFAULT, prefix);
+        let scope = ClientScope::named(role, name, CONNECTOR_DEFAULT, prefix.clone());
         facts.set_default(&scope, "acks", &Pair::from_default(&key, "1"));
         facts
             .reading
             .remark("An outgoing channel writes with acks=1 unless a setting says otherwise.");
+    }
+    // The groups of the retry topics take over the channel's default, and lose records with it.
+    if rest.is("failure-strategy") && pair.value == "delayed-retry-topic" {
+        let key = format!("{prefix}auto.offset.reset");
+        let scope = ClientScope::named(role, name, CONNECTOR_DEFAULT, prefix);
+        facts.set_default(&scope, "auto.offset.reset", &Pair::from_default(&key, "latest"));
     }
     facts.exists(&scope, pair);
     match rest.is("concurrency") {
@@ -122,7 +163,6 @@ fn read_channel_key(role: Role, name: &str, rest: KeyPath, pair: &Pair, facts: &
 }
 
 fn read_shared_key(pair: &Pair, facts: &mut ClientFacts) {
-    const OF_CONNECTOR: &str = "mp.messaging.connector.smallrye-kafka";
     let path = KeyPath::new(&pair.key);
     let (name, rank, words) = match (path.after("kafka"), path.after(OF_CONNECTOR)) {
         (Some(rest), _) => (rest.map_key().replace('-', "."), KAFKA, "kafka"),

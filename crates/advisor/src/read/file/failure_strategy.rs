@@ -1,0 +1,48 @@
+//! The ways in which the `failure-strategy` of a channel of SmallRye Reactive Messaging loses records.
+//!
+//! The retry topics were run with SmallRye 4.36.0 on Kafka 4.4.0.
+
+use super::pair::Pair;
+use super::reading::{Reading, in_line};
+
+/// The default of `delayed-retry-topic.timeout`.
+const TIMEOUT_MS: u64 = 120_000;
+
+/// Warns of the losses that a channel's settings allow. `setting` finds one of them by the words of its name.
+pub(super) fn check<'p>(setting: impl Fn(&str) -> Option<&'p Pair>, reading: &mut Reading) {
+    let Some(strategy) = setting("failure-strategy").filter(|pair| pair.value == "delayed-retry-topic") else {
+        return;
+    };
+    let place = in_line(strategy.line);
+    // The value of a variable is not known, so it gets no warning.
+    let may_start_early = |pair: &Pair| pair.value == "earliest" || pair.value.contains("${");
+    if !setting("auto.offset.reset").is_some_and(may_start_early) {
+        reading.caution(format!(
+            "The channel with delayed-retry-topic{place} can lose records: its retry topics are read with \
+             auto.offset.reset=latest. A restart before the first commit skips the retries that wait. Set \
+             auto.offset.reset=earliest."
+        ));
+    }
+    if setting("dead-letter-queue.topic").is_none() {
+        reading.caution(format!(
+            "The channel with delayed-retry-topic{place} drops a record after its last attempt. Set \
+             dead-letter-queue.topic."
+        ));
+    }
+    let timeout_ms = setting("delayed-retry-topic.timeout").map_or(Some(TIMEOUT_MS), |pair| pair.value.parse().ok());
+    if let (Some(topics), Some(timeout_ms)) = (setting("delayed-retry-topic.topics"), timeout_ms) {
+        let delay_ms = |name: &str| name.trim().rsplit_once('_')?.1.parse::<u64>().ok();
+        if topics
+            .value
+            .split(',')
+            .filter_map(delay_ms)
+            .any(|delay_ms| delay_ms > timeout_ms)
+        {
+            reading.caution(format!(
+                "A retry topic{} is never used: its delay is longer than delayed-retry-topic.timeout, which is \
+                 {timeout_ms} ms. Raise that timeout.",
+                in_line(topics.line)
+            ));
+        }
+    }
+}
