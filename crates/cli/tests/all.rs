@@ -1,6 +1,7 @@
 //! All integration tests of the command line in one program, so that the linker runs only once.
 
 mod advise;
+mod cases;
 mod challenge;
 mod cli;
 mod keys;
