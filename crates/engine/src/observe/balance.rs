@@ -4,8 +4,8 @@
 //! through the retry topics, the DLQ and a redrive.
 
 use crate::apps::application::{Role, Sink};
-use crate::base::{NodeId, PartitionId, RecordSet};
-use crate::log::{Log, Record};
+use crate::base::{NodeId, Offset, PartitionId, RecordSet};
+use crate::log::{Log, LogEntry, Record};
 use crate::sim::Focus;
 use serde::Serialize;
 
@@ -58,7 +58,7 @@ impl<'w> Focus<'w> {
         let mut counted = RecordSet::default();
         let skips_aborted = self.group().reads_committed();
         let sinks = self.sinks();
-        for (_, log) in self.logs_for(Role::Main) {
+        for (id, log) in self.logs_for(Role::Main) {
             for entry in log.entries_from(log.start()) {
                 for (offset, &Record { subject, sequence, .. }) in entry.records() {
                     if sinks.into_iter().flatten().any(|sink| sink.has(subject, sequence)) || offset < log.start() {
@@ -75,9 +75,11 @@ impl<'w> Focus<'w> {
                         balance.in_dlq += 1;
                     } else if has(&in_retry) || has(&unread) {
                         balance.waiting += 1;
-                    } else {
+                    } else if missed.has(subject, sequence) {
                         balance.never_read += 1;
-                        balance.uncounted += u64::from(!missed.has(subject, sequence));
+                    } else if !self.was_removed(id, entry, offset) {
+                        balance.never_read += 1;
+                        balance.uncounted += 1;
                     }
                 }
             }
@@ -202,6 +204,17 @@ impl<'w> Focus<'w> {
             Role::Main => self.topic_partitions().filter_map(|(id, _)| log(id)).collect(),
             _ => self.partitions_for(role).filter_map(log).collect(),
         }
+    }
+
+    /// Whether another replica has removed this record. Each replica compacts by itself, so a consumer can pass a gap
+    /// at one leader, where a later leader still has the record.
+    fn was_removed(self, id: PartitionId, entry: &LogEntry, offset: Offset) -> bool {
+        let (writes, batch) = (self.writes(), &entry.batch);
+        let ordinal = batch.ordinal.saturating_add((offset - entry.base_offset) as u32);
+        let lane = writes.ledger.lane(batch.producer, id.index);
+        let is_expired =
+            |(_, record): (_, &Record)| writes.identities.expired.contains(record.subject, record.sequence);
+        lane.is_some_and(|lane| lane.expired.contains(ordinal)) || entry.record_at(offset).is_some_and(is_expired)
     }
 
     fn removed(self) -> u64 {
