@@ -95,8 +95,17 @@ impl Script {
             let script = TopicScript::new(topic.log.clone(), topic.unclean_leader_election.unwrap_or(unclean));
             topics.insert(topic.name.clone(), script);
         }
-        // Retry topics and dead-letter topics take the setting of their group's topic.
+        // Retry topics, dead-letter topics and internal changelogs take the setting of their group's topic.
         for (index, group) in setup.groups.iter().enumerate() {
+            if let Some(name) = setup.internal_changelog(index) {
+                let inputs = setup.topics_of(index).into_iter().map(|topic| &setup.topics[topic]);
+                let widest = inputs.max_by_key(|input| input.partitions);
+                let enables_unclean = widest.and_then(|like| like.unclean_leader_election).unwrap_or(unclean);
+                topics.insert(
+                    name,
+                    TopicScript::new(setup.internal_changelog_config(index), enables_unclean),
+                );
+            }
             for role in group.side_roles() {
                 let like = &setup.topics[setup.topics_of(index)[0]];
                 let script = TopicScript::new(LogConfig::default(), like.unclean_leader_election.unwrap_or(unclean));

@@ -315,6 +315,10 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/the-last-commit-had-no-right.toml"),
         // The last commitSync() threw for a wrong password, and no record came after it: a false alarm.
         include_str!("storms/the-last-commit-could-not-authenticate.toml"),
+        // A consumer passed a record that its leader had compacted, and a later leader had not: a false alarm.
+        include_str!("storms/compacted-only-by-the-former-leader.toml"),
+        // The checker did not know that an internal changelog is compacted: a false alarm.
+        include_str!("storms/an-internal-changelog-is-compacted.toml"),
         // A failed batch renumbered a retry in flight. The response was lost, so the broker stored it twice, as in Kafka.
         include_str!("storms/a-retry-renumbered-in-flight.toml"),
         // A deposed leader committed an offset at which its successor had committed another record: a false alarm.

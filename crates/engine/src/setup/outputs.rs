@@ -3,6 +3,7 @@
 use super::Setup;
 use crate::apps::application::{Emit, Operation, RepartitionTopic, Restore, StreamConfig};
 use crate::apps::workload::Rate;
+use crate::log::{CleanupPolicy, LogConfig};
 use crate::trace::Command;
 
 impl Setup {
@@ -90,6 +91,17 @@ impl Setup {
         let stream = &own.application.stream;
         let has_one = stream.operation == Operation::Count && stream.restore == Restore::Internal;
         has_one.then(|| format!("{}-store-changelog", own.name()))
+    }
+
+    /// The settings of the log of a group's [internal changelog](Self::internal_changelog).
+    #[must_use]
+    pub fn internal_changelog_config(&self, group: usize) -> LogConfig {
+        let mut log = LogConfig::default();
+        // A key does not have its window here, so compaction would delete the counts of open windows.
+        if self.groups[group].application.stream.window_us == 0 {
+            log.cleanup = CleanupPolicy::COMPACT;
+        }
+        log
     }
 
     /// The name of the changelog that a group restores its counts from: an internal topic, or its first output.

@@ -39,11 +39,7 @@ impl World {
             if let Some(name) = setup.internal_changelog(group) {
                 // It has one partition for each task.
                 let inputs = setup.topics_of(group).into_iter().map(|topic| &setup.topics[topic]);
-                let mut log = LogConfig::default();
-                // A key does not have its window here, so compaction would delete the counts of open windows.
-                if own.application.stream.window_us == 0 {
-                    (log.cleanup.compact, log.cleanup.delete) = (true, false);
-                }
+                let log = setup.internal_changelog_config(group);
                 let widest = inputs.max_by_key(|input| input.partitions);
                 wanted.extend(widest.map(|like| NewTopic {
                     log,
