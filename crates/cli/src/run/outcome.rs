@@ -18,7 +18,7 @@ pub(super) struct Outcome {
     #[serde(flatten)]
     pub(super) fates: FateCounts,
     pub(super) refused_because: Vec<Refused>,
-    /// Those of the lost records that were lost after their processing had failed.
+    /// Records that were lost in a retry topic or the DLQ, or on the way there. They also count in `lost`.
     pub(super) lost_in_retry: u64,
     pub(super) never_read: u64,
     pub(super) skipped_by_reset: u64,

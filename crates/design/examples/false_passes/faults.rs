@@ -9,7 +9,8 @@ use partitura_lesson::challenge::{ChallengeTrouble, TroubleAction, TroubleRole};
 
 /// The calls after which a consumer can crash.
 const CALLS: [&str; 5] = ["poll", "process", "send", "send-offsets", "commit"];
-/// It is more than the default of `auto.commit.interval.ms`, so a fault can come at any phase of that timer.
+/// The largest delay of a fault. It is more than the default of `auto.commit.interval.ms`, so a fault can come at any
+/// phase of that timer.
 const MAX_SHIFT_US: Micros = 6_000_000;
 
 /// Whether something fails in the trouble. The other troubles only bring more load.
@@ -18,7 +19,7 @@ pub(super) fn has_fault(trouble: &ChallengeTrouble) -> bool {
     trouble.steps.iter().any(|step| !is_load(&step.action))
 }
 
-/// The same kinds of fault, later and at another pace. Half of the time they strike random nodes.
+/// Returns the trouble with its faults delayed, and at another pace. Half of the time they strike random nodes.
 pub(super) fn at_random(trouble: &ChallengeTrouble, design: &Design, random: &mut Random) -> ChallengeTrouble {
     let mut moved = trouble.clone();
     let shift_us = random.below_u64(MAX_SHIFT_US);

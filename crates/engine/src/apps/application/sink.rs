@@ -82,7 +82,7 @@ impl Sink {
         both.sum()
     }
 
-    /// Those of the records that the sink has not applied.
+    /// Returns the subset of `records` that the sink has not applied.
     pub(crate) fn lacking(&self, records: &RecordSet) -> RecordSet {
         let mut lacking = RecordSet::default();
         for (subject, sequences) in records.by_subject() {
