@@ -327,6 +327,8 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-rejoin-after-a-failed-sync.toml"),
         // A leader's log ended in offsets without a batch, so a follower never joined the ISR, as in Kafka.
         include_str!("storms/a-follower-in-a-gap.toml"),
+        // The retry group starts at latest. Its first transaction is aborted, so it resets past the attempted record.
+        include_str!("storms/a-reset-after-an-aborted-retry.toml"),
     ];
     for text in found {
         let storm = Storm::from_scenario(&Scenario::parse(text).expect("it opens"));

@@ -274,3 +274,38 @@ fn a_new_leader_knows_which_records_are_finished() {
     assert_eq!(observe(&world, "share_lag"), 0, "of {stored}");
     assert_eq!(observe(&world, "share_members"), 3);
 }
+
+#[test]
+fn each_record_is_in_one_class_of_the_balance_at_any_moment() {
+    let explicit = ("share.acknowledgement.mode", "explicit");
+    let dlq = ("errors.deadletterqueue.topic.name", "dlq.orders");
+    let cases: [(&[(&str, &str)], _); 4] = [
+        (&[("failure.percent", "20")], [true, false, false]),
+        (&[explicit, ("poison", "key:ben")], [true, false, false]),
+        (&[explicit, ("poison", "key:ben"), dlq], [false, true, false]),
+        (&[("share.auto.offset.reset", "latest")], [false, false, true]),
+    ];
+    for (settings, has_classes) in cases {
+        let mut world = world(settings);
+        for tenths in 1..150 {
+            world.run_until(tenths * SECOND / 10);
+            let balance = world.first().share_balance(0);
+            let counted = balance.processed + balance.waiting + balance.skipped + balance.in_dlq + balance.never_read;
+            let writes = world.first().writes();
+            let is_balanced = (writes.acknowledged..=writes.sent).contains(&counted);
+            assert!(
+                is_balanced && balance.uncounted == 0,
+                "{settings:?} at {tenths}: {balance:?}"
+            );
+        }
+        finish(&mut world);
+        let balance = world.first().share_balance(0);
+        let classes = [balance.skipped, balance.in_dlq, balance.never_read];
+        assert_eq!(
+            classes.map(|records| records > 0),
+            has_classes,
+            "{settings:?}: {balance:?}"
+        );
+        assert_eq!(balance.waiting, 0);
+    }
+}

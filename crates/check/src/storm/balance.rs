@@ -19,11 +19,26 @@ pub(super) fn unbalanced(focus: Focus, checker: &Checker) -> Option<String> {
     is_wrong.then(|| format!("{group} has lost {lost} records after their processing had failed"))
 }
 
+/// Finds records that a share group of the topic has passed without processing them or giving them up.
+pub(super) fn unbalanced_share_group(focus: Focus, checker: &Checker) -> Option<String> {
+    let topic = focus.topic();
+    // A share partition stores only offsets. If a log loses records, it takes their successors for finished.
+    let loss = checker.history().topic_loss(&topic.name);
+    topic.share_groups.iter().enumerate().find_map(|(index, group)| {
+        let balance = focus.share_balance(index);
+        let is_wrong = checker.applies("each-record-is-counted", loss) && balance.uncounted > 0;
+        is_wrong.then(|| format!("the share group {} has passed records unread: {balance:?}", group.name))
+    })
+}
+
 /// Why a record may be lost in a retry topic, in the DLQ, or after its redrive.
 fn may_lose_retries(focus: Focus, checker: &Checker) -> Option<Waiver> {
     let group = focus.group();
     let has_all_acks = focus.setup().copy_producer(focus.group).acks == Acks::All;
-    if group.application.commits_before_ack || !has_all_acks {
+    // An abort takes back both the record in the next retry topic and the commit. Without any committed offset the
+    // consumer then resets to the end, past a record that it has attempted already.
+    let may_reset_after_abort = group.application.retries_start_at_latest && group.application.has_transactions();
+    if group.application.commits_before_ack || !has_all_acks || may_reset_after_abort {
         return Some(Waiver::Settings);
     }
     let side = group.side_roles().into_iter().map(|role| focus.topic_for(role));

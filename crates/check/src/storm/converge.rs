@@ -1,6 +1,6 @@
 //! Whether a cluster has recovered from a storm.
 
-use super::balance::unbalanced;
+use super::balance::{unbalanced, unbalanced_share_group};
 use super::retried::{unretried, unshared, unworked};
 use super::settled::unsettled;
 use crate::invariant::commits::overtaken;
@@ -63,6 +63,7 @@ pub(super) fn unconverged(world: &World, checker: &Checker) -> Option<String> {
             .or_else(|| unshared(topic))
             .or_else(|| unkept(topic, checker))
             .or_else(|| topic.groups().find_map(|focus| unbalanced(focus, checker)))
+            .or_else(|| unbalanced_share_group(topic, checker))
     };
     replicated
         .or_else(|| world.topics().find_map(unfinished))

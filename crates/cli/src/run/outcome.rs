@@ -167,7 +167,7 @@ pub(super) struct Group {
     pub(super) skipped_by_reset: u64,
     /// `None` for a share group, and for a group that has never had a consumer.
     pub(super) waits: Option<Waits>,
-    /// `None` for a share group.
+    /// `None` for a group of real clients.
     pub(super) balance: Option<Balance>,
     /// `None` if no commit has failed.
     pub(super) failed_commits: Option<FailedCommits>,
@@ -208,7 +208,11 @@ impl Outcome {
         let mut read = |measure| readings.value(measure, None);
         // The share groups come last.
         let mut consumer_groups = world.groups();
-        let group = |reads: &GroupReads| Group::of(reads, consumer_groups.next());
+        let mut share_groups = 0..;
+        let group = |reads: &GroupReads| match consumer_groups.next() {
+            Some(group) => Group::of_consumer_group(reads, group),
+            None => Group::of(reads, share_groups.next().map(|index| world.share_balance(index))),
+        };
         let groups: Vec<Group> = world.group_reads().iter().map(group).collect();
         let sum = |of: fn(&Group) -> u64| groups.iter().map(of).sum();
         let partitions = origin.view().partitions.into_iter();
@@ -379,8 +383,15 @@ impl Action {
 }
 
 impl Group {
-    /// `group` is `None` for a share group.
-    fn of(reads: &GroupReads, group: Option<Focus>) -> Self {
+    fn of_consumer_group(reads: &GroupReads, group: Focus) -> Self {
+        Self {
+            waits: group.waits().map(Waits::from),
+            failed_commits: FailedCommits::of(group),
+            ..Self::of(reads, group.balance())
+        }
+    }
+
+    fn of(reads: &GroupReads, balance: Option<Balance>) -> Self {
         let partition = |(partition, never): (u16, &NeverRead)| GroupPartition {
             partition,
             never_read: never.records,
@@ -393,9 +404,9 @@ impl Group {
             processed_again: reads.processed_again,
             never_read: reads.never_read.records,
             skipped_by_reset: reads.never_read.skipped_by_reset,
-            waits: group.and_then(Focus::waits).map(Waits::from),
-            balance: group.and_then(Focus::balance),
-            failed_commits: group.and_then(FailedCommits::of),
+            waits: None,
+            balance,
+            failed_commits: None,
             partitions: (0..).zip(&reads.partitions).map(partition).collect(),
         }
     }

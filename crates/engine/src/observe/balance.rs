@@ -19,7 +19,8 @@ pub struct Balance {
     pub processed: u64,
     /// Records of aborted transactions, which a `read_committed` consumer does not get.
     pub aborted: u64,
-    /// Records that the application has skipped, because it could not process them.
+    /// Records that the application has skipped, because it could not process them. A share group has archived them, or
+    /// has accepted them implicitly.
     pub skipped: u64,
     /// Records in the DLQ that were not redriven.
     pub in_dlq: u64,
@@ -197,7 +198,7 @@ impl<'w> Focus<'w> {
     }
 
     /// The authoritative log of each partition that the consumers with this role read.
-    fn logs_for(self, role: Role) -> Vec<(PartitionId, &'w Log)> {
+    pub(super) fn logs_for(self, role: Role) -> Vec<(PartitionId, &'w Log)> {
         let world = self.world();
         let log = |id| Some((id, world.speaker(id, world.image().partitions.get(&id)?)?.1));
         match role {
@@ -208,7 +209,7 @@ impl<'w> Focus<'w> {
 
     /// Whether another replica has removed this record. Each replica compacts by itself, so a consumer can pass a gap
     /// at one leader, where a later leader still has the record.
-    fn was_removed(self, id: PartitionId, entry: &LogEntry, offset: Offset) -> bool {
+    pub(super) fn was_removed(self, id: PartitionId, entry: &LogEntry, offset: Offset) -> bool {
         let (writes, batch) = (self.writes(), &entry.batch);
         let ordinal = batch.ordinal.saturating_add((offset - entry.base_offset) as u32);
         let lane = writes.ledger.lane(batch.producer, id.index);
@@ -217,7 +218,23 @@ impl<'w> Focus<'w> {
         lane.is_some_and(|lane| lane.expired.contains(ordinal)) || entry.record_at(offset).is_some_and(is_expired)
     }
 
-    fn removed(self) -> u64 {
+    /// The number of the topic's records that belong to aborted transactions, and are still in a log.
+    pub(super) fn aborted_records(self) -> u64 {
+        let mut records = 0;
+        for (_, log) in self.logs_for(Role::Main) {
+            let first_offsets = log.producers().aborted().iter().map(|aborted| aborted.first_offset);
+            let Some(first) = first_offsets.min() else { continue };
+            let entries = log.entries_from(first.max(log.start()));
+            let aborted = entries
+                .filter(|entry| log.is_aborted(entry))
+                .flat_map(LogEntry::records);
+            records += aborted.filter(|(offset, _)| *offset >= log.start()).count() as u64;
+        }
+        records
+    }
+
+    /// The number of the topic's records that retention, compaction or DeleteRecords has removed.
+    pub(super) fn removed(self) -> u64 {
         let writes = self.writes();
         let of_producers: u64 = writes.ledger.lanes().map(|(.., lane)| lane.expired.count()).sum();
         of_producers + writes.identities.expired.count()

@@ -16,6 +16,7 @@ mod merge;
 mod never_read;
 mod quorum;
 mod retries;
+mod share_balance;
 mod share_groups;
 mod snapshot;
 mod system_figures;

@@ -4,6 +4,7 @@ use crate::base::{BrokerId, Micros, NodeId, Offset, PartitionId};
 use crate::server::broker::Broker;
 use crate::server::share::{RecordState, ShareGroup, SharePartition};
 use crate::sim::{Focus, ProcessState};
+use std::ops::Range;
 
 /// A share group, as its coordinator and the partitions' leaders have it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -84,17 +85,21 @@ impl Focus<'_> {
     /// The share groups, in the order of `share.groups`.
     #[must_use]
     pub fn share_groups(&self) -> Vec<ShareGroupView> {
-        let before = self.setup.share_groups().filter(|(topic, _)| *topic < self.topic);
-        let mut next: usize = before.map(|(_, group)| usize::from(group.consumers)).sum();
-        let groups = self.topic().share_groups.iter().map(|group| {
-            let first = next;
-            next += usize::from(group.consumers);
-            self.share_group(&group.name, first..next)
-        });
-        groups.collect()
+        let groups = self.topic().share_groups.iter().enumerate();
+        let views = groups.map(|(index, group)| self.share_group(&group.name, self.share_consumers_of(index)));
+        views.collect()
     }
 
-    fn share_group(&self, name: &str, consumers: std::ops::Range<usize>) -> ShareGroupView {
+    /// The indexes of the consumers of one of the topic's share groups, among all share consumers of the run.
+    pub(super) fn share_consumers_of(&self, group: usize) -> Range<usize> {
+        let groups = &self.topic().share_groups;
+        let of_earlier_topics = self.setup.share_groups().filter(|(topic, _)| *topic < self.topic);
+        let earlier = of_earlier_topics.map(|(_, group)| group).chain(&groups[..group]);
+        let first: usize = earlier.map(|group| usize::from(group.consumers)).sum();
+        first..first + usize::from(groups[group].consumers)
+    }
+
+    fn share_group(&self, name: &str, consumers: Range<usize>) -> ShareGroupView {
         let coordinator = self
             .nodes
             .brokers

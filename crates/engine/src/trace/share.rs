@@ -1,7 +1,7 @@
 //! Events of share groups, and the sums over them.
 
 use super::ShareStep;
-use crate::base::{Intervals, KeyId, NodeId, Offset, PartitionId};
+use crate::base::{Intervals, KeyId, NodeId, Offset, PartitionId, ShortMap};
 
 /// A step of some consecutive records in a share group.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -57,6 +57,8 @@ pub struct ShareCounters {
     pub out_of_order: u64,
     /// By group, from 0.
     groups: Vec<ShareGroupCounters>,
+    /// By member and partition: the offsets that the member failed on, rejected, or held until they were archived.
+    given_up: ShortMap<(NodeId, u16), Intervals>,
 }
 
 /// Sums of one share group.
@@ -70,8 +72,19 @@ pub struct ShareGroupCounters {
     subjects: Vec<(Intervals, u32)>,
 }
 
+impl ShareGroupCounters {
+    /// Whether the group has processed this record.
+    pub(crate) fn has_processed(&self, subject: KeyId, sequence: u32) -> bool {
+        let processed = self.subjects.get(subject.index());
+        processed.is_some_and(|(sequences, _)| sequences.contains(sequence))
+    }
+}
+
 impl ShareCounters {
     pub(super) fn add(&mut self, fact: &ShareFact) {
+        if matches!(fact.step, ShareStep::Rejected | ShareStep::Archived) {
+            self.add_given_up(fact.member, fact.partition, fact.first, fact.records);
+        }
         let records = u64::from(fact.records);
         match fact.step {
             ShareStep::Acquired => {
@@ -91,6 +104,24 @@ impl ShareCounters {
             ShareStep::DeadLettered => self.dead_lettered += records,
             ShareStep::DeadLetterLost => self.dead_letters_lost += records,
         }
+    }
+
+    /// Counts a failed attempt. In implicit mode the next `poll()` accepts the record, so no broker sees the failure.
+    pub(super) fn add_failed(&mut self, member: NodeId, partition: PartitionId, offset: Offset) {
+        self.failed += 1;
+        self.add_given_up(member, partition, offset, 1);
+    }
+
+    fn add_given_up(&mut self, member: NodeId, partition: PartitionId, first: Offset, records: u32) {
+        let first = u32::try_from(first).unwrap_or(u32::MAX);
+        let offsets = self.given_up.or_default((member, partition.index));
+        offsets.add(first..first.saturating_add(records));
+    }
+
+    /// Whether the member failed on the record at this offset, rejected it, or held it until it was archived.
+    pub(crate) fn has_given_up(&self, member: NodeId, partition: PartitionId, offset: Offset) -> bool {
+        let offsets = self.given_up.get(&(member, partition.index));
+        offsets.is_some_and(|offsets| u32::try_from(offset).is_ok_and(|offset| offsets.contains(offset)))
     }
 
     /// The sums of a share group, by its index from 0; `None` before it has processed a record.

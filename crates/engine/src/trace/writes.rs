@@ -206,7 +206,7 @@ impl Writes {
             Fact::ProducerEpochBumped { epoch } => self.producer_epoch = self.producer_epoch.max(epoch),
             Fact::Truncated { records, .. } => self.truncated += u64::from(records),
             Fact::Share(share) => self.share.add(&share),
-            Fact::ShareFailed { .. } => self.share.failed += 1,
+            Fact::ShareFailed { partition, offset, .. } => self.share.add_failed(event.node, partition, offset),
             Fact::ShareProcessed {
                 group,
                 subject,

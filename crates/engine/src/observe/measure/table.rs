@@ -140,6 +140,8 @@ measures! { |s|
         = s.never_read().skipped_by_reset;
     deleted_unread (Run) "deleted records that the group has not reached yet. They count in lost_by_group when it \
         has passed them" = s.world.deleted_unread();
+    aborted_records (Run) "records of aborted transactions that are still in the log" = s.world.aborted_records();
+    removed (Run) "records that retention, compaction or DeleteRecords has removed" = s.world.removed();
     effects (Run) "records that had an effect in the sink, each counted once" = s.effects().applied;
     effects_repeated (Run) "effects that were duplicated, because a record was processed again" = s.effects().repeated;
     effects_ignored (Run) "duplicate effects that the idempotent consumer prevented" = s.effects().ignored;

@@ -106,6 +106,11 @@ impl DeadLetterTopics {
         self.get(name).map_or(&[], |topic| &topic.letters)
     }
 
+    /// The dead letters of all topics.
+    pub(crate) fn all(&self) -> impl Iterator<Item = &ShareDeadLetter> {
+        self.0.iter().flat_map(|topic| &topic.letters)
+    }
+
     /// Writes a letter to the group's dead-letter topic. Returns `false` if the topic does not exist or does not permit
     /// it. Then the record is lost, which only the broker's log reports.
     pub fn write(&mut self, config: &ShareConfig, mut letter: ShareDeadLetter, record: &Record) -> bool {

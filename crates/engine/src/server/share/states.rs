@@ -88,6 +88,18 @@ impl ShareStates {
         self.all.get(&(partition, group.clone()))?.began
     }
 
+    /// Whether the group has finished or passed the record at this offset, so that no leader delivers it any more.
+    pub(crate) fn is_finished(&self, partition: PartitionId, group: &GroupId, offset: Offset) -> bool {
+        let Some(state) = self.all.get(&(partition, group.clone())) else {
+            return false;
+        };
+        let Some(index) = offset.checked_sub(state.start) else {
+            return true;
+        };
+        let record = state.records.get(index as usize);
+        record.is_some_and(|(state, _)| matches!(state, RecordState::Acknowledged | RecordState::Archived))
+    }
+
     /// ReadShareGroupState by the leader of this epoch. `None` if the group has never read the partition.
     ///
     /// # Errors
