@@ -32,7 +32,7 @@ pub struct ResultLine {
 macro_rules! lines {
     ($($measure:ident $name:tt $about:tt $column:expr, $is_bad:literal;)*) => {
         /// The lines in display order: the outcome of the records, then records that the shown group
-        /// processed twice or never, then those of two regions, then rare ones.
+        /// processed never or twice, then those of two regions, then rare ones.
         pub const LINES: &[ResultLine] = &[$(ResultLine {
             measure: Measure::$measure,
             name: $name,
@@ -51,16 +51,18 @@ lines! {
         Some(LedgerColumn::Retried), false;
     DUPLICATED (StoredTwice.words()) (StoredTwice.about()) Some(LedgerColumn::StoredTwice), true;
     LOST (Lost.words()) (Lost.about()) Some(LedgerColumn::Lost), true;
+    LOST_BY_GROUP "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
+    SKIPPED "skipped" "the application could not process them" None, true;
+    LOST_IN_RETRY "lost after a failure" "committed, but in no retry topic or DLQ" None, true;
     UNPROCESSED "lag" "stored, and not processed yet" None, false;
     P99_US "latency" "99 of 100 are processed this soon after send()" None, false;
     EFFECTS "took effect" "each counted once" None, false;
     REDELIVERED (ProcessedTwice.words()) (ProcessedTwice.about()) None, true;
     EFFECTS_REPEATED "took effect twice" "an idempotent consumer prevents this" None, true;
-    LOST_BY_GROUP "never processed" "skipped by auto.offset.reset, or committed too early" None, true;
     IN_RETRY "in retry topics" "they wait for their next attempt" None, false;
-    SKIPPED "skipped" "the application could not process them" None, true;
-    LOST_IN_RETRY "lost after a failure" "committed, but in no retry topic or DLQ" None, true;
     DEAD_LETTERS (InDeadLetters.words()) (InDeadLetters.about()) None, false;
+    ABORTED_RECORDS "aborted" "read_committed consumers do not get them" None, false;
+    REMOVED "removed from the log" "by retention, compaction or DeleteRecords" None, false;
     PROCESSED_IN_BOTH "processed in both regions" "duplicates after a failover" None, true;
     NOT_MIRRORED "only in east" "MirrorMaker has not mirrored them yet" None, false;
     ABORTED_MIRRORED "aborted, but mirrored" "plain records in the other region" None, true;
