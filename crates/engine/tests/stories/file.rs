@@ -107,6 +107,11 @@ pub(crate) fn read_all(folder: &Path) -> Result<Vec<Recorded>, String> {
                     kind,
                     content: story.clone(),
                 });
+            } else if story.get("steps").is_some() {
+                println!(
+                    "A story in {} is not played: it needs an id and a list of steps.",
+                    file.display()
+                );
             }
         }
     }

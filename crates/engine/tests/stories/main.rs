@@ -8,6 +8,7 @@ mod cluster;
 mod connect;
 mod elections;
 mod file;
+mod format;
 mod log;
 mod measured;
 mod mirror;
@@ -23,7 +24,7 @@ mod transactions;
 
 use file::{Kind, Recorded};
 use partitura_engine::apps::systems::{PulsarTopic, RabbitMqQueue};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::{env, thread};
@@ -81,18 +82,23 @@ fn main() -> ExitCode {
 }
 
 fn play(story: &Recorded) -> Played {
+    // A player names a missing feature better than the name of a field does.
+    match (play_kind(story), format::check(story)) {
+        (Played::Equal | Played::Differs(_), Err(what)) => Played::Needs(what),
+        (played, _) => played,
+    }
+}
+
+fn play_kind(story: &Recorded) -> Played {
     match story.kind {
         Kind::Replication => replication::play(&story.content),
         Kind::Share => share::play(&story.content),
         Kind::Log => log::play(&story.content),
         Kind::Transactions => transactions::play(&story.content),
         Kind::Tiered | Kind::Upgrades => nodes::play(&story.content),
-
         Kind::Streams => streams::play(&story.content),
-
         Kind::Connect => connect::play(&story.content),
         Kind::Mirror => mirror::play(&story.content),
-
         Kind::RabbitMq => other_brokers::play::<RabbitMqQueue<_>>(&story.content),
         Kind::Pulsar => other_brokers::play::<PulsarTopic<_>>(&story.content),
         Kind::Security => security::play(&story.content),
@@ -146,6 +152,11 @@ fn report(stories: &[Recorded], results: &[Played]) -> bool {
         println!("{}: {equal} of {all}", kind.name());
         for ((_, what), ids) in needs.iter().filter(|((of, _), _)| of == kind) {
             println!("    {} cannot be played without {what}: {}", ids.len(), ids.join(", "));
+        }
+        let of_kind = stories.iter().filter(|story| story.kind == *kind);
+        let not_compared: BTreeSet<&str> = of_kind.flat_map(format::not_compared).collect();
+        if !not_compared.is_empty() {
+            println!("    not compared: {}", Vec::from_iter(not_compared).join(", "));
         }
     }
     let passed = stories.len() - failed - needs.values().map(Vec::len).sum::<usize>();

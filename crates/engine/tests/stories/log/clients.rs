@@ -93,7 +93,8 @@ impl<'a> Player<'a> {
                         offset,
                     },
                     None if step["offset"] == "beginning" => SeekTo::Earliest,
-                    None => SeekTo::Latest,
+                    None if step["offset"] == "end" => SeekTo::Latest,
+                    None => return Err(format!("a seek to {}", step["offset"])),
                 };
                 self.program
                     .world

@@ -1,6 +1,6 @@
 //! The steps of producers and consumers.
 
-use super::{Player, check_arguments};
+use super::Player;
 use crate::program::{MS, Needs, Outgoing, Refusal, Sent, Settings, class_name, items, text};
 use partitura_engine::apps::consumer_app::PolledRecord;
 use partitura_engine::base::Offset;
@@ -64,7 +64,7 @@ impl<'a> Player<'a> {
             }
             "seek" => {
                 let id = self.partition(step)?;
-                let (partition, offset) = (id.index, step["offset"].as_u64().unwrap_or(0));
+                let (partition, offset) = (id.index, step["offset"].as_u64().ok_or("a seek without an offset")?);
                 let call = ConsumerCall::Seek(SeekTo::Offset { partition, offset }, id.topic);
                 self.program.world.call_consumer(client, call);
             }
@@ -75,7 +75,6 @@ impl<'a> Player<'a> {
 
     /// Sends the records one by one, spread over the recorded time. Returns the first and the last offset.
     fn send(&mut self, client: u8, step: &'a Value) -> Result<Result<Value, Exception>, Needs> {
-        check_arguments(step, "name n partition key ts_from_now_ms")?;
         let (count, start_us) = (step["n"].as_u64().unwrap_or(1), self.program.now());
         let mut offsets = Vec::new();
         for sent in 0..count {

@@ -181,13 +181,6 @@ impl<'a> Player<'a> {
     }
 }
 
-/// Fails if a step has an argument that is not among the `known` words, and so would be ignored.
-fn check_arguments(step: &Value, known: &str) -> Result<(), Needs> {
-    let known = || known.split(' ').chain(["do", "at_ms", "took_ms", "topic", "result"]);
-    let unknown = fields(step).find(|(name, _)| known().all(|word| word != *name));
-    unknown.map_or(Ok(()), |(name, _)| Err(format!("{name} in the step {}", step["do"])))
-}
-
 /// A result without the words of its error. Only the first class of an exception is compared.
 fn comparable(result: &Value) -> Value {
     match result["error"].as_str() {

@@ -1,7 +1,7 @@
 //! The steps of stories about tiered storage.
 
+use super::Player;
 use super::clients::error;
-use super::{Player, check_arguments};
 use crate::program::{MS, Needs, Program, SECOND, fields, items, text};
 use crate::results::written;
 use partitura_engine::base::{BrokerId, ErrorCode, Micros, Offset, PartitionId};
@@ -233,10 +233,6 @@ impl<'a> Player<'a> {
     }
 
     fn fetch(&mut self, step: &'a Value) -> Result<Value, Needs> {
-        check_arguments(
-            step,
-            "broker offsets partition_max_bytes max_bytes min_bytes max_wait_ms",
-        )?;
         let number = |name: &str, default: u64| step[name].as_u64().unwrap_or(default);
         let max_bytes = number("partition_max_bytes", 1 << 20) as u32;
         let wanted = |(index, offset): (&String, &Value)| {

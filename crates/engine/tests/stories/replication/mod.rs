@@ -40,12 +40,35 @@ pub(crate) fn play(story: &Value) -> Played {
         "no quorum of controllers" => no_quorum::controllers_gone,
         other => return Played::Needs(format!("a reader for the family \"{other}\"")),
     };
+    let is_known = |what: &str| known_steps(family).iter().any(|start| what.starts_with(start));
+    if let Some((_, what)) = steps(story).find(|(_, what)| !is_known(what)) {
+        return Played::Needs(format!("the step \"{what}\" in the family \"{family}\""));
+    }
     let Some(mut results) = Results::from_story(story) else {
         return Played::Needs("another form of results".to_owned());
     };
     match setup_of(story).and_then(|setup| read(story, &setup, &mut results)) {
         Ok(()) => Played::from_differences(results.close()),
         Err(what) => Played::Needs(what),
+    }
+}
+
+/// How the steps of a family begin. Its reader looks for these steps, and would pass over any other.
+fn known_steps(family: &str) -> &'static [&'static str] {
+    match family {
+        "close() without a coordinator" => &["crash:the coordinator", "stop:c1"],
+        "no coordinator" => &["crash:the coordinator", "stop:c1", "commitSync("],
+        "auto-commit" => &["crash:the coordinator", "stall:c1", "consumers:"],
+        "auto.offset.reset=none" => &["start:c1", "stop:c1"],
+        "max.poll.interval.ms" => &["stall:c1"],
+        "adding partitions" => &["add-partitions:", "a second producer starts"],
+        "no quorum of controllers" => &["crash:", "start:"],
+        "producer and consumers in a failure" => &["crash:", "pause:", "resume:", "start:", "stop:", "the disk of b1"],
+        "min.insync.replicas" => &["min.insync.replicas:", "crash:", "start:", "stop:", "5 records", "one "],
+        "unclean election" => &["100 records", "crash:", "start:", "stop:", "elect:", "unclean."],
+        "power cut" => &["100 records", "crash:b", "lose-disk:b", "start:b"],
+        // The other readers carry out each step, or refuse it.
+        _ => &[""],
     }
 }
 

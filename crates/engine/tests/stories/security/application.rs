@@ -16,10 +16,6 @@ use std::sync::Arc;
 
 const INTERVAL_US: Micros = 500 * MS;
 
-/// The fields of a step `start` that are played.
-const FIELDS: &str = "start role user password topics group regex assign config pause_ms input output \
-                      connections.max.reauth.ms";
-
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Role {
     Producer,
@@ -63,9 +59,6 @@ pub(super) struct Application<'s> {
 
 impl<'s> Application<'s> {
     pub(super) fn start(step: &'s Value, library: &str, world: &mut World) -> Result<Self, Needs> {
-        if let Some((field, _)) = fields(step).find(|(field, _)| !FIELDS.split(' ').any(|known| known == *field)) {
-            return Err(format!("an application with {field}"));
-        }
         let role = match text(&step["role"]) {
             "producer" => Role::Producer,
             "transactional" => Role::Transactional,

@@ -2,7 +2,7 @@
 
 use super::Player;
 use super::topology::{BAD, INPUT};
-use crate::program::{Needs, SECOND, fields, items, text};
+use crate::program::{Needs, SECOND, items, text};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::Micros;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
@@ -12,19 +12,6 @@ use serde_json::Value;
 
 /// Event times count from here: a full minute, three hours before the run.
 pub(super) const EVENT_ZERO: Timestamp = -3 * 3_600 * SECOND.cast_signed();
-const FIELDS: [&str; 11] = [
-    "do",
-    "topic",
-    "count",
-    "rate",
-    "keys",
-    "values",
-    "partition",
-    "event_seconds",
-    "event_seconds_from",
-    "event_seconds_to",
-    "seconds_ahead_of_clock",
-];
 
 /// What the client has sent.
 pub(super) struct Sent {
@@ -63,9 +50,6 @@ fn in_turn<T>(list: &[T], place: usize) -> Option<&T> {
 
 impl Player<'_> {
     pub(super) fn send(&mut self, step: &Value) -> Result<(), Needs> {
-        if let Some((unknown, _)) = fields(step).find(|(name, _)| !FIELDS.contains(&name.as_str())) {
-            return Err(format!("a send with {unknown}"));
-        }
         if let Some(rate) = step["rate"].as_u64() {
             self.sent.rate = SECOND.checked_div(rate).map(|apart_us| (apart_us, self.world.now()));
             return Ok(());
