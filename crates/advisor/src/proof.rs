@@ -71,7 +71,15 @@ impl Report {
     /// How many risks the runs have confirmed, as a sentence. `verdicts` has one for each risk.
     pub fn about_verdicts(&self, verdicts: &[Verdict]) -> String {
         if self.risks.is_empty() {
-            return format!("None of the {} rules finds a risk in what was read.", Rule::all().len());
+            let rules = Rule::all().len();
+            // Some settings do harm for certain, so they get a warning instead of runs.
+            return match self.receipts.iter().map(|receipt| receipt.cautions.len()).sum() {
+                0 => format!("None of the {rules} rules finds a risk in what was read."),
+                warnings => format!(
+                    "Your input has {}, listed with what was read. The {rules} rules find no further risk.",
+                    count(warnings, "warning")
+                ),
+            };
         }
         let confirmed = verdicts.iter().filter(|verdict| verdict.is_confirmed()).count();
         let others = self

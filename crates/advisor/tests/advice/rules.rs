@@ -228,3 +228,17 @@ fn an_offsets_topic_that_exists_counts_instead_of_the_setting() {
         assert!(crate::cure(&report, title).contains("__consumer_offsets-more.json"));
     }
 }
+
+#[test]
+fn an_input_with_warnings_is_not_called_free_of_risks() {
+    let channel = [
+        "connector=smallrye-kafka",
+        "auto.offset.reset=earliest",
+        "failure-strategy=delayed-retry-topic",
+    ];
+    let text = channel
+        .map(|line| format!("mp.messaging.incoming.orders.{line}\n"))
+        .concat();
+    let summary = crate::report(&[&text]).about_verdicts(&[]);
+    assert!(summary.starts_with("Your input has 1 warning"), "{summary}");
+}
