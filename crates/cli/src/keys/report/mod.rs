@@ -1,16 +1,15 @@
-//! The report on the keys of a file, as JSON and as text.
+//! The report on the keys of a file. Its fields are the keys of `partitura keys --json`.
+
+mod text;
 
 use super::reading::Reading;
 use super::{Args, USUAL_PARTITIONS};
-use crate::table;
 use partitura_keys::{
     BadRow, ClientHash, Import, KeyAt, ONE, Partitioner, Placed, SaltWhich, Shares, Tally, Weight, about_schema_id,
     disagreement, moved, salted, schema_ids, shares,
 };
-use partitura_words::{percent_exact, ratio_rounded};
 use serde::{Serialize, Serializer, ser::Error as _};
 use serde_json::value::RawValue;
-use std::fmt::Write as _;
 
 #[derive(Debug, Serialize)]
 pub(super) struct Report {
@@ -235,87 +234,6 @@ impl Report {
             clients: clients(import, numbers.now),
         }
     }
-
-    pub(super) fn table(&self) -> String {
-        let mut text = self.read();
-        let has_partitions = !self.in_file.is_empty();
-        if has_partitions {
-            let _ = write!(text, "\nThe load in the file\n{}", self.now.table());
-        }
-        if self.keys == 0 {
-            return text;
-        }
-        let _ = writeln!(text, "\n{} --partitioner chooses another.", self.about_partitioner);
-        let _ = writeln!(text, "\n{}", self.top_keys());
-        if !has_partitions || self.computed != self.now {
-            text.push_str(&self.computed.table());
-        }
-        if let Some(hot) = &self.hottest {
-            text.push_str(&hot.sentence());
-        }
-        if let Some(then) = &self.then {
-            text.push_str(&then.table());
-        }
-        if let Some(salt) = &self.salted {
-            text.push_str(&salt.table());
-        }
-        text.push_str("\nAgainst the Java client, with the same number of partitions:\n");
-        for client in &self.clients {
-            let (keys, weight) = (
-                client.keys_elsewhere,
-                percent_exact(client.weight_elsewhere_permille.into()),
-            );
-            let _ = writeln!(
-                text,
-                "  {}: {keys} keys elsewhere, {weight} of the weight",
-                client.client
-            );
-        }
-        text
-    }
-
-    /// Returns the table of the heaviest keys. If the file has partitions, they are in a further column.
-    fn top_keys(&self) -> String {
-        let head = ["key", "rows", "weight", "share", "partition", "in the file"];
-        let columns = head.len() - usize::from(self.in_file.is_empty());
-        let rows = self.top.iter().map(|key| {
-            let in_file: Vec<String> = key.partitions_in_file.iter().map(u32::to_string).collect();
-            let row = [
-                quoted(&key.key),
-                key.rows.to_string(),
-                key.weight.clone().unwrap_or_default(),
-                percent_exact(key.share_permille.into()),
-                key.partition.to_string(),
-                in_file.join(", "),
-            ];
-            row[..columns].to_vec()
-        });
-        table::render(&head[..columns], &rows.collect::<Vec<_>>())
-    }
-
-    /// Describes the rows that were read, and the bad rows.
-    fn read(&self) -> String {
-        let mut text = self.reading.text();
-        let _ = write!(
-            text,
-            "{} rows, {} keys, {} rows without a key",
-            self.rows, self.keys, self.rows_without_key
-        );
-        if let Some(rate) = &self.records_per_second {
-            let _ = write!(text, ", {rate} records/s");
-        }
-        let _ = writeln!(text, "\n{} bad rows, left out", self.bad_rows);
-        for bad in &self.bad {
-            let _ = writeln!(text, "  {} × {}", bad.rows, bad.reason);
-        }
-        for row in &self.bad_shown {
-            let _ = writeln!(text, "  line {} {}: {}", row.line, row.reason, row.excerpt);
-        }
-        for sentence in self.in_file.iter().chain(&self.placed).chain(&self.schema) {
-            let _ = writeln!(text, "{sentence}");
-        }
-        text
-    }
 }
 
 impl Spread {
@@ -333,42 +251,6 @@ impl Spread {
             least_possible_permille: shares.least_possible(),
             partitions: partitions.collect(),
         }
-    }
-
-    fn table(&self) -> String {
-        let rows = self.partitions.iter().map(|p| {
-            let counts = [p.keys, p.rows].map(|count| count.to_string());
-            let [keys, rows] = counts;
-            vec![
-                p.partition.to_string(),
-                keys,
-                rows,
-                p.weight.clone().unwrap_or_default(),
-                percent_exact(p.share_permille.into()),
-            ]
-        });
-        let head = ["partition", "keys", "rows", "weight", "share"];
-        let table = table::render(&head, &rows.collect::<Vec<_>>());
-        let (skew, gini) = (ratio_rounded(self.skew_permille), ratio_rounded(self.gini_permille));
-        format!("{table}skew: max ÷ mean {skew}, Gini {gini}\n")
-    }
-}
-
-impl Hottest {
-    fn sentence(&self) -> String {
-        let key = quoted(&self.key);
-        let until = match self.fits_until {
-            Some(until) => format!(
-                "with more than {until} partitions it alone is more than a fair share of one, and more do not help"
-            ),
-            None => {
-                "it alone is more than a fair share of one partition of two, so more partitions do not help".to_owned()
-            }
-        };
-        format!(
-            "hottest key: {key} with {}: {until}\n",
-            percent_exact(self.share_permille.into())
-        )
     }
 }
 
@@ -397,33 +279,6 @@ impl Then {
                 .collect(),
         }
     }
-
-    fn table(&self) -> String {
-        let mut text = format!(
-            "\nwith {} partitions\n{}",
-            self.spread.partitions.len(),
-            self.spread.table()
-        );
-        let (weight, expected) = (
-            percent_exact(self.moved_weight_permille.into()),
-            percent_exact(self.expected_permille.into()),
-        );
-        let _ = writeln!(
-            text,
-            "{} keys move ({weight} of the weight; {expected} of the keys expected), {}. Their older records stay: order \
-             across the change is lost for them.",
-            self.moved_keys,
-            if self.only_into_new {
-                "all into new partitions"
-            } else {
-                "also among the old partitions"
-            }
-        );
-        for Move { key, from, to } in &self.moves {
-            let _ = writeln!(text, "  {}: {from} → {to}", quoted(key));
-        }
-        text
-    }
 }
 
 impl Salt {
@@ -439,26 +294,6 @@ impl Salt {
             heaviest_permille: salted.heaviest_permille,
             share_permille: salted.permille,
         }
-    }
-
-    fn table(&self) -> String {
-        let (before, after) = (
-            ratio_rounded(self.skew_permille_before),
-            ratio_rounded(self.skew_permille),
-        );
-        let mut text = format!(
-            "\nwith {} keys salted, {} shards each: max ÷ mean {after} instead of {before}, Gini {}; the heaviest shard or \
-             key has {}\n",
-            self.salted_keys,
-            self.shards,
-            ratio_rounded(self.gini_permille),
-            percent_exact(self.heaviest_permille.into())
-        );
-        let rows = (0..)
-            .zip(&self.share_permille)
-            .map(|(partition, share): (u32, _)| vec![partition.to_string(), percent_exact((*share).into())]);
-        text.push_str(&table::render(&["partition", "share"], &rows.collect::<Vec<_>>()));
-        text
     }
 }
 
@@ -482,22 +317,6 @@ fn clients(import: &Import, partitions: u32) -> Vec<Client> {
         }
     });
     against_java.collect()
-}
-
-/// The number of characters shown of a long key, from its start and from its end. Keys mostly differ at their end.
-const SHOWN: [usize; 2] = [16, 44];
-
-/// Puts a key in quotes, on one line and shortened.
-fn quoted(key: &str) -> String {
-    let [start, end] = SHOWN;
-    let count = key.chars().count();
-    let shown = if count <= start + end {
-        key.to_owned()
-    } else {
-        let start = key.chars().take(start).chain(['…']);
-        start.chain(key.chars().skip(count - end)).collect()
-    };
-    serde_json::to_string(&shown).unwrap_or_default()
 }
 
 /// Writes a number with all of its digits.
