@@ -64,7 +64,7 @@ pub(super) fn AssignmentPage(AssignmentPageProps { named }: &AssignmentPageProps
             <section class="practice-box stack">
                 <h2>{ "Hand in" }</h2>
                 <TextField
-                    label="Your name" {value} max_length={HandIn::MOST_NAME} on_input={move |text| name.set(text)}
+                    label="Your name" {value} max_length={HandIn::MAX_NAME} on_input={move |text| name.set(text)}
                 />
                 if let Some(hand_in) = hand_in {
                     if open > 0 { { warning(format!("You have not finished {}.", counted(open as u64, "part"))) } }

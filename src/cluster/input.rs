@@ -7,7 +7,7 @@ use crate::components::code_block::code_block;
 use crate::components::form::{note, warning};
 use gloo::file::futures::read_as_bytes;
 use gloo::file::{File, FileList};
-use partitura_advisor::read::MOST_BYTES;
+use partitura_advisor::read::MAX_BYTES;
 use partitura_advisor::{COMMANDS, Receipt, Session};
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlElement, HtmlInputElement, HtmlTextAreaElement};
@@ -130,7 +130,7 @@ fn typed(event: &Event) -> Option<Vec<u8>> {
 }
 
 fn add(session: &mut Session, text: &[u8], file: Option<&str>) {
-    make_room(text.len().min(MOST_BYTES) * BYTES_PER_BYTE);
+    make_room(text.len().min(MAX_BYTES) * BYTES_PER_BYTE);
     session.add(text, file);
 }
 
@@ -160,7 +160,7 @@ pub fn read_files(dispatch: &Dispatch<ClusterStore>, files: Vec<File>) {
             // One byte more than the advisor reads, so that it can refuse a larger file.
             texts.push((
                 file.name(),
-                read_as_bytes(&file.slice(0, file.size().min(MOST_BYTES as u64 + 1))).await,
+                read_as_bytes(&file.slice(0, file.size().min(MAX_BYTES as u64 + 1))).await,
             ));
         }
         if texts.is_empty() {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 use yewdux::use_dispatch;
 
 /// With more topics, their list is folded.
-const MOST_TOPICS: usize = 8;
+const MAX_TOPICS: usize = 8;
 
 #[partitura_component::component]
 pub fn Known(SectionProps { report, .. }: &SectionProps) -> Html {
@@ -31,9 +31,7 @@ pub fn Known(SectionProps { report, .. }: &SectionProps) -> Html {
         let report = report.clone();
         move |()| html! { <ul role="list" class="cluster-receipts">{ for report.receipts.iter().map(receipt) }</ul> }
     };
-    let few_topics = report
-        .about_topics()
-        .take(if topics > MOST_TOPICS { 0 } else { topics });
+    let few_topics = report.about_topics().take(if topics > MAX_TOPICS { 0 } else { topics });
     let known = html! {
         <>
             if let Some(profile) = clients.profile() {
@@ -42,7 +40,7 @@ pub fn Known(SectionProps { report, .. }: &SectionProps) -> Html {
                 </div>
             }
             { list(report.about_brokers().into_iter().chain(few_topics)) }
-            if topics > MOST_TOPICS { <Folded summary={format!("All {topics} topics")} inside={all_topics} /> }
+            if topics > MAX_TOPICS { <Folded summary={format!("All {topics} topics")} inside={all_topics} /> }
             <Folded summary="The texts, one by one" inside={receipts} />
             <div class="cluster-settings">{ for report.setting_lists().iter().map(settings) }</div>
         </>

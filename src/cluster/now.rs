@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 /// If a broker has more copies than fit into its rows, a square stands for several. Of many brokers, each has one row.
 const SQUARES_IN_A_ROW: usize = 10;
-const MOST_ROWS: usize = 6;
+const MAX_ROWS: usize = 6;
 const FEW_BROKERS: usize = 12;
 
 #[partitura_component::component]
@@ -22,7 +22,7 @@ pub fn NowSection(SectionProps { report, .. }: &SectionProps) -> Html {
     let brokers = BrokerCopies::all(&report.state);
     let most = brokers.iter().map(BrokerCopies::total).max().unwrap_or(0);
     let per_square = most
-        .div_ceil(SQUARES_IN_A_ROW * if brokers.len() > FEW_BROKERS { 1 } else { MOST_ROWS })
+        .div_ceil(SQUARES_IN_A_ROW * if brokers.len() > FEW_BROKERS { 1 } else { MAX_ROWS })
         .max(1);
     let inside = html! {
         <>

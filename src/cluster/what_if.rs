@@ -98,9 +98,9 @@ pub fn WhatIf(SectionProps { report, on_leave }: &SectionProps) -> Html {
 /// Whether the field lists all topics. Hundreds take long to draw, so they come a moment after the first answers.
 #[hook]
 fn use_all_topics(report: &SharedReport) -> bool {
-    const MOST_AT_ONCE: usize = 200;
+    const MAX_AT_ONCE: usize = 200;
     const LATER_MS: u32 = 200;
-    let (is_long, has_waited) = (report.state.topics.len() > MOST_AT_ONCE, use_state_eq(|| false));
+    let (is_long, has_waited) = (report.state.topics.len() > MAX_AT_ONCE, use_state_eq(|| false));
     let setter = has_waited.setter();
     use_effect_with(is_long, move |is_long| {
         let timer = is_long.then(|| Timeout::new(LATER_MS, move || setter.set(true)));

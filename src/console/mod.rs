@@ -115,7 +115,7 @@ fn read_dropped_files(event: &DragEvent, send: &Callback<ConsoleMsg>) {
     let send = send.clone();
     spawn_local(async move {
         for file in files.iter() {
-            let content = if file.size() > DroppedFile::MOST_BYTES {
+            let content = if file.size() > DroppedFile::MAX_BYTES {
                 DroppedFile::TooLarge
             } else {
                 read_as_text(file)

@@ -14,9 +14,9 @@ use web_sys::{File, FileList, HtmlInputElement};
 use yew::platform::spawn_local;
 
 /// Most mistakes that are listed, so that the run below the banner stays visible.
-const MOST_MISTAKES: usize = 12;
+const MAX_MISTAKES: usize = 12;
 /// A larger file is no scenario.
-const MOST_BYTES: f64 = 1_000_000.0;
+const MAX_BYTES: f64 = 1_000_000.0;
 
 /// The id of the hidden field that asks for a file.
 pub const FIELD: &str = "file-field";
@@ -78,7 +78,7 @@ pub fn save_lesson(draft: &Draft) {
 
 /// The text of a chosen file, or why it is no lesson.
 pub async fn text_of(file: &File) -> Result<String, String> {
-    if file.size() > MOST_BYTES {
+    if file.size() > MAX_BYTES {
         return Err("it is too large for a scenario".to_owned());
     }
     let text = JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string());
@@ -106,7 +106,7 @@ pub fn open(name: &str, text: Result<String, String>) -> Result<(Run, Rc<Origin>
 /// The mistakes in a file, with their places.
 fn mistakes(errors: &ScenarioErrors) -> Vec<String> {
     let line = |e: &ScenarioError| format!("line {}, column {}: {}", e.line, e.column, e.message);
-    let mut lines: Vec<String> = errors.iter().take(MOST_MISTAKES).map(line).collect();
+    let mut lines: Vec<String> = errors.iter().take(MAX_MISTAKES).map(line).collect();
     let more = errors.iter().count() - lines.len();
     if more > 0 {
         lines.push(format!("and {more} more"));

@@ -4,7 +4,7 @@ use crate::browser::storage;
 
 /// The names of the files, one a line, the newest first.
 const NAMES: &str = "partitura.files";
-const MOST_FILES: usize = 20;
+const MAX_FILES: usize = 20;
 
 fn key(name: &str) -> String {
     format!("partitura.file:{name}")
@@ -29,7 +29,7 @@ pub fn keep(name: &str, text: &str) -> Option<()> {
     let mut names = others(name);
     names.insert(0, name.to_owned());
     storage()?.set_item(NAMES, &names.join("\n")).ok()?;
-    names.get(MOST_FILES).map_or(Some(()), |oldest| remove(oldest))
+    names.get(MAX_FILES).map_or(Some(()), |oldest| remove(oldest))
 }
 
 pub fn remove(name: &str) -> Option<()> {

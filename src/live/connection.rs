@@ -126,9 +126,9 @@ impl Follower {
             context.change(|page| page.open_live(Playback::following(run)));
         }
         match &piece.ended {
-            _ if self.feed.bytes() > Feed::MOST_BYTES => Err(format!(
+            _ if self.feed.bytes() > Feed::MAX_BYTES => Err(format!(
                 "The picture ends here: the journal has more than {} MB. {GOES_ON}",
-                Feed::MOST_BYTES / 1_000_000
+                Feed::MAX_BYTES / 1_000_000
             )),
             Some(why) if piece.complete_until_us.is_some() || piece.bytes.is_empty() => {
                 Err(format!("The picture ends here: {why}. {GOES_ON}"))

@@ -15,7 +15,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// The most characters that the notes take.
-const MOST_NOTES: &str = "4000";
+const MAX_NOTES: &str = "4000";
 
 #[derive(PartialEq, Properties)]
 pub struct QuestionCardProps {
@@ -89,7 +89,7 @@ fn notes(props: &QuestionCardProps, card: &OpenCard) -> Html {
         <>
             <label>
                 { "Say your answer aloud, or write it here." }
-                <textarea class="field" rows="4" maxlength={MOST_NOTES} value={card.notes.clone()} {oninput} />
+                <textarea class="field" rows="4" maxlength={MAX_NOTES} value={card.notes.clone()} {oninput} />
             </label>
             <div class="practice-buttons">
                 <ShortcutButton shortcut="Enter" class="strong" text="Reveal the answer" {onclick} />

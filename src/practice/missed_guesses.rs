@@ -7,7 +7,7 @@ use yew::prelude::*;
 use yewdux::use_store_value;
 
 /// More would push the round out of sight. The others follow when these are answered.
-const MOST: usize = 3;
+const MAX: usize = 3;
 
 #[partitura_component::component]
 pub fn MissedGuesses() -> Html {
@@ -18,7 +18,7 @@ pub fn MissedGuesses() -> Html {
             <section class="practice-box practice-missed" data-testid="missed-guesses">
                 <h2>{ format!("You missed {} in the lessons. Guess again:", due.len()) }</h2>
                 <ul class="practice-list">
-                    for guess in due.iter().take(MOST) {
+                    for guess in due.iter().take(MAX) {
                         <li>
                             <a href={PathId::Practice.address_of(&guess.lesson, Some(guess.step))}>{ &guess.question }</a>
                         </li>

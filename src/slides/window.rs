@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// A slide is laid out this high, with type of at least 10 pixels, and then enlarged. So type is 1/40 of the height.
 const HEIGHT_PX: f64 = 400.0;
 /// A window narrower than 5:4 gets less zoom.
-const LEAST_WIDTH_PX: f64 = 500.0;
+const MIN_WIDTH_PX: f64 = 500.0;
 const ZOOM: &str = "--zoom";
 
 /// Prepares the window for slides, for as long as it is on the page.
@@ -74,7 +74,7 @@ fn root_style() -> CssStyleDeclaration {
 
 fn fit() {
     let (width, height) = window_size();
-    let zoom = (height / HEIGHT_PX).min(width / LEAST_WIDTH_PX).max(1.0);
+    let zoom = (height / HEIGHT_PX).min(width / MIN_WIDTH_PX).max(1.0);
     let _ = root_style().set_property(ZOOM, &zoom.to_string());
 }
 

@@ -37,12 +37,12 @@ impl PartitionList {
     /// A line such as `orders: P0, P4, P5` for each of the first `most` topics, with three times as many indexes. The
     /// second value says whether something was left out.
     pub fn lines(&self, most: usize) -> (Vec<String>, bool) {
-        let most_indexes = most.saturating_mul(3);
+        let max_indexes = most.saturating_mul(3);
         let line = |(topic, indexes): &(String, Vec<u32>)| {
-            let more = if indexes.len() > most_indexes { ", …" } else { "" };
-            format!("{topic}: P{}{more}", joined(indexes.iter().take(most_indexes), ", P"))
+            let more = if indexes.len() > max_indexes { ", …" } else { "" };
+            format!("{topic}: P{}{more}", joined(indexes.iter().take(max_indexes), ", P"))
         };
-        let is_cut = self.topics.len() > most || self.topics.iter().any(|(_, indexes)| indexes.len() > most_indexes);
+        let is_cut = self.topics.len() > most || self.topics.iter().any(|(_, indexes)| indexes.len() > max_indexes);
         (self.topics.iter().take(most).map(line).collect(), is_cut)
     }
 }

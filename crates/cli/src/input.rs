@@ -9,10 +9,10 @@ use std::io::Read as _;
 use std::path::Path;
 
 /// The largest size of a scenario file, in bytes. A larger file is refused.
-const MOST_BYTES: u64 = 4 << 20;
+const MAX_BYTES: u64 = 4 << 20;
 
 /// The largest number of mistakes that are listed for a file.
-const MOST_MISTAKES: usize = 50;
+const MAX_MISTAKES: usize = 50;
 
 /// Reads a scenario. Error messages begin with the name of the file, followed by line and column if they are known.
 pub(crate) fn read_scenario(path: &Path) -> Result<Scenario, Failure> {
@@ -27,9 +27,9 @@ pub(crate) fn mistakes(name: &str, errors: &ScenarioErrors) -> String {
     if count > 1 {
         lines.push(format!("{name} has {count} mistakes:"));
     }
-    lines.extend(errors.iter().take(MOST_MISTAKES).map(|error| format!("{name}:{error}")));
-    if count > MOST_MISTAKES {
-        lines.push(format!("and {} more", count - MOST_MISTAKES));
+    lines.extend(errors.iter().take(MAX_MISTAKES).map(|error| format!("{name}:{error}")));
+    if count > MAX_MISTAKES {
+        lines.push(format!("and {} more", count - MAX_MISTAKES));
     }
     lines.extend(errors.unread().map(str::to_owned));
     lines.join("\n")
@@ -57,12 +57,12 @@ pub(crate) fn read_text(path: &Path) -> Result<String, Failure> {
     let mut bytes = Vec::new();
     File::open(path)
         .map_err(cannot)?
-        .take(MOST_BYTES + 1)
+        .take(MAX_BYTES + 1)
         .read_to_end(&mut bytes)
         .map_err(cannot)?;
-    if bytes.len() as u64 > MOST_BYTES {
+    if bytes.len() as u64 > MAX_BYTES {
         return Err(bad(format!(
-            "it is larger than {MOST_BYTES} bytes, so it is no scenario"
+            "it is larger than {MAX_BYTES} bytes, so it is no scenario"
         )));
     }
     String::from_utf8(bytes).map_err(|error| {

@@ -9,7 +9,7 @@ use std::fmt::Write as _;
 use std::io::{Read, Write as _};
 
 /// Two hundred hand-ins are far smaller, also in a long chat.
-const MOST_BYTES: u64 = 16 << 20;
+const MAX_BYTES: u64 = 16 << 20;
 
 /// Mark the guesses and the designs that a class has handed in
 #[derive(Debug, clap::Args)]
@@ -66,7 +66,7 @@ pub(crate) fn mark(args: &Args) -> Result<(), Failure> {
 /// The links are ASCII, so the encoding of the text around them does not matter.
 fn read(source: impl Read) -> std::io::Result<String> {
     let mut bytes = Vec::new();
-    if source.take(MOST_BYTES + 1).read_to_end(&mut bytes)? as u64 > MOST_BYTES {
+    if source.take(MAX_BYTES + 1).read_to_end(&mut bytes)? as u64 > MAX_BYTES {
         return Err(std::io::ErrorKind::FileTooLarge.into());
     }
     Ok(String::from_utf8_lossy(&bytes).into_owned())

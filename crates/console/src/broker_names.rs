@@ -1,6 +1,6 @@
 //! Which broker the number in a name stands for. Some tutorials count from 0, and others from 1.
 
-use crate::shell::{MOST_FILES, pattern};
+use crate::shell::{MAX_FILES, pattern};
 use partitura_engine::base::BrokerId;
 use partitura_engine::sim::World;
 use regex_lite::Regex;
@@ -72,7 +72,7 @@ impl BrokerNames {
     fn decide(&self, stem: &str, proposed: Option<Numbering>) -> Option<Numbering> {
         let mut decided = self.0.borrow_mut();
         let numbering = decided.get(stem).copied().or(proposed)?;
-        if decided.len() < MOST_FILES {
+        if decided.len() < MAX_FILES {
             decided.insert(stem.to_owned(), numbering);
         }
         Some(numbering)

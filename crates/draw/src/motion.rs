@@ -33,7 +33,7 @@ impl Motion {
     /// The length of a movement, on the wall clock.
     pub const LASTS_MS: f64 = 600.0;
     /// A smaller change of a place is no movement.
-    const LEAST: f64 = 2.5;
+    const MIN: f64 = 2.5;
 
     /// Sets the wall clock for the next layout. `is_still` is `prefers-reduced-motion`. Only while the run plays are
     /// rates kept calm.
@@ -107,7 +107,7 @@ impl Motion {
         eased.is_used = true;
         if self.is_instant {
             (eased.from, eased.to, eased.lasts_ms) = (to, to, Self::LASTS_MS);
-        } else if (eased.to - to).abs() > Self::LEAST {
+        } else if (eased.to - to).abs() > Self::MIN {
             let left_ms = (eased.since_ms + eased.lasts_ms - now_ms).max(Self::LASTS_MS);
             (eased.from, eased.since_ms, eased.lasts_ms) = (eased.value(now_ms), now_ms, left_ms);
             self.ends_ms = self.ends_ms.max(now_ms + left_ms);

@@ -9,7 +9,7 @@ const START: &str = "#hand-in;";
 /// What a student hands in.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct HandIn {
-    /// One line of at most [`HandIn::MOST_NAME`] characters.
+    /// One line of at most [`HandIn::MAX_NAME`] characters.
     pub name: String,
     /// The first guesses and the designs.
     pub work: Work,
@@ -17,7 +17,7 @@ pub struct HandIn {
 
 impl HandIn {
     /// The most characters of a name.
-    pub const MOST_NAME: usize = 60;
+    pub const MAX_NAME: usize = 60;
 
     /// `None` without a name.
     #[must_use]
@@ -78,5 +78,5 @@ pub(crate) fn plain(text: &str) -> String {
 }
 
 fn plain_name(name: &str) -> String {
-    plain(name).trim().chars().take(HandIn::MOST_NAME).collect()
+    plain(name).trim().chars().take(HandIn::MAX_NAME).collect()
 }

@@ -31,7 +31,7 @@ pub struct Marking {
 
 impl Marking {
     /// The most hand-ins.
-    pub const MOST: usize = 200;
+    pub const MAX: usize = 200;
 
     /// Adds the hand-ins of a text. One that is there already is left out. `source` is the name of its file.
     pub fn add(&mut self, source: &str, text: &str) {
@@ -42,15 +42,15 @@ impl Marking {
         for entry in found {
             match entry {
                 Ok(hand_in) if self.hand_ins.iter().any(|known| **known == hand_in) => {}
-                Ok(hand_in) if self.hand_ins.len() < Self::MOST => self.take(hand_in),
-                Err(problem) if self.problems.len() < Self::MOST => self.problems.push(format!("{source}, {problem}.")),
+                Ok(hand_in) if self.hand_ins.len() < Self::MAX => self.take(hand_in),
+                Err(problem) if self.problems.len() < Self::MAX => self.problems.push(format!("{source}, {problem}.")),
                 _ => surplus += 1,
             }
         }
         if surplus > 0 {
             self.problems.push(format!(
                 "{source} has {surplus} too many: a class has at most {} hand-ins.",
-                Self::MOST
+                Self::MAX
             ));
         }
         self.problems.dedup();

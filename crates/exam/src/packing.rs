@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 /// The most bytes that are unpacked.
-const MOST_BYTES: usize = 500_000;
+const MAX_BYTES: usize = 500_000;
 
 /// Packs a value.
 pub fn pack(value: &impl Serialize) -> String {
@@ -25,9 +25,9 @@ fn json_in(text: &str) -> Option<String> {
     let letters = text.bytes().filter(|byte| !byte.is_ascii_whitespace() && *byte != b'>');
     let mut letters: Vec<u8> = letters
         .take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte))
-        .take(MOST_BYTES)
+        .take(MAX_BYTES)
         .collect();
     letters.resize(letters.len().next_multiple_of(4), b'A');
     let bytes = BASE64_URL_SAFE_NO_PAD.decode(letters).ok()?;
-    String::from_utf8(miniz_oxide::inflate::decompress_to_vec_zlib_with_limit(&bytes, MOST_BYTES).ok()?).ok()
+    String::from_utf8(miniz_oxide::inflate::decompress_to_vec_zlib_with_limit(&bytes, MAX_BYTES).ok()?).ok()
 }

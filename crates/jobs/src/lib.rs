@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 /// A browser may fail with a larger file.
-const MOST_EXPORT_BYTES: usize = 1_000_000_000;
+const MAX_EXPORT_BYTES: usize = 1_000_000_000;
 /// Pieces of an export in one reply: few enough that the progress moves, and that a reply stays small.
 const PIECES_IN_A_REPLY: usize = 50;
 
@@ -190,7 +190,7 @@ impl JobRunner {
         }
         let (text, progress) = (pieces.concat(), export.progress());
         self.exported_bytes += text.len();
-        if self.exported_bytes > MOST_EXPORT_BYTES {
+        if self.exported_bytes > MAX_EXPORT_BYTES {
             let cure = "The command line can write it: partitura run --trace.";
             return Err(format!("This file would be larger than 1 GB. {cure}"));
         }
@@ -278,7 +278,7 @@ mod tests {
     fn the_plan_of_each_lesson_arrives_also_with_a_file_that_fits_in_no_link() {
         for (id, file) in BUILT_IN {
             let run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
-            let large = format!("{file}# {}", ";%".repeat(Link::MOST_CHARS));
+            let large = format!("{file}# {}", ";%".repeat(Link::MAX_CHARS));
             let job = ExportJob::new(&run, None, &large, 0, ExportFormat::Figures);
             let link = Link::from_unpacked(&job.link).unwrap();
             assert!(link.plan(link.lesson()).setup() == run.plan().setup(), "{id}");
@@ -292,7 +292,7 @@ mod tests {
         let job = ExportJob::new(&run, None, file_of("broker-dies"), 0, ExportFormat::Trace);
         let mut runner = JobRunner::default();
         runner.run(&Job::StartExport(job)).unwrap();
-        runner.exported_bytes = MOST_EXPORT_BYTES;
+        runner.exported_bytes = MAX_EXPORT_BYTES;
         assert!(
             runner
                 .run(&Job::ContinueExport)

@@ -90,7 +90,7 @@ impl Placed {
 }
 
 /// The largest number of keys to compare.
-const MOST_COMPARED: usize = 300;
+const MAX_COMPARED: usize = 300;
 
 /// Common numbers of partitions.
 const USUAL: [u32; 20] = [
@@ -110,7 +110,7 @@ pub fn placed(keys: &Keys, places: &KeyPartitions, asked: Option<u32>) -> Option
         .ids()
         .map(seen)
         .filter(|(_, partitions)| !partitions.is_empty())
-        .take(MOST_COMPARED)
+        .take(MAX_COMPARED)
         .collect();
     let numbers = numbers(highest, asked);
     let (partitions, by) = match who(&seen, &numbers) {
@@ -129,7 +129,7 @@ pub fn placed(keys: &Keys, places: &KeyPartitions, asked: Option<u32>) -> Option
 /// Returns whether a client puts these keys into these partitions, and this is not by chance.
 pub(crate) fn is_placed(pairs: &[(&[u8], u32)]) -> bool {
     let mut pairs = distinct(pairs.iter().copied());
-    pairs.truncate(MOST_COMPARED);
+    pairs.truncate(MAX_COMPARED);
     let Some(highest) = pairs
         .iter()
         .map(|(_, partition)| *partition)

@@ -85,7 +85,7 @@ pub enum Solution {
 }
 
 const FIELDS: [&str; 7] = ["question", "hint", "choices", "number", "unit", "within", "why"];
-pub(crate) const MOST_CHOICES: usize = 5;
+pub(crate) const MAX_CHOICES: usize = 5;
 
 impl Ask {
     /// Reads `[step.ask]` of the step with that number, from 1.
@@ -103,8 +103,8 @@ impl Ask {
         let answers = match (table.get("choices"), table.get("number")) {
             (Some(choices), None) => {
                 let tables = faults.take(choices.tables("a choice"))?;
-                if !(2..=MOST_CHOICES).contains(&tables.len()) {
-                    let message = format!("a question has 2 to {MOST_CHOICES} choices, not {}", tables.len());
+                if !(2..=MAX_CHOICES).contains(&tables.len()) {
+                    let message = format!("a question has 2 to {MAX_CHOICES} choices, not {}", tables.len());
                     return Err(faults.add(choices.error(message)));
                 }
                 let choices = faults.each(tables, |mut table, faults| {

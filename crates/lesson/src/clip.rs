@@ -7,7 +7,7 @@ use partitura_engine::base::Micros;
 use std::ops::Range;
 
 /// Minimum viewing time before and after a step's event, in microseconds of wall time.
-pub const LEAST_VIEWING_US: u64 = 1_000_000;
+pub const MIN_VIEWING_US: u64 = 1_000_000;
 /// Viewing time of a part that is played fast, in microseconds of wall time. It is long enough to watch a timeout.
 const FAST_VIEWING_US: u64 = 2_500_000;
 
@@ -65,8 +65,8 @@ impl Step {
     pub fn is_seen(&self, at: Micros) -> bool {
         (self.at_us..=self.until_us()).contains(&at)
             && self.skip_at(at).is_none()
-            && self.viewing_us(&(self.at_us..at)) >= LEAST_VIEWING_US
-            && self.viewing_us(&(at..self.until_us())) >= LEAST_VIEWING_US
+            && self.viewing_us(&(self.at_us..at)) >= MIN_VIEWING_US
+            && self.viewing_us(&(at..self.until_us())) >= MIN_VIEWING_US
     }
 }
 

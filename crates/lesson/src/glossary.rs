@@ -20,7 +20,7 @@ impl Glossary {
     /// Maximum length of a term, in bytes.
     const LONGEST_TERM: usize = 60;
     /// Maximum number of terms in a file.
-    const MOST_TERMS: usize = 1_000;
+    const MAX_TERMS: usize = 1_000;
 
     /// The terms that are available to every scenario, from `scenarios/glossary.toml`.
     ///
@@ -90,15 +90,15 @@ impl Glossary {
     /// term is added too, so that its use is not a second mistake.
     pub(crate) fn with(mut self, table: &Table, faults: &mut Faults) -> Self {
         let fields = table.fields();
-        if fields.len() > Self::MOST_TERMS {
-            let message = format!("there are more than {} terms", Self::MOST_TERMS);
+        if fields.len() > Self::MAX_TERMS {
+            let message = format!("there are more than {} terms", Self::MAX_TERMS);
             faults.add(table.place().error(message));
         }
         let is_replaced = |known: &str| fields.iter().any(|value| value.name().eq_ignore_ascii_case(known));
         self.terms.retain(|(known, _)| !is_replaced(known));
         // Names are read first, because an explanation may refer to a later term.
         let mut places = Vec::new();
-        for value in fields.iter().take(Self::MOST_TERMS) {
+        for value in fields.iter().take(Self::MAX_TERMS) {
             let term = value.name().to_ascii_lowercase();
             if self.entry(&term).is_some() {
                 faults.add(value.name_error(format!("\"{term}\" is explained already")));

@@ -35,7 +35,7 @@ pub use ask::{Answers, Ask, Choice, Number, Solution};
 pub use basis::{Basis, Evidence};
 pub use built_in::{BEFORE_AN_INTERVIEW, BUILT_IN, DEFAULT, EMPTY, question_of};
 pub use checkpoint::Checkpoint;
-pub use clip::LEAST_VIEWING_US;
+pub use clip::MIN_VIEWING_US;
 pub use control::{Control, ControlChange, ControlCounts, ControlEffect, ControlKind, ControlValue, Outcome};
 pub use detail::{Detail, Details};
 pub use draft::{

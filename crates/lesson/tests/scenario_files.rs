@@ -58,7 +58,7 @@ fn a_zero_of_a_variant_holds_at_the_end_of_the_run() {
 /// `verify` has already checked that each event is visible and that each question has exactly one answer.
 #[test]
 fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
-    const MOST_WORDS: usize = 70;
+    const MAX_WORDS: usize = 70;
     let words = |texts: &[Text]| -> usize { texts.iter().map(|t| t.to_string().split_whitespace().count()).sum() };
     let mut wrong = Vec::new();
     for (id, _) in BUILT_IN.iter().filter(|(id, _)| *id != EMPTY) {
@@ -74,8 +74,8 @@ fn every_lesson_is_short_and_has_a_question_a_picture_and_a_summary() {
         for step in &scenario.steps {
             let said = step.say.as_ref().map_or(0, |say| words(std::slice::from_ref(say)));
             let long = words(&step.paragraphs) + said;
-            if long > MOST_WORDS {
-                wrong.push(format!("{id}, \"{}\": {long} words, at most {MOST_WORDS}", step.title));
+            if long > MAX_WORDS {
+                wrong.push(format!("{id}, \"{}\": {long} words, at most {MAX_WORDS}", step.title));
             }
             if step.shows.is_empty() || step.say.is_none() || step.checkpoints.is_empty() {
                 wrong.push(format!("{id}, \"{}\": shows, say and expect are needed", step.title));

@@ -29,7 +29,7 @@ impl Keyframe {
 pub(super) struct Keyframes {
     all: Vec<Keyframe>,
     /// The memory that they may take. 0 if none are kept.
-    most_bytes: usize,
+    max_bytes: usize,
     /// The memory has to last up to this moment.
     until_us: Micros,
     /// The number of events at which the next one is made.
@@ -38,14 +38,14 @@ pub(super) struct Keyframes {
 
 impl Keyframes {
     /// The least number of events between two keyframes. A browser plays them in about one frame.
-    pub(super) const LEAST_SPACING: u64 = 20_000;
+    pub(super) const MIN_SPACING: u64 = 20_000;
     /// The most memory of all keyframes of the page. With the events of a scout, that stays below 64 MB.
-    pub(super) const MOST_BYTES: usize = 40_000_000;
+    pub(super) const MAX_BYTES: usize = 40_000_000;
 
     /// Spreads that much memory over the run up to that moment.
-    pub(super) fn allow(&mut self, most_bytes: usize, until_us: Micros) {
-        let has_less = most_bytes < self.most_bytes;
-        (self.most_bytes, self.until_us) = (most_bytes, until_us);
+    pub(super) fn allow(&mut self, max_bytes: usize, until_us: Micros) {
+        let has_less = max_bytes < self.max_bytes;
+        (self.max_bytes, self.until_us) = (max_bytes, until_us);
         if has_less {
             self.thin_out();
         }
@@ -67,23 +67,23 @@ impl Keyframes {
 
     /// Whether that world is far enough beyond the last keyframe for another one.
     pub(super) fn is_due(&self, world: &World) -> bool {
-        self.most_bytes > 0 && world.trace().count() >= self.next.max(Self::LEAST_SPACING)
+        self.max_bytes > 0 && world.trace().count() >= self.next.max(Self::MIN_SPACING)
     }
 
     /// Adds the newest keyframe, and plans the next one as if the run continued at the same pace.
     pub(super) fn push(&mut self, keyframe: Keyframe) {
         let pace = self.until_us as f64 / keyframe.at_us().max(1) as f64;
         // A tenth of the memory is for errors of this estimate.
-        let part = keyframe.bytes as f64 / (self.most_bytes as f64 * 0.9);
+        let part = keyframe.bytes as f64 / (self.max_bytes as f64 * 0.9);
         let spacing = keyframe.events() as f64 * pace.clamp(1.0, 1_000.0) * part;
-        self.next = keyframe.events() + (spacing as u64).max(Self::LEAST_SPACING);
+        self.next = keyframe.events() + (spacing as u64).max(Self::MIN_SPACING);
         self.all.push(keyframe);
         self.thin_out();
     }
 
     /// Drops every other keyframe until they fit.
     fn thin_out(&mut self) {
-        while self.bytes() > self.most_bytes {
+        while self.bytes() > self.max_bytes {
             let mut stays = true;
             self.all.retain(|_| {
                 stays = !stays;

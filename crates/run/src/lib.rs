@@ -205,9 +205,9 @@ impl Run {
     /// Advances the run to the next event. Returns `false` at the end of the run.
     pub fn step(&mut self) -> bool {
         /// Obsolete timers leave no event; after this many of them, the step ends.
-        const MOST_SILENT: u32 = 10_000;
+        const MAX_SILENT: u32 = 10_000;
         let before = self.world.trace().count();
-        for _ in 0..MOST_SILENT {
+        for _ in 0..MAX_SILENT {
             if self.next_at().is_some_and(|next| next > self.horizon_us()) {
                 self.absorb(false);
                 return false;

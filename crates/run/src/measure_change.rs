@@ -10,7 +10,7 @@ use std::cmp::Reverse;
 use tiny_sort::stable::sort_by_key;
 
 /// An author chooses from this number of measures at a glance.
-const MOST: usize = 8;
+const MAX: usize = 8;
 /// A value up to this is a state, such as a number of brokers. Two measures can have it by chance.
 const SMALL: u64 = 12;
 
@@ -57,7 +57,7 @@ impl MeasureChange {
             units.push(*unit);
             *unit == Unit::Count || units.iter().filter(|other| *other == unit).count() == 1
         });
-        changes.into_iter().take(MOST).map(|(.., change)| change).collect()
+        changes.into_iter().take(MAX).map(|(.., change)| change).collect()
     }
 
     /// From 0 to 1: how large the change is for its value, and how far it is from the `usual` change in that time.

@@ -42,7 +42,7 @@ impl PartialEq for Plan {
 
 impl Plan {
     /// With more actions, the link would not fit in an address bar.
-    pub const MOST_ACTIONS: usize = 500;
+    pub const MAX_ACTIONS: usize = 500;
 
     /// The unchanged scenario.
     pub fn new(scenario: Rc<Scenario>) -> Self {
@@ -154,10 +154,10 @@ impl Plan {
 
     /// Adds an action behind those that are done. Fails if there are too many.
     pub fn insert(&mut self, done: usize, action: Action) -> Result<(), String> {
-        if self.actions.len() >= Self::MOST_ACTIONS {
+        if self.actions.len() >= Self::MAX_ACTIONS {
             return Err(format!(
                 "A run can hold at most {} actions. Press Reset all to start again.",
-                Self::MOST_ACTIONS
+                Self::MAX_ACTIONS
             ));
         }
         self.actions.insert(done, action);

@@ -31,7 +31,7 @@ impl Travel {
 impl Run {
     /// Keeps keyframes for a timeline of that length. `runs` share the memory.
     pub(super) fn keep_keyframes(&mut self, span: Micros, runs: usize) {
-        self.travel.keyframes.allow(Keyframes::MOST_BYTES / runs, span);
+        self.travel.keyframes.allow(Keyframes::MAX_BYTES / runs, span);
     }
 
     /// The memory that the keyframes take, in bytes.

@@ -10,7 +10,7 @@ use partitura_engine::sim::Focus;
 use partitura_words::{grouped, shortened, signed};
 
 /// Longer keys are shortened, in characters.
-const MOST_LETTERS: usize = 24;
+const MAX_LETTERS: usize = 24;
 
 /// The lines for the last record of all producers; empty before the first one. If that record has a key,
 /// the key of the subject `about` replaces it.
@@ -118,7 +118,7 @@ impl Sent<'_> {
         // There is no computation to show if the application chose the partition, or if the
         // partition count has changed.
         let hashed = self.hashed(hash, class.part_of(key), key);
-        hashed.unwrap_or_else(|| vec![format!("\"{}\"", shortened(key, MOST_LETTERS)), self.to()])
+        hashed.unwrap_or_else(|| vec![format!("\"{}\"", shortened(key, MAX_LETTERS)), self.to()])
     }
 
     /// The hash of `part`, the treatment of its sign, and the remainder. `None` if the result is
@@ -140,7 +140,7 @@ impl Sent<'_> {
             Sign::Absolute if is_negative => "without its sign ",
             _ => "",
         };
-        let shown = shortened(part, MOST_LETTERS);
+        let shown = shortened(part, MAX_LETTERS);
         let of = if part == key { "" } else { " of the key" };
         // The SHA-1 hash is divided as a whole. Its 49 digits would not help the reader.
         let (number, divided) = match rule.algorithm {

@@ -8,7 +8,7 @@ use partitura_words::{counted, shortened, shortened_among};
 use tiny_sort::stable::sort_by_key;
 
 /// The most buttons. With more topics, one place goes to the list of the others.
-const MOST_BUTTONS: usize = 5;
+const MAX_BUTTONS: usize = 5;
 /// About this many characters fit on a button.
 const LABEL: usize = 18;
 
@@ -61,13 +61,13 @@ impl TopicBar {
 
     fn from_entries(mut buttons: Vec<TopicEntry>) -> Self {
         let mut others = Vec::new();
-        let is_crowded = buttons.len() > MOST_BUTTONS;
+        let is_crowded = buttons.len() > MAX_BUTTONS;
         sort_by_key(&mut buttons, |entry| {
             let severity = entry.mark.as_ref().filter(|_| is_crowded).map(|mark| mark.severity);
             (entry.is_internal, severity.is_none(), severity)
         });
         if is_crowded {
-            let last = MOST_BUTTONS - 2;
+            let last = MAX_BUTTONS - 2;
             if let Some(shown) = buttons.iter().position(|entry| entry.is_shown).filter(|at| *at > last) {
                 buttons[last..=shown].rotate_right(1);
             }

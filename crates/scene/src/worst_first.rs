@@ -5,7 +5,7 @@ use partitura_run::trouble::{Severity, TroubleKind, Troubles};
 use std::cmp::Reverse;
 
 /// A shorter pile does not count.
-const LEAST_LAG: u64 = 100;
+const MIN_LAG: u64 = 100;
 
 /// The worst trouble of a partition. Worse ones come first in the order, and none comes last.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,7 +29,7 @@ pub(crate) fn rank(partition: &PartitionView, troubles: &Troubles) -> impl Ord +
 
 /// The size of a pile of that many records, to sort by.
 pub(crate) fn lag_step(records: u64) -> u32 {
-    step(records / LEAST_LAG)
+    step(records / MIN_LAG)
 }
 
 /// Sizes count in coarse steps, so that things seldom change places.

@@ -126,13 +126,13 @@ fn OpenDialog(props: &OpenDialogProps) -> Html {
                     <TextField
                         label="Title"
                         value={form.task.title.clone()}
-                        max_length={Task::MOST_TITLE}
+                        max_length={Task::MAX_TITLE}
                         on_input={on_title}
                     />
                     <TextField
                         label="Task"
                         value={form.task.text.clone()}
-                        max_length={Task::MOST_TEXT}
+                        max_length={Task::MAX_TEXT}
                         rows=3
                         placeholder="What should they find out?"
                         on_input={on_task}

@@ -27,7 +27,7 @@ pub fn QrOffer(QrOfferProps { link, task }: &QrOfferProps) -> Html {
     }
     let only_here = only_here();
     let Some(picture) = &*picture else {
-        let (length, most) = (link.len(), QrPicture::MOST_BYTES);
+        let (length, most) = (link.len(), QrPicture::MAX_BYTES);
         let why = format!("It has {length} characters, and a code for the back row holds {most}.");
         return html! {
             <>

@@ -8,7 +8,7 @@ use partitura_words::counted;
 use yew::prelude::*;
 
 /// With more brokers, the cells of a bar would be narrower than their gaps on a phone.
-const MOST_CELLS: u64 = 30;
+const MAX_CELLS: u64 = 30;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct SizingResultsProps {
@@ -60,7 +60,7 @@ fn bars(size: &ClusterSize) -> Html {
             </li>
         }
     };
-    let class = classes!("sizing-bars", (size.brokers <= MOST_CELLS).then_some("has-cells"));
+    let class = classes!("sizing-bars", (size.brokers <= MAX_CELLS).then_some("has-cells"));
     html! {
         <figure {class} style={format!("--brokers: {}", size.brokers)}>
             <figcaption>

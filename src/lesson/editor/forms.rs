@@ -36,7 +36,7 @@ impl Fields<'_> {
             <>
                 <TextField
                     placeholder={Draft::UNTITLED}
-                    max_length={Task::MOST_TITLE}
+                    max_length={Task::MAX_TITLE}
                     on_input={self.editor.on_edit(|draft, title: String| draft.set_title(&title))}
                     ..self.text_props("Title of the lesson", &FieldPath::new("title"))
                 />

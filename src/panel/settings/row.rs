@@ -285,7 +285,7 @@ impl SettingRow {
 
     fn choice(&self, ctx: &Context<Self>, id: &str, words: &'static [&'static str], shown: &str) -> Html {
         let letters: usize = words.iter().map(|word| word.len() + 3).sum();
-        if letters > MOST_LETTERS_SIDE_BY_SIDE {
+        if letters > MAX_LETTERS_SIDE_BY_SIDE {
             return self.list(ctx, id, words, shown);
         }
         let choice = |word: &&'static str| {
@@ -365,7 +365,7 @@ impl SettingRow {
 }
 
 /// Maximum length of all choices in one line, in characters. Each choice counts three extra for the gap.
-const MOST_LETTERS_SIDE_BY_SIDE: usize = 42;
+const MAX_LETTERS_SIDE_BY_SIDE: usize = 42;
 const PERCENT: Scale = Scale { min: 0, max: 100 };
 
 fn nothing_typed(setting: &Setting) -> String {

@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// The id of the field.
 pub(super) const FIELD: &str = "setting-search";
 /// A letter alone finds nearly all settings, and they would take long to draw.
-const MOST: usize = 25;
+const MAX: usize = 25;
 
 /// `found` is the number of results; `None` without a query.
 pub(super) fn field(query: &str, found: Option<usize>, on_query: &Callback<String>) -> Html {
@@ -64,7 +64,7 @@ pub(super) fn results(query: &str, found: &[&'static Setting], row: &dyn Fn(&'st
     };
     html! {
         <div data-testid="found-settings">
-            <div>{ for found.iter().take(MOST).map(result) }</div>
+            <div>{ for found.iter().take(MAX).map(result) }</div>
             if found.is_empty() {
                 <p class="empty">
                     { format!("No setting has “{}” in its name or its description. ", query.trim()) }
@@ -73,8 +73,8 @@ pub(super) fn results(query: &str, found: &[&'static Setting], row: &dyn Fn(&'st
                         None => "Try a shorter word, such as retry or commit.".to_owned(),
                     } }
                 </p>
-            } else if found.len() > MOST {
-                <p class="empty">{ format!("{} more. Add a word to find them.", found.len() - MOST) }</p>
+            } else if found.len() > MAX {
+                <p class="empty">{ format!("{} more. Add a word to find them.", found.len() - MAX) }</p>
             }
         </div>
     }

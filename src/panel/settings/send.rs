@@ -38,7 +38,7 @@ pub struct SendForm {
 }
 
 /// Maximum length of a typed key or value, in bytes.
-const MOST_BYTES: usize = 256;
+const MAX_BYTES: usize = 256;
 
 impl Component for SendForm {
     type Message = SendMsg;
@@ -124,8 +124,8 @@ impl Component for SendForm {
 impl SendForm {
     fn problem(&self) -> Option<String> {
         let too_long = |what: &str, text: &str| {
-            (text.len() > MOST_BYTES)
-                .then(|| format!("The {what} is too long: {} bytes of at most {MOST_BYTES}.", text.len()))
+            (text.len() > MAX_BYTES)
+                .then(|| format!("The {what} is too long: {} bytes of at most {MAX_BYTES}.", text.len()))
         };
         let control = |what: &str, text: &str| {
             text.chars()

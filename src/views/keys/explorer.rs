@@ -13,7 +13,7 @@ use partitura_scene::palette::mark_of_rank;
 use partitura_scene::views::keys::change::{PartitionCountChange, change, way};
 use partitura_scene::views::keys::figures::{LoadFigures, figures};
 use partitura_scene::views::keys::run_load::RunLoad;
-use partitura_scene::views::keys::{MOST_PARTITIONS, use_own};
+use partitura_scene::views::keys::{MAX_PARTITIONS, use_own};
 use std::rc::Rc;
 use yew::{Callback, Component, Context, DragEvent, Html, Properties, html};
 
@@ -143,7 +143,7 @@ impl Explorer {
     pub(super) fn n(&self, props: &ExplorerProps) -> u32 {
         self.partitions
             .unwrap_or_else(|| self.given(props))
-            .clamp(1, MOST_PARTITIONS)
+            .clamp(1, MAX_PARTITIONS)
     }
 
     /// The number of partitions of the shown data, if they say so, and else of the run.
@@ -154,7 +154,7 @@ impl Explorer {
 
     /// The number of partitions after the change; by default, twice as many.
     pub(super) fn m(&self, props: &ExplorerProps) -> u32 {
-        self.to.unwrap_or(self.n(props) * 2).clamp(1, 2 * MOST_PARTITIONS)
+        self.to.unwrap_or(self.n(props) * 2).clamp(1, 2 * MAX_PARTITIONS)
     }
 
     /// The person's own data, if they are shown.
@@ -280,10 +280,10 @@ impl Component for Explorer {
                 return true;
             }
             ExplorerMsg::Partitions(n) => {
-                self.partitions = Some(n.clamp(1, MOST_PARTITIONS)).filter(|n| *n != self.given(props));
+                self.partitions = Some(n.clamp(1, MAX_PARTITIONS)).filter(|n| *n != self.given(props));
             }
             ExplorerMsg::AsInRun => self.partitions = Some(props.run.partitions).filter(|n| *n != self.given(props)),
-            ExplorerMsg::To(m) => self.to = Some(m.clamp(1, 2 * MOST_PARTITIONS)),
+            ExplorerMsg::To(m) => self.to = Some(m.clamp(1, 2 * MAX_PARTITIONS)),
             ExplorerMsg::Own(is_own) => self.is_own = is_own,
             ExplorerMsg::Partitioner(chosen) => {
                 self.partitioner = chosen;

@@ -74,7 +74,7 @@ const CHUNK_BYTES: u64 = 2 << 20;
 /// Bytes that the layout is guessed from.
 const START_BYTES: usize = 64 << 10;
 /// A larger file is refused.
-pub(super) const MOST_BYTES: u64 = 1 << 30;
+pub(super) const MAX_BYTES: u64 = 1 << 30;
 
 impl Drop for Feed {
     fn drop(&mut self) {
@@ -128,7 +128,7 @@ async fn import_rows(
     on_fed: &Callback<FeedUpdate>,
 ) -> Result<FeedUpdate, String> {
     let whole = origin.len();
-    if whole > MOST_BYTES {
+    if whole > MAX_BYTES {
         return Err("The file is larger than 1 GB, which is the limit.".to_owned());
     }
     let mut chunk = origin.chunk(0).await?;

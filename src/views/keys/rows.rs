@@ -10,7 +10,7 @@ use crate::components::record_chip::RecordChip;
 use partitura_draw::KeyMark;
 use partitura_engine::setup::{Setting, SettingKind};
 use partitura_run::trouble::Heat;
-use partitura_scene::views::keys::MOST_PARTITIONS;
+use partitura_scene::views::keys::MAX_PARTITIONS;
 use partitura_scene::views::keys::change::MoveRow;
 use partitura_scene::views::keys::figures::{LoadFigures, PartitionLoad, TopKey};
 use partitura_scene::views::keys::words::both_ends;
@@ -42,7 +42,7 @@ impl Explorer {
                         <p class="keys-trouble"><RunTrouble /></p>
                     </div>
                     <div class="keys-count">
-                        { stepper("Partitions", "keys-n", n, MOST_PARTITIONS, &set) }
+                        { stepper("Partitions", "keys-n", n, MAX_PARTITIONS, &set) }
                         <p class="keys-of-run">
                             if n == run {
                                 { "as in the run" }
@@ -261,7 +261,7 @@ impl Explorer {
             <section class="keys-change" aria-label="Another number of partitions" data-testid="keys-change">
                 <header class="keys-head">
                     <h2>{ format!("From {n} partitions to {m}") }</h2>
-                    { stepper("to", "keys-m", m, 2 * MOST_PARTITIONS, &set) }
+                    { stepper("to", "keys-m", m, 2 * MAX_PARTITIONS, &set) }
                 </header>
                 <dl class="totals keys-totals">
                     <Figure

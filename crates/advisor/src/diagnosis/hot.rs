@@ -8,7 +8,7 @@ use partitura_words::{capitalised, for_count, percent_rounded};
 use std::collections::BTreeMap;
 
 /// Fewer records say little about the shares of a topic.
-const LEAST_RECORDS: f64 = 1_000.0;
+const MIN_RECORDS: f64 = 1_000.0;
 const KEYS: &str = "Offsets do not show whether that is one hot key, or many keys that meet there.";
 
 /// By what came between two readings.
@@ -31,7 +31,7 @@ pub(super) fn by_rates(load: &GroupLoad, rates: &Rates) -> Option<Diagnosis> {
         });
     }
     let owners = owners_of(&hot);
-    if hot.is_empty() || (owners.is_empty() && rates.total() * f64::from(load.seconds) < LEAST_RECORDS) {
+    if hot.is_empty() || (owners.is_empty() && rates.total() * f64::from(load.seconds) < MIN_RECORDS) {
         return None;
     }
     let (group, rate) = (load.label(), hot.iter().map(|index| rates.written[index]).sum());
@@ -82,7 +82,7 @@ pub(super) fn by_end_offsets(load: &GroupLoad) -> Option<Diagnosis> {
         hot = at_least(Heat::Warm, &ends);
         hot.retain(|index| Some(*index) == worst && dwarfs(index));
     }
-    if hot.is_empty() || ends.values().sum::<f64>() < LEAST_RECORDS {
+    if hot.is_empty() || ends.values().sum::<f64>() < MIN_RECORDS {
         return None;
     }
     let fact = format!(

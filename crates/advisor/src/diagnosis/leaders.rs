@@ -9,7 +9,7 @@ use partitura_words::for_count;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Fewer partitions can meet on one broker by chance.
-const LEAST_PARTITIONS: usize = 3;
+const MIN_PARTITIONS: usize = 3;
 
 /// Of the whole cluster. If that is even, of each topic whose partitions all have one leader.
 pub(super) fn uneven(state: &ClusterState) -> Vec<Diagnosis> {
@@ -60,7 +60,7 @@ fn of_topics(topics: &[&TopicState]) -> Option<Diagnosis> {
     // So it is after a restart: the broker is back, and leads nothing.
     let has_idle_broker = heat >= Heat::Warm && waiting.clone().any(|preferred| !leading.contains(&preferred));
     let can_move = |topic: &&TopicState| led(topic, Some(broker)).any(|one| one.isr.len() > 1);
-    if all < LEAST_PARTITIONS || !(heat.is_hot() || has_idle_broker) || !topics.iter().any(can_move) {
+    if all < MIN_PARTITIONS || !(heat.is_hot() || has_idle_broker) || !topics.iter().any(can_move) {
         return None;
     }
     let which = if most == all {

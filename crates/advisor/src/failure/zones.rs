@@ -6,7 +6,7 @@ use partitura_words::joined;
 use std::collections::BTreeMap;
 
 /// With more brokers, no zones are guessed.
-const MOST_BROKERS: usize = 1_000;
+const MAX_BROKERS: usize = 1_000;
 
 /// Brokers that can fail together.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -41,7 +41,7 @@ pub fn zones(state: &ClusterState) -> Vec<Zone> {
         let by_rack = grouped_by(ids, |place| &racks[&ids[place]]);
         return by_rack.into_values().map(|brokers| zone(brokers, false)).collect();
     }
-    if ids.len() > MOST_BROKERS {
+    if ids.len() > MAX_BROKERS {
         return Vec::new();
     }
     let mut is_partner = vec![vec![false; ids.len()]; ids.len()];

@@ -8,9 +8,9 @@ const COMMIT_SECONDS: f64 = 6.0;
 /// A lag that holds the records of this many seconds is a backlog.
 const BACKLOG_SECONDS: f64 = 60.0;
 /// Fewer records are no backlog.
-const LEAST_BACKLOG: f64 = 100.0;
+const MIN_BACKLOG: f64 = 100.0;
 /// A lag that grows by fewer records does not count.
-const LEAST_GROWTH: f64 = 10.0;
+const MIN_GROWTH: f64 = 10.0;
 
 /// Records per second, from two readings.
 #[derive(Debug, Clone, PartialEq)]
@@ -111,8 +111,8 @@ impl MemberRates {
     }
 
     fn pace_in(&self, seconds: f64) -> Pace {
-        let has_lag_of = |seconds: f64| self.lag >= LEAST_BACKLOG.max(seconds * self.written);
-        if self.growth() * seconds > LEAST_GROWTH.max(COMMIT_SECONDS * self.written) {
+        let has_lag_of = |seconds: f64| self.lag >= MIN_BACKLOG.max(seconds * self.written);
+        if self.growth() * seconds > MIN_GROWTH.max(COMMIT_SECONDS * self.written) {
             Pace::FallsBehind
         } else if self.committed > 1.02 * self.written && has_lag_of(COMMIT_SECONDS) {
             Pace::CatchesUp

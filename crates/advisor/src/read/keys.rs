@@ -16,9 +16,9 @@ const START_BYTES: usize = 64 << 10;
 /// The lines that are searched for evidence.
 const START_LINES: usize = 500;
 /// Fewer words, one in each line, can be any list.
-const LEAST_WORDS: usize = 20;
+const MIN_WORDS: usize = 20;
 /// Fewer lines of a word and a JSON value can be any text.
-const LEAST_RECORDS: usize = 5;
+const MIN_RECORDS: usize = 5;
 const LOG_LEVELS: [&str; 6] = ["TRACE", "DEBUG", "INFO", "WARN", "WARNING", "ERROR"];
 
 /// Reads a list whose first line is `key`. With that line a person says that the text has keys.
@@ -64,7 +64,7 @@ fn has_evidence(guess: &Guess, import: &Import, lines: &[&str]) -> bool {
     let repeats = keys().count() as u64 * 10 <= rows_with_key * 9;
     let are_words = is_mostly(keys().take(START_LINES), is_word);
     let are_records = are_words
-        && lines.len() >= LEAST_RECORDS
+        && lines.len() >= MIN_RECORDS
         && (is_mostly(lines.iter().copied(), is_word_and_json)
             || lines.iter().any(|line| line.starts_with("Processed a total of")));
     match &layout.format {
@@ -91,7 +91,7 @@ fn has_evidence(guess: &Guess, import: &Import, lines: &[&str]) -> bool {
         }
         Format::List => {
             let are_ids = is_mostly(keys().take(START_LINES), is_number_or_uuid);
-            are_words && lines.len() >= LEAST_WORDS && (repeats || are_ids)
+            are_words && lines.len() >= MIN_WORDS && (repeats || are_ids)
         }
     }
 }

@@ -14,14 +14,14 @@ mod paste;
 pub use paste::{Paste, Refusal};
 
 /// The largest text, in bytes.
-pub const MOST_BYTES: usize = 8_000_000;
+pub const MAX_BYTES: usize = 8_000_000;
 
 /// Reads a paste, or the bytes of a file with this name.
 ///
 /// # Errors
 /// If the format is not known, is known but not read, or the text is damaged or too large.
 pub fn read(bytes: &[u8], file_name: Option<&str>) -> Result<Paste, Refusal> {
-    if bytes.len() > MOST_BYTES {
+    if bytes.len() > MAX_BYTES {
         return Err(Refusal::new("This is more than 8 MB. Paste a part of it."));
     }
     let Some(text) = decode::text(bytes) else {

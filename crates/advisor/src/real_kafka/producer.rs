@@ -101,7 +101,7 @@ pub(super) fn of_group(setup: &Setup, group: usize, is_transactional: bool) -> D
     if is_transactional {
         let producer = &mut alone.topics[0].producer;
         (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
-        producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MOST_IN_FLIGHT);
+        producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MAX_IN_FLIGHT);
     }
     let values = Values::of_topic(&alone, 0);
     let mut lines = Lines::new(

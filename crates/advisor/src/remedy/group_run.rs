@@ -18,9 +18,9 @@ use std::cmp::Reverse;
 /// The partitions of a run, unless one member has more. A cure needs room for more.
 const USUAL_PARTITIONS: usize = 32;
 /// The most keys of a run, before a cure multiplies them.
-const MOST_KEYS: usize = 2_048;
+const MAX_KEYS: usize = 2_048;
 /// A quiet topic is played with this many records per second, so that chance does not decide.
-const LEAST_RATE: u32 = 50;
+const MIN_RATE: u32 = 50;
 /// If the speed of a consumer is not known, it processes this share of what the busiest one gets.
 const ASSUMED_SPEED: f64 = 0.75;
 /// A run is long enough for its lag to grow by about this many records, and takes one to five minutes.
@@ -183,7 +183,7 @@ impl<'r> GroupRun<'r> {
 
     /// How many real records one of a run stands for.
     pub(super) fn factor(&self) -> f64 {
-        self.traffic.total / f64::from(self.traffic.rate.max(LEAST_RATE))
+        self.traffic.total / f64::from(self.traffic.rate.max(MIN_RATE))
     }
 
     pub(super) fn remedies(mut self) -> Remedies {
@@ -199,7 +199,7 @@ impl<'r> GroupRun<'r> {
         let (mut present, weights) = self.script(&self.traffic, cases[0].1);
         self.traffic.fill_lag(&mut present, &weights);
         let mut traffic = self.traffic.clone();
-        (traffic.rate, traffic.factor) = (traffic.rate.max(LEAST_RATE), factor);
+        (traffic.rate, traffic.factor) = (traffic.rate.max(MIN_RATE), factor);
         let growth = self.limit.map_or(traffic.total / self.rates.len() as f64, |limit| {
             self.busiest_consumer() - limit
         });
@@ -269,7 +269,7 @@ impl<'r> GroupRun<'r> {
 
         // Enough keys for all workers, and for all partitions that a cure adds.
         let keys_of_each = (8 * self.needs(self.busiest_consumer())).clamp(16, 64);
-        let keys_of_each = keys_of_each.min(1 << (MOST_KEYS / partitions).ilog2());
+        let keys_of_each = keys_of_each.min(1 << (MAX_KEYS / partitions).ilog2());
         let (total, places): (f64, Vec<usize>) = (self.rates.iter().sum(), self.places().collect());
         let weight = |key: usize| {
             let hot_key = if places.contains(&(key % partitions)) {

@@ -12,7 +12,7 @@ use partitura_words::joined;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Each needs up to three actions, and a run has room for 500.
-const MOST_PARTITIONS: usize = 100;
+const MAX_PARTITIONS: usize = 100;
 const ELECT: &str = "elect:preferred";
 
 pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedies, String> {
@@ -33,7 +33,7 @@ pub(super) fn remedies(report: &Report, diagnosis: &Diagnosis) -> Result<Remedie
     };
     let topic = &TopicState {
         name: if topics.len() == 1 { &first.name } else { "all-topics" }.to_owned(),
-        partitions: (0..).zip(&all).take(MOST_PARTITIONS).map(numbered).collect(),
+        partitions: (0..).zip(&all).take(MAX_PARTITIONS).map(numbered).collect(),
         min_isr: None,
         ..first.clone()
     };

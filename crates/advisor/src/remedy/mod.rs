@@ -14,7 +14,7 @@ use partitura_run::trouble::Cure;
 use serde::Serialize;
 
 /// The cures of this many diagnoses are played. A cluster can have hundreds.
-const MOST_PLAYED: usize = 4;
+const MAX_PLAYED: usize = 4;
 /// The time between two actions of a cure.
 const TURN_MS: u64 = 50;
 
@@ -115,7 +115,7 @@ impl Report {
         let leaders = self.ailments().position(|one| one.cause == Cause::UnevenLeaders);
         let is_chosen = |one: &Diagnosis| one.group.is_some() && one.group == self.choices.group;
         let all = self.ailments().enumerate();
-        let played = all.filter(|(place, one)| *place < MOST_PLAYED || Some(*place) == leaders || is_chosen(one));
+        let played = all.filter(|(place, one)| *place < MAX_PLAYED || Some(*place) == leaders || is_chosen(one));
         played.map(|(_, one)| one).collect()
     }
 

@@ -128,12 +128,12 @@ fn can_duplicate(settings: &Settings) -> bool {
 
 /// Adds idempotence, and what it needs.
 fn with_idempotence(change: Change, settings: &Settings) -> Change {
-    let has_many = settings.number(IN_FLIGHT) > Some(ProducerConfig::MOST_IN_FLIGHT.into());
+    let has_many = settings.number(IN_FLIGHT) > Some(ProducerConfig::MAX_IN_FLIGHT.into());
     let needs_acks = settings.value(Setting::ACKS) == Some("1") && !change.sets(Setting::ACKS);
     let change = change
         .with(Setting::ENABLE_IDEMPOTENCE, true)
         .with_if(needs_acks, Setting::ACKS, "all");
-    change.with_if(has_many, IN_FLIGHT, ProducerConfig::MOST_IN_FLIGHT)
+    change.with_if(has_many, IN_FLIGHT, ProducerConfig::MAX_IN_FLIGHT)
 }
 
 fn has_few_retries(settings: &Settings) -> bool {

@@ -1,6 +1,6 @@
 //! The exact formulas, each with its numbers.
 
-use super::load::{DAY_S, LEAST_ROOM, PartitionNeed};
+use super::load::{DAY_S, MIN_ROOM, PartitionNeed};
 use super::numbers::speed;
 use super::resource::BrokerResource;
 use super::size::ClusterSize;
@@ -84,8 +84,8 @@ impl ClusterSize {
             formula(
                 "Room",
                 four_digits_rounded(load.room),
-                format!("peak ÷ average; at least {LEAST_ROOM}, to catch up after a pause"),
-                format!("max({}, {LEAST_ROOM})", four_digits_rounded(given.peak)),
+                format!("peak ÷ average; at least {MIN_ROOM}, to catch up after a pause"),
+                format!("max({}, {MIN_ROOM})", four_digits_rounded(given.peak)),
             ),
             formula(
                 "Peak writes",
@@ -172,7 +172,7 @@ impl ClusterSize {
         } else {
             ""
         };
-        let needed = four_digits_rounded(self.load.least_partitions(&self.inputs));
+        let needed = four_digits_rounded(self.load.min_partitions(&self.inputs));
         [
             formula(
                 "Brokers",

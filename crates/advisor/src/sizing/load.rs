@@ -5,7 +5,7 @@ use super::numbers::{speed, whole};
 use partitura_words::four_digits_rounded;
 
 /// The least room above the average. At 100 % use, a consumer or a broker never catches up after a pause. A guess.
-pub(super) const LEAST_ROOM: f64 = 1.25;
+pub(super) const MIN_ROOM: f64 = 1.25;
 /// The seconds of a day.
 pub(super) const DAY_S: f64 = 86_400.0;
 
@@ -46,7 +46,7 @@ impl ClusterLoad {
 
     /// The load if a day has `day_s` seconds, and `round` is applied to each figure on the way.
     pub(super) fn with_rounding(given: &SizingInputs, day_s: f64, round: fn(f64) -> f64) -> Self {
-        let room = given.peak.max(LEAST_ROOM);
+        let room = given.peak.max(MIN_ROOM);
         let writes = round(given.rate * given.record_bytes / given.compression);
         let peak_writes = round(writes * room);
         let daily = round(writes * day_s);
@@ -70,15 +70,15 @@ impl ClusterLoad {
     }
 
     /// The consumers that a group would need if it could share the load evenly, as a fraction.
-    pub(super) fn least_consumers(&self, given: &SizingInputs) -> f64 {
+    pub(super) fn min_consumers(&self, given: &SizingInputs) -> f64 {
         let [work, reads] = [PartitionNeed::Work, PartitionNeed::Reads].map(|need| need.partitions(given, self));
         work.max(reads)
     }
 
     /// The partitions that meet each [`PartitionNeed`].
-    pub(super) fn least_partitions(&self, given: &SizingInputs) -> f64 {
+    pub(super) fn min_partitions(&self, given: &SizingInputs) -> f64 {
         whole(
-            self.least_consumers(given)
+            self.min_consumers(given)
                 .max(PartitionNeed::Writes.partitions(given, self)),
         )
     }

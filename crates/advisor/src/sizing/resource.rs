@@ -58,7 +58,7 @@ impl BrokerResource {
             Self::Network => load.network_out / (given.network_mb_per_s * 1e6),
             Self::DiskSpeed => load.network_in / (given.disk_mb_per_s * 1e6),
             Self::DiskSpace => load.disk / (given.disk_tb * 1e12),
-            Self::Partitions => load.least_partitions(given) * given.copies / given.partition_limit,
+            Self::Partitions => load.min_partitions(given) * given.copies / given.partition_limit,
         }
     }
 
@@ -102,7 +102,7 @@ impl BrokerResource {
                 "partitions needed × replicas ÷ partition limit",
                 format!(
                     "{} × {} ÷ {}",
-                    four_digits_rounded(load.least_partitions(given)),
+                    four_digits_rounded(load.min_partitions(given)),
                     given.copies,
                     four_digits_rounded(given.partition_limit)
                 ),

@@ -40,9 +40,9 @@ impl ClusterSize {
         let working_brokers = whole(tightest.need(&inputs, &load)) as u64;
         let spare_brokers = u64::from(inputs.copies > 1.0);
         let brokers = (working_brokers + spare_brokers).max(inputs.copies as u64);
-        let partitions = (load.least_partitions(&inputs) as u64).next_multiple_of(brokers);
+        let partitions = (load.min_partitions(&inputs) as u64).next_multiple_of(brokers);
         // A consumer reads whole partitions. So 16 partitions overload one of 15 consumers that are just enough.
-        let share = round_to_digits(partitions as f64 / load.least_consumers(&inputs), 12);
+        let share = round_to_digits(partitions as f64 / load.min_consumers(&inputs), 12);
         let partitions_per_consumer = (share as u64).clamp(1, partitions);
         Self {
             inputs,

@@ -141,7 +141,7 @@ impl ClusterSize {
             format!("{numbers} ≈ {}", short(self.partitions_for(need)))
         };
         let count = |need, thing| counted(whole(self.partitions_for(need)) as u64, thing);
-        let (of_consumers, subject) = if self.partitions_for(PartitionNeed::Work) >= load.least_consumers(given) {
+        let (of_consumers, subject) = if self.partitions_for(PartitionNeed::Work) >= load.min_consumers(given) {
             (PartitionNeed::Work, "The work needs")
         } else {
             (PartitionNeed::Reads, "The reads need")

@@ -26,7 +26,7 @@ pub(crate) fn set_producer(script: &mut Script, settings: &Settings) {
     script.set(Setting::ENABLE_IDEMPOTENCE, is_idempotent);
     if is_idempotent {
         let setting = Setting::MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION;
-        script.set(setting, number(setting).min(ProducerConfig::MOST_IN_FLIGHT.into()));
+        script.set(setting, number(setting).min(ProducerConfig::MAX_IN_FLIGHT.into()));
     }
     if settings.get(Setting::DELIVERY_TIMEOUT_MS).is_some() {
         let delivery = number(Setting::DELIVERY_TIMEOUT_MS);

@@ -65,7 +65,7 @@ impl Stage {
                 .copied()
                 .collect();
             let needs = 1 + present::out_of_sync(partition).count();
-            let fits = with_it.len() <= most_brokers && actions + needs <= Plan::MOST_ACTIONS;
+            let fits = with_it.len() <= most_brokers && actions + needs <= Plan::MAX_ACTIONS;
             if fits && partitions.len() < Limits::MAX_PARTITIONS.into() && can_be_reached(state, topic, partition) {
                 (brokers, actions) = (with_it, actions + needs);
                 partitions.push((*partition).clone());

@@ -8,11 +8,11 @@ use partitura_run::trial::Script;
 use partitura_words::joined;
 
 /// The most records per second of a run. A browser plays a minute of this in about a second.
-const MOST_RATE: f64 = 300.0;
+const MAX_RATE: f64 = 300.0;
 /// Records per second where the real rate is not known.
 const SOME_RATE: f64 = 100.0;
 /// The most records of a lag. A browser plays them in about a second.
-const MOST_LAG: f64 = 150_000.0;
+const MAX_LAG: f64 = 150_000.0;
 /// The producers write the lag during two seconds from this millisecond on.
 const FILL_MS: u64 = CLIENTS_MS + 1_000;
 
@@ -53,7 +53,7 @@ impl Traffic {
             real.fill(SOME_RATE / partitions.len() as f64);
         }
         let total: f64 = real.iter().sum();
-        let factor = (total / MOST_RATE).max(1.0);
+        let factor = (total / MAX_RATE).max(1.0);
         let members = load.and_then(|load| load.members).filter(|members| *members > 0);
         let is_name = |name: &&str| Setting::GROUP_ID.canonical(name).is_ok();
         Self {
@@ -133,13 +133,13 @@ impl Traffic {
     /// The real lag of the run's partitions that does not fit into it.
     pub(crate) fn lag_left_out(&self) -> f64 {
         let lag: f64 = self.lags.iter().map(|lag| *lag as f64).sum();
-        (lag - MOST_LAG * self.factor).max(0.0)
+        (lag - MAX_LAG * self.factor).max(0.0)
     }
 
     fn played_lag(&self) -> f64 {
         (self.lags.iter().map(|lag| *lag as f64).sum::<f64>() / self.factor)
             .round()
-            .min(MOST_LAG)
+            .min(MAX_LAG)
     }
 }
 

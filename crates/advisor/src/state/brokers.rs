@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use tiny_sort::stable::sort;
 
 /// The most brokers that are made up for a file that states only their number.
-const MOST_MADE_UP: u32 = 1_000;
+const MAX_MADE_UP: u32 = 1_000;
 
 /// The brokers of a cluster.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -87,16 +87,16 @@ impl BrokerStates {
         ids.dedup();
 
         let is_known = count.is_some() || !ids.is_empty();
-        let most_copies = cluster.topics.values().filter_map(|topic| topic.replication_factor);
+        let max_copies = cluster.topics.values().filter_map(|topic| topic.replication_factor);
         let by_default = known
             .settings
             .number(Setting::DEFAULT_REPLICATION_FACTOR)
             .map(|copies| copies as u32);
-        let enough = most_copies.chain(by_default).fold(3, u32::max);
+        let enough = max_copies.chain(by_default).fold(3, u32::max);
         let wanted = count
             .or((!is_known).then_some(enough))
             .unwrap_or(0)
-            .clamp(1, MOST_MADE_UP);
+            .clamp(1, MAX_MADE_UP);
         let knows_ids = ids.len() >= wanted as usize;
         let first_free = ids.last().map_or(1, |last| last.saturating_add(1));
         ids.extend((first_free..=NodeNumber::MAX).take((wanted as usize).saturating_sub(ids.len())));

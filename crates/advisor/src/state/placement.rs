@@ -9,8 +9,8 @@ use partitura_engine::setup::Setting;
 
 /// The most copies that are placed for one topic, and for all. Of a larger topic, only the first partitions are
 /// counted.
-const MOST_COPIES: u32 = 30_000;
-const MOST_COPIES_IN_ALL: u32 = 600_000;
+const MAX_COPIES: u32 = 30_000;
+const MAX_COPIES_IN_ALL: u32 = 600_000;
 const MINIMUM: &Setting = Setting::MIN_INSYNC_REPLICAS;
 
 pub(super) fn topics(cluster: &Cluster, brokers: &BrokerStates) -> Vec<TopicState> {
@@ -68,7 +68,7 @@ impl<'c> Placer<'c> {
             brokers,
             usable: usable.collect(),
             random: JavaRandom::new(1),
-            copies_left: MOST_COPIES_IN_ALL,
+            copies_left: MAX_COPIES_IN_ALL,
         }
     }
 
@@ -133,7 +133,7 @@ impl<'c> Placer<'c> {
 
     fn place(&mut self, partitions: u32, copies: u32) -> Vec<PartitionNow> {
         let copies = copies.clamp(1, self.usable.len() as u32);
-        let partitions = partitions.min(self.copies_left.min(MOST_COPIES) / copies).max(1);
+        let partitions = partitions.min(self.copies_left.min(MAX_COPIES) / copies).max(1);
         self.copies_left = self.copies_left.saturating_sub(partitions * copies);
         let placed = place(&mut self.random, partitions, copies, &self.usable);
         let placed = placed.expect("invariant copies-fit: there is a broker for each replica, and none is fenced");

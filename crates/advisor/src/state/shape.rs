@@ -22,13 +22,13 @@ pub(crate) struct PartitionShape {
 pub(crate) struct ReplicaSet(u64);
 
 /// Replicas beyond these are left out. No real partition has as many.
-const MOST_REPLICAS: usize = u64::BITS as usize;
+const MAX_REPLICAS: usize = u64::BITS as usize;
 
 impl ReplicaSet {
     /// The replicas that are on these brokers.
     pub(crate) fn new(partition: &PartitionNow, brokers: &[NodeNumber]) -> Self {
         let place = |broker| partition.replicas.iter().position(|replica| replica == broker);
-        let places = brokers.iter().filter_map(place).filter(|place| *place < MOST_REPLICAS);
+        let places = brokers.iter().filter_map(place).filter(|place| *place < MAX_REPLICAS);
         Self(places.fold(0, |set, place| set | 1 << place))
     }
 
@@ -37,7 +37,7 @@ impl ReplicaSet {
     }
 
     pub(crate) fn iter(self) -> impl Iterator<Item = BrokerId> {
-        (0..MOST_REPLICAS as u8)
+        (0..MAX_REPLICAS as u8)
             .map(BrokerId)
             .filter(move |replica| self.contains(*replica))
     }
@@ -46,7 +46,7 @@ impl ReplicaSet {
 impl PartitionShape {
     pub(crate) fn from_partition(partition: &PartitionNow) -> Self {
         let set = |members| ReplicaSet::new(partition, members);
-        let mut replicas = partition.replicas.iter().take(MOST_REPLICAS);
+        let mut replicas = partition.replicas.iter().take(MAX_REPLICAS);
         Self {
             replicas: replicas.len() as u8,
             leader: replicas

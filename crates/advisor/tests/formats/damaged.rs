@@ -8,7 +8,7 @@ use proptest::sample::{Index, select};
 use std::sync::LazyLock;
 
 /// Only the start of a long file is used, so that the damage hits each kind of line.
-const MOST_BYTES: usize = 1500;
+const MAX_BYTES: usize = 1500;
 const INSERTS: [&str; 14] = [
     "\n",
     " ",
@@ -34,7 +34,7 @@ static SAMPLES: LazyLock<Vec<Vec<u8>>> = LazyLock::new(|| {
         .map(|entry| entry.unwrap().path())
         .collect();
     paths.sort();
-    let start = |path| std::fs::read(path).unwrap().into_iter().take(MOST_BYTES).collect();
+    let start = |path| std::fs::read(path).unwrap().into_iter().take(MAX_BYTES).collect();
     paths.into_iter().map(start).collect()
 });
 

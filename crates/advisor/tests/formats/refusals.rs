@@ -1,7 +1,7 @@
 //! Formats that are named, and not read.
 
 use crate::support::{file, refusal};
-use partitura_advisor::read::{MOST_BYTES, read};
+use partitura_advisor::read::{MAX_BYTES, read};
 
 /// A text, and words of its name.
 #[rustfmt::skip]
@@ -103,7 +103,7 @@ fn binary_and_huge_files_are_refused() {
     let binary: Vec<u8> = (0..=255).cycle().skip(3).take(2000).collect();
     assert!(read(&binary, None).unwrap_err().reason.contains("binary"));
     assert!(
-        read(&vec![b'a'; MOST_BYTES + 1], None)
+        read(&vec![b'a'; MAX_BYTES + 1], None)
             .unwrap_err()
             .reason
             .contains("8 MB")

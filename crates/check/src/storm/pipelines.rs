@@ -73,7 +73,7 @@ fn trouble(consumer: u8, setup: &Setup, draw: &mut Draw) -> String {
 /// aborts each attempt (`TransactionCoordinator.abortTimedOutTransactions`), and the application never gets further.
 /// The backlog can also be one request. If that takes longer than `request.timeout.ms`, no attempt gets its answer.
 pub(super) fn fit_transactions(setup: &mut Setup) {
-    const LEAST_MS: u64 = 15_000;
+    const MIN_MS: u64 = 15_000;
     const BACKLOG_RECORDS: u64 = 2_000;
     if setup.broker.records_per_s == 0 && setup.broker.bytes_per_s == 0 {
         return;
@@ -87,8 +87,8 @@ pub(super) fn fit_transactions(setup: &mut Setup) {
             let least = BACKLOG_RECORDS * 1_000_000 / input.producer.request_timeout_us.max(1);
             setup.broker.records_per_s = setup.broker.records_per_s.max(least);
         }
-        if input.producer.transaction_timeout_us < LEAST_MS * 1_000 {
-            set(setup, &input.name.clone(), "transaction.timeout.ms", &LEAST_MS);
+        if input.producer.transaction_timeout_us < MIN_MS * 1_000 {
+            set(setup, &input.name.clone(), "transaction.timeout.ms", &MIN_MS);
         }
     }
 }

@@ -7,7 +7,7 @@ use partitura_engine::sim::World;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// The most inputs of a run. A run with more does not end.
-const MOST_INPUTS: u64 = 6_000_000;
+const MAX_INPUTS: u64 = 6_000_000;
 /// The number of events kept for the causal chain of a failure.
 const KEPT_EVENTS: usize = 200_000;
 /// How often the run is checked for recovery.
@@ -18,7 +18,7 @@ const AT_WORK_FOR_US: Micros = 5_000_000;
 /// Dead letters are sent back after this time without work.
 const REDRIVEN_AGAIN_US: Micros = 2_000_000;
 /// A record that fails every time would be sent back for ever.
-const MOST_REDRIVES: u32 = 10;
+const MAX_REDRIVES: u32 = 10;
 
 /// The result of a storm.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -109,7 +109,7 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
             let done = converge::work_done(world);
             if done != work.0 {
                 work = (done, look_at);
-            } else if redrives < MOST_REDRIVES
+            } else if redrives < MAX_REDRIVES
                 && look_at > storm.calm_us + Storm::LAST_REDRIVEN_AFTER_US
                 && look_at == work.1 + REDRIVEN_AGAIN_US
             {
@@ -129,8 +129,8 @@ fn play_out(storm: &Storm, world: &mut World, checker: &mut Checker) -> Result<(
         }
         checker.step(world)?;
         inputs += 1;
-        if inputs > MOST_INPUTS {
-            let broken = Broken::new(format!("{MOST_INPUTS} inputs, and no end"));
+        if inputs > MAX_INPUTS {
+            let broken = Broken::new(format!("{MAX_INPUTS} inputs, and no end"));
             return Err(Box::new(Violation::from_broken("time-goes-on", broken, world)));
         }
     }

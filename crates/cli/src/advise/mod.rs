@@ -4,7 +4,7 @@ mod text;
 
 use crate::end::Failure;
 use partitura_advisor::proof::Verdict;
-use partitura_advisor::read::MOST_BYTES;
+use partitura_advisor::read::MAX_BYTES;
 use partitura_advisor::remedy::Advice;
 use partitura_advisor::{Choices, Report, Session};
 use partitura_run::trial::Trial;
@@ -124,7 +124,7 @@ fn bytes_of(path: &Path) -> io::Result<Vec<u8>> {
         Box::new(File::open(path)?)
     };
     let mut bytes = Vec::new();
-    source.take(MOST_BYTES as u64 + 1).read_to_end(&mut bytes)?;
+    source.take(MAX_BYTES as u64 + 1).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 

@@ -13,7 +13,7 @@ use partitura_advisor::{PartitionList, Receipt, Report};
 use partitura_run::trial::Trial;
 
 /// The most topics that a list names. JSON has all.
-const MOST_TOPICS: usize = 20;
+const MAX_TOPICS: usize = 20;
 
 /// `asked` is the topic whose questions are answered.
 pub(super) fn render(report: &Report, verdicts: &[Verdict], advice: &[Advice], asked: Option<&TopicState>) -> String {
@@ -49,9 +49,9 @@ fn indented(lines: impl IntoIterator<Item = String>) -> impl Iterator<Item = Str
 }
 
 fn partitions(list: &PartitionList) -> Vec<String> {
-    let (mut lines, _) = list.lines(MOST_TOPICS);
+    let (mut lines, _) = list.lines(MAX_TOPICS);
     lines.extend(
-        (list.topics.len() > MOST_TOPICS).then(|| format!("and {} more topics", list.topics.len() - MOST_TOPICS)),
+        (list.topics.len() > MAX_TOPICS).then(|| format!("and {} more topics", list.topics.len() - MAX_TOPICS)),
     );
     lines
 }
@@ -203,10 +203,10 @@ fn known(report: &Report) -> Vec<String> {
     let mut lines: Vec<String> = report.receipts.iter().flat_map(receipt).collect();
     lines.extend(report.about_brokers());
     let topics = report.about_topics();
-    let more = topics.len().saturating_sub(10 * MOST_TOPICS);
+    let more = topics.len().saturating_sub(10 * MAX_TOPICS);
     lines.extend(
         topics
-            .take(10 * MOST_TOPICS)
+            .take(10 * MAX_TOPICS)
             .chain((more > 0).then(|| format!("And {more} more topics."))),
     );
     for list in report.setting_lists() {

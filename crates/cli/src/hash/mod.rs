@@ -79,7 +79,7 @@ impl<'a> Key<'a> {
 }
 
 /// The largest key from standard input, in bytes. It is as large as Kafka's largest request by default.
-const MOST_BYTES: u64 = 1 << 20;
+const MAX_BYTES: u64 = 1 << 20;
 
 pub(crate) fn hash(args: &Args) -> Result<(), Failure> {
     let encoding = args.written_as;
@@ -112,14 +112,14 @@ fn each_line(mut use_key: impl FnMut(u64, &str) -> Result<(), Failure>) -> Resul
     for number in 1_u64.. {
         line.clear();
         let bad = |message: String| Failure::BadInput(format!("line {number} of standard input {message}"));
-        let read = input.by_ref().take(MOST_BYTES + 2).read_until(b'\n', &mut line);
+        let read = input.by_ref().take(MAX_BYTES + 2).read_until(b'\n', &mut line);
         if read.map_err(|error| bad(format!("cannot be read: {error}")))? == 0 {
             break;
         }
         let line = line.strip_suffix(b"\n").unwrap_or(&line);
         let line = line.strip_suffix(b"\r").unwrap_or(line);
-        if line.len() as u64 > MOST_BYTES {
-            return Err(bad(format!("is longer than {MOST_BYTES} bytes")));
+        if line.len() as u64 > MAX_BYTES {
+            return Err(bad(format!("is longer than {MAX_BYTES} bytes")));
         }
         use_key(
             number,
@@ -180,7 +180,7 @@ impl<'a> Output<'a> {
 }
 
 fn partitions(text: &str) -> Result<u32, String> {
-    const MOST: u32 = i32::MAX as u32;
-    let number = text.parse().ok().filter(|partitions| (1..=MOST).contains(partitions));
-    number.ok_or_else(|| format!("a topic has 1 to {MOST} partitions"))
+    const MAX: u32 = i32::MAX as u32;
+    let number = text.parse().ok().filter(|partitions| (1..=MAX).contains(partitions));
+    number.ok_or_else(|| format!("a topic has 1 to {MAX} partitions"))
 }

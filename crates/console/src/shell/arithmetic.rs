@@ -1,6 +1,6 @@
 //! `$((…))` and `{1..10}`.
 
-use super::{Files, MOST_NUMBERS};
+use super::{Files, MAX_NUMBERS};
 
 /// The value of whole numbers and variables with `+ - * / %` between them. `None` for anything else.
 pub(super) fn evaluate(text: &str, variables: &Files) -> Option<i64> {
@@ -33,7 +33,7 @@ pub(super) fn expand_range(word: String) -> Vec<String> {
         Some(first.parse::<i64>().ok()?..=last.parse().ok()?)
     });
     match bounds {
-        Some(numbers) => numbers.take(MOST_NUMBERS + 1).map(|one| one.to_string()).collect(),
+        Some(numbers) => numbers.take(MAX_NUMBERS + 1).map(|one| one.to_string()).collect(),
         None => vec![word],
     }
 }

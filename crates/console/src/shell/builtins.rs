@@ -1,6 +1,6 @@
 //! The commands that are not Kafka's.
 
-use super::{MOST_BYTES, MOST_NUMBERS, awk, condition, filters, folders};
+use super::{MAX_BYTES, MAX_NUMBERS, awk, condition, filters, folders};
 use crate::call::Call;
 use crate::clock;
 use crate::job::Job;
@@ -137,7 +137,7 @@ fn seq(call: &mut Call) -> Outcome {
         _ => return Err(wrong()),
     };
     let numbers = (first..=last).step_by(step);
-    if numbers.clone().nth(MOST_NUMBERS).is_some() || !format.contains("%g") {
+    if numbers.clone().nth(MAX_NUMBERS).is_some() || !format.contains("%g") {
         return Err(wrong());
     }
     numbers.for_each(|number| call.out(&format.replace("%g", &number.to_string())));
@@ -152,7 +152,7 @@ fn echo(call: &mut Call) -> Outcome {
         .filter(|word| !is_printf && matches!(word.as_str(), "-e" | "-n"));
     let rest = &call.words[1 + usize::from(flag.is_some())..];
     let mut text = match rest {
-        [format, values @ ..] if is_printf && format.len().saturating_mul(values.len()) > MOST_BYTES => {
+        [format, values @ ..] if is_printf && format.len().saturating_mul(values.len()) > MAX_BYTES => {
             return Err(Stop::Ours("printf prints at most 2 MB.".to_owned()));
         }
         [format, values @ ..] if is_printf && !values.is_empty() => formatted(format, values),

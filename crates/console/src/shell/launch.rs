@@ -3,7 +3,7 @@
 use super::containers::{self, is_container_tool};
 use super::pasted::mend_dashes;
 use super::program::quoted;
-use super::{MOST_NUMBERS, Program, Session, advice, builtin, find_file};
+use super::{MAX_NUMBERS, Program, Session, advice, builtin, find_file};
 use crate::tools;
 use partitura_engine::setup::decimal::parse_seconds;
 use partitura_engine::sim::World;
@@ -207,7 +207,7 @@ fn xargs(mut rest: &[String], input: &str) -> Launch {
     let items = input.split(|next: char| next == '\n' || !by_lines && next.is_whitespace());
     let items: Vec<&str> = items.map(str::trim).filter(|item| !item.is_empty()).collect();
     let size = rest.iter().map(String::len).sum::<usize>();
-    if items.len() > MOST_NUMBERS || size.saturating_mul(input.len()) > 100_000_000 {
+    if items.len() > MAX_NUMBERS || size.saturating_mul(input.len()) > 100_000_000 {
         return Launch::Note(
             "That is too much for this xargs. It takes 10,000 short items.".to_owned(),
             1,

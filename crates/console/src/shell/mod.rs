@@ -24,11 +24,11 @@ pub(crate) use session::{Files, Session, find_file};
 pub(crate) use well_known::advice;
 
 /// The most bytes of a file, and of what a pipe holds.
-pub(crate) const MOST_BYTES: usize = 2_000_000;
+pub(crate) const MAX_BYTES: usize = 2_000_000;
 /// The most files, and the most variables.
-pub(crate) const MOST_FILES: usize = 100;
+pub(crate) const MAX_FILES: usize = 100;
 /// The most lines of `seq`, and the most rounds of a loop.
-const MOST_NUMBERS: usize = 10_000;
+const MAX_NUMBERS: usize = 10_000;
 
 /// Compiles a pattern that is written in the code.
 pub(crate) fn pattern(text: &str) -> regex_lite::Regex {

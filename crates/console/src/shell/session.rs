@@ -1,6 +1,6 @@
 //! What the commands of a terminal share: files, variables and aliases. None of it is in a link.
 
-use super::{MOST_BYTES, MOST_FILES};
+use super::{MAX_BYTES, MAX_FILES};
 use crate::broker_names::BrokerNames;
 use crate::data_folder::Location;
 use crate::screen::{Screen, Stream};
@@ -64,7 +64,7 @@ fn shipped_file(path: &str) -> Option<&'static str> {
 }
 
 fn set(texts: &mut Files, name: &str, value: &str) {
-    if texts.len() < MOST_FILES || texts.contains_key(name) {
+    if texts.len() < MAX_FILES || texts.contains_key(name) {
         texts.insert(name.to_owned(), value.to_owned());
     }
 }
@@ -88,7 +88,7 @@ impl Session {
 
     /// Makes a file, or says that there is no room for it.
     pub(crate) fn write_file(&mut self, name: &str, text: String, screen: &Screen) {
-        if text.len() > MOST_BYTES || self.files.len() >= MOST_FILES && !self.files.contains_key(name) {
+        if text.len() > MAX_BYTES || self.files.len() >= MAX_FILES && !self.files.contains_key(name) {
             let line = format!("{name} was not written: this terminal keeps 100 files of up to 2 MB.");
             screen.line(Stream::Note, &line);
         } else if name != "/dev/null" {

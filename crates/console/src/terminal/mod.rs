@@ -8,7 +8,7 @@ use crate::hosts::TAKEN_FOR;
 use crate::prompt::Prompt;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
-use crate::shell::{MOST_FILES, Session, Unparsed, first_pipeline, joined_lines, without_prompt};
+use crate::shell::{MAX_FILES, Session, Unparsed, first_pipeline, joined_lines, without_prompt};
 use partitura_engine::sim::World;
 use process::Process;
 use script::Script;
@@ -169,7 +169,7 @@ impl Terminal {
             return self.screen.write(stream, text);
         }
         for line in text.lines() {
-            if self.said.len() > MOST_FILES {
+            if self.said.len() > MAX_FILES {
                 self.said.clear();
             }
             if !line.contains(TAKEN_FOR) || self.said.insert(line.to_owned()) {

@@ -5,7 +5,7 @@ use crate::call::Call;
 use crate::run::Run;
 use crate::screen::{Screen, Stream};
 use crate::shell::{
-    Branch, Flags, Launch, MOST_BYTES, Program, Session, Stage, Then, Unparsed, find_file, first_pipeline, launch,
+    Branch, Flags, Launch, MAX_BYTES, Program, Session, Stage, Then, Unparsed, find_file, first_pipeline, launch,
 };
 use partitura_engine::base::{BrokerId, Micros, Random};
 use partitura_engine::sim::World;
@@ -13,9 +13,9 @@ use partitura_words::joined;
 use std::collections::VecDeque;
 
 /// The most scripts inside each other.
-const MOST_DEPTH: usize = 16;
+const MAX_DEPTH: usize = 16;
 /// The most rounds of `while` and `until`. A script must end, also if its condition never changes.
-const MOST_ROUNDS: u32 = 1_000;
+const MAX_ROUNDS: u32 = 1_000;
 /// This much output counts as one pipeline in the budget of a poll.
 const BYTES_PER_PIPELINE: usize = 1_000;
 
@@ -169,7 +169,7 @@ impl Script {
         self.choices += 1;
         if !self.program.choose(branch, self.status) {
             self.status = 0;
-        } else if self.choices > MOST_ROUNDS {
+        } else if self.choices > MAX_ROUNDS {
             self.program = Program::default();
             self.fail(Stream::Note, "This loop has had 1,000 rounds, so it ends here.");
         }
@@ -216,7 +216,7 @@ impl Script {
     }
 
     fn inner(&mut self, program: Program, input: Option<String>, world: &World) -> Option<Box<Self>> {
-        if self.depth == MOST_DEPTH {
+        if self.depth == MAX_DEPTH {
             self.fail(Stream::Note, "Too many commands are inside each other.");
             (self.program, self.rest) = (Program::default(), None);
             return None;
@@ -329,7 +329,7 @@ impl Script {
             match self.stage.errors_to.as_deref().filter(|_| is_error) {
                 Some(file) if file != "&1" => session.append(file, &text, &self.screen),
                 merged if (stream == Stream::Out || merged.is_some()) && is_piped => {
-                    self.piped += if self.piped.len() <= MOST_BYTES { &text } else { "" };
+                    self.piped += if self.piped.len() <= MAX_BYTES { &text } else { "" };
                 }
                 _ => self.screen.write(stream, &text),
             }
@@ -391,7 +391,7 @@ impl Script {
             } else {
                 session.write_file(file, text, &self.screen);
             }
-        } else if piped.len() > MOST_BYTES {
+        } else if piped.len() > MAX_BYTES {
             self.screen
                 .line(Stream::Note, "A pipe holds 2 MB. The rest is left out.");
         }

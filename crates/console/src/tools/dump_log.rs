@@ -39,7 +39,7 @@ pub(super) static TOOL: Tool = Tool {
 };
 
 /// The most lines for one file.
-const MOST_LINES: usize = 10_000;
+const MAX_LINES: usize = 10_000;
 
 fn run(call: &mut Call) -> Outcome {
     if let Some(name) = call.options.among("bootstrap-server command-config").first() {
@@ -153,12 +153,12 @@ fn index(call: &Call, path: &str, log: &Log, place: usize) {
             .note_once("The index is sound. It has no entry yet, and the tool reads its empty space as one.");
     }
     if !call.options.has("verify-index-only") {
-        lines.iter().take(MOST_LINES).for_each(|line| call.out(line));
+        lines.iter().take(MAX_LINES).for_each(|line| call.out(line));
     }
 }
 
 fn batches(call: &Call, log: &Log, place: usize) -> Outcome {
-    let most_bytes = call.options.number("max-bytes")?.unwrap_or(i64::MAX);
+    let max_bytes = call.options.number("max-bytes")?.unwrap_or(i64::MAX);
     let has_data = !call
         .options
         .among("print-data-log offsets-decoder key-decoder-class value-decoder-class")
@@ -171,9 +171,9 @@ fn batches(call: &Call, log: &Log, place: usize) -> Outcome {
     };
     let (mut position, mut lines) = (0, 0);
     for entry in log.entries_between(log.segments()[place].base, log.segment_end(place)) {
-        if position + i64::from(entry.batch.size_bytes()) > most_bytes {
+        if position + i64::from(entry.batch.size_bytes()) > max_bytes {
             break;
-        } else if lines >= MOST_LINES {
+        } else if lines >= MAX_LINES {
             call.note(&format!(
                 "The batches from offset {} on are left out: the console prints 10,000 lines.",
                 entry.base_offset

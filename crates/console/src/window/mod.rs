@@ -10,7 +10,7 @@ pub use scrollback::{OutputKind, OutputPart, Scrollback};
 
 use crate::prompt::Prompt;
 use crate::screen::Stream;
-use crate::shell::MOST_BYTES;
+use crate::shell::MAX_BYTES;
 use crate::terminal::Terminal;
 use partitura_engine::sim::World;
 
@@ -41,7 +41,7 @@ pub enum AfterLine {
 pub enum DroppedFile {
     /// Its content.
     Text(String),
-    /// It has more than [`DroppedFile::MOST_BYTES`], and was not read.
+    /// It has more than [`DroppedFile::MAX_BYTES`], and was not read.
     TooLarge,
     /// The browser could not read it, as happens with a folder.
     Unreadable,
@@ -49,7 +49,7 @@ pub enum DroppedFile {
 
 impl DroppedFile {
     /// The size of the largest file that a terminal keeps.
-    pub const MOST_BYTES: u64 = MOST_BYTES as u64;
+    pub const MAX_BYTES: u64 = MAX_BYTES as u64;
 }
 
 impl TerminalWindow {

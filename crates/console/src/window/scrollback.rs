@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// Older output is dropped, so that the page stays fast.
-const MOST_BYTES: usize = 200_000;
+const MAX_BYTES: usize = 200_000;
 
 /// What a part of the output is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,12 +49,12 @@ impl Scrollback {
 
     /// Adds a text. Of a long one only the end stays, so that the command above it is still there.
     pub(super) fn add(&mut self, kind: OutputKind, text: &str) {
-        let start = text.ceil_char_boundary(text.len().saturating_sub(MOST_BYTES / 2));
+        let start = text.ceil_char_boundary(text.len().saturating_sub(MAX_BYTES / 2));
         let (number, text) = (self.added, Rc::<str>::from(&text[start..]));
         self.added += 1;
         self.bytes += text.len();
         self.parts.push_back(OutputPart { number, kind, text });
-        while self.bytes > MOST_BYTES
+        while self.bytes > MAX_BYTES
             && let Some(oldest) = self.parts.pop_front()
         {
             self.bytes -= oldest.text.len();
@@ -81,7 +81,7 @@ mod tests {
             if is_cleared {
                 output.clear();
             }
-            (0..parts).for_each(|_| output.add(OUT, &"x".repeat(MOST_BYTES / 4)));
+            (0..parts).for_each(|_| output.add(OUT, &"x".repeat(MAX_BYTES / 4)));
             output.parts().map(|part| part.number).collect()
         };
         assert_eq!(numbers_after(6, false), [2, 3, 4, 5]);
@@ -92,10 +92,10 @@ mod tests {
     fn a_long_text_keeps_its_end_and_the_command_above_it() {
         let mut output = Scrollback::default();
         output.add(OutputKind::Printed(Stream::Echo), "$ cat long\n");
-        output.add(OUT, &("ü".repeat(MOST_BYTES) + "end"));
+        output.add(OUT, &("ü".repeat(MAX_BYTES) + "end"));
         let texts: Vec<&str> = output.parts().map(|part| &*part.text).collect();
         assert_eq!(texts[0], "$ cat long\n");
         assert!(texts[1].starts_with('ü') && texts[1].ends_with("end"));
-        assert_eq!(texts[1].len(), MOST_BYTES / 2 - 1);
+        assert_eq!(texts[1].len(), MAX_BYTES / 2 - 1);
     }
 }

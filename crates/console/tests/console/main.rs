@@ -14,7 +14,7 @@ use recording::Recording;
 use std::process::ExitCode;
 
 /// The share of the recordings that must match, in percent.
-const LEAST_PERCENT: usize = 90;
+const MIN_PERCENT: usize = 90;
 
 fn main() -> ExitCode {
     let shown: Vec<u64> = std::env::args().filter_map(|word| word.parse().ok()).collect();
@@ -65,7 +65,7 @@ fn main() -> ExitCode {
     wrong += further::wrong("further.json", &shown) + further::wrong("one-node.json", &shown);
     wrong += security::wrong();
     println!("{matched} of {all} recordings");
-    let failed = wrong + usize::from(matched * 100 < all * LEAST_PERCENT);
+    let failed = wrong + usize::from(matched * 100 < all * MIN_PERCENT);
     let verdict = if failed == 0 { "ok" } else { "FAILED" };
     println!(
         "test result: {verdict}. {} passed; {failed} failed",

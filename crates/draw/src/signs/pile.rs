@@ -17,7 +17,7 @@ pub struct Pile {
 
 impl Pile {
     /// The most records that have tiles.
-    pub const MOST_TILES: u64 = 9;
+    pub const MAX_TILES: u64 = 9;
 
     /// For a room of that length. `half_lag` records fill half of the bar.
     pub fn new(room: f64, tile_width: f64, half_lag: f64) -> Self {
@@ -27,7 +27,7 @@ impl Pile {
     /// The tiles take that share of the room.
     pub fn with_tiles(share: f64, room: f64, tile_width: f64, half_lag: f64) -> Self {
         let pitch = tile_width + 3.0;
-        let tiles = ((share * room / pitch) as u64).clamp(1, Self::MOST_TILES);
+        let tiles = ((share * room / pitch) as u64).clamp(1, Self::MAX_TILES);
         let bar = ((room - tiles as f64 * pitch).max(1.0), half_lag);
         Self { tiles, pitch, bar }
     }

@@ -17,7 +17,7 @@ impl Workers {
     /// The height of a row, if there is room for it.
     pub const PITCH: f64 = 52.0;
     /// A lower row has only room for the record.
-    const LEAST_PERSON: f64 = 11.0;
+    const MIN_PERSON: f64 = 11.0;
 
     /// Takes the number of columns with which they are largest. A single column has a line to each of them.
     pub fn new(room: Rect, count: usize) -> Self {
@@ -47,7 +47,7 @@ impl Workers {
     /// The workers without their records. `from` is the right edge of their consumer's ring.
     pub fn shapes(&self, from: Point, is_busy: impl Fn(usize) -> bool) -> Vec<Shape> {
         let (mut shapes, mut lines) = (Vec::new(), [PathData::default(), PathData::default()]);
-        for worker in (0..self.count).filter(|_| self.pitch >= Self::LEAST_PERSON) {
+        for worker in (0..self.count).filter(|_| self.pitch >= Self::MIN_PERSON) {
             let centre = self.place(worker).centre();
             let (at, radius) = (Point::new(centre.x - 0.9 * self.pitch, centre.y), 0.32 * self.pitch);
             shapes.extend(person(at, radius, if is_busy(worker) { Ink::Ok } else { Ink::Faint }));

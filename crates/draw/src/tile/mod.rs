@@ -168,7 +168,7 @@ impl Tile {
 
     /// The least width of a tile that shows that text.
     pub fn width_for(text: &str) -> f64 {
-        1.1 + shapes::LEAST_SIZE * text.chars().map(shapes::em).sum::<f64>()
+        1.1 + shapes::MIN_SIZE * text.chars().map(shapes::em).sum::<f64>()
     }
 
     /// With that offset.

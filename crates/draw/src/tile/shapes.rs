@@ -13,7 +13,7 @@ pub const READ_OPACITY: f64 = 0.38;
 pub(crate) const NAME_SIZE: f64 = 12.0;
 
 /// A tile has no letters rather than smaller ones.
-pub(super) const LEAST_SIZE: f64 = 10.0;
+pub(super) const MIN_SIZE: f64 = 10.0;
 
 /// The width of a letter on a tile, for a font size of 1.
 pub(super) fn em(letter: char) -> f64 {
@@ -86,12 +86,12 @@ impl Tile {
         let line = |text: String, size: f64, y: f64| {
             // The margin goes before the letters get too small.
             let within = |margin: f64| (w - margin) / text.chars().map(em).sum::<f64>();
-            let size = size.min(within(7.0).max(LEAST_SIZE)).min(within(1.0));
-            (size >= LEAST_SIZE && !text.is_empty() && h >= 13.0).then_some(Line { text, size, y })
+            let size = size.min(within(7.0).max(MIN_SIZE)).min(within(1.0));
+            (size >= MIN_SIZE && !text.is_empty() && h >= 13.0).then_some(Line { text, size, y })
         };
         let (letters, size) = (
             self.mark.letters.clone(),
-            (0.46 * h).clamp(LEAST_SIZE, (0.3 * h).clamp(14.0, 20.0)),
+            (0.46 * h).clamp(MIN_SIZE, (0.3 * h).clamp(14.0, 20.0)),
         );
         match self.offset_text() {
             None => [line(letters, size, y), None],
@@ -100,7 +100,7 @@ impl Tile {
                 let apart = (0.22 * h).min(0.7 * size);
                 [
                     line(letters, size.min(0.42 * h), y - apart),
-                    line(offset, (0.78 * size).max(LEAST_SIZE), y + apart),
+                    line(offset, (0.78 * size).max(MIN_SIZE), y + apart),
                 ]
             }
         }
@@ -168,7 +168,7 @@ impl Tile {
         if let Some(rank) = self.title.as_ref().and_then(|title| title.rank) {
             // It is a flag beside the tile, because a number on the tile would be an offset.
             let flag = Rect::new(rect.x - 9.0, rect.y - 9.0, 24.0, 13.0);
-            let words = words_at(flag.centre().x, flag.centre().y, LEAST_SIZE, ordinal(rank));
+            let words = words_at(flag.centre().x, flag.centre().y, MIN_SIZE, ordinal(rank));
             shapes.extend([
                 Ink::Text.fill().rect(flag, 4.0),
                 Ink::Paper.text(words.strong().middle()),

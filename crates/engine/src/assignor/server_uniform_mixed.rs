@@ -4,7 +4,7 @@ use super::numbered::{Numbered, Owners, loads};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// Most rounds over the topics (`MAX_ITERATION_COUNT`).
-const MOST_ROUNDS: usize = 16;
+const MAX_ROUNDS: usize = 16;
 
 /// Members keep their partitions of subscribed topics. Free partitions go to the least loaded subscribers, topic by
 /// topic. Then partitions of each topic move from the most to the least loaded subscribers, until a round moves none.
@@ -52,7 +52,7 @@ fn even_out(group: &Numbered, topics: &[usize], owners: &mut Owners, loads: &mut
         .filter(|&topic| group.subscribers(topic).count() >= 2)
         .collect();
     let mut last_moved = None;
-    for _ in 0..MOST_ROUNDS {
+    for _ in 0..MAX_ROUNDS {
         for &topic in &topics {
             if last_moved == Some(topic) {
                 return;

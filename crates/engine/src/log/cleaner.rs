@@ -51,7 +51,7 @@ impl Log {
         let (clean_bytes, dirty_bytes) = (bytes(&self.segments[..clean]), bytes(&self.segments[dirty_from..until]));
         let oldest = dirty.iter().filter_map(|segment| segment.first_timestamp).min();
         let lags = oldest.zip(config.max_compaction_lag.0);
-        let is_late = lags.is_some_and(|(oldest, most_us)| now - oldest > most_us.cast_signed());
+        let is_late = lags.is_some_and(|(oldest, max_us)| now - oldest > max_us.cast_signed());
         let is_dirty = dirty_bytes * 1_000 > (clean_bytes + dirty_bytes) * u64::from(config.min_dirty_ratio.0);
         Cleanable {
             first_dirty,

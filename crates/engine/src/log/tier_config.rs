@@ -2,9 +2,9 @@
 
 use super::LogConfig;
 
-/// A number as Kafka writes it, where the values from `LEAST` to -1 have a meaning of their own.
+/// A number as Kafka writes it, where the values from `MIN` to -1 have a meaning of their own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Signed<const LEAST: i64>(pub i64);
+pub struct Signed<const MIN: i64>(pub i64);
 
 /// The value of `local.retention.*` that stands for that of `retention.*`.
 const AS_TOTAL: i64 = -2;

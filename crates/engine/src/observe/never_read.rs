@@ -11,7 +11,7 @@ use crate::sim::Focus;
 use std::ops::Range;
 
 /// The most records that one search reads, because a page searches for each picture. Further ones count by offset.
-const MOST_READ: u64 = 50_000;
+const MAX_READ: u64 = 50_000;
 
 /// The records that a group will never read.
 #[derive(Debug, Clone, Default)]
@@ -44,7 +44,7 @@ impl<'w> Focus<'w> {
     /// The records that the group has passed without processing them, skipping them on purpose, or sending them on.
     /// Each counts once.
     pub(crate) fn missed(self) -> Missed {
-        self.missed_within(MOST_READ)
+        self.missed_within(MAX_READ)
     }
 
     /// Like [`Self::missed`], but reads up to `budget` records.

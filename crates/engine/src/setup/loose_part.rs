@@ -34,5 +34,5 @@ pub struct LoosePart {
 
 impl LoosePart {
     /// The most loose parts of a setup.
-    pub const MOST: usize = 24;
+    pub const MAX: usize = 24;
 }

@@ -20,7 +20,7 @@ config! {
         /// How long a message takes one way, on every link. acks=all waits for it four times: to the leader, for two
         /// fetches of a follower, and back.
         #[setting(
-            500, network.latency.ms, Network, Millis { min_us: LinkConfig::LEAST_LATENCY_US, max_us: 10_000_000 },
+            500, network.latency.ms, Network, Millis { min_us: LinkConfig::MIN_LATENCY_US, max_us: 10_000_000 },
             then(|setup| setup.network.copy(|link, broker| link.latency_us = broker.latency_us))
         )]
         pub latency_us: Micros = 500,
@@ -42,7 +42,7 @@ config! {
 impl LinkConfig {
     /// Shortest latency. Without any, a fetch that is never held would be answered and sent again forever in one
     /// moment.
-    pub(crate) const LEAST_LATENCY_US: Micros = 10;
+    pub(crate) const MIN_LATENCY_US: Micros = 10;
 }
 
 impl NetworkConfig {

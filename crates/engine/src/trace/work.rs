@@ -45,7 +45,7 @@ pub struct WorkCounters {
     pub failed: u64,
     /// Number of finished messages by the number of their deliveries, from 1. The last entry includes all higher
     /// numbers.
-    pub by_receives: [u64; Self::MOST_RECEIVES],
+    pub by_receives: [u64; Self::MAX_RECEIVES],
     subjects: Vec<Worked>,
 }
 
@@ -59,7 +59,7 @@ struct Worked {
 
 impl WorkCounters {
     /// Length of [`WorkCounters::by_receives`].
-    pub(crate) const MOST_RECEIVES: usize = 6;
+    pub(crate) const MAX_RECEIVES: usize = 6;
 
     pub(super) fn add(&mut self, fact: &WorkFact) {
         match fact.step {
@@ -82,7 +82,7 @@ impl WorkCounters {
     }
 
     fn add_gone(&mut self, receives: u32) {
-        let place = (receives.max(1) as usize).min(Self::MOST_RECEIVES) - 1;
+        let place = (receives.max(1) as usize).min(Self::MAX_RECEIVES) - 1;
         self.by_receives[place] += 1;
     }
 

@@ -68,17 +68,17 @@ pub struct Configs(Vec<ConfigEntry>);
 
 impl Configs {
     /// The most entries. A controller refuses further ones.
-    pub const MOST: usize = 2_000;
+    pub const MAX: usize = 2_000;
 
     /// All entries.
     pub fn all(&self) -> &[ConfigEntry] {
         &self.0
     }
 
-    /// Whether there are at most [`Configs::MOST`] with those that these entries set.
+    /// Whether there are at most [`Configs::MAX`] with those that these entries set.
     pub(crate) fn has_room_for(&self, entries: &[ConfigEntry]) -> bool {
         let added = entries.iter().filter(|entry| entry.value.is_some()).count();
-        added == 0 || self.0.len() + added <= Self::MOST
+        added == 0 || self.0.len() + added <= Self::MAX
     }
 
     /// The names and values of a resource, by name.

@@ -5,7 +5,7 @@ use super::skeleton::{common_start, is_mark};
 use crate::pattern::FieldKind;
 
 /// The largest number of numbers beside a key.
-const MOST: usize = 5;
+const MAX: usize = 5;
 
 /// The fields, each with the text in front of it.
 pub(super) type Parts = Vec<(String, FieldKind)>;
@@ -133,7 +133,7 @@ fn peel(texts: &[String]) -> Peeled {
     let lead = lead(texts);
     let (mut numbers, mut marks) = (Vec::new(), Vec::new());
     let mut rests: Vec<&str> = texts.iter().map(|text| &text[lead.len()..]).collect();
-    while numbers.len() < MOST {
+    while numbers.len() < MAX {
         let cut: Vec<(&str, &str)> = rests.iter().map(|rest| rest.split_at(number(rest))).collect();
         let behind = common(cut.iter().map(|(_, behind)| *behind));
         let between = &behind[..behind.find(|char| !is_mark(char)).unwrap_or(behind.len())];

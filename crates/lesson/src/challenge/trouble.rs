@@ -14,7 +14,7 @@ use tiny_sort::stable::sort_by_key;
 pub const BROKEN_KEY: &str = "broken";
 /// A longer trouble would keep the candidate waiting.
 const LONGEST_US: Micros = 600_000_000;
-const MOST_STEPS: usize = 50;
+const MAX_STEPS: usize = 50;
 /// The settings that a trouble can change. The others belong to the design.
 const SETTINGS: [&Setting; 5] = [
     Setting::RATE,
@@ -139,7 +139,7 @@ pub(super) fn read(
         _ => Err(lasts.error("lasts must be more than 0 seconds, and at most 600".to_owned())),
     });
     let actions = table.read_if_there("actions", faults, |value| match value.tables("an action")? {
-        tables if tables.len() > MOST_STEPS => Err(value.error(format!("a trouble has at most {MOST_STEPS} actions"))),
+        tables if tables.len() > MAX_STEPS => Err(value.error(format!("a trouble has at most {MAX_STEPS} actions"))),
         tables => Ok(tables),
     });
     let until_us = lasts_us.unwrap_or(Micros::MAX);

@@ -20,9 +20,9 @@ const FIELDS: [&str; 14] = [
 ];
 /// Stands for the value in `do` and `words`.
 const VALUE: &str = "{}";
-const MOST_STOPS: usize = 128;
+const MAX_STOPS: usize = 128;
 /// More options do not fit in one row.
-const MOST_OPTIONS: usize = 5;
+const MAX_OPTIONS: usize = 5;
 /// How long the run plays after a use, on the wall clock, unless the file says it.
 const WATCHED_MS: u64 = 30_000;
 /// The same after a record with a typed key. The picture rests while that record is in sight.
@@ -112,8 +112,8 @@ fn read_kind(table: &Table, known: &Known, faults: &mut Faults) -> Result<Contro
         return Err(misnamed.unwrap_or_else(|| faults.add(table.place().error(message.to_owned()))));
     };
     match value.name() {
-        "slider" => read_values(table, value, MOST_STOPS, known, faults).map(ControlKind::Slider),
-        "choice" => read_values(table, value, MOST_OPTIONS, known, faults).map(ControlKind::Choice),
+        "slider" => read_values(table, value, MAX_STOPS, known, faults).map(ControlKind::Slider),
+        "choice" => read_values(table, value, MAX_OPTIONS, known, faults).map(ControlKind::Choice),
         "button" => table
             .read("do", faults, |effects| read_effects(effects, VALUE, known))
             .map(ControlKind::Button),

@@ -1,11 +1,11 @@
 //! The question of a step in a draft. The author says what is counted, and the run decides which answer is right.
 
 use super::{Draft, FieldPath};
-use crate::ask::MOST_CHOICES;
+use crate::ask::MAX_CHOICES;
 use partitura_engine::observe::{Measure, MeasureScope};
 use toml_edit::{Array, InlineTable, Item, Table};
 
-const LEAST_CHOICES: usize = 2;
+const MIN_CHOICES: usize = 2;
 const BOUNDS: [&str; 2] = ["at_least", "at_most"];
 
 /// What a checkpoint counts. Each field is as in the file, and empty if the file does not have it.
@@ -73,7 +73,7 @@ impl Draft {
     /// Gives a step a question with two empty choices.
     pub fn ask_with_choices(&mut self, step: usize) {
         self.add_question(step);
-        (0..LEAST_CHOICES).for_each(|_| _ = self.add_choice(step));
+        (0..MIN_CHOICES).for_each(|_| _ = self.add_choice(step));
     }
 
     /// Gives a step a question for a number.
@@ -99,13 +99,13 @@ impl Draft {
     /// Whether the question may have one more choice.
     #[must_use]
     pub fn can_add_choice(&self, step: usize) -> bool {
-        self.choices(step).len() < MOST_CHOICES
+        self.choices(step).len() < MAX_CHOICES
     }
 
     /// Whether the question may have one choice less.
     #[must_use]
     pub fn can_remove_choice(&self, step: usize) -> bool {
-        self.choices(step).len() > LEAST_CHOICES
+        self.choices(step).len() > MIN_CHOICES
     }
 
     /// Adds an empty choice that counts the same as the first one. Returns its path.

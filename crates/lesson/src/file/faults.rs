@@ -15,7 +15,7 @@ pub(crate) struct Faults {
 
 impl Faults {
     /// Maximum number of reported mistakes. A file with more is probably not a scenario.
-    pub(crate) const MOST: usize = 1_000;
+    pub(crate) const MAX: usize = 1_000;
 
     /// Adds a mistake from a [`FieldResult`].
     #[expect(clippy::boxed_local, reason = "every mistake comes in a box: results stay small")]
@@ -61,7 +61,7 @@ impl Faults {
 
     /// Returns whether the maximum is reached, so that long lists need not be read to the end.
     pub(crate) fn is_full(&self) -> bool {
-        self.found.len() >= Self::MOST
+        self.found.len() >= Self::MAX
     }
 
     /// Returns the result, or all mistakes if there are any.
@@ -95,12 +95,12 @@ mod tests {
     #[test]
     fn a_file_full_of_mistakes_is_not_read_to_the_end() {
         let mut faults = Faults::default();
-        for line in 1..=Faults::MOST + 5 {
+        for line in 1..=Faults::MAX + 5 {
             let told = faults.add(mistake(line));
             assert_eq!(told, Told(()));
         }
         let errors = faults.end(Ok(())).unwrap_err();
-        assert_eq!(errors.iter().count(), Faults::MOST);
+        assert_eq!(errors.iter().count(), Faults::MAX);
         assert!(errors.unread().unwrap().contains("there are more mistakes"));
     }
 }

@@ -29,7 +29,7 @@ pub(crate) fn read<'a>(
     };
     let mut is_first = settings.iter().all(|value| value.name() != first.name);
     let mut seen: Vec<String> = Vec::new();
-    for table in tables.iter().take(Faults::MOST) {
+    for table in tables.iter().take(Faults::MAX) {
         let name = table.read("name", faults, |value| {
             let name = first.canonical(value.line()?).map_err(|message| value.error(message))?;
             let names = setup.names(scope);

@@ -70,7 +70,7 @@ fn tell_syntax(source: &str, errors: &[toml::de::Error], faults: &mut Faults) ->
     let why = "the rest was not looked at: the file must be TOML first";
     let mut told = None;
     let mut lines: Vec<usize> = Vec::new();
-    for error in errors.iter().take(Faults::MOST) {
+    for error in errors.iter().take(Faults::MAX) {
         let span = error.span().unwrap_or(0..0);
         let mut message = error.message().replace('\n', ", ");
         if message.contains("dotted key") || message.contains("duplicate key") {
@@ -110,7 +110,7 @@ impl<'a> Table<'a> {
     /// Reports all fields with other names than the known ones.
     pub(crate) fn only(&mut self, known: &[&'static str], faults: &mut Faults) {
         let unknown = self.in_any_order().filter(|value| !known.contains(&value.name()));
-        let unknown: Vec<Value> = unknown.take(Faults::MOST + 1).collect();
+        let unknown: Vec<Value> = unknown.take(Faults::MAX + 1).collect();
         for value in unknown {
             let name = value.name();
             let meant = nearest(name, known.iter().copied());
@@ -336,13 +336,13 @@ impl<'a> Value<'a> {
     /// Returns the value as a number of seconds.
     pub(crate) fn seconds(&self) -> FieldResult<Micros> {
         /// Maximum of one day, so that sums of times cannot overflow.
-        const MOST: Micros = 86_400_000_000;
+        const MAX: Micros = 86_400_000_000;
         if !matches!(self.value, DeValue::Integer(_) | DeValue::Float(_)) {
             return Err(self.wrong_type("a number of seconds"));
         }
         let text = self.scalar()?;
         match decimal::parse_seconds(&text) {
-            Ok(at) if at <= MOST => Ok(at),
+            Ok(at) if at <= MAX => Ok(at),
             Ok(_) => Err(self.error(format!("{} must be at most 86400 seconds, not {text}", self.name))),
             Err(message) => Err(self.error(format!("{} must be a number of seconds: {message}", self.name))),
         }

@@ -227,7 +227,7 @@ fn read_set<'a>(set: Option<Value<'a>>, doubts: &mut Doubts, faults: &mut Faults
         (value, command)
     };
     // There are fewer settings than this, so any further entries must be mistakes.
-    set.dotted_fields().into_iter().take(Faults::MOST).map(read).collect()
+    set.dotted_fields().into_iter().take(Faults::MAX).map(read).collect()
 }
 
 /// Reports a command that is impossible in that setup.

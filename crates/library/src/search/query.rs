@@ -8,11 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use tiny_sort::stable::sort_by_key;
 
 /// Later words of a query are not read.
-const MOST_WORDS: usize = 12;
+const MAX_WORDS: usize = 12;
 /// A stem with this number of letters begins only words of its own family.
 const LONG_STEM: usize = 7;
 /// Of an excerpt.
-const MOST_LETTERS: usize = 170;
+const MAX_LETTERS: usize = 170;
 
 /// The answer to a query.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -51,7 +51,7 @@ impl SearchIndex {
     /// another ending, or have a typo.
     #[must_use]
     pub fn find(&self, query: &str) -> SearchResults {
-        let typed: Vec<String> = words(query).take(MOST_WORDS).collect();
+        let typed: Vec<String> = words(query).take(MAX_WORDS).collect();
         let is_name = self.by_name.contains_key(&name_key(&typed));
         let mend = |word: &String| self.correction(word).filter(|_| !is_name).unwrap_or(word).clone();
         let meant: Vec<String> = typed.iter().map(mend).collect();
@@ -129,16 +129,16 @@ impl SearchIndex {
 
     /// The known word that is nearest to an unknown one. A short word is near to too many.
     fn correction(&self, word: &str) -> Option<&String> {
-        let most_typos = (word.len() / 4).min(2);
-        if most_typos == 0 || !self.stems_for(word).is_empty() {
+        let max_typos = (word.len() / 4).min(2);
+        if max_typos == 0 || !self.stems_for(word).is_empty() {
             return None;
         }
         let similar = self
             .stems
             .iter()
-            .filter(|(known, _)| known.len().abs_diff(word.len()) <= most_typos);
+            .filter(|(known, _)| known.len().abs_diff(word.len()) <= max_typos);
         let typos = similar.map(|(known, stem)| (strsim::osa_distance(word, known), known, stem));
-        let near = typos.filter(|(typos, ..)| *typos <= most_typos);
+        let near = typos.filter(|(typos, ..)| *typos <= max_typos);
         let nearest = near.min_by_key(|(typos, _, stem)| (*typos, Reverse(self.by_stem[*stem].values().max())));
         nearest.map(|(_, known, _)| known)
     }
@@ -172,7 +172,7 @@ impl SearchIndex {
             .min_by_key(|sentence| Reverse(count(sentence)))
             .unwrap_or("")
             .trim();
-        match best.char_indices().nth(MOST_LETTERS) {
+        match best.char_indices().nth(MAX_LETTERS) {
             Some((end, _)) => format!("{} …", best[..end].rsplit_once(' ').map_or("", |(start, _)| start)),
             None => best.to_owned(),
         }

@@ -32,13 +32,13 @@ impl Captions {
         }
     }
 
-    /// The caption of the step with that index at `now`. A caption stays for at least `least_us` of virtual time, so
+    /// The caption of the step with that index at `now`. A caption stays for at least `min_us` of virtual time, so
     /// events of one instant are told in turn.
-    pub fn at(&self, step: usize, now: Micros, least_us: Micros) -> Option<&Headline> {
+    pub fn at(&self, step: usize, now: Micros, min_us: Micros) -> Option<&Headline> {
         let own = self.happened.iter().filter(|((other, _), _)| *other == step);
         let timed = own.scan(0, |free_us, (_, caption)| {
             let from_us = caption.at_us.max(*free_us);
-            *free_us = from_us + least_us;
+            *free_us = from_us + min_us;
             Some((from_us, caption))
         });
         let (_, caption) = timed.take_while(|(from_us, _)| *from_us <= now).last()?;

@@ -55,9 +55,9 @@ pub struct StreamActivity {
 
 impl StreamActivity {
     /// The most processed records that are kept of a group.
-    pub const MOST_PROCESSED: usize = 256;
+    pub const MAX_PROCESSED: usize = 256;
     /// The most late records that are kept of a group.
-    pub const MOST_LATE: usize = 32;
+    pub const MAX_LATE: usize = 32;
 
     /// The last records that the group has processed, of all its topics, the oldest first.
     pub fn processed(&self, group: usize) -> impl DoubleEndedIterator<Item = &StreamRecord> {
@@ -88,7 +88,7 @@ impl StreamActivity {
                         at_us: event.at,
                         outcome: StreamOutcome::Taken,
                     };
-                    push_bounded(&mut last.processed, record, Self::MOST_PROCESSED);
+                    push_bounded(&mut last.processed, record, Self::MAX_PROCESSED);
                 }
                 return;
             }
@@ -123,7 +123,7 @@ impl LastRecords {
         };
         record.outcome = outcome;
         if outcome == StreamOutcome::Late {
-            push_bounded(&mut self.late, *record, StreamActivity::MOST_LATE);
+            push_bounded(&mut self.late, *record, StreamActivity::MAX_LATE);
         }
     }
 }

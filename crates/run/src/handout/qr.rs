@@ -29,14 +29,14 @@ pub struct QrPicture {
 
 impl QrPicture {
     /// The longest link for the back row, in bytes: a code of 77 × 77 squares.
-    const MOST_FOR_BACK_ROW: usize = 520;
+    const MAX_FOR_BACK_ROW: usize = 520;
     /// The longest link that gets a code, in bytes: 117 × 117 squares.
-    pub const MOST_BYTES: usize = 1273;
+    pub const MAX_BYTES: usize = 1273;
 
-    /// The smallest code for a link. `None` if the link is longer than [`QrPicture::MOST_BYTES`].
+    /// The smallest code for a link. `None` if the link is longer than [`QrPicture::MAX_BYTES`].
     #[must_use]
     pub fn new(link: &str) -> Option<Self> {
-        if link.len() > Self::MOST_BYTES {
+        if link.len() > Self::MAX_BYTES {
             return None;
         }
         // A screen has no stains, so larger squares help more than error correction does.
@@ -53,7 +53,7 @@ impl QrPicture {
                 x += width;
             }
         }
-        let is_short = link.len() <= Self::MOST_FOR_BACK_ROW;
+        let is_short = link.len() <= Self::MAX_FOR_BACK_ROW;
         Some(Self {
             size: code.width() + 2 * QUIET_ZONE,
             path,

@@ -70,7 +70,7 @@ impl Link {
     /// A fragment above this many characters is packed.
     pub const LONG: usize = 1_500;
     /// The longest fragment, in characters: some browsers cut longer addresses.
-    pub const MOST_CHARS: usize = 30_000;
+    pub const MAX_CHARS: usize = 30_000;
 
     /// The scenario's own run.
     #[must_use]
@@ -142,10 +142,10 @@ impl Link {
     ///
     /// # Errors
     ///
-    /// When even the packed text is longer than [`Link::MOST_CHARS`].
+    /// When even the packed text is longer than [`Link::MAX_CHARS`].
     pub fn to_fragment(&self) -> Result<String, LinkTooLong> {
         let plain = write::parts(self);
-        if plain.len() > packing::MOST_BYTES {
+        if plain.len() > packing::MAX_BYTES {
             return Err(LinkTooLong { chars: plain.len() });
         }
         let mut fragment = format!("v1;{plain}");
@@ -157,7 +157,7 @@ impl Link {
                 fragment = packed;
             }
         }
-        if fragment.len() > Self::MOST_CHARS {
+        if fragment.len() > Self::MAX_CHARS {
             Err(LinkTooLong { chars: fragment.len() })
         } else {
             Ok(fragment)

@@ -4,7 +4,7 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 
 /// Maximum size of an unpacked link, in bytes. A few characters can unpack to a gigabyte.
-pub(super) const MOST_BYTES: usize = 1 << 20;
+pub(super) const MAX_BYTES: usize = 1 << 20;
 
 pub(super) fn pack(plain: &str) -> String {
     // Higher levels hardly make such short texts smaller.
@@ -18,9 +18,9 @@ pub(super) fn unpack(packed: &str) -> Result<String, String> {
     let bytes = BASE64_URL_SAFE_NO_PAD
         .decode(packed.trim_end_matches('='))
         .map_err(|_| DAMAGED)?;
-    let plain = miniz_oxide::inflate::decompress_to_vec_with_limit(&bytes, MOST_BYTES).map_err(|error| {
+    let plain = miniz_oxide::inflate::decompress_to_vec_with_limit(&bytes, MAX_BYTES).map_err(|error| {
         if error.status == miniz_oxide::inflate::TINFLStatus::HasMoreOutput {
-            format!("the packed link holds more than {MOST_BYTES} bytes")
+            format!("the packed link holds more than {MAX_BYTES} bytes")
         } else {
             DAMAGED.to_owned()
         }

@@ -56,7 +56,7 @@ pub struct LinkTooLong {
 
 impl fmt::Display for LinkTooLong {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let most = Link::MOST_CHARS;
+        let most = Link::MAX_CHARS;
         write!(
             f,
             "it would have {} characters, but at most {most} are safe: use fewer keys of your own, or less text",

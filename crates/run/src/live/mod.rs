@@ -24,7 +24,7 @@ struct Received {
 
 impl Feed {
     /// The most bytes of a journal that a page takes. Its entries and its world need many times as much memory.
-    pub const MOST_BYTES: u64 = 50_000_000;
+    pub const MAX_BYTES: u64 = 50_000_000;
 
     /// Takes the next bytes. With `complete_until_us`, no entry up to that moment will follow.
     ///

@@ -9,7 +9,7 @@ use partitura_engine::sim::Command;
 use std::rc::Rc;
 
 /// More branches would push the picture aside. Undo still leads to older ones.
-const MOST: usize = 3;
+const MAX: usize = 3;
 
 /// A future that the person has left.
 #[derive(Clone)]
@@ -80,7 +80,7 @@ impl Playback {
         let same = self.branches.iter().position(|branch| branch.plans == plans);
         self.seen = same.map(|same| self.branches.remove(same).seen);
         self.branches.extend(left);
-        if self.branches.len() > MOST {
+        if self.branches.len() > MAX {
             self.branches.remove(0);
         }
     }

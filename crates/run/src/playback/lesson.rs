@@ -25,10 +25,10 @@ impl Later {
     /// How long it is reported, on the wall clock.
     const TOLD_US: u64 = 1_200_000;
     /// Less waiting is not reported.
-    const LEAST_US: Micros = 1_000_000;
+    const MIN_US: Micros = 1_000_000;
 
     fn new(us: Micros) -> Option<Self> {
-        (us >= Self::LEAST_US).then_some(Self { us, since_us: None })
+        (us >= Self::MIN_US).then_some(Self { us, since_us: None })
     }
 
     /// `8 seconds later`, `2 minutes later`.

@@ -9,7 +9,7 @@ use partitura_engine::sim::{Command, Focus, Selection};
 use partitura_lesson::Speed;
 
 /// The journal comes in pieces. A picture that is a little behind has something to play between two of them.
-const MOST_BEHIND_US: Micros = 300_000;
+const MAX_BEHIND_US: Micros = 300_000;
 /// Another topic makes the run play again from its start. That is quick up to this many events.
 const QUICK_EVENTS: EventId = 200_000;
 
@@ -51,7 +51,7 @@ impl Playback {
     /// The moment that a frame has to reach at least.
     pub(super) fn present_us(&self) -> Micros {
         match self.following.is_at_present {
-            true => self.run().horizon_us().saturating_sub(MOST_BEHIND_US),
+            true => self.run().horizon_us().saturating_sub(MAX_BEHIND_US),
             false => 0,
         }
     }

@@ -8,7 +8,7 @@ use partitura_engine::observe::Condition;
 use partitura_words::clock_ms;
 
 /// A search looks at least this far ahead, and at least to the end of the timeline.
-const LEAST_US: Micros = 120_000_000;
+const MIN_US: Micros = 120_000_000;
 /// A search looks at the run at least this often. A condition that holds for a shorter time can be missed.
 const STRIDE_US: Micros = 20_000;
 
@@ -82,7 +82,7 @@ impl Playback {
         self.search = Some(Search { goal, words, from_us });
         self.seek = Some(Seek {
             from: from_us,
-            to: self.span().max(from_us + LEAST_US),
+            to: self.span().max(from_us + MIN_US),
             play: false,
         });
     }

@@ -120,13 +120,13 @@ fn after_a_rest_no_jump_is_longer_than_the_way_between_two_keyframes() {
     let mut playback = open(BUSY);
     rest(&mut playback);
     let events = straight(playback.run().plan(), 40 * SECOND).world().trace().count();
-    assert!(playback.run().keyframe_bytes() <= Keyframes::MOST_BYTES);
+    assert!(playback.run().keyframe_bytes() <= Keyframes::MAX_BYTES);
     for second in [39, 3, 22, 21, 35] {
         playback.go_to(second * SECOND, false);
         let from = playback.run().world().trace().count();
         arrive(&mut playback);
         let played = playback.run().world().trace().count() - from;
-        assert!(played < Keyframes::LEAST_SPACING + 1_000, "{played} of {events} events");
+        assert!(played < Keyframes::MIN_SPACING + 1_000, "{played} of {events} events");
     }
 }
 
@@ -146,7 +146,7 @@ fn keyframes_stay_within_their_memory_when_the_run_grows_or_gets_a_neighbour() {
         Intent::Compare(None),
     ] {
         does(&mut playback, intent);
-        assert!((Keyframes::MOST_BYTES / 4..=Keyframes::MOST_BYTES).contains(&bytes(&playback)));
+        assert!((Keyframes::MAX_BYTES / 4..=Keyframes::MAX_BYTES).contains(&bytes(&playback)));
     }
 }
 

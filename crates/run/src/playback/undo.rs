@@ -11,7 +11,7 @@ use partitura_engine::base::Micros;
 use partitura_engine::sim::Selection;
 
 /// The most changes that can be undone.
-const MOST: usize = 100;
+const MAX: usize = 100;
 
 /// The playback before or after a change.
 pub(super) struct Version {
@@ -68,7 +68,7 @@ impl Playback {
     /// Lets *Undo* lead to that version.
     pub(super) fn keep_version(&mut self, before: Version) {
         let [undo, redo] = &mut self.versions;
-        if undo.len() == MOST {
+        if undo.len() == MAX {
             undo.remove(0);
         }
         undo.push(before);

@@ -86,8 +86,8 @@ impl Script {
         }
         link.view_id = self.view_id;
         link.hand_out(Task {
-            title: task.title.chars().take(Task::MOST_TITLE).collect(),
-            text: task.text.chars().take(Task::MOST_TEXT).collect(),
+            title: task.title.chars().take(Task::MAX_TITLE).collect(),
+            text: task.text.chars().take(Task::MAX_TEXT).collect(),
         })?;
         link.to_fragment().map_err(|too_long| too_long.to_string())
     }

@@ -17,7 +17,7 @@ pub enum Heat {
 }
 
 /// Fewer records say nothing about a share.
-const LEAST_RECORDS: u64 = 50;
+const MIN_RECORDS: u64 = 50;
 
 impl Heat {
     /// By the load, in thousandths of the capacity. Without a limit, it is cool.
@@ -47,7 +47,7 @@ impl Heat {
     /// By the load on its leader. If that has no limit, by its share of the latest records of that many partitions.
     #[must_use]
     pub fn from_partition(partition: &PartitionView, partitions: usize) -> Self {
-        if partition.heat_permille.is_some() || partition.sent < LEAST_RECORDS {
+        if partition.heat_permille.is_some() || partition.sent < MIN_RECORDS {
             return Self::from_load(partition.heat_permille);
         }
         let partitions = partitions as u64;

@@ -249,9 +249,9 @@ impl Troubles {
     /// The worst kinds in full sentences, for a description in words; `None` if all is well.
     pub fn description(&self) -> Option<String> {
         /// More kinds are left out.
-        const MOST: usize = 4;
+        const MAX: usize = 4;
         let kinds = self.list.chunk_by(|a, b| (a.kind, a.severity) == (b.kind, b.severity));
-        let sentences: Vec<String> = kinds.take(MOST).map(|alike| self.summed_up(&alike[0])).collect();
+        let sentences: Vec<String> = kinds.take(MAX).map(|alike| self.summed_up(&alike[0])).collect();
         (!sentences.is_empty()).then(|| format!("Trouble: {}.", sentences.join(". ")))
     }
 }

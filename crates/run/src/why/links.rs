@@ -56,7 +56,7 @@ pub enum ChainEnd {
 }
 
 /// Longer chains are folded. The first links and the last `LAST` links remain.
-const MOST: usize = 24;
+const MAX: usize = 24;
 const LAST: usize = 6;
 /// A pattern of at most this many events is folded if it occurs at least `TIMES` times in a row.
 const LONGEST_PATTERN: usize = 6;
@@ -134,10 +134,10 @@ fn repetition(chain: &[Event]) -> (usize, usize) {
 
 /// Folds the middle of a chain that is still too long.
 fn shortened(mut links: Vec<ChainLink>) -> Vec<ChainLink> {
-    if links.len() <= MOST {
+    if links.len() <= MAX {
         return links;
     }
-    let (from, to) = (MOST - LAST, links.len() - LAST);
+    let (from, to) = (MAX - LAST, links.len() - LAST);
     let middle: Vec<ChainLink> = links.drain(from..to).collect();
     let (mut events, mut from_us) = (0, 0);
     for link in &middle {

@@ -8,7 +8,7 @@ use partitura_draw::{Ink, Label, PathData, Point, Rect, Shape, words_at};
 use std::f64::consts::PI;
 
 /// The greatest distance between two lamps.
-const MOST_PITCH: f64 = 96.0;
+const MAX_PITCH: f64 = 96.0;
 /// A narrower frame has the name below the lamp.
 const WIDE_FRAME: f64 = 190.0;
 
@@ -24,7 +24,7 @@ pub(crate) fn lamps_width(picture: f64) -> f64 {
 /// Draws the lamps from the top of `room`. `wires_of` gives the wires of a lamp, each as the points from its thing to the
 /// left edge of `room`. A click on a lamp that is lit leads to the cause of its alert.
 pub(crate) fn draw_lamps(sheet: &mut Sheet, lamps: &[Lamp], room: Rect, wires_of: impl Fn(&Lamp) -> Vec<Vec<Point>>) {
-    let pitch = (room.h / lamps.len().max(1) as f64).min(MOST_PITCH);
+    let pitch = (room.h / lamps.len().max(1) as f64).min(MAX_PITCH);
     let (gutter, gap) = ((room.w * 0.14).max(12.0), (pitch * 0.1).min(8.0));
     let (mut wires, mut shapes) = (Vec::new(), Vec::new());
     for (place, lamp) in lamps.iter().enumerate() {

@@ -6,7 +6,7 @@ use partitura_engine::base::Micros;
 use partitura_run::account::traffic::RecordId;
 
 /// The least distance between two dots on a thin edge, in pixels.
-const LEAST_GAP: f64 = 9.0;
+const MIN_GAP: f64 = 9.0;
 
 /// The dots on one edge.
 #[derive(Debug, Clone, PartialEq)]
@@ -59,7 +59,7 @@ impl Sheet<'_> {
     /// Leaves out the same share of each edge's dots if there are too many. A dot that stays, stays in the next moment.
     pub(super) fn thin_out_dots(&mut self) {
         let all: usize = self.drawing.streams.iter().map(|stream| stream.dots.len()).sum();
-        let share = self.most_dots / self.settle(u32::MAX, all as f64, 8.0).max(self.most_dots);
+        let share = self.max_dots / self.settle(u32::MAX, all as f64, 8.0).max(self.max_dots);
         let lot = |at_us: Micros| (at_us.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 48) as f64 / 65_536.0;
         for stream in &mut self.drawing.streams {
             stream.dots.retain(|(at_us, _)| lot(*at_us) < share);
@@ -77,7 +77,7 @@ impl Sheet<'_> {
     pub(crate) fn stream(&mut self, courses: &[Course], width: f64, passed: impl Iterator<Item = (Micros, RecordId)>) {
         let per_us = self.dot_speed / 1e6 / self.speed;
         let crossing_us = self.crossing_us(courses);
-        let slot_us = ((LEAST_GAP / (width / 5.0).max(1.0) / per_us) as Micros).max(1);
+        let slot_us = ((MIN_GAP / (width / 5.0).max(1.0) / per_us) as Micros).max(1);
         let mut dots: Vec<(Micros, Dot)> = Vec::new();
         for (at_us, (subject, sequence)) in passed {
             if self.now.saturating_sub(at_us) > crossing_us {

@@ -32,7 +32,7 @@ pub(crate) struct Sheet<'r> {
     /// The font size of details. Names are a little larger.
     pub(crate) font: f64,
     /// About the most dots in the picture. Each is drawn in every frame.
-    pub(crate) most_dots: f64,
+    pub(crate) max_dots: f64,
     /// How far a dot moves in a second of wall time, in pixels.
     pub(crate) dot_speed: f64,
     /// The records of the story, each with its name if that is shown now.
@@ -101,7 +101,7 @@ impl<'r> Sheet<'r> {
             speed,
             size,
             font: (size.0 / 62.0).min(size.1 / 32.0).clamp(11.0, 15.0),
-            most_dots: 96.0,
+            max_dots: 96.0,
             dot_speed: 110.0,
             notes: Vec::new(),
             back: Vec::new(),

@@ -130,7 +130,7 @@ pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
     let owner = view.consumers.iter().find(|one| one.node.number() == consumer)?;
     let seek = |to| Command::Seek { consumer, to };
     let mut entries = vec![act(seek(SeekTo::Earliest)), act(seek(SeekTo::Latest))];
-    for owned in owner.owned.iter().take(MOST_ROWS) {
+    for owned in owner.owned.iter().take(MAX_ROWS) {
         let (partition, offset) = (owned.partition, owned.processed.saturating_sub(10));
         entries.push(entry(
             format!("Ten records back in P{partition}"),
@@ -145,7 +145,7 @@ pub(super) fn seek_menu(consumer: u8, view: &ClusterView) -> Option<Menu> {
 }
 
 /// Maximum number of partitions in a menu.
-const MOST_ROWS: usize = 6;
+const MAX_ROWS: usize = 6;
 
 /// The menu of the group on the screen.
 pub(super) fn group_menu(view: &ClusterView, world: Focus) -> Menu {
@@ -272,7 +272,7 @@ pub(super) fn reset_menu(view: &ClusterView) -> Menu {
         let note = "Each partition starts at its first record since then.".to_owned();
         entries.push(reset(view, &title, note, ResetTo::All(OffsetSpec::Timestamp(since))));
     }
-    for row in view.partitions.iter().take(MOST_ROWS) {
+    for row in view.partitions.iter().take(MAX_ROWS) {
         entries.extend(skip(row, view));
     }
     Menu {

@@ -70,7 +70,7 @@ pub fn find(run: &Run, id: EventId) -> Option<Event> {
 }
 
 /// Most events in the list.
-const MOST_ROWS: usize = 40;
+const MAX_ROWS: usize = 40;
 /// Most events that are searched for those about one thing.
 const SEARCHED: usize = 20_000;
 
@@ -83,11 +83,11 @@ pub fn event_rows(run: &Run, filter: EventFilter, about: Option<Target>) -> Rc<[
     match filter {
         EventFilter::Important => {
             let newest = run.account().milestones.newest_first();
-            newest.filter(wanted).take(MOST_ROWS).map(row).collect()
+            newest.filter(wanted).take(MAX_ROWS).map(row).collect()
         }
         EventFilter::All => {
             let newest = run.world().trace().since(0).rev().take(SEARCHED);
-            newest.filter(wanted).take(MOST_ROWS).map(row).collect()
+            newest.filter(wanted).take(MAX_ROWS).map(row).collect()
         }
     }
 }

@@ -37,7 +37,7 @@ pub struct Curves {
     /// The highest lag of the shown group in each bucket.
     pub lag: Vec<(f64, f64)>,
     /// Top of the throughput scale.
-    pub most_per_second: u64,
+    pub max_per_second: u64,
     /// Top of the lag scale.
     pub most_lag: u64,
 }
@@ -54,7 +54,7 @@ pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
         part.iter().map(|b| b.records).sum::<u64>().saturating_mul(SECOND) / (width * part.len() as u64)
     };
     let per_second: Vec<u64> = (0..whole).map(mean).collect();
-    let most_per_second = nice(per_second.iter().copied().max().unwrap_or(0));
+    let max_per_second = nice(per_second.iter().copied().max().unwrap_or(0));
     let most_lag = nice(buckets[..whole].iter().map(|b: &Bucket| b.lag).max().unwrap_or(0)).max(10);
     let x = |index: usize| place((index as u64 + 1) * width, span);
     let scaled = |value: u64, most: u64| if most == 0 { 0.0 } else { value as f64 / most as f64 };
@@ -62,26 +62,26 @@ pub fn curves(history: &History, now: Micros, span: Micros) -> Curves {
         throughput: per_second
             .iter()
             .enumerate()
-            .map(|(i, n)| (x(i), scaled(*n, most_per_second)))
+            .map(|(i, n)| (x(i), scaled(*n, max_per_second)))
             .collect(),
         lag: buckets[..whole]
             .iter()
             .enumerate()
             .map(|(i, b)| (x(i), scaled(b.lag, most_lag)))
             .collect(),
-        most_per_second,
+        max_per_second,
         most_lag,
     }
 }
 
 /// Scales the curves of two runs alike.
 pub fn to_one_scale(one: &mut Curves, other: &mut Curves) {
-    let per_second = one.most_per_second.max(other.most_per_second);
+    let per_second = one.max_per_second.max(other.max_per_second);
     let lag = one.most_lag.max(other.most_lag);
     for curves in [one, other] {
-        squeeze(&mut curves.throughput, curves.most_per_second, per_second);
+        squeeze(&mut curves.throughput, curves.max_per_second, per_second);
         squeeze(&mut curves.lag, curves.most_lag, lag);
-        (curves.most_per_second, curves.most_lag) = (per_second, lag);
+        (curves.max_per_second, curves.most_lag) = (per_second, lag);
     }
 }
 
@@ -266,13 +266,13 @@ mod tests {
         let curve = |most, y| Curves {
             throughput: vec![(0.5, y)],
             lag: vec![(0.5, y)],
-            most_per_second: most,
+            max_per_second: most,
             most_lag: 10,
         };
         let (mut low, mut high) = (curve(100, 0.8), curve(400, 0.5));
         to_one_scale(&mut low, &mut high);
         assert_eq!((low.throughput[0].1, high.throughput[0].1), (0.2, 0.5));
-        assert_eq!((low.lag[0].1, low.most_per_second), (0.8, 400));
+        assert_eq!((low.lag[0].1, low.max_per_second), (0.8, 400));
     }
 
     #[test]
@@ -302,7 +302,7 @@ mod tests {
                 .chain(&curves.lag)
                 .all(|(x, y)| (0.0..=1.0).contains(x) && (0.0..=1.0).contains(y))
         );
-        assert_eq!(curves.most_per_second, 200);
+        assert_eq!(curves.max_per_second, 200);
         assert_eq!(curves.most_lag, 200);
     }
 

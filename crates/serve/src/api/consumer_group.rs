@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The most members on one connection. A client has one.
-const MOST_MEMBERS: usize = 100;
+const MAX_MEMBERS: usize = 100;
 
 /// The subscriptions of a connection's members, by member id. A member names its topics once, and the coordinator knows
 /// topics by id. So each heartbeat translates the names again, because a topic may have been created since.
@@ -48,7 +48,7 @@ fn subscription(
         all.remove(member);
         return Ok(None);
     }
-    if all.len() >= MOST_MEMBERS && !all.contains_key(member) {
+    if all.len() >= MAX_MEMBERS && !all.contains_key(member) {
         all.pop_first();
     }
     let own = all.entry(member.to_owned()).or_default();

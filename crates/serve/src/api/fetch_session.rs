@@ -14,8 +14,8 @@ use uuid::Uuid;
 const INITIAL_EPOCH: i32 = 0;
 const FINAL_EPOCH: i32 = -1;
 /// The most sessions of a connection, and the most partitions in all of them. Beyond that, a client gets none.
-const MOST_SESSIONS: usize = 16;
-const MOST_PARTITIONS: usize = 1_000;
+const MAX_SESSIONS: usize = 16;
+const MAX_PARTITIONS: usize = 1_000;
 const LONGEST_TOPIC_NAME: usize = 249;
 
 /// A topic by its name or, from version 13 on, by its id; and the number of a partition.
@@ -81,8 +81,8 @@ impl FetchSessions {
         };
         let topics = request.topics.iter();
         let new = topics.flat_map(|topic| topic.partitions.iter().filter(move |own| is_new(topic, own)));
-        self.0.len() < MOST_SESSIONS
-            && cached + new.count() <= MOST_PARTITIONS
+        self.0.len() < MAX_SESSIONS
+            && cached + new.count() <= MAX_PARTITIONS
             && request
                 .topics
                 .iter()

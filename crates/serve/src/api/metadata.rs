@@ -204,7 +204,7 @@ fn known_topic(id: TopicId, image: &MetadataImage, cx: &Context) -> MetadataResp
 }
 
 /// `max.request.partition.size.limit`.
-const MOST_DESCRIBED: i32 = 2_000;
+const MAX_DESCRIBED: i32 = 2_000;
 
 /// A response that is full has a cursor, with which the client asks for the rest (KIP-966).
 pub(super) fn describe_topic_partitions(
@@ -246,7 +246,7 @@ pub(super) fn describe_topic_partitions(
                 .with_partitions(partitions.collect())
         };
         let mut response = DescribeTopicPartitionsResponse::default();
-        let mut room = request.response_partition_limit.clamp(1, MOST_DESCRIBED) as usize;
+        let mut room = request.response_partition_limit.clamp(1, MAX_DESCRIBED) as usize;
         for name in names.into_iter().filter(|name| is_invalid || *name >= first) {
             let mut topic = topic(name);
             topic

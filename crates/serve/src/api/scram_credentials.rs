@@ -16,9 +16,9 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::wire::{AdminApi, AdminRefusal};
 use std::collections::BTreeMap;
 
-const MOST_ITERATIONS: u32 = 16_384;
+const MAX_ITERATIONS: u32 = 16_384;
 /// The most users, and the longest name or salt. They are in the server's memory.
-const MOST_USERS: usize = 1_000;
+const MAX_USERS: usize = 1_000;
 const LONGEST: usize = 1_000;
 
 pub(super) fn describe(
@@ -112,12 +112,12 @@ fn change(user: &str, changes: &[Change], cx: &mut Context) -> Result<(), AdminR
             .ok_or_else(|| AdminRefusal::new(ErrorCode::ResourceNotFound, why));
     };
     let iterations = u32::try_from(new.iterations).unwrap_or(0);
-    if iterations < Credential::LEAST_ITERATIONS.get() {
+    if iterations < Credential::MIN_ITERATIONS.get() {
         return unacceptable("Too few iterations");
-    } else if iterations > MOST_ITERATIONS {
+    } else if iterations > MAX_ITERATIONS {
         return unacceptable("Too many iterations");
-    } else if user.len().max(new.salt.len()) > LONGEST || (users.len() >= MOST_USERS && !users.contains_key(user)) {
-        let why = format!("Partitura has room for {MOST_USERS} users, and for {LONGEST} bytes in a name or a salt.");
+    } else if user.len().max(new.salt.len()) > LONGEST || (users.len() >= MAX_USERS && !users.contains_key(user)) {
+        let why = format!("Partitura has room for {MAX_USERS} users, and for {LONGEST} bytes in a name or a salt.");
         return Err(AdminRefusal::new(ErrorCode::PolicyViolation, why));
     }
     let credential = Credential::from_salted(mechanism, &new.salt, iterations, &new.salted_password);

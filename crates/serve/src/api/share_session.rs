@@ -10,8 +10,8 @@ use uuid::Uuid;
 pub(super) const INITIAL_EPOCH: i32 = 0;
 pub(super) const FINAL_EPOCH: i32 = -1;
 /// The most sessions of a connection, and the most partitions of each. A client has one session.
-const MOST_SESSIONS: usize = 16;
-const MOST_PARTITIONS: usize = 4_000;
+const MAX_SESSIONS: usize = 16;
+const MAX_PARTITIONS: usize = 4_000;
 
 /// The id of a topic, and the number of a partition.
 pub(super) type Key = (Uuid, i32);
@@ -35,7 +35,7 @@ impl ShareSessions {
     ) -> Result<Vec<Key>, ResponseError> {
         if epoch == INITIAL_EPOCH {
             self.0.remove(&member);
-            if self.0.len() == MOST_SESSIONS {
+            if self.0.len() == MAX_SESSIONS {
                 return Err(ResponseError::ShareSessionLimitReached);
             }
             self.0.insert(member, Default::default());
@@ -53,7 +53,7 @@ impl ShareSessions {
         for key in forgotten {
             partitions.remove(key);
         }
-        if partitions.len() > MOST_PARTITIONS {
+        if partitions.len() > MAX_PARTITIONS {
             self.0.remove(&member);
             return Err(ResponseError::ShareSessionLimitReached);
         }

@@ -7,7 +7,7 @@ use kafka_protocol::protocol::buf::ByteBuf;
 use std::ops::Range;
 
 /// The most fields of a message. A fetch of all partitions of a full cluster has a third of that.
-const MOST_READS: u32 = 100_000;
+const MAX_READS: u32 = 100_000;
 /// The largest length that the decoder gets to see. A list of that length has too many fields.
 const LONGEST: u32 = 1 << 17;
 
@@ -19,12 +19,12 @@ pub(crate) fn decode<M: Decodable>(bytes: &mut Bytes, version: i16, is_flexible:
     let mut guard = Guard {
         bytes: bytes.clone(),
         is_flexible,
-        reads_left: MOST_READS,
+        reads_left: MAX_READS,
         varint: Vec::new(),
         held_back: 0,
     };
     let guarded = M::decode(&mut guard, version).map_err(|error| match guard.reads_left {
-        0 => format!("it has more than {MOST_READS} fields"),
+        0 => format!("it has more than {MAX_READS} fields"),
         _ => format!("{error:#}"),
     })?;
     if is_flexible {

@@ -44,7 +44,7 @@ const OTHERS: &[ApiKey] = &[
     ApiKey::ElectLeaders,
     ApiKey::AlterPartitionReassignments,
 ];
-const MOST_WAITING: usize = 1_000;
+const MAX_WAITING: usize = 1_000;
 
 /// An error for the next requests of a kind. The broker does not get what fails.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -119,8 +119,8 @@ pub(crate) struct InjectedErrors(Vec<(ErrorOrder, ApiKey, InjectedError)>);
 impl InjectedErrors {
     pub(super) fn add(&mut self, order: ErrorOrder) -> Result<(), String> {
         let (key, injected) = order.check()?;
-        if self.0.len() >= MOST_WAITING {
-            return Err(format!("{MOST_WAITING} errors wait already"));
+        if self.0.len() >= MAX_WAITING {
+            return Err(format!("{MAX_WAITING} errors wait already"));
         }
         self.0.push((order, key, injected));
         Ok(())

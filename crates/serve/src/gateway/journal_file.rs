@@ -74,13 +74,13 @@ impl JournalFile {
         }
     }
 
-    /// At most `most_bytes` from a position on.
-    pub(crate) fn read(&mut self, from: u64, most_bytes: u64) -> io::Result<Vec<u8>> {
+    /// At most `max_bytes` from a position on.
+    pub(crate) fn read(&mut self, from: u64, max_bytes: u64) -> io::Result<Vec<u8>> {
         self.flush();
         let (from, mut bytes) = (from.min(self.written), Vec::new());
         self.file.seek(SeekFrom::Start(from))?;
         (&self.file)
-            .take(most_bytes.min(self.written - from))
+            .take(max_bytes.min(self.written - from))
             .read_to_end(&mut bytes)?;
         Ok(bytes)
     }

@@ -298,12 +298,12 @@ impl Gateway {
         self.storage.refusal.as_deref()
     }
 
-    /// The bytes of the journal from a position on, at most `most_bytes`.
+    /// The bytes of the journal from a position on, at most `max_bytes`.
     ///
     /// # Errors
     /// If its file cannot be read.
-    pub fn journal(&mut self, from: u64, most_bytes: u64) -> std::io::Result<Vec<u8>> {
-        self.storage.journal.read(from, most_bytes)
+    pub fn journal(&mut self, from: u64, max_bytes: u64) -> std::io::Result<Vec<u8>> {
+        self.storage.journal.read(from, max_bytes)
     }
 
     /// The verdict at this moment.
@@ -341,15 +341,15 @@ impl Gateway {
     fn record(&mut self, input: JournalInput) {
         let at_us = self.world.now();
         let entry = JournalEntry { at_us, input };
-        let (journal, most_bytes) = (
+        let (journal, max_bytes) = (
             &mut self.storage.journal,
             self.storage.limits.journal_bytes.saturating_mul(2),
         );
         if entry.apply(&mut self.world).is_ok() {
             journal.append(&entry);
         }
-        if journal.bytes() > most_bytes && journal.ended().is_none() {
-            journal.end(format!("the journal has reached {} MB", most_bytes / 1_000_000));
+        if journal.bytes() > max_bytes && journal.ended().is_none() {
+            journal.end(format!("the journal has reached {} MB", max_bytes / 1_000_000));
         }
     }
 

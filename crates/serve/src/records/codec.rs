@@ -14,28 +14,28 @@ pub(super) enum UnpackError {
     TooLarge,
 }
 
-/// The plain bytes of the records, if they are at most `most_bytes`.
-pub(super) fn unpack(codec: Codec, packed: &[u8], most_bytes: usize) -> Result<Cow<'_, [u8]>, UnpackError> {
+/// The plain bytes of the records, if they are at most `max_bytes`.
+pub(super) fn unpack(codec: Codec, packed: &[u8], max_bytes: usize) -> Result<Cow<'_, [u8]>, UnpackError> {
     let mut plain = Vec::new();
     match codec {
-        Codec::None if packed.len() > most_bytes => return Err(UnpackError::TooLarge),
+        Codec::None if packed.len() > max_bytes => return Err(UnpackError::TooLarge),
         Codec::None => return Ok(Cow::Borrowed(packed)),
-        Codec::Gzip => read(flate2::bufread::MultiGzDecoder::new(packed), most_bytes, &mut plain)?,
-        Codec::Lz4 => read(lz4_flex::frame::FrameDecoder::new(packed), most_bytes, &mut plain)?,
+        Codec::Gzip => read(flate2::bufread::MultiGzDecoder::new(packed), max_bytes, &mut plain)?,
+        Codec::Lz4 => read(lz4_flex::frame::FrameDecoder::new(packed), max_bytes, &mut plain)?,
         Codec::Zstd => {
             let mut frames = packed;
             while !frames.is_empty() {
                 let frame = ruzstd::decoding::StreamingDecoder::new(&mut frames).map_err(|_| UnpackError::Damaged)?;
-                read(frame, most_bytes, &mut plain)?;
+                read(frame, max_bytes, &mut plain)?;
             }
         }
         Codec::Snappy => match packed.strip_prefix(XERIAL_MAGIC).and_then(|rest| rest.get(8..)) {
-            None => snappy_block(packed, most_bytes, &mut plain)?,
+            None => snappy_block(packed, max_bytes, &mut plain)?,
             Some(mut blocks) => {
                 while let Some((length, rest)) = blocks.split_first_chunk() {
                     let block = rest.split_at_checked(u32::from_be_bytes(*length) as usize);
                     let (block, later) = block.ok_or(UnpackError::Damaged)?;
-                    snappy_block(block, most_bytes, &mut plain)?;
+                    snappy_block(block, max_bytes, &mut plain)?;
                     blocks = later;
                 }
             }
@@ -44,8 +44,8 @@ pub(super) fn unpack(codec: Codec, packed: &[u8], most_bytes: usize) -> Result<C
     Ok(Cow::Owned(plain))
 }
 
-fn read(decoder: impl Read, most_bytes: usize, plain: &mut Vec<u8>) -> Result<(), UnpackError> {
-    let room = most_bytes - plain.len();
+fn read(decoder: impl Read, max_bytes: usize, plain: &mut Vec<u8>) -> Result<(), UnpackError> {
+    let room = max_bytes - plain.len();
     match decoder.take(room as u64 + 1).read_to_end(plain) {
         Ok(bytes) if bytes > room => Err(UnpackError::TooLarge),
         Ok(_) => Ok(()),
@@ -53,12 +53,12 @@ fn read(decoder: impl Read, most_bytes: usize, plain: &mut Vec<u8>) -> Result<()
     }
 }
 
-fn snappy_block(block: &[u8], most_bytes: usize, plain: &mut Vec<u8>) -> Result<(), UnpackError> {
+fn snappy_block(block: &[u8], max_bytes: usize, plain: &mut Vec<u8>) -> Result<(), UnpackError> {
     let (start, length) = (
         plain.len(),
         snap::raw::decompress_len(block).map_err(|_| UnpackError::Damaged)?,
     );
-    if length > most_bytes - start {
+    if length > max_bytes - start {
         return Err(UnpackError::TooLarge);
     }
     plain.resize(start + length, 0);

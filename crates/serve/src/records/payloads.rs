@@ -61,7 +61,7 @@ impl Payloads {
             value: record.value.map(Excerpt::new),
             headers: record
                 .headers()
-                .take(StoredRecord::MOST_HEADERS)
+                .take(StoredRecord::MAX_HEADERS)
                 .map(header_of)
                 .collect(),
         })
@@ -78,7 +78,7 @@ pub(crate) struct StoredRecord {
 }
 
 impl StoredRecord {
-    const MOST_HEADERS: usize = 100;
+    const MAX_HEADERS: usize = 100;
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -99,14 +99,14 @@ struct Excerpt {
 }
 
 impl Excerpt {
-    const MOST_BYTES: usize = 16_384;
+    const MAX_BYTES: usize = 16_384;
 
     fn new(bytes: &[u8]) -> Self {
         let text = str::from_utf8(bytes).ok();
-        let start = &bytes[..bytes.len().min(Self::MOST_BYTES)];
+        let start = &bytes[..bytes.len().min(Self::MAX_BYTES)];
         Self {
             bytes: bytes.len(),
-            text: text.map(|text| text[..text.floor_char_boundary(Self::MOST_BYTES)].to_owned()),
+            text: text.map(|text| text[..text.floor_char_boundary(Self::MAX_BYTES)].to_owned()),
             base64: text
                 .is_none()
                 .then(|| base64::engine::general_purpose::STANDARD.encode(start)),

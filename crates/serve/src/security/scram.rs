@@ -52,7 +52,7 @@ pub(crate) struct Credential {
 
 impl Credential {
     /// The fewest iterations that Kafka takes, and its default.
-    pub(crate) const LEAST_ITERATIONS: NonZeroU32 = NonZeroU32::new(4_096).unwrap();
+    pub(crate) const MIN_ITERATIONS: NonZeroU32 = NonZeroU32::new(4_096).unwrap();
 
     pub(crate) fn from_salted(mechanism: Scram, salt: &[u8], iterations: u32, salted_password: &[u8]) -> Self {
         Self {
@@ -65,7 +65,7 @@ impl Credential {
     }
 
     pub(super) fn from_password(mechanism: Scram, salt: &[u8], password: &str) -> Self {
-        let ((hmac, derivation), iterations) = (mechanism.algorithms(), Self::LEAST_ITERATIONS);
+        let ((hmac, derivation), iterations) = (mechanism.algorithms(), Self::MIN_ITERATIONS);
         let mut salted = vec![0; hmac.digest_algorithm().output_len()];
         pbkdf2::derive(derivation, iterations, salt, password.as_bytes(), &mut salted);
         Self::from_salted(mechanism, salt, iterations.get(), &salted)

@@ -34,7 +34,7 @@ enum Stage {
 
 impl SignIn {
     /// `sasl.server.max.receive.size`.
-    const MOST_BYTES: usize = 512 << 10;
+    const MAX_BYTES: usize = 512 << 10;
 
     pub(crate) fn mechanisms() -> impl Iterator<Item = &'static str> {
         [PLAIN].into_iter().chain(Scram::ALL.map(Scram::name))
@@ -72,7 +72,7 @@ impl SignIn {
             }
             (Stage::Done(_), _) => Ok(()),
             (Stage::Failed(why), _) => Err(why.clone()),
-            _ if bytes > Self::MOST_BYTES => Err("it has sent a large request before it has authenticated".to_owned()),
+            _ if bytes > Self::MAX_BYTES => Err("it has sent a large request before it has authenticated".to_owned()),
             (Stage::Handshake, ApiKey::ApiVersions | ApiKey::SaslHandshake)
             | (Stage::Begun(_) | Stage::Challenged(..), ApiKey::SaslAuthenticate) => Ok(()),
             _ => Err(format!("it has sent {key:?} before it has authenticated with SASL")),

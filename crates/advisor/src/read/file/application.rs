@@ -11,7 +11,7 @@ use crate::cluster::profile::{DEFAULT_PROFILE, ProfileExpression};
 use std::collections::BTreeMap;
 
 /// Each document can change the placeholders of each other one, so their number has a limit.
-const MOST_DOCUMENTS: usize = 32;
+const MAX_DOCUMENTS: usize = 32;
 
 /// Keys that count for the same profiles.
 pub(super) struct ProfileDocument {
@@ -38,9 +38,9 @@ fn profile_of_file(reading: &Reading) -> Option<ProfileExpression> {
 
 impl ApplicationFile {
     pub(super) fn new(mut documents: Vec<ProfileDocument>, reading: &mut Reading) -> Self {
-        if documents.len() > MOST_DOCUMENTS {
-            documents.truncate(MOST_DOCUMENTS);
-            reading.caution(format!("Only the first {MOST_DOCUMENTS} documents were read."));
+        if documents.len() > MAX_DOCUMENTS {
+            documents.truncate(MAX_DOCUMENTS);
+            reading.caution(format!("Only the first {MAX_DOCUMENTS} documents were read."));
         }
         for document in &mut documents {
             document.conditions.extend(profile_of_file(reading));

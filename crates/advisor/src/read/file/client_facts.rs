@@ -10,8 +10,8 @@ use crate::cluster::{Notation, Role, Syntax, ValueOrigin};
 pub(super) const CLIENT_ROLES: [Role; 2] = [Role::Producer, Role::Consumer];
 /// A consumer and an admin client have these, too. So they do not show that there is a producer.
 pub(super) const OF_ALL_CLIENTS: [&str; 3] = ["request.timeout.ms", "retry.backoff.ms", "retries"];
-const MOST_FACTS: usize = 2_000;
-const MOST_CONSUMERS: u32 = 10_000;
+const MAX_FACTS: usize = 2_000;
+const MAX_CONSUMERS: u32 = 10_000;
 
 /// The place of a key among the settings of an application.
 #[derive(Debug, Clone)]
@@ -113,9 +113,9 @@ impl<'r> ClientFacts<'r> {
             notation,
             statement,
         };
-        if self.file.facts.len() >= MOST_FACTS {
+        if self.file.facts.len() >= MAX_FACTS {
             self.reading
-                .caution(format!("Only the first {MOST_FACTS} settings of clients were read."));
+                .caution(format!("Only the first {MAX_FACTS} settings of clients were read."));
         } else if self.file.facts.last() != Some(&fact) {
             self.file.facts.push(fact);
         }
@@ -193,7 +193,7 @@ impl<'r> ClientFacts<'r> {
     }
 
     pub(super) fn set_concurrency(&mut self, scope: &ClientScope, pair: &Pair) {
-        let count = self.reading.count("The concurrency", pair, MOST_CONSUMERS);
+        let count = self.reading.count("The concurrency", pair, MAX_CONSUMERS);
         self.state(scope, ClientStatement::Concurrency(count.filter(|count| *count > 0)));
     }
 

@@ -10,15 +10,15 @@ use crate::cluster::Syntax;
 use crate::read::Refusal;
 
 /// Services can extend each other in a circle.
-const MOST_EXTENSIONS: usize = 5;
+const MAX_EXTENSIONS: usize = 5;
 
 pub(super) fn read(documents: &[Tree], reading: &mut Reading) -> Verdict {
     let services = documents.iter().find_map(services)?;
     let (mut servers, mut has_redpanda) = (Vec::new(), false);
     let entries = services.entries().filter(|(name, _)| !name.starts_with("x-"));
     let containers: Vec<_> = entries
-        .take(2 * server::MOST_NODES as usize)
-        .map(|(name, service)| (name, service, container(service, &services, MOST_EXTENSIONS)))
+        .take(2 * server::MAX_NODES as usize)
+        .map(|(name, service)| (name, service, container(service, &services, MAX_EXTENSIONS)))
         .collect();
     let has_profiles = |service: &Tree| !service.get("profiles").items().is_empty();
     let starts_kafka = containers

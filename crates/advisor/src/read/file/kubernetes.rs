@@ -12,9 +12,9 @@ use crate::read::{Refusal, commands};
 use std::collections::BTreeMap;
 
 /// More files than this are not read from the ConfigMaps of one text.
-const MOST_INNER_FILES: usize = 20;
+const MAX_INNER_FILES: usize = 20;
 /// A container takes no more variables than this from one ConfigMap.
-const MOST_VARIABLES: usize = 500;
+const MAX_VARIABLES: usize = 500;
 
 /// The `data` of each ConfigMap, by its name.
 type ConfigMaps = BTreeMap<String, Tree>;
@@ -112,7 +112,7 @@ fn read_config_maps(config_maps: &ConfigMaps, reading: &mut Reading) {
             }
         }
     }
-    for (path, file) in files.iter().take(MOST_INNER_FILES) {
+    for (path, file) in files.iter().take(MAX_INNER_FILES) {
         // Empty lines give each line the number that it has in the outer file.
         let text = "\n".repeat(file.line.saturating_sub(1)) + file.text();
         reading.within(path, |reading| super::read_text(&text, reading));
@@ -142,12 +142,12 @@ fn container(tree: &Tree, config_maps: &ConfigMaps) -> Container {
         syntax: Syntax::KubernetesEnvironment,
         ..Container::default()
     };
-    for source in tree.get("envFrom").items().iter().take(MOST_INNER_FILES) {
+    for source in tree.get("envFrom").items().iter().take(MAX_INNER_FILES) {
         let name = source.at("configMapRef.name");
         match config_maps.get(name.text()).filter(|_| name.exists()) {
             Some(data) => container.variables.extend(
                 data.entries()
-                    .take(MOST_VARIABLES)
+                    .take(MAX_VARIABLES)
                     .map(|(name, value)| Pair::new(name, value.text(), value.line))
                     .filter(|pair| !pair.value.contains('\n')),
             ),

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 const HEADING: &str = "Config values:";
 /// More different clients or brokers than this are not read.
-const MOST_BLOCKS: usize = 50;
+const MAX_BLOCKS: usize = 50;
 
 pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
     if !text.contains(HEADING) {
@@ -30,9 +30,9 @@ pub(super) fn read(text: &str, reading: &mut Reading) -> Verdict {
             before if before.ends_with(" Kafka") || before.ends_with("\nKafka") || before == "Kafka" => Role::Broker,
             _ => continue,
         };
-        if clients.len() + servers.len() >= MOST_BLOCKS {
+        if clients.len() + servers.len() >= MAX_BLOCKS {
             reading.caution(format!(
-                "Only the first {MOST_BLOCKS} clients and brokers of the log were read."
+                "Only the first {MAX_BLOCKS} clients and brokers of the log were read."
             ));
             break;
         }

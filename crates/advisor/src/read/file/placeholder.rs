@@ -4,14 +4,14 @@ use super::pair::Pair;
 use crate::cluster::ValueOrigin;
 
 /// Keys can refer to each other in a circle.
-const MOST_STEPS: usize = 16;
+const MAX_STEPS: usize = 16;
 /// No value that is kept is longer.
 const LONGEST_VALUE: usize = 2_000;
 
 /// Replaces the placeholders of Spring, Micronaut and Quarkus. `find` gives the value of another key.
 pub(super) fn resolve<'a>(pair: &Pair, find: impl Fn(&str) -> Option<&'a str>) -> Pair {
     let mut pair = pair.clone();
-    for _ in 0..MOST_STEPS {
+    for _ in 0..MAX_STEPS {
         let Some((start, end)) = first_placeholder(&pair.value).filter(|_| pair.value.len() <= LONGEST_VALUE) else {
             break;
         };
@@ -36,7 +36,7 @@ pub(super) fn resolve<'a>(pair: &Pair, find: impl Fn(&str) -> Option<&'a str>) -
 pub(super) fn interpolate(pair: &Pair) -> Pair {
     let mut pair = pair.clone();
     let mut done = String::new();
-    for _ in 0..MOST_STEPS * 16 {
+    for _ in 0..MAX_STEPS * 16 {
         let Some((start, end)) = first_placeholder(&pair.value) else {
             break;
         };

@@ -8,9 +8,9 @@ use crate::read::Paste;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// More sentences than this help no reader.
-const MOST_SENTENCES: usize = 30;
+const MAX_SENTENCES: usize = 30;
 /// More applications than this are not read from one file.
-const MOST_APPLICATIONS: usize = 100;
+const MAX_APPLICATIONS: usize = 100;
 
 /// The caution for a file of which nothing was kept.
 pub(in crate::read) const NOTHING_CHECKED: &str =
@@ -53,7 +53,7 @@ pub(super) fn kept_name(role: Role, name: &str) -> Option<&'static str> {
 }
 
 fn add_sentence(sentences: &mut Vec<String>, sentence: String) {
-    if sentences.len() < MOST_SENTENCES && !sentences.contains(&sentence) {
+    if sentences.len() < MAX_SENTENCES && !sentences.contains(&sentence) {
         sentences.push(sentence);
     }
 }
@@ -113,11 +113,11 @@ impl Reading {
     }
 
     pub(super) fn add_clients(&mut self, file: ClientFile) {
-        if self.client_files.len() < MOST_APPLICATIONS {
+        if self.client_files.len() < MAX_APPLICATIONS {
             self.client_files.push(file);
         } else {
             self.caution(format!(
-                "Only the clients of the first {MOST_APPLICATIONS} applications were read."
+                "Only the clients of the first {MAX_APPLICATIONS} applications were read."
             ));
         }
     }

@@ -11,7 +11,7 @@ use crate::cluster::{
 use std::collections::BTreeSet;
 
 /// No file declares more nodes of one kind.
-pub(super) const MOST_NODES: u32 = 1_000;
+pub(super) const MAX_NODES: u32 = 1_000;
 /// Controllers decide with these. All others are taken from the brokers.
 const OF_CONTROLLERS: [&str; 2] = ["broker.session.timeout.ms", "unclean.leader.election.enable"];
 
@@ -89,7 +89,7 @@ impl Server {
             "controller.quorum.voters" | "controller.quorum.bootstrap.servers" | "zookeeper.connect" => {
                 let ids = items().map(|voter| voter.split_once('@')?.0.trim_start_matches(['"', '\'']).parse().ok());
                 if let Some(ids) = ids.collect::<Option<BTreeSet<_>>>().filter(|ids| !ids.is_empty()) {
-                    self.voters = ids.into_iter().take(MOST_NODES as usize).collect();
+                    self.voters = ids.into_iter().take(MAX_NODES as usize).collect();
                 }
                 let root = pair.value.split_once('/').map_or("", |(_, root)| root);
                 let hosts = items().filter_map(|item| item.rsplit('@').next()?.split([':', '/']).next());
@@ -116,7 +116,7 @@ impl Server {
     pub(super) fn set_replicas(&mut self, count: &Tree, reading: &mut Reading) {
         if count.exists() {
             let pair = interpolate(&Pair::new("", count.text(), count.line));
-            self.replicas = reading.count("The number of replicas", &pair, MOST_NODES);
+            self.replicas = reading.count("The number of replicas", &pair, MAX_NODES);
         }
     }
 }
@@ -154,9 +154,9 @@ pub(super) fn describe_some(servers: &[Server], reading: &mut Reading) {
 /// Takes all processes of a file that declares a cluster.
 pub(super) fn declare(mut servers: Vec<Server>, reading: &mut Reading) {
     servers.retain(|server| server.replicas != Some(0));
-    if servers.len() > MOST_NODES as usize {
-        servers.truncate(MOST_NODES as usize);
-        reading.caution(format!("Only the first {MOST_NODES} nodes were read."));
+    if servers.len() > MAX_NODES as usize {
+        servers.truncate(MAX_NODES as usize);
+        reading.caution(format!("Only the first {MAX_NODES} nodes were read."));
     }
     let servers = largest_cluster(servers, reading);
     let Some(first) = servers.first() else { return };

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 /// Loops and functions multiply the work, so it has limits.
-const MOST_BYTES: usize = 2_000_000;
-const MOST_DEPTH: usize = 8;
+const MAX_BYTES: usize = 2_000_000;
+const MAX_DEPTH: usize = 8;
 const LONGEST_COMMAND: usize = 50_000;
 /// The value of a variable that only a run of the script would show.
 const NOT_KNOWN: &str = "${}";
@@ -103,7 +103,7 @@ fn first_word(text: &str) -> &str {
 impl<'s> Shell<'s> {
     fn run(&mut self, mut ahead: &'s [Command], depth: usize) {
         while let Some(((line, text), rest)) = ahead.split_first() {
-            self.is_cut |= depth > MOST_DEPTH || self.bytes > MOST_BYTES;
+            self.is_cut |= depth > MAX_DEPTH || self.bytes > MAX_BYTES;
             if self.is_cut {
                 return;
             }

@@ -15,7 +15,7 @@ use crate::cluster::{Role, Syntax};
 const COMMON_PROPERTIES: u8 = 10;
 const TYPED_KEY: u8 = 11;
 const OWN_PROPERTIES: u8 = 12;
-const MOST_PROFILES: usize = 100;
+const MAX_PROFILES: usize = 100;
 
 /// The type to which Spring converts a value.
 #[derive(Clone, Copy)]
@@ -168,7 +168,7 @@ fn profile_documents(documents: &[Vec<Pair>], reading: &mut Reading) -> Vec<Prof
         };
         let expressions = pairs.iter().filter(is_condition).filter(|pair| !pair.value.is_empty());
         let expressions = expressions.map(|pair| ProfileExpression::parse(&pair.value, is_plain_name).ok_or(pair.line));
-        match expressions.take(MOST_PROFILES).collect::<Result<Vec<_>, _>>() {
+        match expressions.take(MAX_PROFILES).collect::<Result<Vec<_>, _>>() {
             Ok(mut conditions) => {
                 if conditions.len() > 1 {
                     conditions = vec![ProfileExpression::Any(conditions)];
@@ -194,10 +194,10 @@ fn read_profile_rules(file: &ApplicationFile, rules: &mut ProfileRules) {
             .pairs
             .iter()
             .filter_map(|pair| Some((KeyPath::new(&pair.key).after("spring.profiles")?, pair)));
-        for (path, pair) in keys.take(MOST_PROFILES) {
+        for (path, pair) in keys.take(MAX_PROFILES) {
             let value = file.resolve(pair, &document.conditions).value;
             let names = value.split(',').map(str::trim).filter(|name| is_plain_name(name));
-            let names = names.take(MOST_PROFILES).map(str::to_owned);
+            let names = names.take(MAX_PROFILES).map(str::to_owned);
             let group = match &document.conditions[..] {
                 [] => path.after("group").and_then(KeyPath::split).map(|(group, _)| group),
                 // Before Spring Boot 2.4, a profile could include others.

@@ -3,7 +3,7 @@
 use super::client_facts::client_name;
 use super::pair::Pair;
 use super::reading::Reading;
-use super::server::{self, MOST_NODES, Server};
+use super::server::{self, MAX_NODES, Server};
 use super::storage;
 use super::topic::DeclaredTopic;
 use super::tree::Tree;
@@ -81,7 +81,7 @@ fn read_pool(pool: &Tree, reading: &mut Reading) {
     let (replicas, roles) = (pool.at("spec.replicas"), pool.at("spec.roles"));
     let has_role = |role: &str| roles.items().iter().any(|known| known.is(role));
     let replicas = Pair::new("", replicas.text(), replicas.line.max(pool.line));
-    let replicas = reading.count("The number of replicas", &replicas, MOST_NODES);
+    let replicas = reading.count("The number of replicas", &replicas, MAX_NODES);
     storage::check_strimzi(&pool.at("spec.storage"), reading);
     let brokers = &mut reading.cluster.brokers;
     brokers.is_declared = true;

@@ -2,12 +2,12 @@
 
 use super::pair::Pair;
 use super::reading::{Reading, in_line};
-use super::server::MOST_NODES;
+use super::server::MAX_NODES;
 use super::tree::Tree;
 use crate::cluster::{Notation, Syntax, Topic};
 use partitura_engine::wire::check_topic_name;
 
-const MOST_PARTITIONS: u32 = 200_000;
+const MAX_PARTITIONS: u32 = 200_000;
 
 /// A topic as a file has it. A count that is empty or -1 is left to the brokers.
 pub(super) struct DeclaredTopic {
@@ -54,8 +54,8 @@ impl DeclaredTopic {
             }
             _ => reading.count(what, pair, most),
         };
-        topic.partition_count = count("The number of partitions", &self.partitions, MOST_PARTITIONS);
-        topic.replication_factor = count("The replication factor", &self.copies, MOST_NODES);
+        topic.partition_count = count("The number of partitions", &self.partitions, MAX_PARTITIONS);
+        topic.replication_factor = count("The replication factor", &self.copies, MAX_NODES);
         for pair in &self.settings {
             let name = if syntax == Syntax::AivenTopic {
                 pair.key.replace('_', ".")

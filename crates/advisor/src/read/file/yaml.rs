@@ -8,12 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-const MOST_LEVELS: usize = 64;
+const MAX_LEVELS: usize = 64;
 /// The bytes of all scalars, and [`VALUE_WEIGHT`] for each value, after all aliases are replaced.
-const MOST_WEIGHT: usize = 24_000_000;
+const MAX_WEIGHT: usize = 24_000_000;
 const VALUE_WEIGHT: usize = 32;
 /// The parser reads at most this many bytes again after repairs.
-const MOST_REPAIRED_BYTES: usize = 2_000_000;
+const MAX_REPAIRED_BYTES: usize = 2_000_000;
 
 /// Maven replaces `@project.version@` before Spring reads the file. It is no valid YAML until then.
 static MAVEN_TOKEN: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"([:-] +)@[\w.-]+@").expect("a valid pattern"));
@@ -99,11 +99,11 @@ pub(super) fn parse(text: &str) -> Result<Vec<Tree>, YamlError> {
     // Compose, Kubernetes and Spring take the further lines of a quoted text or of `[…]` at any indentation. The
     // standard does not, so such lines are moved to the right.
     let mut broken = first_error.badly_indented_line();
-    for _ in 0..(MOST_REPAIRED_BYTES / text.len().max(1)).min(200) {
+    for _ in 0..(MAX_REPAIRED_BYTES / text.len().max(1)).min(200) {
         let Some(start) = broken.and_then(|line| line_to_move(&text, line)) else {
             break;
         };
-        text.insert_str(start, &" ".repeat(MOST_LEVELS));
+        text.insert_str(start, &" ".repeat(MAX_LEVELS));
         match build(&text) {
             Ok(documents) => return Ok(documents),
             Err(error) => broken = error.badly_indented_line(),
@@ -197,7 +197,7 @@ fn build(text: &str) -> Result<Vec<Tree>, YamlError> {
         let is_map = matches!(event, Event::MappingStart(..));
         let (value, anchor) = match event {
             Event::MappingStart(anchor, _) | Event::SequenceStart(anchor, _) => {
-                if open.len() >= MOST_LEVELS {
+                if open.len() >= MAX_LEVELS {
                     return Err(YamlError::TooLarge { line });
                 }
                 open.push(OpenCollection {
@@ -255,7 +255,7 @@ fn build(text: &str) -> Result<Vec<Tree>, YamlError> {
             }
             _ => continue,
         };
-        if weight > MOST_WEIGHT || open.len() + value.levels > MOST_LEVELS {
+        if weight > MAX_WEIGHT || open.len() + value.levels > MAX_LEVELS {
             return Err(YamlError::TooLarge { line });
         }
         if anchor != 0 {

@@ -19,8 +19,8 @@ const KAFKA_TOOLS: [&str; 12] = [
 const OTHER_TOOLS: [&str; 4] = ["rpk", "kafkactl", "kcat", "kafkacat"];
 /// The options of rpk and kafkactl without a value. The word behind any other option can be a password.
 const SWITCHES: [&str; 10] = ["-a", "-c", "-d", "-i", "-l", "-p", "-s", "-t", "--all", "--summary"];
-const MOST_BYTES: usize = 4000;
-const MOST_SECONDS: u32 = 7 * 24 * 3600;
+const MAX_BYTES: usize = 4000;
+const MAX_SECONDS: u32 = 7 * 24 * 3600;
 
 /// A command of a known tool.
 #[derive(Default)]
@@ -35,7 +35,7 @@ pub(super) struct Command {
 impl Command {
     /// Finds a command behind a prompt, `docker exec` or `kubectl exec`.
     pub(super) fn parse(line: &str) -> Option<Self> {
-        if line.len() > MOST_BYTES || !line.contains("kafka") && !line.contains("rpk") && !line.contains("kcat") {
+        if line.len() > MAX_BYTES || !line.contains("kafka") && !line.contains("rpk") && !line.contains("kcat") {
             return None;
         }
         let words: Vec<&str> = line.split_ascii_whitespace().collect();
@@ -68,8 +68,7 @@ impl Command {
 
     /// Adds the next line of a command that has several. Returns whether the line is one.
     pub(super) fn continue_with(&mut self, line: &str) -> bool {
-        let is_next =
-            std::mem::take(&mut self.is_open) && line.len() <= MOST_BYTES && self.arguments.len() < MOST_BYTES;
+        let is_next = std::mem::take(&mut self.is_open) && line.len() <= MAX_BYTES && self.arguments.len() < MAX_BYTES;
         if is_next {
             self.add(line);
         }
@@ -164,5 +163,5 @@ pub(super) fn sleep_seconds(line: &str) -> Option<u32> {
         .find_map(|(unit, seconds)| Some((time.strip_suffix(unit)?, seconds)));
     let (number, unit) = with_unit.unwrap_or((time, 1));
     let seconds = number.parse::<u32>().ok()?.checked_mul(unit)?;
-    (1..=MOST_SECONDS).contains(&seconds).then_some(seconds)
+    (1..=MAX_SECONDS).contains(&seconds).then_some(seconds)
 }

@@ -11,7 +11,7 @@ use partitura_engine::setup::Setting;
 
 const TOOL: &str = "kafka-topics";
 /// A terminal breaks a line into no more pieces than this.
-const MOST_PIECES: usize = 40;
+const MAX_PIECES: usize = 40;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Label {
@@ -244,7 +244,7 @@ impl<'a> Reader<'a> {
         let ahead = self
             .ahead
             .iter()
-            .take(MOST_PIECES)
+            .take(MAX_PIECES)
             .take_while(|line| !begins_entry(line));
         let mut pieces: Vec<&'a str> = ahead.map(|line| prefix.strip(&line.text)).collect();
         if pieces.is_empty() || !text.starts_with("Topic:") && !entry.is_whole() {

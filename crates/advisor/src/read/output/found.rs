@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 /// The name of a topic that neither the output nor its command names.
 const NAMELESS_TOPIC: &str = "topic";
 /// A caution names no more lines than this.
-const MOST_NAMED_LINES: usize = 5;
+const MAX_NAMED_LINES: usize = 5;
 
 /// All that the outputs have said.
 #[derive(Default)]
@@ -284,9 +284,9 @@ fn add_once(sentences: &mut Vec<String>, sentence: &str) {
 }
 
 fn line_numbers(lines: &[usize]) -> String {
-    let mut names: Vec<String> = lines.iter().take(MOST_NAMED_LINES).map(usize::to_string).collect();
-    if lines.len() > MOST_NAMED_LINES {
-        names.push(format!("{} more", lines.len() - MOST_NAMED_LINES));
+    let mut names: Vec<String> = lines.iter().take(MAX_NAMED_LINES).map(usize::to_string).collect();
+    if lines.len() > MAX_NAMED_LINES {
+        names.push(format!("{} more", lines.len() - MAX_NAMED_LINES));
     }
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
     format!("{} {}", if lines.len() == 1 { "line" } else { "lines" }, listed(&names))

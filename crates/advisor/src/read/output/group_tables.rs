@@ -13,7 +13,7 @@ const RPK: &str = "rpk";
 const KAFKACTL: &str = "kafkactl";
 const OWNER_COLUMNS: [&str; 3] = ["CONSUMER-ID", "MEMBER-ID", "OWNER"];
 /// A name of a group with more words is more likely a sentence.
-const MOST_NAME_WORDS: usize = 5;
+const MAX_NAME_WORDS: usize = 5;
 
 /// A table about groups.
 pub(super) struct GroupTable {
@@ -312,7 +312,7 @@ impl GroupTable {
         if self.header.has("GROUP") && !has_group {
             return None;
         }
-        let row = (0..if has_group { MOST_NAME_WORDS } else { 1 }).find_map(|extra| self.offset_row(cells, extra))?;
+        let row = (0..if has_group { MAX_NAME_WORDS } else { 1 }).find_map(|extra| self.offset_row(cells, extra))?;
         let name = values::group_name(row.group.as_deref().unwrap_or(&self.group))?;
         // The host and the client belong to the id, in case that a person has shortened it.
         let owner = row

@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 
 /// No output within the limit of bytes has more lines. A list of keys can have millions.
-const MOST_LINES: usize = 700_000;
+const MAX_LINES: usize = 700_000;
 /// A longer text in front of an output is no prefix of a log.
-const MOST_PREFIX_BYTES: usize = 400;
+const MAX_PREFIX_BYTES: usize = 400;
 const UUID_CHARS: usize = 36;
 
 /// A line that is not empty.
@@ -40,7 +40,7 @@ pub(super) fn split(text: &str) -> Option<Vec<Line<'_>>> {
                 text: line.into(),
             });
         }
-        if lines.len() > MOST_LINES {
+        if lines.len() > MAX_LINES {
             return None;
         }
     }
@@ -92,7 +92,7 @@ fn unescaped(line: &str) -> Vec<String> {
         });
     }
     let pieces = text.lines().map(str::trim_end).filter(|piece| !piece.is_empty());
-    pieces.take(MOST_LINES + 1).map(str::to_owned).collect()
+    pieces.take(MAX_LINES + 1).map(str::to_owned).collect()
 }
 
 /// What a log has in front of each line, such as the name of a container and a time.
@@ -105,7 +105,7 @@ impl<'a> Prefix<'a> {
     pub(super) fn new(example: &'a str) -> Self {
         let example = example.trim_ascii();
         Self {
-            example: if example.len() > MOST_PREFIX_BYTES { "" } else { example },
+            example: if example.len() > MAX_PREFIX_BYTES { "" } else { example },
         }
     }
 

@@ -21,9 +21,9 @@ const OTHER_LABELS: [&str; 6] = [
 ];
 /// A voter that runs fetches at least twice a second.
 const SILENT_MS: u64 = 60_000;
-const MOST_VOTERS: usize = 99;
+const MAX_VOTERS: usize = 99;
 /// A list of nodes is wrapped into no more lines than this.
-const MOST_PIECES: usize = 100;
+const MAX_PIECES: usize = 100;
 
 /// A table with a node in each row.
 pub(super) struct NodeTable {
@@ -39,7 +39,7 @@ impl Controllers {
     pub(super) fn from_voters(mut ids: Vec<NodeNumber>) -> Option<Self> {
         sort(&mut ids);
         ids.dedup();
-        (1..=MOST_VOTERS).contains(&ids.len()).then_some(Self {
+        (1..=MAX_VOTERS).contains(&ids.len()).then_some(Self {
             count: ids.len() as u32,
             ids,
             combined: 0,
@@ -171,12 +171,12 @@ impl<'a> Reader<'a> {
         self.begin(front, Section::None);
         let is_closed = |list: &str| list.matches('[').count() == list.matches(']').count();
         let mut list = start.trim().to_owned();
-        let mut pieces = self.ahead.iter().take(MOST_PIECES);
+        let mut pieces = self.ahead.iter().take(MAX_PIECES);
         while !is_closed(&list) {
             let piece = &pieces.next().filter(|line| !line.text.contains("Observers:"))?.text;
             list.push_str(Prefix::new(front).strip(piece).trim());
         }
-        self.ahead = &self.ahead[self.ahead.len().min(MOST_PIECES) - pieces.len()..];
+        self.ahead = &self.ahead[self.ahead.len().min(MAX_PIECES) - pieces.len()..];
         if !list.contains('{') && !list.contains("id=") {
             // A tool that reads the log is an observer with the id -1.
             return values::nodes(&list.replace("-1,", "").replace(",-1", "").replace("-1", ""));

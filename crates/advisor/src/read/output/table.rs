@@ -31,8 +31,8 @@ const OTHER_NAMES: [(&[&str], &str); 10] = [
     (&["OFFSET"], "CURRENT-OFFSET"),
     (&["LOGSIZE"], "LOG-END-OFFSET"),
 ];
-const MOST_COLUMNS: usize = 16;
-const MOST_HEADER_BYTES: usize = 2000;
+const MAX_COLUMNS: usize = 16;
+const MAX_HEADER_BYTES: usize = 2000;
 
 /// The header of a table.
 #[derive(Clone)]
@@ -44,7 +44,7 @@ pub(super) struct Header {
 impl Header {
     /// Finds a header at the end of a line, and returns what stands in front of it.
     pub(super) fn find(line: &str) -> Option<(&str, Self)> {
-        if line.len() > MOST_HEADER_BYTES {
+        if line.len() > MAX_HEADER_BYTES {
             return None;
         }
         let is_name = |word: &&str| {
@@ -54,7 +54,7 @@ impl Header {
         // Dots stand for columns that a person has left out.
         let words = line.trim_end_matches(['.', '…']).split_ascii_whitespace();
         let words = words.rev().filter(|word| *word != "|");
-        let mut words: Vec<&str> = words.take_while(is_name).take(2 * MOST_COLUMNS).collect();
+        let mut words: Vec<&str> = words.take_while(is_name).take(2 * MAX_COLUMNS).collect();
         words.reverse();
         let name = |word: &&str| word.trim_end_matches(',').to_ascii_uppercase().replace('_', "-");
         let names: Vec<String> = words.iter().map(name).collect();
@@ -76,7 +76,7 @@ impl Header {
             columns.push((name.to_owned(), position(words[place]) - start));
             place += length;
         }
-        (2..=MOST_COLUMNS)
+        (2..=MAX_COLUMNS)
             .contains(&columns.len())
             .then_some((&line[..start], Self { columns }))
     }
@@ -125,7 +125,7 @@ impl Header {
 pub(super) fn cells(row: &str) -> Vec<&str> {
     let mut cells = Vec::new();
     let mut rest = row.trim_ascii_start();
-    while !rest.is_empty() && cells.len() < 4 * MOST_COLUMNS {
+    while !rest.is_empty() && cells.len() < 4 * MAX_COLUMNS {
         let list_end = if rest.starts_with('[') {
             rest.find(']').map(|end| end + 1)
         } else {

@@ -1,6 +1,6 @@
 //! The topics of a paste, while their lines come in.
 
-use super::values::{self, MOST_REPLICAS};
+use super::values::{self, MAX_REPLICAS};
 use crate::cluster::{Leader, NodeNumber, Notation, Partition, Topic};
 use std::collections::BTreeMap;
 use tiny_sort::stable::sort_by_key;
@@ -126,7 +126,7 @@ fn is_consistent(partition: &Partition) -> bool {
     };
     let isr = partition.isr.as_deref().unwrap_or_default();
     values::is_partition_index(partition.index)
-        && (1..=MOST_REPLICAS).contains(&replicas.len())
+        && (1..=MAX_REPLICAS).contains(&replicas.len())
         && replicas.iter().all(|node| i32::try_from(*node).is_ok())
         && [replicas, isr, &partition.elr, &partition.adding, &partition.removing]
             .into_iter()

@@ -3,13 +3,13 @@
 use crate::cluster::{Leader, NodeNumber};
 use partitura_engine::wire::check_topic_name;
 
-const MOST_PARTITIONS: u32 = 200_000;
-pub(super) const MOST_REPLICAS: usize = 100;
-const MOST_MEMBERS: u32 = 1_000_000;
+const MAX_PARTITIONS: u32 = 200_000;
+pub(super) const MAX_REPLICAS: usize = 100;
+const MAX_MEMBERS: u32 = 1_000_000;
 /// The sum of all offsets in a text stays below 2^64.
-const MOST_OFFSET: u64 = 100_000_000_000_000;
-const MOST_GROUP_BYTES: usize = 255;
-const MOST_RACK_BYTES: usize = 40;
+const MAX_OFFSET: u64 = 100_000_000_000_000;
+const MAX_GROUP_BYTES: usize = 255;
+const MAX_RACK_BYTES: usize = 40;
 
 fn at_most(text: &str, most: u32) -> Option<u32> {
     text.parse().ok().filter(|number| *number <= most)
@@ -24,19 +24,19 @@ pub(super) fn partition_index(text: &str) -> Option<u32> {
 }
 
 pub(super) fn is_partition_index(index: u32) -> bool {
-    index < MOST_PARTITIONS
+    index < MAX_PARTITIONS
 }
 
 pub(super) fn partition_count(text: &str) -> Option<u32> {
-    at_most(text, MOST_PARTITIONS).filter(|count| *count > 0)
+    at_most(text, MAX_PARTITIONS).filter(|count| *count > 0)
 }
 
 pub(super) fn replication_factor(text: &str) -> Option<u32> {
-    at_most(text, MOST_REPLICAS as u32).filter(|factor| *factor > 0)
+    at_most(text, MAX_REPLICAS as u32).filter(|factor| *factor > 0)
 }
 
 pub(super) fn member_count(text: &str) -> Option<u32> {
-    at_most(text, MOST_MEMBERS)
+    at_most(text, MAX_MEMBERS)
 }
 
 pub(super) fn leader(text: &str) -> Option<Leader> {
@@ -50,7 +50,7 @@ pub(super) fn leader(text: &str) -> Option<Leader> {
 pub(super) fn offset(text: &str) -> Option<Option<u64>> {
     match text.parse::<i64>() {
         Ok(..0) => Some(None),
-        Ok(offset) => (offset as u64 <= MOST_OFFSET).then_some(Some(offset as u64)),
+        Ok(offset) => (offset as u64 <= MAX_OFFSET).then_some(Some(offset as u64)),
         Err(_) => matches!(text, "-" | "unknown").then_some(None),
     }
 }
@@ -82,7 +82,7 @@ pub(super) fn topic_name(text: &str) -> Option<&str> {
 }
 
 pub(super) fn group_name(text: &str) -> Option<&str> {
-    (text.len() <= MOST_GROUP_BYTES && !text.contains(char::is_control)).then_some(text)
+    (text.len() <= MAX_GROUP_BYTES && !text.contains(char::is_control)).then_some(text)
 }
 
 /// A rack is free text, so only a plain name is kept.
@@ -90,7 +90,7 @@ pub(super) fn rack(text: &str) -> Option<String> {
     let is_plain = text
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || b"-_/".contains(&byte));
-    (is_plain && text.len() <= MOST_RACK_BYTES && !matches!(text, "" | "null" | "-")).then(|| text.to_owned())
+    (is_plain && text.len() <= MAX_RACK_BYTES && !matches!(text, "" | "null" | "-")).then(|| text.to_owned())
 }
 
 /// The first word of a text, and the rest.

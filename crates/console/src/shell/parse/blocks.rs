@@ -2,7 +2,7 @@
 
 use super::{Parser, Unparsed};
 use crate::shell::arithmetic::expand_range;
-use crate::shell::{Branch, MOST_NUMBERS, Program};
+use crate::shell::{Branch, MAX_NUMBERS, Program};
 
 const LOOPS: Unparsed = Unparsed::Wrong(
     "This terminal has three loops: for NAME in WORDS, while COMMAND, and until COMMAND. Each has do … done after it.",
@@ -129,7 +129,7 @@ impl Parser<'_> {
             .filter(|word| !word.starts_with("IFS="))
             .collect();
         Ok(Some(match (kind, &words[..]) {
-            ("for", [_, "in", values @ ..]) if values.len() > MOST_NUMBERS => {
+            ("for", [_, "in", values @ ..]) if values.len() > MAX_NUMBERS => {
                 return Err(Unparsed::Wrong(
                     "A loop can have 10,000 rounds. kafka-producer-perf-test sends more.",
                 ));
@@ -172,7 +172,7 @@ impl Parser<'_> {
                 ';' | '\n' => (has_ended, _) = (true, self.rest.pop()),
                 '|' | '&' | '<' | '>' => (is_plain, _) = (false, self.rest.pop()),
                 _ if has_ended && self.take_keyword("do") => return Ok(if is_plain { words } else { Vec::new() }),
-                _ if words.len() > MOST_NUMBERS + 2 => _ = self.read_words(true)?,
+                _ if words.len() > MAX_NUMBERS + 2 => _ = self.read_words(true)?,
                 _ => words.extend(self.read_words(true)?.into_iter().flat_map(expand_range)),
             }
         }

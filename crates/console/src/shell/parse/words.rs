@@ -1,7 +1,7 @@
 //! Reads one word: its quotes, its variables and its `$(…)`.
 
 use super::{Parser, Unparsed};
-use crate::shell::MOST_BYTES;
+use crate::shell::MAX_BYTES;
 use crate::shell::arithmetic::evaluate;
 use crate::shell::pasted::is_windows_path;
 
@@ -13,7 +13,7 @@ impl Parser<'_> {
     fn add(&mut self, text: &str) -> Result<(), Unparsed> {
         let word = self.word.get_or_insert_default();
         word.push_str(text);
-        let is_short = word.len() <= MOST_BYTES;
+        let is_short = word.len() <= MAX_BYTES;
         is_short.then_some(()).ok_or(Unparsed::Wrong("A word can have 2 MB."))
     }
 

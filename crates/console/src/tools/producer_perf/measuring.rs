@@ -9,7 +9,7 @@ use partitura_engine::base::ErrorCode;
 use partitura_engine::trace::{AdminCall, Fields};
 
 /// The real tool prints the exception of each record that fails.
-const MOST_EXCEPTIONS: u64 = 10;
+const MAX_EXCEPTIONS: u64 = 10;
 
 pub(super) struct Measuring {
     topic: String,
@@ -41,7 +41,7 @@ impl Measuring {
         self.windows = report.windows.len();
         self.exceptions.resize(report.failed.len(), 0);
         for (place, (error, count)) in report.failed.iter().enumerate() {
-            let printed = std::mem::replace(&mut self.exceptions[place], MOST_EXCEPTIONS.min(*count));
+            let printed = std::mem::replace(&mut self.exceptions[place], MAX_EXCEPTIONS.min(*count));
             (printed..self.exceptions[place]).for_each(|_| call.err(&self.exception(*error).to_string()));
         }
     }

@@ -48,7 +48,7 @@ pub(super) static TOOL: Tool = Tool {
 };
 
 /// The values of a payload file are in the link.
-const MOST_PAYLOAD_BYTES: usize = 20_000;
+const MAX_PAYLOAD_BYTES: usize = 20_000;
 /// A slower test would take too long to watch or to play again.
 const LONGEST_S: f64 = 3_600.0;
 
@@ -163,7 +163,7 @@ fn payload(call: &Call) -> Outcome<Fields> {
         if text.is_empty() {
             call.note(crate::old_posts::NO_FILE);
             return Err(Thrown::illegal("File does not exist or empty file provided.").into());
-        } else if text.len() > MOST_PAYLOAD_BYTES {
+        } else if text.len() > MAX_PAYLOAD_BYTES {
             let line = "The link holds the payloads, so their file can have 20 KB. --record-size has no such limit.";
             return Err(Stop::Ours(line.to_owned()));
         }
@@ -196,12 +196,12 @@ fn load(call: &Call, fields: &mut Fields) -> Outcome {
         u64::MAX
     };
     let with_text = if call.options.has("payload-monotonic") {
-        PerfTest::MOST_TEXTS.into()
+        PerfTest::MAX_TEXTS.into()
     } else {
         u64::MAX
     };
     let limits = [
-        (PerfTest::MOST_RECORDS.into(), "a test in the console has no more"),
+        (PerfTest::MAX_RECORDS.into(), "a test in the console has no more"),
         (with_text, "a test with --payload-monotonic has no more here"),
         (in_an_hour, "a test in the console lasts at most an hour"),
         (
@@ -223,7 +223,7 @@ fn load(call: &Call, fields: &mut Fields) -> Outcome {
     fields.set("num.records", &records);
     fields.set("throughput", &throughput);
     if let Some(kind) = call.options.value("key-distribution")?.filter(|kind| kind != "none") {
-        if number("record-key-range")? > PerfTest::MOST_TEXTS.into() {
+        if number("record-key-range")? > PerfTest::MAX_TEXTS.into() {
             return Err(Stop::Ours("A test in the console has at most 100,000 keys.".to_owned()));
         }
         fields.set("key.distribution", &kind);

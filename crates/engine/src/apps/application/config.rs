@@ -352,7 +352,7 @@ impl RetryDelays {
     pub const LONGEST_US: Micros = 3_600_000_000;
 
     /// The most delays.
-    pub const MOST: u8 = 30;
+    pub const MAX: u8 = 30;
 
     /// Number of delays.
     pub fn count(&self) -> u8 {
@@ -410,7 +410,7 @@ pub enum PoisonWhat {
 
 impl Poison {
     /// The most rules.
-    pub const MOST: usize = 100;
+    pub const MAX: usize = 100;
 }
 
 #[cfg(test)]

@@ -41,7 +41,7 @@ pub(super) struct DeadLetters {
 
 impl DeadLetters {
     /// The most letters that an application holds.
-    const MOST: usize = 1_000;
+    const MAX: usize = 1_000;
 
     fn place(&self, partition: PartitionId, offset: Offset) -> Option<usize> {
         let here = |letter: &HeldDeadLetter| (letter.partition, letter.offset) == (partition, offset);
@@ -61,7 +61,7 @@ impl ConsumerApp {
         let letters = &mut self.state.letters.letters;
         letters.retain(|letter| self.consumer.slot(letter.partition).is_some());
         while let Some(hand) = self.in_hand() {
-            if self.state.letters.letters.len() >= DeadLetters::MOST {
+            if self.state.letters.letters.len() >= DeadLetters::MAX {
                 return self.pause_here(&hand, ctx.now() + FULL_US, PauseWhy::Full, ctx);
             }
             self.take_one();

@@ -11,7 +11,7 @@ use crate::log::{Record, Timestamp};
 use std::collections::BTreeMap;
 
 /// Above this number of counts, a store deletes its oldest windows.
-const MOST_COUNTS: usize = 250_000;
+const MAX_COUNTS: usize = 250_000;
 
 /// The counts that the totals of a store are made of.
 #[derive(Debug, Clone, Default)]
@@ -58,7 +58,7 @@ impl Store {
             count: *total,
             timestamp,
         };
-        self.partials.limit_to(MOST_COUNTS);
+        self.partials.limit_to(MAX_COUNTS);
         let deleted_to = self.partials.deleted_to;
         self.delete_windows(|start| Some(start) <= deleted_to);
         Some(update)

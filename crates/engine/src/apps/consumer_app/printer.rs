@@ -35,7 +35,7 @@ pub struct PrintedRecords {
 /// What a console consumer has printed.
 #[derive(Debug, Clone, Default)]
 pub struct Printer {
-    /// The last [`Printer::MOST_KEPT`] parts, the oldest first.
+    /// The last [`Printer::MAX_KEPT`] parts, the oldest first.
     pub last: VecDeque<PrintedRecords>,
     /// Number of all records.
     pub count: u64,
@@ -47,7 +47,7 @@ pub struct Printer {
 
 impl Printer {
     /// A terminal that looks less often misses records.
-    pub(crate) const MOST_KEPT: usize = 1_000;
+    pub(crate) const MAX_KEPT: usize = 1_000;
 }
 
 impl ConsumerApp {
@@ -80,7 +80,7 @@ impl ConsumerApp {
     pub(super) fn print(&mut self, ctx: &mut AppCtx) {
         while let Some(run) = self.state.work.pop_front() {
             self.consumer.store_position(run.slot);
-            if self.printer.last.len() == Printer::MOST_KEPT {
+            if self.printer.last.len() == Printer::MAX_KEPT {
                 self.printer.last.pop_front();
             }
             self.printer.last.push_back(PrintedRecords {

@@ -8,7 +8,7 @@ use crate::log::{Timestamp, timestamp_from_millis};
 use std::collections::BTreeMap;
 
 /// The most windows of a store. Older ones are deleted.
-const MOST_WINDOWS: i64 = 64;
+const MAX_WINDOWS: i64 = 64;
 
 /// Windows of one size that follow each other, from 1970 on (`TimeWindows`). With a size of 0 there is one without an
 /// end.
@@ -121,7 +121,7 @@ impl Store {
     /// Moves the stream time. Returns the start of the timestamp's window.
     fn advance(&mut self, timestamp: Timestamp, windows: Windows) -> Timestamp {
         self.stream_time = self.stream_time.max(timestamp);
-        let long_ago = self.stream_time - MOST_WINDOWS * windows.size_us;
+        let long_ago = self.stream_time - MAX_WINDOWS * windows.size_us;
         self.delete_windows(|start| windows.is_closed(start, long_ago));
         windows.start_of(timestamp)
     }

@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 use std::ops::Range;
 
 /// The least wait between two attempts. It keeps a run from spinning.
-const LEAST_WAIT_US: Micros = 1_000;
+const MIN_WAIT_US: Micros = 1_000;
 
 /// The records that the workers have, in the order of the polls.
 #[derive(Debug, Clone, Default)]
@@ -80,12 +80,12 @@ impl Task {
 
 impl Workers {
     /// The most records that wait or are in work. Then the consumer pauses.
-    const MOST_RECORDS: u32 = 500;
+    const MAX_RECORDS: u32 = 500;
 
     /// How many more records the workers take.
     pub(super) fn room(&self) -> u32 {
         let unfinished = self.tasks.iter().filter(|task| task.state != TaskState::Finished);
-        Self::MOST_RECORDS.saturating_sub(unfinished.count() as u32)
+        Self::MAX_RECORDS.saturating_sub(unfinished.count() as u32)
     }
 
     /// Forgets all records, because the application stops.
@@ -270,7 +270,7 @@ impl ConsumerApp {
         match delay_us.filter(|_| !is_fatal) {
             Some(delay_us) => {
                 let wait_us = self.jittered(delay_us, ctx) + self.processing_us();
-                return TaskState::Working(ctx.now() + wait_us.max(LEAST_WAIT_US));
+                return TaskState::Working(ctx.now() + wait_us.max(MIN_WAIT_US));
             }
             None if policy == FailurePolicy::RetryTopics && !is_fatal => self.retry_later(hand, attempt, why, ctx),
             None => self.give_up_on(hand, attempt, why, ctx),

@@ -13,7 +13,7 @@ use std::collections::VecDeque;
 
 /// Maximum number of records in front of one producer's `send()`. Further records are dropped, and the trace reports
 /// them.
-const MOST_WAITING: u64 = 100_000;
+const MAX_WAITING: u64 = 100_000;
 
 /// The rate limits, each with the records that wait for it.
 #[derive(Debug, Clone, Default)]
@@ -135,7 +135,7 @@ impl ProducerApp {
     pub(super) fn offer(&mut self, pending: Pending, producer: &mut Producer, ctx: &mut Ctx) {
         let now = ctx.now();
         let piles_up = self.kind == SourceKind::Queues && producer.is_blocked();
-        let full = self.backlog(producer) >= MOST_WAITING;
+        let full = self.backlog(producer) >= MAX_WAITING;
         let limit = self.limits.of(pending.record.subject);
         let held = limit
             .as_ref()

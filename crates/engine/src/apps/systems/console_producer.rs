@@ -21,7 +21,7 @@ pub struct ConsoleProducer {
 
 impl ConsoleProducer {
     /// The most failures that are kept.
-    pub const MOST_FAILED: usize = 1_000;
+    pub const MAX_FAILED: usize = 1_000;
 
     pub(crate) fn new(client: &SystemClient) -> Self {
         Self {
@@ -102,7 +102,7 @@ impl ConsoleProducer {
         } else if let Input::Handover(Handover::Returned(..)) = input {
             self.is_in_call = false;
         } else if let Some((record, Err(exception))) = self.writer.on(input, ctx)
-            && self.failed.len() < Self::MOST_FAILED
+            && self.failed.len() < Self::MAX_FAILED
         {
             self.failed.push((record, exception));
         }

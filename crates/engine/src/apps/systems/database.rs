@@ -21,7 +21,7 @@ pub struct Database {
 
 impl Database {
     /// The most rows. After that, the database accepts no transaction.
-    pub const MOST_ROWS: usize = 100_000;
+    pub const MAX_ROWS: usize = 100_000;
     /// The most entries in the answer to one read of the log.
     const READ_AT_ONCE: usize = 200;
 
@@ -34,7 +34,7 @@ impl Database {
             return;
         };
         match message {
-            WorkMessage::Insert(item) | WorkMessage::InsertWithEvent(item) if self.rows.len() < Self::MOST_ROWS => {
+            WorkMessage::Insert(item) | WorkMessage::InsertWithEvent(item) if self.rows.len() < Self::MAX_ROWS => {
                 if matches!(message, WorkMessage::InsertWithEvent(_)) {
                     self.log.push(self.rows.len());
                 }

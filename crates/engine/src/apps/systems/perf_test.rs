@@ -68,7 +68,7 @@ pub struct PerfReport {
     pub total: PerfStats,
     /// The records after the warm-up.
     pub steady: PerfStats,
-    /// The reporting intervals that are over, at most [`PerfTest::MOST_WINDOWS`].
+    /// The reporting intervals that are over, at most [`PerfTest::MAX_WINDOWS`].
     pub windows: Vec<Arc<PerfStats>>,
     /// Number of records that have failed, by error, in the order in which the errors first came.
     pub failed: Vec<(ErrorCode, u64)>,
@@ -98,11 +98,11 @@ pub struct PerfTest {
 
 impl PerfTest {
     /// The most records of a test.
-    pub const MOST_RECORDS: u32 = 1_000_000;
+    pub const MAX_RECORDS: u32 = 1_000_000;
     /// The most different keys, and the most different values.
-    pub const MOST_TEXTS: u32 = 100_000;
+    pub const MAX_TEXTS: u32 = 100_000;
     /// The most reporting intervals that are kept.
-    pub(crate) const MOST_WINDOWS: usize = 1_000;
+    pub(crate) const MAX_WINDOWS: usize = 1_000;
 
     pub(crate) fn new(load: PerfLoad, producer: &mut Producer, ctx: &mut Ctx) -> Self {
         let mut test = Self {
@@ -240,7 +240,7 @@ impl PerfTest {
             if now - self.window.from_us >= self.load.reporting_interval_us {
                 self.window.until_us = now;
                 let over = std::mem::replace(&mut self.window, PerfStats::starting_at(now));
-                if self.report.windows.len() < Self::MOST_WINDOWS {
+                if self.report.windows.len() < Self::MAX_WINDOWS {
                     self.report.windows.push(Arc::new(over));
                 }
             }

@@ -37,7 +37,7 @@ pub(super) type Stored = Result<(PartitionId, Offset), Exception>;
 
 impl<T> Writer<T> {
     /// The most records without a result. A system that has as many reads no further ones.
-    pub(super) const MOST_PENDING: usize = 2_000;
+    pub(super) const MAX_PENDING: usize = 2_000;
 
     /// `also` is a second topic, for [`Destination::Output`].
     pub(super) fn new(client: &SystemClient, also: Option<&str>) -> Self {
@@ -94,7 +94,7 @@ impl<T> Writer<T> {
     }
 
     pub(super) fn is_full(&self) -> bool {
-        self.pending.len() >= Self::MOST_PENDING
+        self.pending.len() >= Self::MAX_PENDING
     }
 }
 

@@ -47,9 +47,9 @@ pub(crate) struct WorkQueue {
 
 impl WorkQueue {
     /// The most waiting and delivered messages. Further ones are refused and recorded.
-    pub(crate) const MOST: usize = 100_000;
+    pub(crate) const MAX: usize = 100_000;
     /// The most dead letters kept. All are counted.
-    pub(crate) const MOST_DEAD: usize = 1_000;
+    pub(crate) const MAX_DEAD: usize = 1_000;
 
     /// An empty queue.
     pub(crate) fn new(config: WorkQueueConfig) -> Self {
@@ -96,7 +96,7 @@ impl WorkQueue {
 
     fn put(&mut self, item: WorkItem, ctx: &mut Ctx) {
         let message = WaitingMessage { item, receives: 0 };
-        if self.ready.len() + self.in_flight.len() >= Self::MOST {
+        if self.ready.len() + self.in_flight.len() >= Self::MAX {
             note(WorkStep::Refused, 0, &message, ctx);
             return;
         }
@@ -176,7 +176,7 @@ impl WorkQueue {
     }
 
     fn add_dead_letter(&mut self, message: WaitingMessage) {
-        if self.dead.len() == Self::MOST_DEAD {
+        if self.dead.len() == Self::MAX_DEAD {
             self.dead.pop_front();
         }
         self.dead.push_back(message);

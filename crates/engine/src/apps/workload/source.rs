@@ -33,7 +33,7 @@ pub struct SendLimit {
 
 impl SendLimit {
     /// The most limits at the same time.
-    pub const MOST: usize = 100;
+    pub const MAX: usize = 100;
     /// The highest limit.
     pub const MAX_RATE: u32 = 1_000_000;
 }

@@ -93,8 +93,8 @@ impl Producer {
         let Some(key) = record.key.filter(|_| self.transactions.is_none()) else {
             return false;
         };
-        let most_bytes = u64::from(record.value_bytes) + u64::from(ctx.dictionary.key_bytes(key)) + MAX_OVERHEAD;
-        if most_bytes > self.config.buffer_memory.min(self.config.max_request_size.into()) {
+        let max_bytes = u64::from(record.value_bytes) + u64::from(ctx.dictionary.key_bytes(key)) + MAX_OVERHEAD;
+        if max_bytes > self.config.buffer_memory.min(self.config.max_request_size.into()) {
             return false;
         }
         let by_key = self

@@ -190,14 +190,14 @@ impl ProducerConfig {
 
     /// The most requests in flight with which batches can be numbered
     /// (`ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE`).
-    pub const MOST_IN_FLIGHT: u32 = 5;
+    pub const MAX_IN_FLIGHT: u32 = 5;
 
     /// `delivery.timeout.ms`, or more if it has its default and `linger.ms` and `request.timeout.ms` need more
     /// (`KafkaProducer.configureDeliveryTimeout`).
     #[must_use]
     pub fn delivery_timeout(&self) -> Micros {
         if self.delivery_timeout_us == Self::DELIVERY_TIMEOUT_US {
-            self.delivery_timeout_us.max(self.least_delivery_timeout())
+            self.delivery_timeout_us.max(self.min_delivery_timeout())
         } else {
             self.delivery_timeout_us
         }
@@ -205,7 +205,7 @@ impl ProducerConfig {
 
     /// Sum of `linger.ms` and `request.timeout.ms`: a batch can wait for both, one after the other.
     #[must_use]
-    pub(crate) fn least_delivery_timeout(&self) -> Micros {
+    pub(crate) fn min_delivery_timeout(&self) -> Micros {
         self.linger_us.saturating_add(self.request_timeout_us)
     }
 

@@ -10,7 +10,7 @@ use crate::wire::{CreatableTopic, Envelope, ForwardedRequest, RequestBody, Respo
 use std::sync::Arc;
 
 /// The most topics that a broker creates by itself at a time. A client asks again for the others.
-const MOST_CREATIONS: usize = 100;
+const MAX_CREATIONS: usize = 100;
 
 impl Broker {
     /// Answers Metadata, and has the missing topics created if `auto.create.topics.enable` allows it. The response does
@@ -22,7 +22,7 @@ impl Broker {
                 continue;
             }
             let creations = || self.controller.creations();
-            if creations().count() < MOST_CREATIONS && creations().all(|other| other != name) {
+            if creations().count() < MAX_CREATIONS && creations().all(|other| other != name) {
                 let topic = CreatableTopic {
                     name: name.clone(),
                     ..CreatableTopic::default()

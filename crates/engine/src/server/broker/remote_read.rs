@@ -92,10 +92,10 @@ impl Broker {
     /// `fetch.max.wait.ms` and `fetch.min.bytes` do not count (`ReplicaManager.processRemoteFetches`).
     #[cold]
     pub(super) fn park_remote_fetch(&mut self, parked: ParkedFetch, ctx: &mut Ctx) {
-        let most_us = self.remote_fetch_max_wait_us();
+        let max_us = self.remote_fetch_max_wait_us();
         let read_us = ctx.remote_store.read_us();
-        let read = RemoteRead::Fetch(parked, read_us > most_us);
-        self.remote_reads.add(ctx.now() + read_us.min(most_us), read, ctx);
+        let read = RemoteRead::Fetch(parked, read_us > max_us);
+        self.remote_reads.add(ctx.now() + read_us.min(max_us), read, ctx);
     }
 
     pub(super) fn on_remote_read_timer(&mut self, ctx: &mut Ctx) {

@@ -19,12 +19,12 @@ impl Controller {
     /// Adds or removes exactly this ACL. It is no error if that changes nothing.
     ///
     /// # Errors
-    /// `POLICY_VIOLATION` beyond [`Acl::MOST`].
+    /// `POLICY_VIOLATION` beyond [`Acl::MAX`].
     pub(super) fn alter_acl(&mut self, acl: &Acl, is_added: bool, ctx: &mut Ctx) -> Result<(), ErrorCode> {
         if self.image.acls.contains(acl) == is_added {
             return Ok(());
         }
-        if is_added && self.image.acls.len() >= Acl::MOST {
+        if is_added && self.image.acls.len() >= Acl::MAX {
             return Err(ErrorCode::PolicyViolation);
         }
         let cause = ctx.record_as_cause(Fact::AclChanged {

@@ -14,7 +14,7 @@ impl Controller {
     ///
     /// # Errors
     /// `UNKNOWN_TOPIC_OR_PARTITION`, those of [`check_configs`], or
-    /// `POLICY_VIOLATION` beyond [`Configs::MOST`](crate::wire::Configs::MOST).
+    /// `POLICY_VIOLATION` beyond [`Configs::MAX`](crate::wire::Configs::MAX).
     pub(super) fn alter_dynamic_configs(&mut self, entries: &[ConfigEntry], ctx: &mut Ctx) -> Result<(), ErrorCode> {
         let is_of_3_9 =
             |entry: &&ConfigEntry| self.version() == KafkaVersion::V3_9 && *entry.name == *REMOVED_TIMESTAMP_LIMIT;

@@ -224,7 +224,7 @@ impl Controller {
         if self.image.configs.has_room_for(entries) {
             return Ok(());
         }
-        let message = format!("Partitura stores at most {} configs.", Configs::MOST);
+        let message = format!("Partitura stores at most {} configs.", Configs::MAX);
         Err(AdminRefusal::new(ErrorCode::PolicyViolation, message))
     }
 

@@ -327,8 +327,8 @@ impl Written for Vec<SendLimit> {
             if limits.iter().any(|limit| limit.subject == subject) {
                 return Err(format!("names {} twice", decimal::shorten(subject)));
             }
-            if limits.len() == SendLimit::MOST {
-                return Err(format!("must be at most {} limits", SendLimit::MOST));
+            if limits.len() == SendLimit::MAX {
+                return Err(format!("must be at most {} limits", SendLimit::MAX));
             }
             limits.push(SendLimit {
                 subject: subject.to_owned(),
@@ -386,8 +386,8 @@ impl Written for Vec<Poison> {
             return Ok(Vec::new());
         }
         let rules = each(text, read_poison).ok_or_else(|| wrong(Self::ALLOWED, text))?;
-        if rules.len() > Poison::MOST {
-            return Err(format!("must be at most {} rules, not {}", Poison::MOST, rules.len()));
+        if rules.len() > Poison::MAX {
+            return Err(format!("must be at most {} rules, not {}", Poison::MAX, rules.len()));
         }
         Ok(rules)
     }
@@ -435,7 +435,7 @@ impl Written for RetryDelays {
             Some(rest) => read_exponential(rest),
             None => each(text, read_delay).map(RetryDelays::Listed),
         };
-        let fits = |delays: &RetryDelays| (1..=RetryDelays::MOST).contains(&delays.count());
+        let fits = |delays: &RetryDelays| (1..=RetryDelays::MAX).contains(&delays.count());
         delays.filter(fits).ok_or_else(|| wrong(Self::ALLOWED, text))
     }
 

@@ -212,7 +212,7 @@ impl Written for Vec<LoosePart> {
         }
         let parts = each(text, read_loose_part).filter(|parts| {
             let names: Vec<&str> = parts.iter().map(|part| part.name.as_str()).collect();
-            parts.len() <= LoosePart::MOST && are_distinct(&names)
+            parts.len() <= LoosePart::MAX && are_distinct(&names)
         });
         parts.ok_or_else(|| wrong(Self::ALLOWED, text))
     }

@@ -63,11 +63,11 @@ impl Written for MaxBytes {
     }
 }
 
-impl<const LEAST: i64> Written for Signed<LEAST> {
-    const ALLOWED: &'static str = ["a whole number from -1 on", "a whole number from -2 on"][(LEAST < -1) as usize];
+impl<const MIN: i64> Written for Signed<MIN> {
+    const ALLOWED: &'static str = ["a whole number from -1 on", "a whole number from -2 on"][(MIN < -1) as usize];
 
     fn read(text: &str) -> Result<Self, String> {
-        let number = text.trim().parse().ok().filter(|number| *number >= LEAST);
+        let number = text.trim().parse().ok().filter(|number| *number >= MIN);
         number.map(Self).ok_or_else(|| wrong(Self::ALLOWED, text))
     }
 
@@ -118,8 +118,8 @@ impl Written for Vec<ProducerClock> {
 
     fn read(text: &str) -> Result<Self, String> {
         /// A hundred years.
-        const MOST_US: Micros = 100 * 365 * 86_400_000_000;
-        let by = |millis: &str| decimal::parse(millis, 3).ok().filter(|us| *us <= MOST_US);
+        const MAX_US: Micros = 100 * 365 * 86_400_000_000;
+        let by = |millis: &str| decimal::parse(millis, 3).ok().filter(|us| *us <= MAX_US);
         let clock = |word: &str| match word.split_once(':').unwrap_or((word, "")) {
             ("right", "") => Some(ProducerClock::Right),
             ("seconds", "") => Some(ProducerClock::Seconds),

@@ -233,7 +233,7 @@ fn controllers(setup: &Setup) -> Result<(), SetupProblem> {
 
 fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
-    let least = producer.least_delivery_timeout();
+    let least = producer.min_delivery_timeout();
     if producer.delivery_timeout() < least {
         let message = format!(
             "delivery.timeout.ms is {}, but must be at least linger.ms + request.timeout.ms = {}",
@@ -249,7 +249,7 @@ fn delivery(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
 /// [`super::setting::apply_all`] checks the conditions that only apply to an explicit `enable.idempotence`.
 fn idempotence(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
     let producer = &setup.topics[topic].producer;
-    let most = ProducerConfig::MOST_IN_FLIGHT;
+    let most = ProducerConfig::MAX_IN_FLIGHT;
     if producer.enable_idempotence && producer.max_in_flight > most {
         let message = format!(
             "max.in.flight.requests.per.connection is {}, and Kafka refuses more than {most} while enable.idempotence \
@@ -418,14 +418,14 @@ fn workload(setup: &Setup, topic: usize) -> Result<(), SetupProblem> {
 
 fn links(setup: &Setup) -> Result<(), SetupProblem> {
     let network = &setup.network;
-    let too_fast = |link: &LinkConfig| link.latency_us < LinkConfig::LEAST_LATENCY_US || link.bytes_per_s == 0;
+    let too_fast = |link: &LinkConfig| link.latency_us < LinkConfig::MIN_LATENCY_US || link.bytes_per_s == 0;
     if [network.client, network.broker, network.controller]
         .iter()
         .any(too_fast)
     {
         let message = format!(
             "network.latency.ms must be at least {}, on every link",
-            millis(LinkConfig::LEAST_LATENCY_US)
+            millis(LinkConfig::MIN_LATENCY_US)
         );
         return problem(["network.latency.ms"], message);
     }

@@ -29,7 +29,7 @@ pub(super) fn retries(setup: &Setup, group: usize) -> Result<(), SetupProblem> {
         return problem([name, "failure.policy"], message);
     }
     let producer = setup.copy_producer(group);
-    let least = producer.least_delivery_timeout();
+    let least = producer.min_delivery_timeout();
     if has_producer && producer.delivery_timeout() < least {
         let message = format!(
             "retry.producer has delivery.timeout.ms = {}, but it must be at least linger.ms + request.timeout.ms = {}",

@@ -100,7 +100,7 @@ impl World {
             };
             producer.transactional_id = format!("{}-c{number}{start}", config.name()).into();
             (producer.enable_idempotence, producer.retries) = (true, producer.retries.max(1));
-            producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MOST_IN_FLIGHT);
+            producer.max_in_flight = producer.max_in_flight.min(ProducerConfig::MAX_IN_FLIGHT);
         }
         let mut relay = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));
         let topic = |role| self.setup.topic_for(group, role).into();

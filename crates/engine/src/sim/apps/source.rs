@@ -269,7 +269,7 @@ impl World {
     /// Replaces the subjects of limits by their ids. Adds unknown subjects to the dictionary.
     fn resolve_limits(&mut self, limits: &[SendLimit]) -> Arc<[(KeyId, u32)]> {
         let resolve = |limit: &SendLimit| Some((self.key(&limit.subject)?, limit.per_second));
-        limits.iter().take(SendLimit::MOST).filter_map(resolve).collect()
+        limits.iter().take(SendLimit::MAX).filter_map(resolve).collect()
     }
 
     /// The sequence number of a record that the console sends about a subject.

@@ -20,9 +20,9 @@ const CONSOLE: NodeId = NodeId::System(System::Console);
 /// A day. Longer timeouts are cut, so that sums of times cannot overflow.
 const LONGEST_MS: u64 = 86_400_000;
 
-pub(super) fn set_time(fields: &Fields, name: &str, time_us: &mut u64, least_ms: u64) {
+pub(super) fn set_time(fields: &Fields, name: &str, time_us: &mut u64, min_ms: u64) {
     if let Some(ms) = fields.number(name) {
-        *time_us = ms.clamp(least_ms, LONGEST_MS) * 1_000;
+        *time_us = ms.clamp(min_ms, LONGEST_MS) * 1_000;
     }
 }
 

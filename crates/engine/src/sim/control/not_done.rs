@@ -28,9 +28,9 @@ pub(crate) struct NotDoneSoFar {
 
 impl World {
     /// Highest number of entries that are kept. Later ones are only counted.
-    pub(crate) const MOST_NOT_DONE: usize = 1_000;
+    pub(crate) const MAX_NOT_DONE: usize = 1_000;
 
-    /// The first [`World::MOST_NOT_DONE`] commands that were refused or had no effect, in order of time.
+    /// The first [`World::MAX_NOT_DONE`] commands that were refused or had no effect, in order of time.
     #[must_use]
     pub fn not_done(&self) -> &[NotDone] {
         &self.not_done.first
@@ -73,7 +73,7 @@ impl World {
             error,
             why,
         });
-        if self.not_done.first.len() < Self::MOST_NOT_DONE {
+        if self.not_done.first.len() < Self::MAX_NOT_DONE {
             self.not_done.first.push(entry.clone());
         }
     }

@@ -16,7 +16,7 @@ impl World {
     /// Starts a test in place of the console producer. The table of commands describes the fields.
     pub(crate) fn start_perf_test(&mut self, topic: &str, fields: &Fields, cause: EventId) -> Result<(), ErrorCode> {
         let count = |name: &str, most: u32| fields.number(name).unwrap_or(0).min(most.into()) as u32;
-        let records = count("num.records", PerfTest::MOST_RECORDS);
+        let records = count("num.records", PerfTest::MAX_RECORDS);
         let mut config = ProducerConfig::new(topic);
         config.client_id = "perf-producer-client".into();
         set_producer_properties(&mut config, fields);
@@ -31,7 +31,7 @@ impl World {
             &mut config.transaction_interval_us,
             1,
         );
-        let keys = (0..count("key.range", PerfTest::MOST_TEXTS)).map(|key| self.key(&key.to_string()));
+        let keys = (0..count("key.range", PerfTest::MAX_TEXTS)).map(|key| self.key(&key.to_string()));
         let keys: Option<Arc<[KeyId]>> = keys.collect();
         let (keys, values) = keys
             .zip(self.payloads(fields, records))
@@ -65,7 +65,7 @@ impl World {
     fn payloads(&mut self, fields: &Fields, records: u32) -> Option<(Arc<[ValueId]>, bool)> {
         let is_monotonic = fields.iter().any(|(name, _)| name == "monotonic");
         let texts: Vec<String> = if is_monotonic {
-            let numbers = 0..records.min(PerfTest::MOST_TEXTS);
+            let numbers = 0..records.min(PerfTest::MAX_TEXTS);
             numbers.map(|number| number.to_string()).collect()
         } else {
             let given = fields.iter().filter(|(name, _)| *name == "value");

@@ -7,9 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The most keys of real clients that a run tells apart in its picture.
-const MOST_KEYS: usize = 10_000;
+const MAX_KEYS: usize = 10_000;
 /// The most names of their groups that events can show.
-const MOST_GROUPS: usize = 5_000;
+const MAX_GROUPS: usize = 5_000;
 
 /// The subjects of real records.
 #[derive(Debug, Clone, Default)]
@@ -45,7 +45,7 @@ impl RecordNames {
 
     fn key_id(&mut self, key: &ExternalKey, dictionary: &mut Arc<Dictionary>) -> Option<KeyId> {
         let known = dictionary.find_key(&key.text);
-        if known.is_some() || self.keys == MOST_KEYS {
+        if known.is_some() || self.keys == MAX_KEYS {
             return known;
         }
         self.keys += 1;
@@ -54,7 +54,7 @@ impl RecordNames {
 
     /// Adds the name of a group to the dictionary. Its coordinator cannot do that.
     pub(super) fn learn_group(&mut self, group: &str, dictionary: &mut Arc<Dictionary>) {
-        if self.groups.len() < MOST_GROUPS {
+        if self.groups.len() < MAX_GROUPS {
             let known = dictionary.find_key(group);
             self.groups
                 .extend(known.or_else(|| Arc::make_mut(dictionary).key(group)));

@@ -6,7 +6,7 @@ use crate::wire::{ExternalRequest, TransactionalId};
 use std::sync::Arc;
 
 /// The most transactional ids that are kept of one client. Flink takes a new one for each checkpoint.
-const MOST_TRANSACTORS: usize = 32;
+const MAX_TRANSACTORS: usize = 32;
 
 /// What ties the writes of one client to groups.
 #[derive(Debug, Clone, Default)]
@@ -31,7 +31,7 @@ impl Outputs {
     fn transactor(&mut self, id: &TransactionalId) -> &mut Transactor {
         let all = &mut self.transactors;
         let place = all.iter().position(|own| own.id == *id).unwrap_or_else(|| {
-            if all.len() == MOST_TRANSACTORS {
+            if all.len() == MAX_TRANSACTORS {
                 all.remove(0);
             }
             all.push(Transactor {

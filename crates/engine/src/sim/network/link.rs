@@ -11,7 +11,7 @@ use std::collections::VecDeque;
 /// a data centre).
 const RETRANSMISSION_US: Micros = 200_000;
 /// Highest number of losses of one message.
-const MOST_LOSSES: u32 = 5;
+const MAX_LOSSES: u32 = 5;
 
 /// One direction between two nodes, with its own random stream. Messages stay in order, as with TCP.
 #[derive(Debug, Clone)]
@@ -214,7 +214,7 @@ impl Trouble {
     fn detour(&self, random: &mut Random) -> Micros {
         let mut detour = self.delay_us;
         if self.loss_permille > 0 {
-            let losses = (0..MOST_LOSSES).take_while(|_| random.below(1_000) < u32::from(self.loss_permille));
+            let losses = (0..MAX_LOSSES).take_while(|_| random.below(1_000) < u32::from(self.loss_permille));
             detour += losses.map(|loss| RETRANSMISSION_US << loss).sum::<Micros>();
         }
         detour

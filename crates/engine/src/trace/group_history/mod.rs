@@ -133,9 +133,9 @@ pub struct GroupHistory {
 
 impl GroupHistory {
     /// Highest number of finished spans, and of finished spells, that are kept.
-    pub(crate) const MOST_SPANS: usize = 4_096;
+    pub(crate) const MAX_SPANS: usize = 4_096;
     /// Highest number of rebalances that are kept.
-    pub(crate) const MOST_REBALANCES: usize = 512;
+    pub(crate) const MAX_REBALANCES: usize = 512;
 
     pub(super) fn new(id: KeyId) -> Self {
         Self {
@@ -244,7 +244,7 @@ impl GroupHistory {
                     members,
                     moved: 0,
                 },
-                Self::MOST_REBALANCES,
+                Self::MAX_REBALANCES,
             );
             self.rebalanced += 1;
         }
@@ -308,7 +308,7 @@ impl GroupHistory {
         if let Some(place) = place {
             let mut span = self.open.remove(place);
             (span.until_us, span.end) = (now, end);
-            keep(&mut self.spans, span, Self::MOST_SPANS);
+            keep(&mut self.spans, span, Self::MAX_SPANS);
             let mut known = self.partitions.iter_mut();
             if let Some(known) = known.find(|known| known.partition == partition) {
                 known.owners = known.owners.saturating_sub(1);
@@ -351,7 +351,7 @@ impl GroupHistory {
             (member.does, member.since_us) = (does, now);
             spell.until_us = now;
             if spell.from_us < now && spell.does != MemberDoes::Gone {
-                keep(&mut self.spells, spell, Self::MOST_SPANS);
+                keep(&mut self.spells, spell, Self::MAX_SPANS);
             }
         }
     }

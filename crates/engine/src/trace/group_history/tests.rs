@@ -146,11 +146,11 @@ fn a_removed_member_loses_its_partitions() {
 #[test]
 fn the_number_of_kept_rebalances_is_bounded() {
     let mut told = Vec::new();
-    for n in 0..2 * GroupHistory::MOST_REBALANCES as u64 {
+    for n in 0..2 * GroupHistory::MAX_REBALANCES as u64 {
         told.push((2 * n, 0, state(GroupStateName::PreparingRebalance, 1)));
         told.push((2 * n + 1, 0, state(GroupStateName::Stable, 1)));
     }
     let history = history(&told);
-    assert_eq!(history.rebalances().count(), GroupHistory::MOST_REBALANCES);
-    assert_eq!(history.rebalanced, 2 * GroupHistory::MOST_REBALANCES as u64);
+    assert_eq!(history.rebalances().count(), GroupHistory::MAX_REBALANCES);
+    assert_eq!(history.rebalanced, 2 * GroupHistory::MAX_REBALANCES as u64);
 }

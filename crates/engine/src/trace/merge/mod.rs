@@ -14,7 +14,7 @@ use std::ops::Range;
 
 /// Highest number of held records. At the limit, the merge step gives up the records that are missing before the first
 /// held one of the subject.
-const MOST_HELD: u64 = 200_000;
+const MAX_HELD: u64 = 200_000;
 
 /// Figures of the merge step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -164,7 +164,7 @@ impl Merge {
             self.figures.held += 1;
             self.figures.most_held = self.figures.most_held.max(self.figures.held);
             self.deadlines.push_back((now + self.timeout_us, subject, sequence));
-            if self.figures.held > MOST_HELD {
+            if self.figures.held > MAX_HELD {
                 self.give_up_before_the_first(subject, now);
             }
         }

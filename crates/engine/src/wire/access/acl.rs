@@ -144,7 +144,7 @@ impl Acl {
     /// The name of the one resource of the type `Cluster`.
     pub const CLUSTER: &str = "kafka-cluster";
     /// The most ACLs of a cluster. A controller refuses further ones.
-    pub const MOST: usize = 2_000;
+    pub const MAX: usize = 2_000;
 
     /// Allows a user an operation on one resource, from each host.
     pub fn allow(user: &str, operation: AclOperation, resource_type: ResourceType, name: &str) -> Self {

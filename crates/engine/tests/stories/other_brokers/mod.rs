@@ -13,7 +13,7 @@ use products::RecordedBroker;
 use serde_json::{Value, json};
 
 /// `work` ends after this many messages, if the story names no limit.
-const MOST_WORK: usize = 10_000;
+const MAX_WORK: usize = 10_000;
 
 type MessageName<'s> = &'s str;
 /// The error is what the model would need.
@@ -219,7 +219,7 @@ impl<'s, B: RecordedBroker<'s>> Stage<'s, B> {
 
     fn work(&mut self, step: &'s Value) -> Needed<()> {
         let (consumer, mut processed) = (self.consumer(step), Vec::new());
-        for _ in 0..number(&step["at_most"]).unwrap_or(MOST_WORK) {
+        for _ in 0..number(&step["at_most"]).unwrap_or(MAX_WORK) {
             while self.applications[consumer].held.is_empty() && self.run_to_delivery(self.now + B::QUIET_US) {}
             if self.applications[consumer].held.is_empty() {
                 break;

@@ -5,7 +5,7 @@ use partitura_engine::trace::{Event, Fact};
 use std::collections::VecDeque;
 
 /// The most entries of each list.
-const MOST: usize = 160;
+const MAX: usize = 160;
 
 /// How a transaction has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -85,7 +85,7 @@ impl TransactionHistory {
 }
 
 fn keep<T>(list: &mut VecDeque<T>, entry: T) {
-    if list.len() == MOST {
+    if list.len() == MAX {
         list.pop_front();
     }
     list.push_back(entry);

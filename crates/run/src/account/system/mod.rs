@@ -59,7 +59,7 @@ pub struct RegionTraffic {
 
 impl RegionTraffic {
     /// The subjects whose right counts are kept, for all applications together.
-    const MOST_COUNTED: usize = 256;
+    const MAX_COUNTED: usize = 256;
 
     /// The records that a party has written to a partition, or read from it.
     pub fn passage(&self, party: Party, partition: PartitionId) -> Option<&Passage> {
@@ -213,7 +213,7 @@ impl RegionTraffic {
     }
 
     fn count(&mut self, application: usize, subject: KeyId) {
-        if self.counted.len() < Self::MOST_COUNTED || self.counted.contains_key(&(application, subject)) {
+        if self.counted.len() < Self::MAX_COUNTED || self.counted.contains_key(&(application, subject)) {
             *self.counted.entry((application, subject)).or_default() += 1;
         }
     }

@@ -42,7 +42,7 @@ pub struct Trails {
 }
 
 impl Trails {
-    const MOST_HOPS: usize = 96;
+    const MAX_HOPS: usize = 96;
 
     /// The trail of a record, if it has one.
     pub fn of(&self, id: RecordId) -> Option<&Trail> {
@@ -121,7 +121,7 @@ impl Trails {
             .chain(&mut self.followed)
             .filter(|trail| trail.id == id)
         {
-            if trail.hops.len() < Self::MOST_HOPS && !trail.hops.contains(&(region, hop)) {
+            if trail.hops.len() < Self::MAX_HOPS && !trail.hops.contains(&(region, hop)) {
                 trail.hops.push((region, hop));
             }
         }

@@ -44,9 +44,9 @@ pub struct Detours {
 
 impl Detours {
     /// Further records are not followed until some of these are done with.
-    pub const MOST: usize = 3_000;
+    pub const MAX: usize = 3_000;
     /// Of these, the most dead letters. They stay, and must not take the place of all others.
-    const MOST_DEAD: usize = 500;
+    const MAX_DEAD: usize = 500;
 
     /// All of them, by subject and number.
     pub fn all(&self) -> impl Iterator<Item = (RecordId, &Detour)> {
@@ -80,7 +80,7 @@ impl Detours {
         };
         let before = self.remove((subject, sequence));
         let is_dead = place == DetourPlace::Dead;
-        if self.records.len() >= Self::MOST || is_dead && self.dead >= Self::MOST_DEAD {
+        if self.records.len() >= Self::MAX || is_dead && self.dead >= Self::MAX_DEAD {
             return;
         }
         let before = before.filter(|_| !is_of_main);

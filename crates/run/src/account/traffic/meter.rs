@@ -24,7 +24,7 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
     /// Records come in batches, so a shorter pause means nothing.
     const PAUSE_US: Micros = 600_000;
     /// One record alone makes no rate.
-    const LEAST_SPAN_US: Micros = 1_000_000;
+    const MIN_SPAN_US: Micros = 1_000_000;
 
     /// Counts a record. Returns the factor by which the earlier ones have lost weight; mostly 1.
     #[inline]
@@ -65,7 +65,7 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
     }
 
     fn span_us(&self, now: Micros) -> Micros {
-        let least = if self.records < 4.0 { Self::LEAST_SPAN_US } else { 1 };
+        let least = if self.records < 4.0 { Self::MIN_SPAN_US } else { 1 };
         now.saturating_sub(self.since_us).max(least)
     }
 

@@ -70,7 +70,7 @@ impl Routes {
     /// Keys of one subject that are told apart.
     pub const PARTS: u32 = 32;
     /// A route of an earlier rule is forgotten below this weight.
-    const LEAST_WEIGHT: f32 = 0.1;
+    const MIN_WEIGHT: f32 = 0.1;
 
     /// All routes, by subject and then by partition.
     pub fn all(&self, now: Micros) -> impl Iterator<Item = Route> {
@@ -206,7 +206,7 @@ impl SubjectRoutes {
         let is_only = matches!(key, RouteKey::Own | RouteKey::None);
         let is_over = |route: &CountedRoute| {
             let is_replaced = is_only && route.to.1 != key;
-            route.is_stale && (is_replaced || route.weight < Routes::LEAST_WEIGHT)
+            route.is_stale && (is_replaced || route.weight < Routes::MIN_WEIGHT)
         };
         self.routes[place].weight += self.routes.iter().filter(|r| is_over(r)).map(|r| r.weight).sum::<f32>();
         self.routes.retain(|route| !is_over(route));

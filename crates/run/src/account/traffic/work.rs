@@ -100,7 +100,7 @@ impl Work {
     /// Records that are kept for each consumer.
     pub const LAST: usize = 8;
     /// The offsets of markers are never processed, so old ones must be forgotten.
-    const MOST_OVERTAKEN: usize = 2_048;
+    const MAX_OVERTAKEN: usize = 2_048;
 
     /// Its last records, the newest first.
     pub fn last(&self, handler: Handler) -> impl Iterator<Item = &HandledRecord> {
@@ -181,7 +181,7 @@ impl Work {
         let left = left.into_iter().filter(|offsets| !offsets.is_empty());
         self.overtaken.extend(left.map(|offsets| (partition, offsets)));
         self.overtaken
-            .drain(..self.overtaken.len().saturating_sub(Self::MOST_OVERTAKEN));
+            .drain(..self.overtaken.len().saturating_sub(Self::MAX_OVERTAKEN));
         around.is_some()
     }
 

@@ -8,7 +8,7 @@ use partitura_engine::base::{Micros, Offset};
 /// A trend is taken from this many samples: two seconds.
 const SAMPLES: usize = 5;
 /// Fewer records are no trouble, however long they wait.
-const LEAST_RECORDS: u64 = 10;
+const MIN_RECORDS: u64 = 10;
 /// A backlog is a trouble once it has lasted this long.
 const LASTS_US: Micros = 1_500_000;
 /// A trend stays for at least this long, so it does not flicker.
@@ -106,8 +106,8 @@ impl Backlog {
         };
         // It ends at half of the limit at which it begins.
         let (least, recent_end) = match self.trend {
-            None => (LEAST_RECORDS, last_end),
-            Some(_) => (LEAST_RECORDS / 2, last_end.midpoint(high_watermark)),
+            None => (MIN_RECORDS, last_end),
+            Some(_) => (MIN_RECORDS / 2, last_end.midpoint(high_watermark)),
         };
         if records < least || self.position >= recent_end {
             (self.kept_up_us, self.is_starting, self.trend) = (now_us, false, None);

@@ -24,7 +24,7 @@ use std::ops::Range;
 const THROTTLED_US: Micros = 2_000_000;
 
 /// Older outages of the cluster are forgotten.
-const MOST_OUTAGES: usize = 32;
+const MAX_OUTAGES: usize = 32;
 
 /// Follows the events of a run for its [`Troubles`](super::Troubles). Its size is bounded by the size of the cluster.
 #[derive(Debug, Clone, Default)]
@@ -116,8 +116,7 @@ impl TroubleWatch {
             Fact::ProcessCrashed | Fact::ProcessStopped | Fact::ProcessPaused => {
                 let is_new = self.down.insert(event.node);
                 if is_new && self.down.len() == usize::from(world.setup().brokers) {
-                    self.outages
-                        .drain(..self.outages.len().saturating_sub(MOST_OUTAGES - 1));
+                    self.outages.drain(..self.outages.len().saturating_sub(MAX_OUTAGES - 1));
                     self.outages.push(event.at..Micros::MAX);
                 }
             }

@@ -12,7 +12,7 @@ const REMEMBERED_US: Micros = 2_000_000;
 /// Records that are sent within this time count as equally old.
 const BUCKET_US: Micros = 50_000;
 /// With more buckets, the last one takes all further records.
-const MOST_BUCKETS: usize = 256;
+const MAX_BUCKETS: usize = 256;
 
 /// A queue of records with their ages.
 #[derive(Debug, Clone)]
@@ -43,7 +43,7 @@ impl Unacknowledged {
 
     pub(super) fn send(&mut self, now_us: Micros) {
         self.records += 1;
-        let is_full = self.buckets.len() == MOST_BUCKETS;
+        let is_full = self.buckets.len() == MAX_BUCKETS;
         match self.buckets.back_mut() {
             Some((since_us, records)) if is_full || now_us < *since_us + BUCKET_US => *records += 1,
             _ => self.buckets.push_back((now_us, 1)),

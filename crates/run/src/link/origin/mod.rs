@@ -28,9 +28,9 @@ pub struct Task {
 
 impl Task {
     /// The longest title, in characters.
-    pub const MOST_TITLE: usize = 80;
+    pub const MAX_TITLE: usize = 80;
     /// The longest text, in characters.
-    pub const MOST_TEXT: usize = 2_000;
+    pub const MAX_TEXT: usize = 2_000;
 }
 
 impl Origin {

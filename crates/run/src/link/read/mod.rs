@@ -23,7 +23,7 @@ use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 
 /// Maximum number of problems in the report.
-const MOST_PROBLEMS: usize = 50;
+const MAX_PROBLEMS: usize = 50;
 /// The latest virtual time in a link: one day.
 const LATEST_US: Micros = 86_400_000_000;
 const NAMES: [&str; 14] = [
@@ -159,19 +159,19 @@ impl LinkReader {
 
     fn tell(&mut self, problem: LinkProblem) {
         // One extra entry tells that there are more problems.
-        if self.problems.len() < MOST_PROBLEMS {
+        if self.problems.len() < MAX_PROBLEMS {
             self.problems.push(problem);
-        } else if self.problems.len() == MOST_PROBLEMS {
+        } else if self.problems.len() == MAX_PROBLEMS {
             self.problems.push(LinkProblem::whole("and more problems"));
         }
     }
 
     /// Cuts a link that is too long after its last complete part.
     fn cut<'a>(&mut self, fragment: &'a str) -> &'a str {
-        if fragment.len() <= Link::MOST_CHARS {
+        if fragment.len() <= Link::MAX_CHARS {
             return fragment;
         }
-        let most = Link::MOST_CHARS;
+        let most = Link::MAX_CHARS;
         self.tell(LinkProblem::whole(format!(
             "the link is too long: only {most} characters are read"
         )));
@@ -388,8 +388,8 @@ impl LinkReader {
             }
         });
         let mut actions = versus::together(&common, &more);
-        if actions.len() > Plan::MOST_ACTIONS {
-            let most = Plan::MOST_ACTIONS;
+        if actions.len() > Plan::MAX_ACTIONS {
+            let most = Plan::MAX_ACTIONS;
             self.tell(LinkProblem::whole(format!(
                 "on the right, only the first {most} actions are done"
             )));
@@ -446,10 +446,10 @@ fn choose(chosen: &mut Vec<Chosen>, name: &str, value: &str, part: Part) -> Resu
 
 /// Adds an action.
 fn act(wanted: &mut Vec<LinkAction>, at: &str, action: &str, ids: &BrokerIds, part: Part) -> Result<(), String> {
-    if wanted.len() == Plan::MOST_ACTIONS {
+    if wanted.len() == Plan::MAX_ACTIONS {
         return Err(format!(
             "a run can hold at most {} actions; this one is left out",
-            Plan::MOST_ACTIONS
+            Plan::MAX_ACTIONS
         ));
     }
     let at_us = moment(at)?;

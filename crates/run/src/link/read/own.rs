@@ -5,7 +5,7 @@ use crate::link::{Link, LinkProblem, Origin, Task};
 use std::rc::Rc;
 
 /// A handout that is changed and handed out again gets one more title. Each one copies the scenario.
-const MOST_TASKS: usize = 40;
+const MAX_TASKS: usize = 40;
 
 pub(super) fn is_task(part: &Part) -> bool {
     part.text.starts_with("title=") || part.text.starts_with("task=")
@@ -46,14 +46,14 @@ impl LinkReader {
     /// Reads a title or a task. The changes in front of it belong to the handout, and those behind it to its reader.
     pub(super) fn task(&mut self, name: &str, value: &str) -> Result<(), String> {
         self.tasks += 1;
-        if self.tasks > MOST_TASKS {
+        if self.tasks > MAX_TASKS {
             return Err("the link has too many titles and tasks; this one is left out".to_owned());
         }
         let task = self.link.origin.as_ref().and_then(|origin| origin.task.clone());
         let mut task = task.unwrap_or_default();
         let (field, most) = match name {
-            "title" => (&mut task.title, Task::MOST_TITLE),
-            _ => (&mut task.text, Task::MOST_TEXT),
+            "title" => (&mut task.title, Task::MAX_TITLE),
+            _ => (&mut task.text, Task::MAX_TEXT),
         };
         *field = value.chars().take(most).collect();
         let is_cut = field.len() < value.len();

@@ -372,14 +372,14 @@ fn a_long_link_is_packed_and_can_be_read() {
 #[test]
 fn a_run_that_is_too_large_for_a_link_is_an_error() {
     let error = with_keys(10_000).to_fragment().unwrap_err();
-    assert!(error.chars > Link::MOST_CHARS);
+    assert!(error.chars > Link::MAX_CHARS);
     assert!(error.to_string().contains("use fewer keys of your own"));
 }
 
 #[test]
 fn a_small_link_that_unpacks_to_a_huge_text_is_refused() {
     let bomb = packing::pack(&"x".repeat(50 << 20));
-    let small_enough = &bomb[..bomb.len().min(Link::MOST_CHARS)];
+    let small_enough = &bomb[..bomb.len().min(Link::MAX_CHARS)];
     assert_eq!(told(small_enough).len(), 1);
     let two_megabytes = packing::pack(&"x".repeat(2 << 20));
     assert!(told(&two_megabytes)[0].contains("more than 1048576 bytes"));
@@ -387,13 +387,13 @@ fn a_small_link_that_unpacks_to_a_huge_text_is_refused() {
 
 #[test]
 fn a_link_that_is_too_long_is_read_up_to_the_limit() {
-    let long = format!("v1;seed=9;own.keys=a,b;{}", "x".repeat(Link::MOST_CHARS));
+    let long = format!("v1;seed=9;own.keys=a,b;{}", "x".repeat(Link::MAX_CHARS));
     let (link, problems) = Link::parse(&long);
     assert_eq!((link.seed, link.settings.len()), (9, 1));
     assert_eq!(problems.len(), 1);
     let many = format!("v1{}", ";@1=rate:5".repeat(2_000));
     let (link, problems) = Link::parse(&many);
-    assert_eq!(link.actions.len(), Plan::MOST_ACTIONS);
+    assert_eq!(link.actions.len(), Plan::MAX_ACTIONS);
     assert_eq!(problems.len(), 51, "the first fifty, and that there are more");
 }
 

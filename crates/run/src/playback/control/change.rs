@@ -11,7 +11,7 @@ use partitura_lesson::{Control, ControlChange, ControlEffect, ControlKind, Contr
 use tiny_sort::stable::sort_by_key;
 
 /// With more actions, the next use starts from the story again. So the link stays short enough.
-const MOST_ACTIONS: usize = Plan::MOST_ACTIONS / 2;
+const MAX_ACTIONS: usize = Plan::MAX_ACTIONS / 2;
 /// A replay of about 50,000 inputs is shown at once. Frames play a longer one.
 const SLICES_AT_ONCE: u32 = 200;
 
@@ -23,7 +23,7 @@ impl Playback {
         let Some(control) = &step.control else { return Ok(()) };
         let (run, now) = (self.run(), self.now());
         let changes = run.changes_for(control, input)?;
-        let is_full = run.plan().actions.len() >= MOST_ACTIONS;
+        let is_full = run.plan().actions.len() >= MAX_ACTIONS;
         let start_us = control.from_us.or(is_full.then(|| now.min(step.until_us())));
         let used = ControlUse {
             at_us: start_us.unwrap_or(now),

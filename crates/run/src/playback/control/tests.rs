@@ -142,7 +142,7 @@ fn a_drag_leaves_one_pin_and_one_step_to_undo() {
 #[test]
 fn an_endless_drag_is_never_refused() {
     let mut page = Page::with_control(RATE);
-    for index in (0..2).cycle().take(Plan::MOST_ACTIONS + 10) {
+    for index in (0..2).cycle().take(Plan::MAX_ACTIONS + 10) {
         page.choose(index);
         page.frames(5);
     }
@@ -280,7 +280,7 @@ mod sweep {
 /// Tries each control of these lessons. Fails if one changes nothing, or does not have exactly one outcome.
 fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
     /// Of a longer slider, the ends and the values between them at equal distances.
-    const MOST_TRIED: usize = 5;
+    const MAX_TRIED: usize = 5;
     let (mut wrong, mut tried) = (Vec::new(), 0);
     for id in lessons {
         let scenario = Rc::new(Scenario::built_in(id).unwrap());
@@ -293,7 +293,7 @@ fn assert_controls_work(lessons: impl Iterator<Item = &'static str>) {
                     if Page::new(scenario.clone(), step).playback.control_value().is_none() {
                         wrong.push(format!("{id}, step {}: no value is that of the story", step + 1));
                     }
-                    let count = values.len().min(MOST_TRIED);
+                    let count = values.len().min(MAX_TRIED);
                     let index = |place| place * (values.len() - 1) / (count - 1);
                     (0..count).map(index).map(ControlInput::Value).collect()
                 }

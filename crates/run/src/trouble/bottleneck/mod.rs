@@ -17,7 +17,7 @@ use partitura_engine::sim::{Focus, ProcessState};
 use partitura_words::two_digits_rounded;
 
 /// Fewer records are no backlog.
-const LEAST_RECORDS: u64 = 10;
+const MIN_RECORDS: u64 = 10;
 
 /// What keeps one group from keeping up with one topic. All rates are those of the last five seconds.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -60,7 +60,7 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
     let unsent: u64 = view.producers.iter().map(|one| one.waiting + one.backlog).sum();
     let arriving: u64 = view.partitions.iter().map(|row| u64::from(row.in_per_s)).sum();
     let waiting = uncopied.max(unsent);
-    (waiting >= LEAST_RECORDS.max(arriving / 2)).then(|| {
+    (waiting >= MIN_RECORDS.max(arriving / 2)).then(|| {
         let id = view.broker_ids.of(broker.id);
         let sentence = match heat {
             1_100.. => format!(
@@ -75,7 +75,7 @@ fn of_brokers(view: &ClusterView) -> Option<Finding> {
 
 fn of_readers(focus: Focus, view: &ClusterView) -> Option<Finding> {
     // The records of a quarter of a second are only on their way.
-    let piles_up = |row: &&PartitionView| row.unprocessed >= LEAST_RECORDS.max((row.in_per_s / 4).into());
+    let piles_up = |row: &&PartitionView| row.unprocessed >= MIN_RECORDS.max((row.in_per_s / 4).into());
     let behind = view.partitions.iter().filter(piles_up);
     let partition = behind.max_by_key(|row| row.unprocessed)?;
     let index = partition.index;

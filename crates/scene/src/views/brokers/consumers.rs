@@ -15,7 +15,7 @@ use partitura_words::{compact_down, counted, grouped};
 use std::cmp::Reverse;
 
 /// The least distance between two cards.
-const LEAST_PITCH: f64 = 22.0;
+const MIN_PITCH: f64 = 22.0;
 
 /// A card at its place. One without a consumer stands for all that have no card.
 pub(super) type Reader<'v> = (Option<&'v ConsumerView>, Rect);
@@ -29,7 +29,7 @@ pub(super) fn places<'v>(cluster: &Cluster<'v>) -> Vec<Reader<'v>> {
         rows.map(|row| row.place).min()
     };
     let mut all: Vec<&ConsumerView> = cluster.view.consumers.iter().filter(|_| grid.parts.consumers).collect();
-    let most = ((height / LEAST_PITCH) as usize).max(2);
+    let most = ((height / MIN_PITCH) as usize).max(2);
     let has_rest = all.len() > most;
     if has_rest {
         let is_troubled = |consumer: &ConsumerView| cluster.troubles.of_consumer(consumer.node.number()).is_some();

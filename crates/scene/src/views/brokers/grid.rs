@@ -13,7 +13,7 @@ const COLUMN: (f64, f64) = (36.0, 420.0);
 /// A narrower column has no room for a ring beside its name.
 const COLUMN_WITH_RING: f64 = 64.0;
 /// More rows take too long to read and to draw.
-const MOST_ROWS: usize = 12;
+const MAX_ROWS: usize = 12;
 /// The height of the row that sums up the other partitions, with the gap above it.
 const SUMMARY: f64 = 30.0;
 
@@ -43,7 +43,7 @@ impl Parts {
         let details = sheet.shown.details;
         let is_close_up = details.chosen().is_some_and(|details| details.has(Detail::CloseUp));
         // Outside of a lesson, the rows come first.
-        let rows = sheet.shown.view.partitions.len().min(MOST_ROWS) as f64;
+        let rows = sheet.shown.view.partitions.len().min(MAX_ROWS) as f64;
         let has_room = !details.is_free() || sheet.size.1 >= 200.0 + 45.0 * rows;
         Self {
             heartbeats: details.has(Detail::Heartbeats) && has_room,
@@ -142,7 +142,7 @@ impl Grid {
         let below_heads = (height * 0.025).clamp(5.0, 16.0).floor();
         let hash = if parts.hash { HASH } else { 0.0 };
         let fixed = hash + track + above + header + below_heads + if is_wide { 10.0 } else { 4.0 };
-        let fitting = |room: f64| ((room / PITCH.0) as usize).clamp(1, MOST_ROWS);
+        let fitting = |room: f64| ((room / PITCH.0) as usize).clamp(1, MAX_ROWS);
         let has_summary = partitions > fitting(height - fixed);
         let fixed = fixed + if has_summary { SUMMARY } else { 0.0 };
         let rows = partitions.min(fitting(height - fixed));

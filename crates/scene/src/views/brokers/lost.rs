@@ -7,7 +7,7 @@ use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, words_at};
 use partitura_words::{counted, grouped};
 
 /// More records have no tile of their own.
-const MOST_TILES: u64 = 400;
+const MAX_TILES: u64 = 400;
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
     let grid = &cluster.grid;
@@ -32,7 +32,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             rect.w,
             rect.h - size - 10.0,
         );
-        let count = row.lost.min(MOST_TILES);
+        let count = row.lost.min(MAX_TILES);
         let heap = Heap::fitting(room.inset(4.0), count, 40.0);
         let mut shapes = signs::lane(rect, Some(Ink::Bad));
         if heap.place(0).w >= 10.0 {

@@ -25,9 +25,9 @@ const LIVE_US: Micros = 1_500_000;
 /// The eye can follow a message that takes this long on the wall clock.
 const SEEN_US: f64 = 100_000.0;
 /// The most records of one batch that are drawn.
-const MOST_OF_BATCH: usize = 6;
+const MAX_OF_BATCH: usize = 6;
 /// More records on their way are dots.
-const MOST_TILES: usize = 24;
+const MAX_TILES: usize = 24;
 
 /// The way of one partition's records to one node.
 struct Way {
@@ -229,7 +229,7 @@ impl Movement for Messages {
             let progress = run.now().saturating_sub(flight.sent_us) as f64
                 / flight.arrives_us.saturating_sub(flight.sent_us).max(1) as f64;
             // The records of a batch travel in line, and the last one arrives with the message.
-            let count = (flight.records as usize).clamp(1, MOST_OF_BATCH);
+            let count = (flight.records as usize).clamp(1, MAX_OF_BATCH);
             let step = (1.15 * self.side / way.courses.iter().map(|course| course.span()).sum::<f64>()).min(0.08);
             let shares = (0..count).map(|place| progress * (1.0 + step * (count - 1) as f64) - step * place as f64);
             centres.extend(
@@ -238,7 +238,7 @@ impl Movement for Messages {
                     .map(|share| point_along(points, share)),
             );
         }
-        if centres.len() > MOST_TILES {
+        if centres.len() > MAX_TILES {
             return under_way.dots.extend(
                 centres
                     .into_iter()

@@ -15,8 +15,8 @@ use tiny_sort::stable::sort;
 
 const MARGIN: f64 = 6.0;
 /// The least height of a client, and of a broker.
-const LEAST_ROW: f64 = 68.0;
-const LEAST_BROKER: f64 = 96.0;
+const MIN_ROW: f64 = 68.0;
+const MIN_BROKER: f64 = 96.0;
 /// A broker that is this busy has no time left.
 const FULL_PERCENT: u64 = 90;
 
@@ -47,7 +47,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     }
     let brokers: Vec<NodeId> = sheet.world.brokers().map(|broker| broker.id().into()).collect();
     let (width, height) = sheet.drawing.size;
-    let height = height.max(2.0 * MARGIN + (LEAST_ROW * rows as f64).max(LEAST_BROKER * brokers.len() as f64));
+    let height = height.max(2.0 * MARGIN + (MIN_ROW * rows as f64).max(MIN_BROKER * brokers.len() as f64));
     sheet.grow_to(height);
     let row = (height - 2.0 * MARGIN) / rows as f64;
     let busiest = gates

@@ -14,8 +14,8 @@ use partitura_words::time_exact;
 use tiny_sort::stable::sort_by_key;
 
 const MARGIN: f64 = 12.0;
-const LEAST_ROW: f64 = 84.0;
-const MOST_ROW: f64 = 230.0;
+const MIN_ROW: f64 = 84.0;
+const MAX_ROW: f64 = 230.0;
 /// The height of the axis and the legend.
 const FOOT: f64 = 52.0;
 /// How far back the lanes go.
@@ -46,7 +46,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
         return sheet.nothing_to_show("No producer has a transactional.id.");
     }
     let ((width, height), rows) = (sheet.drawing.size, producers.len() as f64);
-    let row = ((height - FOOT - MARGIN) / rows).clamp(LEAST_ROW, MOST_ROW);
+    let row = ((height - FOOT - MARGIN) / rows).clamp(MIN_ROW, MAX_ROW);
     sheet.grow_to(rows * row + FOOT + MARGIN);
     let top = (sheet.drawing.size.1 - FOOT - rows * row) / 2.0;
     let (left_column, key) = ((0.18 * width).max(86.0), (0.15 * width).max(72.0));

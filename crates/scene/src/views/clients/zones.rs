@@ -13,14 +13,14 @@ use partitura_words::{grouped, time_down};
 use std::collections::BTreeSet;
 
 const MARGIN: f64 = 8.0;
-const LEAST_HEIGHT: f64 = 245.0;
+const MIN_HEIGHT: f64 = 245.0;
 /// A lower picture has a thin bar, and leaves out the groups of its consumers.
 const FULL_HEIGHT: f64 = 330.0;
 /// The height of the words above the bar, with the space around both.
 const BAR_WORDS: f64 = 30.0;
 /// The most nodes of one kind in a zone, and the most partitions in a broker. The bar counts the others, too.
-const MOST_NODES: usize = 3;
-const MOST_PARTITIONS: usize = 4;
+const MAX_NODES: usize = 3;
+const MAX_PARTITIONS: usize = 4;
 /// The last offsets of a partition that are drawn.
 const TILES: u64 = 6;
 /// The delay that fills the bar of a consumer.
@@ -34,7 +34,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
     if zones.is_empty() {
         return sheet.nothing_to_show("The brokers have no racks. Set racks to 3.");
     }
-    sheet.grow_to(LEAST_HEIGHT);
+    sheet.grow_to(MIN_HEIGHT);
     let (width, height) = sheet.drawing.size;
     let step = (width - MARGIN) / zones.len() as f64;
     let mut places = Vec::new();
@@ -111,7 +111,7 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
     let mut places = Vec::new();
     for (mut nodes, y, high) in rows {
         nodes.retain(|node| world.zone_of(*node) == Some(zone));
-        nodes.truncate(MOST_NODES);
+        nodes.truncate(MAX_NODES);
         let step = rect.w / nodes.len().max(1) as f64;
         let wide = (step - 6.0).min((0.6 * rect.w).max(92.0));
         for (node, place) in nodes.into_iter().zip(0..) {
@@ -211,11 +211,11 @@ fn draw_broker(sheet: &mut Sheet, id: BrokerId, rect: Rect) {
         sheet.front.push(crown);
     }
     let logs = Rect::new(rect.x + 6.0, rect.y + 1.4 * line, rect.w - 12.0, rect.h - 2.7 * line);
-    let row = logs.h / replicas.len().clamp(1, MOST_PARTITIONS) as f64;
+    let row = logs.h / replicas.len().clamp(1, MAX_PARTITIONS) as f64;
     let step = (logs.w / TILES as f64).min(row);
     let mark = KeyMark::blank();
     let mut tiles = Vec::new();
-    for (replica, place) in replicas.iter().take(MOST_PARTITIONS).zip(0..) {
+    for (replica, place) in replicas.iter().take(MAX_PARTITIONS).zip(0..) {
         let copies = shown
             .view
             .replicas

@@ -12,7 +12,7 @@ use partitura_lesson::Detail;
 use tiny_sort::stable::sort_by_key;
 
 /// The most partitions that are drawn.
-const MOST_PARTITIONS: usize = 12;
+const MAX_PARTITIONS: usize = 12;
 /// The most machines side by side, for each 100 pixels.
 const MACHINES_PER_100: f64 = 1.2;
 /// The height of the line that says what a block is, and that of the name of a rack.
@@ -65,7 +65,7 @@ impl DisksScene {
     /// The picture of the shown topic on a stage of that width and height.
     pub(super) fn from_world(world: Focus, shown: &ShownRun, (width, height): (f64, f64)) -> Self {
         let view = &shown.view;
-        let partitions = &view.partitions[..view.partitions.len().min(MOST_PARTITIONS)];
+        let partitions = &view.partitions[..view.partitions.len().min(MAX_PARTITIONS)];
         let has_memory = shown.details.has(Detail::PageCache);
         let margin = (width * 0.02).clamp(6.0, 18.0);
         let has_receipts = shown.details.has(Detail::Acks) && height > 260.0;

@@ -43,15 +43,15 @@ pub(super) struct Columns {
     pub(super) keys_bottom: f64,
     /// The height of the row of a retry topic.
     pub(super) side_pitch: f64,
-    pub(super) most_lanes: usize,
-    pub(super) most_keys: usize,
+    pub(super) max_lanes: usize,
+    pub(super) max_keys: usize,
 }
 
 impl Columns {
     /// The headings are above this line.
     pub(super) const HEAD: f64 = 24.0;
-    const LEAST_PITCH: f64 = 30.0;
-    const LEAST_SIDE_PITCH: f64 = 24.0;
+    const MIN_PITCH: f64 = 30.0;
+    const MIN_SIDE_PITCH: f64 = 24.0;
     /// Up to this number of rows are pressed together, so that none of them is left out.
     const PRESSED: (usize, f64) = (12, 18.5);
 
@@ -95,9 +95,9 @@ impl Columns {
         let top = Self::HEAD + margin;
         let sides = extras.side_lanes as f64;
         let height =
-            height.max(top + margin + partitions.clamp(3, 6) as f64 * Self::PRESSED.1 + sides * Self::LEAST_SIDE_PITCH);
+            height.max(top + margin + partitions.clamp(3, 6) as f64 * Self::PRESSED.1 + sides * Self::MIN_SIDE_PITCH);
         let free = height - top - margin;
-        let side_pitch = (free / (partitions.clamp(1, 6) as f64 + sides)).clamp(Self::LEAST_SIDE_PITCH, 104.0);
+        let side_pitch = (free / (partitions.clamp(1, 6) as f64 + sides)).clamp(Self::MIN_SIDE_PITCH, 104.0);
         let bottom = top + free - sides * side_pitch;
         let keys_bottom = bottom - if extras.backlog && extras.keys { 40.0 } else { 0.0 };
         Self {
@@ -113,12 +113,12 @@ impl Columns {
             rows: (top, bottom),
             keys_bottom,
             side_pitch,
-            most_lanes: Self::most_rows(bottom - top, partitions, Self::LEAST_PITCH),
-            most_keys: Self::most_rows(keys_bottom - top, Self::PRESSED.0, 21.0),
+            max_lanes: Self::max_rows(bottom - top, partitions, Self::MIN_PITCH),
+            max_keys: Self::max_rows(keys_bottom - top, Self::PRESSED.0, 21.0),
         }
     }
 
-    fn most_rows(room: f64, wanted: usize, pitch: f64) -> usize {
+    fn max_rows(room: f64, wanted: usize, pitch: f64) -> usize {
         let fits_pressed = wanted <= Self::PRESSED.0 && wanted as f64 * Self::PRESSED.1 <= room;
         ((room / pitch) as usize)
             .clamp(3, 16)
@@ -128,9 +128,9 @@ impl Columns {
 
 /// The centres of rows with those least heights, spread evenly between two edges. If they need more room than there is,
 /// all of them get less.
-pub(super) fn spread(least: &[f64], (top, bottom): (f64, f64), most_pitch: f64) -> Vec<f64> {
+pub(super) fn spread(least: &[f64], (top, bottom): (f64, f64), max_pitch: f64) -> Vec<f64> {
     let room = bottom - top;
-    let (mut low, mut high) = (0.0, most_pitch);
+    let (mut low, mut high) = (0.0, max_pitch);
     for _ in 0..24 {
         let pitch = (low + high) / 2.0;
         let needed: f64 = least.iter().map(|least| least.max(pitch)).sum();

@@ -63,7 +63,7 @@ impl HashBox {
     }
 }
 
-const MOST_LETTERS: usize = 20;
+const MAX_LETTERS: usize = 20;
 
 /// The different partitioners of the producers.
 pub(super) fn partitioners(world: Focus, view: &ClusterView) -> Vec<PartitionerClass> {
@@ -193,7 +193,7 @@ fn boxes(
     let (rule, part) = (class.by_key().hash()?, class.part_of(key).as_bytes());
     let partition = rule.partition(part, Some(partitions).filter(|count| *count > 0)?)?;
     let origin = subject.map_or_else(|| "key".to_owned(), |name| format!("key for {}", shortened(name, 10)));
-    let mut boxes = vec![HashBox::new(origin, format!("\"{}\"", shortened(key, MOST_LETTERS)))];
+    let mut boxes = vec![HashBox::new(origin, format!("\"{}\"", shortened(key, MAX_LETTERS)))];
     let hash = rule.algorithm.hash(part);
     if with_inner && rule.algorithm == Algorithm::Murmur2 {
         let steps = Murmur2Steps::new(part, partitions);

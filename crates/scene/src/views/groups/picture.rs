@@ -12,7 +12,7 @@ use partitura_engine::trace::{MemberDoes, SpanEnd};
 use partitura_words::counted;
 
 /// A narrower bar has no tooltip.
-const LEAST_WIDTH: f64 = 4.0;
+const MIN_WIDTH: f64 = 4.0;
 
 pub(in crate::views) fn draw(sheet: &mut Sheet) {
     let (reading, window) = sheet.request.choices.chart;
@@ -105,7 +105,7 @@ fn draw_lane(sheet: &mut Sheet, chart: &Chart, lane: &ChartLane) {
         .gaps
         .iter()
         .map(|gap| (Rect::new(gap.x, gap.y, gap.w, gap.h), &gap.title));
-    for (place, (rect, title)) in bars.chain(gaps).filter(|(rect, _)| rect.w >= LEAST_WIDTH).enumerate() {
+    for (place, (rect, title)) in bars.chain(gaps).filter(|(rect, _)| rect.w >= MIN_WIDTH).enumerate() {
         sheet.thing(format!("bar-{}-{place}", lane.id), rect, title.clone(), Click::NOTHING);
     }
 }

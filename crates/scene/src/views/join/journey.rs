@@ -13,11 +13,11 @@ const LEG_US: f64 = 850_000.0;
 /// The share of that time in which a record moves. So its sprite is at a stop before the result is drawn.
 const MOVING: f64 = 0.78;
 /// With more records in a second of wall time, they are at their places at once.
-const MOST_PER_S: f64 = 12.0;
+const MAX_PER_S: f64 = 12.0;
 /// The last offsets of each partition that are read from its log.
 const TAIL: u64 = 16;
 /// The partitions of a topic whose logs are read. No picture has room for more.
-pub(super) const MOST_PARTITIONS: u16 = 8;
+pub(super) const MAX_PARTITIONS: u16 = 8;
 
 /// A place on the way of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -84,7 +84,7 @@ impl Journeys {
         }
         let rate: u64 = topology.topics().map(|(_, topic)| u64::from(topic.rate())).sum();
         let usual_us = (LEG_US * sheet.speed) as Micros;
-        let leg_us = if rate as f64 * sheet.speed > MOST_PER_S {
+        let leg_us = if rate as f64 * sheet.speed > MAX_PER_S {
             0
         } else {
             usual_us
@@ -179,7 +179,7 @@ fn stage(role: TopicRole) -> usize {
 }
 
 fn read_logs(seen: &mut Seen, role: TopicRole, topic: Focus) {
-    for index in 0..topic.partition_count().min(MOST_PARTITIONS) {
+    for index in 0..topic.partition_count().min(MAX_PARTITIONS) {
         let Some(leader) = topic.leader_of(index) else { continue };
         let end = leader.log().end();
         for record in (end.saturating_sub(TAIL)..end).filter_map(|offset| topic.record_at(index, offset)) {

@@ -1,6 +1,6 @@
 //! The columns of the scene, and the place of each stop.
 
-use super::journey::{MOST_PARTITIONS, Stop};
+use super::journey::{MAX_PARTITIONS, Stop};
 use super::topology::{TopicRole, Topology, partitions};
 use crate::drawing::Sheet;
 use partitura_draw::{Course, Point, Rect, around};
@@ -9,7 +9,7 @@ use partitura_draw::{Course, Point, Rect, around};
 const BAND: (f64, f64) = (66.0, 250.0);
 
 /// The picture has room for this many partitions, even if it must grow.
-const LEAST_PARTITIONS: u16 = 3;
+const MIN_PARTITIONS: u16 = 3;
 
 /// Left edge and width.
 type Column = (f64, f64);
@@ -36,10 +36,10 @@ impl Layout {
         } else {
             sheet.font
         } + 16.0;
-        let least = top + f64::from(LEAST_PARTITIONS) * BAND.0 + 4.0;
+        let least = top + f64::from(MIN_PARTITIONS) * BAND.0 + 4.0;
         sheet.grow_to(least);
         let room = sheet.size.1.max(least) - top - 4.0;
-        let most = ((room / BAND.0) as u16).clamp(LEAST_PARTITIONS, MOST_PARTITIONS);
+        let most = ((room / BAND.0) as u16).clamp(MIN_PARTITIONS, MAX_PARTITIONS);
         let tasks = topology.task_count().clamp(1, most);
         let height = room.min(f64::from(tasks.max(2)) * BAND.1);
         let body = Rect::new(5.0, top + (room - height) / 2.0, sheet.size.0 - 10.0, height);

@@ -13,10 +13,10 @@ use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, point_along};
 use std::collections::BTreeMap;
 
 /// The most records that are on their way at once, besides those of the story.
-const MOST: usize = 40;
+const MAX: usize = 40;
 
 pub(super) fn draw(sheet: &mut Sheet, scene: &Scene, tasks: &[Task]) {
-    let (bars, mut room) = (Bars::new(scene.topology.app, tasks), MOST);
+    let (bars, mut room) = (Bars::new(scene.topology.app, tasks), MAX);
     for journey in &scene.journeys.all {
         let Some(&(from, to, progress)) = scene.journeys.legs(journey).last() else {
             continue;

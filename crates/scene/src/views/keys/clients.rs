@@ -161,11 +161,11 @@ fn with(clients: &[Client]) -> String {
 }
 
 /// With more keys, the comparison would be slow.
-const MOST_COMPARED: usize = 20_000;
+const MAX_COMPARED: usize = 20_000;
 
 /// How much of a load Java and the default of librdkafka put on different partitions.
 pub fn apart(keys: &Keys, partitions: u32) -> Option<String> {
-    if keys.is_empty() || keys.len() > MOST_COMPARED || partitions < 2 {
+    if keys.is_empty() || keys.len() > MAX_COMPARED || partitions < 2 {
         return None;
     }
     let apart = disagreement(keys, partitions, ClientHash::Java, ClientHash::ConsistentRandom);

@@ -14,4 +14,4 @@ pub mod use_own;
 pub mod words;
 
 /// The view shows at most this many partitions. (A run can have 128; Kafka has no such limit.)
-pub const MOST_PARTITIONS: u32 = 256;
+pub const MAX_PARTITIONS: u32 = 256;

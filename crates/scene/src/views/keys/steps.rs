@@ -15,7 +15,7 @@ pub struct HashStep {
 }
 
 /// Groups of four bytes that are shown one by one.
-const MOST_WORDS: usize = 16;
+const MAX_WORDS: usize = 16;
 
 /// All steps for that key and number of partitions.
 pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
@@ -32,7 +32,7 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
     };
     let start = format!("h = seed ^ length = 0x9747b28c ^ {}", key.len());
     part("Start", &[(&start, word(steps.start))]);
-    for (place, step) in steps.words.iter().take(MOST_WORDS).enumerate() {
+    for (place, step) in steps.words.iter().take(MAX_WORDS).enumerate() {
         let (first, last) = (place * 4, place * 4 + 3);
         part(
             &format!("Bytes {first} to {last}: {}", shown(&step.bytes)),
@@ -46,7 +46,7 @@ pub fn lines(key: &[u8], partitions: u32) -> Vec<HashStep> {
             ],
         );
     }
-    if let Some(more) = steps.words.len().checked_sub(MOST_WORDS).filter(|more| *more > 0) {
+    if let Some(more) = steps.words.len().checked_sub(MAX_WORDS).filter(|more| *more > 0) {
         let h = steps.words.last().map_or(steps.start, |step| step.h);
         part("And so on", &[(&format!("{more} more groups of 4 bytes"), word(h))]);
     }

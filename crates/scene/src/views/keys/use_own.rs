@@ -8,11 +8,11 @@ use partitura_keys::{
 use partitura_words::{capitalised, counted, grouped, percent_exact};
 
 /// With more keys, a link could not hold the workload.
-const MOST_KEYS: usize = 1_000;
+const MAX_KEYS: usize = 1_000;
 
 /// The settings that make these keys the workload.
 pub fn settings(import: &Import, partitions: Option<u32>) -> Vec<(&'static Setting, String)> {
-    let made = workload(import, MOST_KEYS);
+    let made = workload(import, MAX_KEYS);
     let mut settings = vec![
         (Setting::OWN_KEYS, made.own_keys()),
         (Setting::OWN_WEIGHTS, made.own_weights()),
@@ -52,7 +52,7 @@ pub fn told(import: &Import) -> Vec<String> {
         left_out,
         rows_per_s,
         ..
-    } = workload(import, MOST_KEYS);
+    } = workload(import, MAX_KEYS);
     let mut told = vec![format!(
         "{} with {} of the load.",
         counted(keys.len() as u64, "key"),

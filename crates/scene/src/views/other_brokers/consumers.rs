@@ -1,7 +1,7 @@
 //! What RabbitMQ, SQS and Pulsar have in common: their consumers, each with the jobs that it has got in advance.
 
-use super::MOST_LANES;
-use super::row::{Job, LEAST_PILE, Row, TileRole, Way, is_named, pile_ground};
+use super::MAX_LANES;
+use super::row::{Job, MIN_PILE, Row, TileRole, Way, is_named, pile_ground};
 use super::worker::{Worker, WorkerState, share_passed};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
@@ -14,7 +14,7 @@ use partitura_words::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
 /// The most tiles in front of a consumer.
-const MOST_PREFETCHED: usize = 24;
+const MAX_PREFETCHED: usize = 24;
 
 /// One of the other brokers, with its past.
 pub(super) struct OtherSide<'r> {
@@ -63,7 +63,7 @@ impl<'r> OtherSide<'r> {
     pub(super) fn workers(&self, sheet: &Sheet, row: &Row, right: f64) -> Vec<Worker> {
         let beside = sheet.run.world().beside_other_brokers();
         let (consumers, usual_us) = (self.model.consumers(), beside.group().application.processing_us);
-        let count = consumers.len().min(MOST_LANES);
+        let count = consumers.len().min(MAX_LANES);
         let worker = |(place, consumer): (usize, &OtherConsumer)| Worker {
             rect: Worker::card(row, place, count, right),
             state: match consumer.is_up() {
@@ -174,7 +174,7 @@ impl Deliveries<'_> {
         let jobs: Vec<Job> = side
             .model
             .prefetched(place)
-            .take(MOST_PREFETCHED)
+            .take(MAX_PREFETCHED)
             .map(Job::from)
             .collect();
         let pitch = row.pitch().min((self.tray_width - 0.4 * unit) / jobs.len() as f64);
@@ -206,7 +206,7 @@ impl Deliveries<'_> {
             (tray.right(), tray.bottom()),
             (tray.right(), door.y),
         ];
-        match count >= LEAST_PILE {
+        match count >= MIN_PILE {
             true => pile_ground(tray, Ink::Warn).to_vec(),
             false => vec![Ink::Soft.stroke(1.5).path(PathData::lines(&rim))],
         }

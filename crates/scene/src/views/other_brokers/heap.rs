@@ -9,7 +9,7 @@ use partitura_engine::base::Micros;
 use partitura_words::counted;
 
 /// The most tiles in a heap.
-pub(super) const MOST: usize = 40;
+pub(super) const MAX: usize = 40;
 /// A job that a broker has not taken stays in the picture for this long.
 const DROPPED_US: Micros = 30_000_000;
 
@@ -19,7 +19,7 @@ pub(super) fn places(room: Rect, count: usize, unit: f64) -> impl Iterator<Item 
     (0..count as u64).map(move |place| heap.place(place))
 }
 
-/// Draws up to [`MOST`] jobs. Returns the room that they take; `None` if there is no job.
+/// Draws up to [`MAX`] jobs. Returns the room that they take; `None` if there is no job.
 pub(super) fn draw(
     sheet: &mut Sheet,
     row: &mut Row,
@@ -28,7 +28,7 @@ pub(super) fn draw(
     look: RecordLook,
     entry: &[Point],
 ) -> Option<Rect> {
-    let jobs: Vec<Job> = jobs.take(MOST).collect();
+    let jobs: Vec<Job> = jobs.take(MAX).collect();
     let rects: Vec<Rect> = places(room, jobs.len(), row.unit).collect();
     for (job, rect) in jobs.into_iter().zip(&rects) {
         let tile = row.tile(sheet, job, TileRole::Original, *rect, Way { entry, onward: &[] });

@@ -1,9 +1,9 @@
 //! Kafka's row: a log for each partition, the marker of its reader, and the consumers.
 
 use super::log_strip::{LogStrip, StoredState};
-use super::row::{Job, LEAST_PILE, Row, TileRole, Way, pile_ground};
+use super::row::{Job, MIN_PILE, Row, TileRole, Way, pile_ground};
 use super::worker::{Worker, WorkerState, share_passed};
-use super::{MOST_LANES, producer};
+use super::{MAX_LANES, producer};
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
@@ -68,14 +68,14 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row) {
         .filter(|one| *one.group == *view.group.id)
         .collect();
     // If not all fit, those come first that read a lane.
-    if consumers.len() > MOST_LANES {
+    if consumers.len() > MAX_LANES {
         sort_by_key(&mut consumers, |consumer| {
             lanes
                 .iter()
                 .position(|lane| lane.is_read_by(consumer))
                 .unwrap_or(usize::MAX)
         });
-        consumers.truncate(MOST_LANES);
+        consumers.truncate(MAX_LANES);
     }
     for (place, consumer) in consumers.iter().enumerate() {
         let card = Worker::card(row, place, consumers.len(), row.body.right());
@@ -88,7 +88,7 @@ fn shown_partitions<'v>(sheet: &Sheet, view: &'v ClusterView) -> Vec<&'v Partiti
     let troubles = sheet.shown.marked_troubles();
     let mut partitions: Vec<&PartitionView> = view.partitions.iter().collect();
     sort_by_cached_key(&mut partitions, |partition| rank(partition, &troubles));
-    partitions.truncate(MOST_LANES);
+    partitions.truncate(MAX_LANES);
     sort_by_key(&mut partitions, |partition| partition.index);
     partitions
 }
@@ -183,7 +183,7 @@ impl<'r> Lane<'r> {
         let mut shapes = Vec::new();
         let troubles = sheet.shown.marked_troubles();
         let trouble = troubles.of_partition_in(index, TroubleArea::Reading);
-        if self.waiting() >= LEAST_PILE || trouble.is_some() && self.waiting() > 0 {
+        if self.waiting() >= MIN_PILE || trouble.is_some() && self.waiting() > 0 {
             let (left, right) = (self.marker().x, self.strip.x(self.log.end()) + 3.0);
             let ink = trouble.map_or(Ink::Warn, |trouble| trouble_ink(trouble.severity));
             shapes.extend(pile_ground(Rect::new(left, rect.y, right - left, rect.h), ink));

@@ -12,9 +12,9 @@ use std::ops::Range;
 /// The thin records get at most this share of the line.
 const OLD_SHARE: f64 = 0.25;
 /// If records are closer than this, one stands for several.
-const LEAST_PITCH: f64 = 3.0;
+const MIN_PITCH: f64 = 3.0;
 /// Records that are closer than this do not travel.
-const LEAST_TILE: f64 = 8.0;
+const MIN_TILE: f64 = 8.0;
 
 /// What has become of a record in a log.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -98,7 +98,7 @@ impl LogStrip {
             .into_iter()
             .flat_map(|(zone, pitch)| {
                 // An empty zone has no pitch. Its stride must still fit a `usize` of 32 bits.
-                let stride = ((LEAST_PITCH / pitch.max(1e-9)).ceil() as u64).clamp(1, 1 << 30);
+                let stride = ((MIN_PITCH / pitch.max(1e-9)).ceil() as u64).clamp(1, 1 << 30);
                 let (stride, end) = (stride.next_power_of_two(), zone.end);
                 zone.step_by(stride as usize)
                     .map(move |first| first..end.min(first + stride))
@@ -120,7 +120,7 @@ impl LogStrip {
             };
             let (rect, is_done) = (self.slot(run), state == StoredState::Done);
             let stands_out = is_named(sheet, job.id) || matches!(state, StoredState::Failed(_));
-            if !stands_out && (is_done || rect.w < LEAST_TILE) {
+            if !stands_out && (is_done || rect.w < MIN_TILE) {
                 let ink = Ink::without_letters(sheet.shown.palette.colour(job.id.0));
                 paths.or_default((ink, is_done)).add_record(rect);
                 continue;

@@ -30,11 +30,11 @@ use partitura_lesson::Target;
 use row::Row;
 
 /// The most partitions, and the most consumers, in a row.
-const MOST_LANES: usize = 6;
+const MAX_LANES: usize = 6;
 /// The least height of one of them.
-const LEAST_LANE: f64 = 24.0;
+const MIN_LANE: f64 = 24.0;
 /// The least height of a migration.
-const LEAST_MIGRATION: f64 = 240.0;
+const MIN_MIGRATION: f64 = 240.0;
 /// The space around the picture, and between its rows.
 const GAP: f64 = 6.0;
 
@@ -59,7 +59,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     match sides.iter().position(is_migrated).map(|place| sides.remove(place)) {
         None => draw_rows(sheet, room, true, &sides),
         Some(queue) => {
-            let height = (room.h / (1 + sides.len()) as f64).max(LEAST_MIGRATION);
+            let height = (room.h / (1 + sides.len()) as f64).max(MIN_MIGRATION);
             sheet.grow_to(height + 2.0 * GAP);
             migration::draw(sheet, Rect { h: height, ..room }, &queue);
             if !sides.is_empty() {
@@ -96,7 +96,7 @@ fn chosen_sides<'r>(sheet: &Sheet<'r>) -> Vec<OtherSide<'r>> {
 fn draw_rows(sheet: &mut Sheet, room: Rect, has_kafka: bool, sides: &[OtherSide]) {
     let consumers = sides.iter().map(|side| side.model.consumers().len()).max();
     let lanes = consumers.unwrap_or(0).max(sheet.shown.view.partitions.len());
-    let lanes = lanes.clamp(2, MOST_LANES) as f64;
+    let lanes = lanes.clamp(2, MAX_LANES) as f64;
     let kafka = has_kafka.then_some(None).into_iter();
     let rows: Vec<Option<&OtherSide>> = kafka.chain(sides.iter().map(Some)).collect();
     // Pulsar has two levels.
@@ -106,7 +106,7 @@ fn draw_rows(sheet: &mut Sheet, room: Rect, has_kafka: bool, sides: &[OtherSide]
     };
     let weights: f64 = rows.iter().copied().map(weight).sum();
     let (title, gaps) = (Row::title_height(sheet), GAP * (rows.len() - 1) as f64);
-    let height = ((room.h - gaps) / weights).max(title + lanes * LEAST_LANE);
+    let height = ((room.h - gaps) / weights).max(title + lanes * MIN_LANE);
     let whole = Rect {
         h: height * weights + gaps,
         ..room

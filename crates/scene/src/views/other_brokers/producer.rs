@@ -8,7 +8,7 @@ use partitura_engine::base::Micros;
 use partitura_words::counted;
 
 /// Above this many jobs in a second of wall time, the eye cannot follow single ones.
-const MOST_FOLLOWED: f64 = 14.0;
+const MAX_FOLLOWED: f64 = 14.0;
 
 pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
     let mut shapes = card(rect, false, None);
@@ -27,7 +27,7 @@ pub(super) fn draw(sheet: &mut Sheet, id: &str, rect: Rect) {
 
 /// Whether jobs come slowly enough to travel as tiles.
 pub(super) fn is_slow(sheet: &Sheet) -> bool {
-    f64::from(sheet.world.rate()) * sheet.speed <= MOST_FOLLOWED
+    f64::from(sheet.world.rate()) * sheet.speed <= MAX_FOLLOWED
 }
 
 /// Whether a job that was sent then still keeps its edge live.

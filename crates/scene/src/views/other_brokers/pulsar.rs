@@ -16,7 +16,7 @@ use partitura_words::{counted, seconds_down};
 /// A dead broker has its cross for this long. Then only its outline stays.
 const MOURNED_US: Micros = 60_000_000;
 /// The most failed jobs that get a ring.
-const MOST_FAILED: usize = 32;
+const MAX_FAILED: usize = 32;
 
 /// The places of the parts.
 struct Cluster {
@@ -244,7 +244,7 @@ impl Cluster {
             sheet.run.world().setup().systems.others.negative_ack_delay_us,
             sheet.now,
         );
-        let failed: Vec<_> = side.model.hidden().take(MOST_FAILED).collect();
+        let failed: Vec<_> = side.model.hidden().take(MAX_FAILED).collect();
         let record_at = |id: u64| {
             let ((item, _), is_acked) = topic.message(id)?;
             let state = match failed.iter().find(|(tag, ..)| *tag == id) {

@@ -2,7 +2,7 @@
 
 use super::bin::Bin;
 use super::consumers::{Deliveries, OtherSide, narrowed};
-use super::row::{Job, LEAST_PILE, Row, TileRole, Way, is_named, pile_ground};
+use super::row::{Job, MIN_PILE, Row, TileRole, Way, is_named, pile_ground};
 use super::worker::Worker;
 use super::{heap, icons, producer};
 use crate::drawing::{Click, Sheet};
@@ -12,7 +12,7 @@ use partitura_engine::base::KeyId;
 use partitura_words::counted;
 
 /// The most tiles in the queue.
-const MOST_QUEUED: usize = 48;
+const MAX_QUEUED: usize = 48;
 
 /// The places of the broker's parts.
 struct Broker {
@@ -143,10 +143,10 @@ impl Broker {
     }
 
     fn draw_queued(&self, sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
-        let jobs: Vec<Job> = side.model.queued().take(MOST_QUEUED).map(Job::from).collect();
+        let jobs: Vec<Job> = side.model.queued().take(MAX_QUEUED).map(Job::from).collect();
         let (head, count) = (self.head(), side.model.waiting() - side.model.in_flight());
         let pitch = row.pitch().min((self.queue.w - 6.0) / jobs.len().max(1) as f64);
-        if count >= LEAST_PILE {
+        if count >= MIN_PILE {
             let width = pitch * jobs.len() as f64 + 6.0;
             let pile = Rect::new(head.x - width, self.queue.y, width, self.queue.h);
             row.layer(sheet, "pile", pile_ground(pile, Ink::Warn).to_vec());

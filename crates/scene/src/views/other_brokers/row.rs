@@ -9,11 +9,11 @@ use partitura_run::account::traffic::RecordId;
 use std::collections::BTreeSet;
 
 /// From this many waiting jobs on, they are a pile.
-pub(super) const LEAST_PILE: u64 = 3;
+pub(super) const MIN_PILE: u64 = 3;
 /// A new tile comes from the producer if its job was sent at most this long ago, in wall time.
 const NEW_US: f64 = 500_000.0;
 /// A line of narrower tiles is easier to read without letters.
-const LEAST_LETTERED: f64 = 11.5;
+const MIN_LETTERED: f64 = 11.5;
 /// More tiles than a row can have of one job.
 const COPIES: u16 = 1_024;
 
@@ -135,11 +135,7 @@ impl Row {
         }
         let tile = sheet.tile(job.id, self.number * COPIES + copy, rect);
         let tile = if copy == 0 { tile } else { tile.without_name() };
-        let tile = if rect.w < LEAST_LETTERED {
-            tile.reading("")
-        } else {
-            tile
-        };
+        let tile = if rect.w < MIN_LETTERED { tile.reading("") } else { tile };
         if !producer::is_slow(sheet) {
             return tile;
         }

@@ -2,7 +2,7 @@
 
 use super::bin::Bin;
 use super::consumers::{Deliveries, OtherSide};
-use super::row::{Job, LEAST_PILE, Row, TileRole, pile_ground};
+use super::row::{Job, MIN_PILE, Row, TileRole, pile_ground};
 use super::worker::Worker;
 use super::{heap, icons, producer};
 use crate::drawing::{Click, Sheet};
@@ -13,7 +13,7 @@ use partitura_engine::base::{KeyId, Micros};
 use partitura_words::{counted, seconds_down};
 
 /// The most hidden jobs that are drawn without a consumer.
-const MOST_ABANDONED: usize = 6;
+const MAX_ABANDONED: usize = 6;
 
 pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
     side.draw_panel(sheet, row, "hides a job, then deletes it");
@@ -77,7 +77,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         RecordLook::Plain,
         &entry,
     );
-    if let Some(pile) = pile.filter(|_| side.model.waiting() - side.model.in_flight() >= LEAST_PILE) {
+    if let Some(pile) = pile.filter(|_| side.model.waiting() - side.model.in_flight() >= MIN_PILE) {
         row.layer(sheet, "pile", pile_ground(pile.inset(-3.0), Ink::Warn).to_vec());
     }
     let below = Rect::new(
@@ -141,7 +141,7 @@ fn draw_hidden(
         .model
         .hidden()
         .filter(|(tag, ..)| !is_held(*tag))
-        .take(MOST_ABANDONED)
+        .take(MAX_ABANDONED)
         .collect();
     let width = if abandoned.is_empty() {
         0.0

@@ -6,8 +6,8 @@ use partitura_draw::{Point, Rect};
 
 const MARGIN: f64 = 7.0;
 /// The least distance from one line to the next.
-const LEAST_PITCH: f64 = 19.0;
-const MOST_LINES: usize = 10;
+const MIN_PITCH: f64 = 19.0;
+const MAX_LINES: usize = 10;
 /// With fewer lines, they get no higher.
 const FEWEST_LINES: usize = 6;
 /// The room between two tiles of a line.
@@ -55,9 +55,9 @@ impl Bands {
 
 impl Layout {
     /// The lines that have room.
-    pub(super) fn most_lines(sheet: &Sheet) -> usize {
+    pub(super) fn max_lines(sheet: &Sheet) -> usize {
         let bands = Bands::new(sheet);
-        (((bands.end - bands.lines) / LEAST_PITCH) as usize).clamp(1, MOST_LINES)
+        (((bands.end - bands.lines) / MIN_PITCH) as usize).clamp(1, MAX_LINES)
     }
 
     pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
@@ -94,7 +94,7 @@ impl Layout {
         let (database, topic) = (columns[0], columns[1]);
         let middle = Rect::new(database.right(), topic.y, topic.x - database.right(), topic.h);
         let service_width = (0.15 * width).max(92.0);
-        let lines = model.lines.len().max(FEWEST_LINES.min(Self::most_lines(sheet)));
+        let lines = model.lines.len().max(FEWEST_LINES.min(Self::max_lines(sheet)));
         // A step of the pitch is too small to be eased.
         let pitch = sheet.ease(0, "pitch", 100.0 * (bands.end - bands.lines) / lines as f64) / 100.0;
         Self {

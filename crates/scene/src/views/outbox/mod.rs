@@ -18,7 +18,7 @@ use layout::Layout;
 use model::Model;
 
 pub(crate) fn draw(sheet: &mut Sheet) {
-    let Some(model) = Model::new(sheet, Layout::most_lines(sheet)) else {
+    let Some(model) = Model::new(sheet, Layout::max_lines(sheet)) else {
         return sheet.nothing_to_show("This run has no service with a database.");
     };
     let layout = Layout::new(sheet, &model);

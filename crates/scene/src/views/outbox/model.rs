@@ -12,9 +12,9 @@ use partitura_run::account::traffic::RecordId;
 use tiny_sort::stable::sort;
 
 /// The groups that have a column.
-const MOST_GROUPS: usize = 2;
+const MAX_GROUPS: usize = 2;
 /// The holes that stay in view when newer requests need the room.
-const MOST_KEPT_HOLES: usize = 3;
+const MAX_KEPT_HOLES: usize = 3;
 /// An edge is live for this long after a record has passed.
 const LIVE_US: Micros = 1_200_000;
 
@@ -38,7 +38,7 @@ pub(super) struct Model<'r> {
 
 impl<'r> Model<'r> {
     /// `None` without a service or its database.
-    pub(super) fn new(sheet: &Sheet<'r>, most_lines: usize) -> Option<Self> {
+    pub(super) fn new(sheet: &Sheet<'r>, max_lines: usize) -> Option<Self> {
         let (world, requests) = (sheet.run.world(), &sheet.run.account().requests);
         let (topic, service, database) = (Requests::topic(world)?, world.service()?, world.database()?);
         let positions = world.connect().and_then(Connect::positions);
@@ -52,7 +52,7 @@ impl<'r> Model<'r> {
             writes: service.writes_at(Micros::MAX),
             lines: Vec::new(),
             is_too_fast: sheet.is_too_fast(service.rate()),
-            groups: topic.groups().filter(has_read).take(MOST_GROUPS).collect(),
+            groups: topic.groups().filter(has_read).take(MAX_GROUPS).collect(),
             stored: positions.map_or(confirmed, |(_, stored)| stored),
             next: positions.map(|(next, _)| next),
         };
@@ -64,8 +64,8 @@ impl<'r> Model<'r> {
             .map(|request| model.line(request, service, database, &events));
         let lines = lines.filter(|line| line.request.has_row || line.events > 0);
         let lines: Vec<Line> = lines.collect();
-        let stride = if model.is_too_fast { lines.len() / most_lines } else { 1 };
-        model.lines = chosen(lines, most_lines, stride.max(1));
+        let stride = if model.is_too_fast { lines.len() / max_lines } else { 1 };
+        model.lines = chosen(lines, max_lines, stride.max(1));
         Some(model)
     }
 
@@ -125,7 +125,7 @@ impl<'r> Model<'r> {
 /// The newest holes, and one of each `stride` of the newest lines.
 fn chosen(all: Vec<Line>, most: usize, stride: usize) -> Vec<Line> {
     let holes = (0..all.len()).rev().filter(|place| all[*place].has_hole());
-    let mut places: Vec<usize> = holes.take(MOST_KEPT_HOLES.min(most / 2)).collect();
+    let mut places: Vec<usize> = holes.take(MAX_KEPT_HOLES.min(most / 2)).collect();
     for place in (0..all.len()).rev().step_by(stride) {
         if places.len() < most && !places.contains(&place) {
             places.push(place);

@@ -8,7 +8,7 @@ use partitura_engine::wire::Schema;
 
 const MARGIN: f64 = 7.0;
 /// In a lower picture the fields would have no room for their names.
-const LEAST_HEIGHT: f64 = 206.0;
+const MIN_HEIGHT: f64 = 206.0;
 
 pub(super) struct Layout {
     pub(super) registry: Rect,
@@ -29,7 +29,7 @@ pub(super) struct Layout {
 
 impl Layout {
     pub(super) fn new(sheet: &mut Sheet, model: &Model) -> Self {
-        let (width, height, is_narrow) = (sheet.size.0, sheet.size.1.max(LEAST_HEIGHT), sheet.is_narrow());
+        let (width, height, is_narrow) = (sheet.size.0, sheet.size.1.max(MIN_HEIGHT), sheet.is_narrow());
         if height > sheet.size.1 {
             sheet.grow_to(height);
         }

@@ -11,9 +11,9 @@ use partitura_run::account::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
 /// The waiting records that have a tile.
-const MOST_WAITING: usize = 24;
+const MAX_WAITING: usize = 24;
 /// The records that have a tile in the bin.
-const MOST_UNSENT: usize = 6;
+const MAX_UNSENT: usize = 6;
 /// The wall time in which a record gets to the reader. The one before it stays there for that long.
 const ARRIVES_US: f64 = 900_000.0;
 
@@ -114,7 +114,7 @@ impl Writer {
             .last()
             .rev()
             .filter(|request| request.is_unsent && request.taken_us >= since);
-        let mut unsent: Vec<RecordId> = unsent.take(MOST_UNSENT).map(|request| request.id).collect();
+        let mut unsent: Vec<RecordId> = unsent.take(MAX_UNSENT).map(|request| request.id).collect();
         unsent.reverse();
         let lacks_id = id.is_none() && sheet.world.is_there(NodeId::System(System::Service));
         let is_stored = |id: RecordId| Requests::last_events(sheet.world).any(|own| (own.subject, own.sequence) == id);
@@ -153,11 +153,11 @@ impl<'r> Reader<'r> {
                 let later = entry.records().enumerate().filter(|(_, (offset, _))| *offset >= from);
                 later.map(|(place, (_, record))| (entry.batch.sent_us(place), record))
             });
-            waiting.extend(all.take(MOST_WAITING));
+            waiting.extend(all.take(MAX_WAITING));
         }
         sort_by_key(&mut waiting, |(sent_us, _)| *sent_us);
         let waiting = waiting.into_iter().filter_map(|(_, record)| written(record));
-        let waiting: Vec<Written> = waiting.take(MOST_WAITING).collect();
+        let waiting: Vec<Written> = waiting.take(MAX_WAITING).collect();
 
         let running = topic
             .own_apps()

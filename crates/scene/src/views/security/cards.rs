@@ -17,7 +17,7 @@ use partitura_lesson::Detail;
 use partitura_words::{capitalised, counted, grouped};
 
 /// About the most tiles of the picture.
-const MOST_TILES: usize = 140;
+const MAX_TILES: usize = 140;
 
 pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Places) {
     for (number, (application, row)) in (0..).zip(applications.iter().zip(&places.rows)) {
@@ -81,7 +81,7 @@ fn heap(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read: 
     let heap = Heap::with_side(room, places.tile * 1.2);
     let most = heap
         .capacity()
-        .min((MOST_TILES / (places.rows.len() + places.resources.len())) as u64);
+        .min((MAX_TILES / (places.rows.len() + places.resources.len())) as u64);
     let upper = counts[1].min(most - counts[0].min(most / 4));
     let (shown, mut place) = ([counts[0].min(most - upper), upper], 0);
     for (kind, records) in kinds.iter().enumerate() {

@@ -93,7 +93,7 @@ pub(super) struct Card<'c, 'w> {
     pub(super) traffic: &'w RegionTraffic,
     /// The room below the heading.
     pub(super) body: Rect,
-    pub(super) most_rows: usize,
+    pub(super) max_rows: usize,
     pub(super) shapes: Vec<Shape>,
     pub(super) ports: Ports,
     /// The titles of all cards of its kind.
@@ -106,7 +106,7 @@ impl<'c, 'w> Card<'c, 'w> {
         sheet: &'c mut Sheet<'w>,
         node: &'c Node<'w>,
         rect: Rect,
-        most_rows: usize,
+        max_rows: usize,
         alike: &'c [&'c str],
     ) -> Self {
         let padding = (0.05 * rect.w).min(0.07 * rect.h).clamp(3.0, 12.0);
@@ -125,7 +125,7 @@ impl<'c, 'w> Card<'c, 'w> {
             node,
             focus: node.focus,
             body,
-            most_rows,
+            max_rows,
             shapes: Vec::new(),
             ports: Ports {
                 rect,

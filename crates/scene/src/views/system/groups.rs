@@ -104,8 +104,8 @@ pub(super) fn draw_group(card: &mut Card, shares_a_topic: bool) {
             true => format!("lag {}", grouped(committed_lag(group))),
         },
     ];
-    if card.node.has_counts() && card.most_rows > 1 {
-        let rows = 40.0 * count.clamp(1, card.most_rows) as f64;
+    if card.node.has_counts() && card.max_rows > 1 {
+        let rows = 40.0 * count.clamp(1, card.max_rows) as f64;
         room.h *= rows / (rows + STORE);
         let top = room.bottom() + 6.0;
         facts.extend(super::store::draw(
@@ -244,10 +244,10 @@ impl Member<'_> {
 
 /// If there is no room for all, the worst come first, and the last row stands for all others.
 fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
-    if card.most_rows == 1 && members.len() > 1 {
+    if card.max_rows == 1 && members.len() > 1 {
         return draw_as_discs(card, &members, room);
     }
-    if members.len() > card.most_rows {
+    if members.len() > card.max_rows {
         sort_by_key(&mut members, |member| {
             (
                 member.look.severity.is_none(),
@@ -255,8 +255,8 @@ fn draw_members(card: &mut Card, mut members: Vec<Member>, room: Rect) {
                 !member.look.has_partitions,
             )
         });
-        let others = members.len() + 1 - card.most_rows;
-        members.truncate(card.most_rows);
+        let others = members.len() + 1 - card.max_rows;
+        members.truncate(card.max_rows);
         if let Some(last) = members.last_mut() {
             (last.look.node, last.look.notice) = (None, Some(format!("{others} consumers")));
         }

@@ -41,13 +41,13 @@ impl Lane<'_> {
             waiting,
             again: 0,
             kept: 0,
-            records: Records::Listed(records.take(MOST_TILES).collect()),
+            records: Records::Listed(records.take(MAX_TILES).collect()),
             trouble: None,
         }
     }
 }
 
-const MOST_TILES: usize = 9;
+const MAX_TILES: usize = 9;
 /// The records that colour the bar of a pile.
 const STRIPES: u64 = 16;
 

@@ -53,10 +53,10 @@ impl Footprint {
         }
     }
 
-    fn height(self, most_rows: usize) -> f64 {
+    fn height(self, max_rows: usize) -> f64 {
         match self.rows {
-            _ if most_rows == 1 => 62.0,
-            Some(rows) => HEAD + ROW * rows.min(most_rows) as f64 + if self.has_store { STORE } else { 0.0 },
+            _ if max_rows == 1 => 62.0,
+            Some(rows) => HEAD + ROW * rows.min(max_rows) as f64 + if self.has_store { STORE } else { 0.0 },
             None => HEAD + 2.0 * ROW,
         }
     }
@@ -78,7 +78,7 @@ pub(super) struct MapLayout {
     /// In the order of its edges: the y at which one passes the columns between its ends.
     pub(super) passes: Vec<Option<f64>>,
     /// The most partitions or consumers that have a row in one node.
-    pub(super) most_rows: usize,
+    pub(super) max_rows: usize,
     /// The width of the gap between two columns.
     pub(super) gap: f64,
     /// It is larger than the room if even the smallest nodes do not fit.
@@ -88,7 +88,7 @@ pub(super) struct MapLayout {
 impl MapLayout {
     /// Whether each node has only a single row. Then the map leaves out what only flickers.
     pub(super) fn is_overview(&self) -> bool {
-        self.most_rows == 1
+        self.max_rows == 1
     }
 
     /// The graph changes seldom, and the map is drawn ten times a second. So the last layouts are kept.
@@ -116,8 +116,8 @@ impl Request {
     /// Tries the most rows first. Many small bands may stand in two blocks, side by side.
     fn lay_out(&self) -> MapLayout {
         let tries = [(12, 1), (8, 1), (6, 1), (4, 1), (4, 2), (3, 1), (3, 2), (1, 1), (1, 2)];
-        let fitting = tries.into_iter().find_map(|(most_rows, blocks)| {
-            let layout = self.stacked(most_rows, blocks);
+        let fitting = tries.into_iter().find_map(|(max_rows, blocks)| {
+            let layout = self.stacked(max_rows, blocks);
             let is_roomy = blocks == 1 || layout.gap >= 1.3 * UNIT.0 * GAP;
             (is_roomy && layout.size.1 <= self.room.1).then_some(layout)
         });
@@ -147,20 +147,20 @@ impl Request {
         bands
     }
 
-    fn band(&self, members: &[usize], most_rows: usize) -> Band {
-        let heights: Vec<f64> = self.nodes.iter().map(|node| node.height(most_rows)).collect();
-        Band::new(members, &heights, &self.edges, if most_rows == 1 { 8.0 } else { 16.0 })
+    fn band(&self, members: &[usize], max_rows: usize) -> Band {
+        let heights: Vec<f64> = self.nodes.iter().map(|node| node.height(max_rows)).collect();
+        Band::new(members, &heights, &self.edges, if max_rows == 1 { 8.0 } else { 16.0 })
     }
 
-    fn stacked(&self, most_rows: usize, blocks: usize) -> MapLayout {
+    fn stacked(&self, max_rows: usize, blocks: usize) -> MapLayout {
         let bands: Vec<Band> = self
             .members()
             .iter()
-            .map(|members| self.band(members, most_rows))
+            .map(|members| self.band(members, max_rows))
             .collect();
         let has_regions = self.nodes.iter().any(|node| node.region == Region::West);
         // The frame of a region needs room for its name.
-        let (between, margin) = match most_rows {
+        let (between, margin) = match max_rows {
             _ if has_regions => (62.0, 2.0 * MARGIN),
             1 => (8.0, MARGIN),
             _ => (20.0, MARGIN),
@@ -183,7 +183,7 @@ impl Request {
         let mut layout = MapLayout {
             nodes: vec![Rect::default(); self.nodes.len()],
             passes: vec![None; self.edges.len()],
-            most_rows,
+            max_rows,
             gap: unit * GAP,
             size,
         };

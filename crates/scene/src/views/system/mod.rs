@@ -33,7 +33,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
     let strip = brokers::height(sheet);
     let layout = MapLayout::of(&graph, (sheet.size.0, sheet.size.1 - strip));
     if layout.is_overview() {
-        sheet.most_dots = 40.0;
+        sheet.max_dots = 40.0;
     }
     sheet.widen_to(layout.size.0);
     sheet.grow_to(layout.size.1 + strip);
@@ -48,7 +48,7 @@ pub(crate) fn draw(sheet: &mut Sheet) {
             .zip(&names)
             .filter(|(other, _)| other.part.is_like(&node.part));
         let alike: Vec<&str> = alike.map(|(_, name)| &**name).collect();
-        let mut card = Card::new(sheet, node, rect, layout.most_rows, &alike);
+        let mut card = Card::new(sheet, node, rect, layout.max_rows, &alike);
         match &node.part {
             Part::Producers => sources::draw(&mut card),
             Part::Topic => topics::draw_topic(&mut card, &graph.readers_of(place), graph.writer_of(place)),

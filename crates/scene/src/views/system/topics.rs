@@ -140,14 +140,14 @@ pub(super) fn draw_topic(card: &mut Card, readers: &[&Node], writer: Option<&Nod
         lanes.push(lane);
     }
     let waiting: u64 = lanes.iter().map(|lane| lane.waiting).sum();
-    if lanes.len() > card.most_rows {
-        keep_the_worst(&mut lanes, card.most_rows);
+    if lanes.len() > card.max_rows {
+        keep_the_worst(&mut lanes, card.max_rows);
     }
     for lane in &mut lanes {
         if let RowOf::Partition(index) = lane.of {
             lane.label = format!("P{index}");
         }
-        if card.most_rows == 1 && !readers.is_empty() && lane.waiting <= PASSING && lane.trouble.is_none() {
+        if card.max_rows == 1 && !readers.is_empty() && lane.waiting <= PASSING && lane.trouble.is_none() {
             lane.waiting = 0;
         }
     }
@@ -280,8 +280,8 @@ pub(super) fn draw_retries(card: &mut Card) {
         Lane::listing(RowOf::Tier(tier.tier), time_down(tier.delay_us), tier.waiting, records)
     };
     let mut lanes: Vec<Lane> = tiers.iter().map(lane).collect();
-    if lanes.len() > card.most_rows {
-        keep_the_worst(&mut lanes, card.most_rows);
+    if lanes.len() > card.max_rows {
+        keep_the_worst(&mut lanes, card.max_rows);
     }
     card.lanes(&lanes, 40.0);
     let name = card.focus.topic_for(Role::Retry(1));

@@ -12,7 +12,7 @@ use partitura_engine::base::{Offset, System, TopicId};
 use partitura_run::account::system::{Hop, Party, Trail};
 
 /// The most tiles of one record.
-const MOST_TILES: usize = 8;
+const MAX_TILES: usize = 8;
 
 /// A record in a node.
 #[derive(Clone, Copy, Default)]
@@ -204,7 +204,7 @@ impl Walk<'_, '_> {
     }
 
     fn stop(&mut self, stop: Stop) {
-        if self.stops.len() < MOST_TILES && self.stops.iter().all(|other| other.copy != stop.copy) {
+        if self.stops.len() < MAX_TILES && self.stops.iter().all(|other| other.copy != stop.copy) {
             self.stops.push(stop);
         }
     }

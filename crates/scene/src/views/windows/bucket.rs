@@ -3,7 +3,7 @@
 use partitura_draw::{Ink, PathData, Point, Rect, Shape};
 
 /// A bucket with more records than this shows a level in place of tiles.
-const MOST_TILES: u64 = 64;
+const MAX_TILES: u64 = 64;
 /// The angle of an open half of the lid, in radians from its closed position.
 const OPEN: f64 = 1.95;
 /// The room between the records and the wall.
@@ -29,7 +29,7 @@ impl Bucket {
             capacity,
             cell: 40.0,
         };
-        while bucket.cell > 3.0 && bucket.columns().sum::<u64>() < capacity.min(MOST_TILES) {
+        while bucket.cell > 3.0 && bucket.columns().sum::<u64>() < capacity.min(MAX_TILES) {
             bucket.cell -= 0.5;
         }
         bucket
@@ -37,7 +37,7 @@ impl Bucket {
 
     /// Whether each record has a place of its own.
     pub(super) fn has_tiles(&self) -> bool {
-        self.capacity <= MOST_TILES
+        self.capacity <= MAX_TILES
     }
 
     pub(super) fn cell(&self) -> f64 {

@@ -20,7 +20,7 @@ use partitura_draw::Rect;
 use partitura_engine::sim::World;
 
 /// The least height of the buckets of one store, with their bars.
-const LEAST_ROW: f64 = 100.0;
+const MIN_ROW: f64 = 100.0;
 
 /// Whether the run counts in windows.
 pub(crate) fn applies(world: &World) -> bool {
@@ -30,11 +30,11 @@ pub(crate) fn applies(world: &World) -> bool {
 pub(crate) fn draw(sheet: &mut Sheet) {
     let top = (0.12 * sheet.size.1).clamp(44.0, 66.0);
     // Two applications can always be compared.
-    let most_rows = (((sheet.size.1 - top - 4.0) / LEAST_ROW) as usize).max(2);
-    let Some(model) = WindowsModel::new(sheet.world, &sheet.run.account().streams, most_rows) else {
+    let max_rows = (((sheet.size.1 - top - 4.0) / MIN_ROW) as usize).max(2);
+    let Some(model) = WindowsModel::new(sheet.world, &sheet.run.account().streams, max_rows) else {
         return sheet.nothing_to_show("No application of this run counts in windows.");
     };
-    let room = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * LEAST_ROW);
+    let room = (sheet.size.1 - top - 4.0).max(model.rows.len() as f64 * MIN_ROW);
     if top + room + 4.0 > sheet.size.1 + 0.5 {
         sheet.grow_to(top + room + 4.0);
     }

@@ -80,7 +80,7 @@ pub(super) fn has_windows(group: &GroupSetup) -> bool {
 
 impl WindowsModel {
     /// Of the shown group, or else of the first one with windows. `None` if the run has none.
-    pub(super) fn new(shown: Focus, activity: &StreamActivity, most_rows: usize) -> Option<Self> {
+    pub(super) fn new(shown: Focus, activity: &StreamActivity, max_rows: usize) -> Option<Self> {
         let all = shown.world().topics().flat_map(Focus::groups);
         let main = [shown].into_iter().chain(all).find(|app| has_windows(app.group()))?;
         let config = &main.group().application.stream;
@@ -90,10 +90,10 @@ impl WindowsModel {
         if stores.is_empty() {
             stores.push((main, None));
         }
-        let left_out = stores.len().saturating_sub(most_rows);
+        let left_out = stores.len().saturating_sub(max_rows);
         let index = |store: Option<&Store>| store.map(|store| store.partition.index);
         sort_by_key(&mut stores, |(app, store)| (app.group != main.group, index(*store)));
-        stores.truncate(most_rows);
+        stores.truncate(max_rows);
         sort_by_key(&mut stores, |(app, store)| (app.group, index(*store)));
 
         let (size_us, now) = (config.window_us.cast_signed(), main.now().cast_signed());

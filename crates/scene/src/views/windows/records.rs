@@ -15,7 +15,7 @@ use partitura_run::RecordName;
 const USUAL_WAY_US: f64 = 700_000.0;
 const SLOW_WAY_US: f64 = 2_200_000.0;
 /// The most records that are on their way to one bucket. More are there at once.
-const MOST_ON_THEIR_WAY: usize = 16;
+const MAX_ON_THEIR_WAY: usize = 16;
 
 /// The records that have come to one window.
 #[derive(Clone, Copy)]
@@ -42,7 +42,7 @@ impl Delivery<'_> {
         let (count, known) = (self.window.count, &self.window.counted);
         (count - known.len() as u64..).zip(known).map(move |(number, record)| {
             let is_slow = is_of_story(sheet, record);
-            let travels = is_slow || count - number <= MOST_ON_THEIR_WAY as u64;
+            let travels = is_slow || count - number <= MAX_ON_THEIR_WAY as u64;
             let progress = if travels {
                 self.progress(sheet, record, is_slow)
             } else {

@@ -11,7 +11,7 @@ use crate::trace::Fact;
 use crate::wire::WorkItem;
 
 /// The shortest work. Without any, a message that always comes back would stop the time.
-const LEAST_WORK_US: Micros = 10;
+const MIN_WORK_US: Micros = 10;
 /// The shortest work after a failure. It stands for the way to the broker and back.
 const ROUND_TRIP_US: Micros = 1_000;
 /// A consumer that was refused subscribes again after this time. That is our application's choice.
@@ -190,12 +190,12 @@ impl OtherBroker {
                 && !consumer.is_stuck()
                 && let Some(delivery) = self.product.rules_mut().receive(place, now)
             {
-                let least_us = if consumer.has_failed {
+                let min_us = if consumer.has_failed {
                     ROUND_TRIP_US
                 } else {
-                    LEAST_WORK_US
+                    MIN_WORK_US
                 };
-                let until_us = now + consumer.processing_us.max(least_us);
+                let until_us = now + consumer.processing_us.max(min_us);
                 consumer.task = Some(Task {
                     delivery,
                     since_us: now,

@@ -31,7 +31,7 @@ use sqs::SqsQueue;
 use std::collections::BTreeMap;
 
 /// The most messages that wait or are in flight, and the most that Pulsar keeps after their acknowledgement.
-const MOST_MESSAGES: usize = 150_000;
+const MAX_MESSAGES: usize = 150_000;
 /// The priority of the messages with `rabbitmq.priority.key`. All others have 0.
 const URGENT: u8 = 9;
 
@@ -136,7 +136,7 @@ impl OtherBroker {
     fn publish(&mut self, item: WorkItem, ctx: &mut Ctx) {
         self.figures.published += 1;
         let body = (item, ctx.cause());
-        if self.product.rules().waiting() >= MOST_MESSAGES {
+        if self.product.rules().waiting() >= MAX_MESSAGES {
             return self.record(BrokerNotice::Dropped(body, "the model is full"), ctx);
         }
         let key: &str = ctx.dictionary().key_text(item.subject);

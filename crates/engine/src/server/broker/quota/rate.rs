@@ -24,7 +24,7 @@ impl Window {
     }
 
     /// The most bytes that fit into the quota's full samples (`ClientQuotaManager.getMaxValueInQuotaWindow`).
-    pub(super) fn most_bytes(self, quota: u64) -> u64 {
+    pub(super) fn max_bytes(self, quota: u64) -> u64 {
         let full_ms = u128::from((self.samples - 1) * self.size_ms);
         u64::try_from(u128::from(quota) * full_ms / 1_000).unwrap_or(u64::MAX)
     }
@@ -157,8 +157,8 @@ mod tests {
             samples,
             size_ms: 1_000,
         };
-        assert_eq!(window(4).most_bytes(10), 30);
-        assert_eq!(window(11).most_bytes(500), 5_000);
+        assert_eq!(window(4).max_bytes(10), 30);
+        assert_eq!(window(11).max_bytes(500), 5_000);
         let mut rate = Rate::default();
         assert_eq!(rate.record_and_throttle_ms(30, 10, window(4), 0), 0); // as much as may be
         assert_eq!(rate.record_and_throttle_ms(1, 10, window(4), 0), 100); // a tenth of a second too much

@@ -146,14 +146,14 @@ impl FlowScene {
     /// Named records and failed ones have a history, and real ones have content.
     fn add_records(&mut self) {
         /// Smaller tiles are too hard to hit, and too many for the keyboard.
-        const LEAST_HEIGHT: f64 = 16.0;
+        const MIN_HEIGHT: f64 = 16.0;
         let mut records = Vec::new();
         for PlacedRecord { record, rect, .. } in &self.records {
             let FlowRecordId::Record(id) = record.id else { continue };
             let has_failed = matches!(record.look, RecordLook::Failed | RecordLook::Dead | RecordLook::Skipped);
             let is_retried = matches!(record.station, Station::Retry(_) | Station::RetryDone(_));
             if record.title.is_none() && !(has_failed || is_retried || self.model.has_real_records)
-                || rect.h < LEAST_HEIGHT && record.look != RecordLook::Dead
+                || rect.h < MIN_HEIGHT && record.look != RecordLook::Dead
             {
                 continue;
             }

@@ -75,7 +75,7 @@ pub(super) fn consumers(
     let lane_of = |link: &FlowLink| lanes.iter().position(|lane| lane.partition == Some(link.partition));
     let mut rest = Vec::new();
     let has_all_lanes = lanes.iter().all(|lane| lane.partition.is_some());
-    if all.len() > columns.most_lanes || !has_all_lanes {
+    if all.len() > columns.max_lanes || !has_all_lanes {
         let targets = &moment.request.shown.pointed.targets;
         sort_by_cached_key(&mut all, |(consumer, links)| {
             let is_pointed = consumer
@@ -90,8 +90,8 @@ pub(super) fn consumers(
                 consumer.node,
             )
         });
-        if all.len() > columns.most_lanes {
-            rest = all.split_off(columns.most_lanes - 1);
+        if all.len() > columns.max_lanes {
+            rest = all.split_off(columns.max_lanes - 1);
         }
     }
     let links = all
@@ -197,7 +197,7 @@ fn consumer(
         // The meter follows a change with a delay. A consumer that works on a long pile has no pause.
         let is_behind = |lane: &FlowLane| {
             lane.late_us > 400_000
-                && lane.waiting > Pile::MOST_TILES
+                && lane.waiting > Pile::MAX_TILES
                 && links.iter().any(|link| Some(link.partition) == lane.partition)
         };
         if consumer.busy && busy > 0.3 && lanes.iter().any(is_behind) {

@@ -64,7 +64,7 @@ impl FlowLane {
 pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<FlowLane> {
     let mut partitions: Vec<&PartitionView> = moment.view.partitions.iter().collect();
     let mut rest = Vec::new();
-    if partitions.len() > columns.most_lanes {
+    if partitions.len() > columns.max_lanes {
         let count = partitions.len() as u16;
         let typed = moment
             .request
@@ -86,7 +86,7 @@ pub(super) fn lanes(moment: &Moment, story: &Story, columns: &Columns) -> Vec<Fl
                 rank(partition, moment.troubles),
             )
         });
-        rest = partitions.split_off(columns.most_lanes - 1);
+        rest = partitions.split_off(columns.max_lanes - 1);
     }
     let has_marks = moment.draws(Detail::Commits)
         && moment.shared.is_none()
@@ -220,11 +220,11 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
     let named = story.named.iter().filter(|record| record.partition == index);
     let named = named
         .filter_map(|record| record.offset)
-        .filter(|offset| *offset >= front && place(*offset) >= Pile::MOST_TILES && !is_begun(offset));
+        .filter(|offset| *offset >= front && place(*offset) >= Pile::MAX_TILES && !is_begun(offset));
     // A record above the high watermark cannot be read yet, but it is there.
     let last = if story.is_slow { log.end() } else { end };
     let first = successors(next_waiting(front), |offset| next_waiting(offset + 1)).take_while(|offset| *offset < last);
-    for offset in first.take(Pile::MOST_TILES as usize).chain(named) {
+    for offset in first.take(Pile::MAX_TILES as usize).chain(named) {
         let Some(mut record) = waiting_record(moment, story, log, index, offset) else {
             continue;
         };
@@ -254,19 +254,19 @@ fn lane(moment: &Moment, story: &Story, partition: &PartitionView, has_marks: bo
 /// Some records in front of that offset. If they come too fast for the eye, they change about once a second. They
 /// then have no offsets, which would suggest a gap in the log.
 fn read(moment: &Moment, story: &Story, log: &Log, end: Offset) -> Vec<(KeyMark, Option<Offset>)> {
-    const MOST: u64 = 12;
+    const MAX: u64 = 12;
     let per_s = f64::from(moment.world.rate()) * story.speed / moment.view.partitions.len() as f64;
     let stride = if story.is_slow {
         1
     } else {
         (per_s.min(1e9) as u64).next_power_of_two()
     };
-    let end = (end - end % stride).max(end.min(log.start() + MOST));
+    let end = (end - end % stride).max(end.min(log.start() + MAX));
     let record = |offset| {
         let mark = story.palette.record_mark(record_at(log, offset)?.0);
         Some((mark, (stride == 1).then_some(offset)))
     };
-    (end.saturating_sub(MOST)..end).rev().filter_map(record).collect()
+    (end.saturating_sub(MAX)..end).rev().filter_map(record).collect()
 }
 
 fn waiting_record(moment: &Moment, story: &Story, log: &Log, index: u16, offset: Offset) -> Option<FlowRecord> {
@@ -345,7 +345,7 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
             None => offset >= state.end,
         };
         let record = waiting_record(moment, story, log, index, offset).filter(|_| is_open);
-        let Some(mut record) = record.filter(|_| (lane.records.len() as u64) < Pile::MOST_TILES) else {
+        let Some(mut record) = record.filter(|_| (lane.records.len() as u64) < Pile::MAX_TILES) else {
             continue;
         };
         if let Some((NodeId::ShareConsumer(member), Some(until_us))) =
@@ -366,7 +366,7 @@ fn share(moment: &Moment, story: &Story, log: &Log, index: u16, lane: &mut FlowL
 pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLane], consumers: &[FlowConsumer]) {
     /// After this wall time a record has reached its pile.
     const WAY_MS: f64 = 1_400.0;
-    const MOST_ARRIVING: u64 = 6;
+    const MAX_ARRIVING: u64 = 6;
     let handled = consumers.iter().flat_map(|consumer| &consumer.records);
     let handled: Vec<FlowRecordId> = handled.map(|record| record.id).collect();
     for lane in lanes {
@@ -393,11 +393,11 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
             if !is_new(sample.id, lane) {
                 continue;
             } else if newer < unanswered
-                && (newer < MOST_ARRIVING && lane.stuck == 0
+                && (newer < MAX_ARRIVING && lane.stuck == 0
                     || record.came.1 < if lane.stuck == 0 { WAY_MS } else { WAY_MS / 4.0 })
             {
                 lane.arriving.insert(0, record);
-            } else if record.came.1 < WAY_MS && lane.waiting > Pile::MOST_TILES {
+            } else if record.came.1 < WAY_MS && lane.waiting > Pile::MAX_TILES {
                 record.station = Station::Lane;
                 lane.records.push((lane.waiting - 1, record));
             }
@@ -408,7 +408,7 @@ pub(super) fn add_travellers(moment: &Moment, story: &Story, lanes: &mut [FlowLa
             .detours
             .all()
             .filter(|(_, detour)| (detour.place, detour.partition) == (DetourPlace::Main, index));
-        for (id, detour) in redriven.take(Pile::MOST_TILES as usize) {
+        for (id, detour) in redriven.take(Pile::MAX_TILES as usize) {
             if lane
                 .records
                 .iter()

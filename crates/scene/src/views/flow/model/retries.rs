@@ -32,7 +32,7 @@ pub(in crate::views::flow) struct SideLane {
 impl SideLane {
     /// With more records, only the named ones are large.
     pub(in crate::views::flow) const LARGE: usize = 7;
-    const MOST: usize = 200;
+    const MAX: usize = 200;
 
     pub(in crate::views::flow) fn station(&self) -> Station {
         self.tier.map_or(Station::Dead, |(tier, _)| Station::Retry(tier))
@@ -63,7 +63,7 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
         sort_by_key(&mut here, |(_, detour)| detour.since_us);
         let is_few = here.len() <= SideLane::LARGE;
         // The sample is the same from one moment to the next.
-        let stride = here.len().div_ceil(SideLane::MOST).next_power_of_two() as u32;
+        let stride = here.len().div_ceil(SideLane::MAX).next_power_of_two() as u32;
         here.retain(|(id, _)| id.1 % stride == 0 || story.named.iter().any(|record| record.id == *id));
         let shown = here.iter().map(|(id, detour)| waiting(story, *id, detour, is_few));
         let mut lane = SideLane {

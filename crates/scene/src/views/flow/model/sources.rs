@@ -111,7 +111,7 @@ pub(super) fn sources(
 ) -> Vec<FlowSource> {
     let routes: Vec<Route> = moment.traffic.routes.all(moment.now).collect();
     let (subjects, left_out) = match has_keys {
-        true => subjects(moment, story, &routes, columns.most_keys),
+        true => subjects(moment, story, &routes, columns.max_keys),
         false => (Vec::new(), 0),
     };
     let lane_of = |partition| {

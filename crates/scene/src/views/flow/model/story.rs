@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// Up to this number of records in a second of wall time, the eye can follow each of them.
 const FOLLOWED_PER_S: f64 = 16.0;
 /// The most records that have a name at once.
-const MOST_NAMED: usize = 5;
+const MAX_NAMED: usize = 5;
 
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::views::flow) struct Story {
@@ -99,7 +99,7 @@ impl Story {
                 .filter(is_new)
                 .filter(|record| titles.iter().all(|(id, _)| *id != record.id));
             let with_text = with_text.filter_map(|record| Some((record.id, title(text(record.id)?, false))));
-            let with_text: Vec<_> = with_text.take(MOST_NAMED).collect();
+            let with_text: Vec<_> = with_text.take(MAX_NAMED).collect();
             titles.extend(with_text);
         }
         let has_title = |record: &&NamedRecord| titles.iter().any(|(id, _)| *id == record.id);

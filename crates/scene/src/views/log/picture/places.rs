@@ -141,7 +141,7 @@ fn slots(topic: &Topic) -> usize {
 
 /// Whether the picture has only a short compacted log. Its table then takes the room of the readers.
 fn has_latest(scene: &LogScene) -> bool {
-    const MOST_KEYS: usize = 8;
+    const MAX_KEYS: usize = 8;
     let [topic] = &scene.topics[..] else { return false };
     let [copy] = &topic.copies[..] else { return false };
     topic.is_table
@@ -150,7 +150,7 @@ fn has_latest(scene: &LogScene) -> bool {
         && copy
             .strip
             .newest_of_each_key()
-            .is_some_and(|newest| newest.len() <= MOST_KEYS)
+            .is_some_and(|newest| newest.len() <= MAX_KEYS)
 }
 
 /// The logs from the top of the room, and the lower edge of the last one.

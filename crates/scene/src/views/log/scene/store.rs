@@ -29,11 +29,11 @@ pub(super) fn copy(world: &World, id: PartitionId, reader: BrokerId, describe: D
     };
     let refused = StoreCall::ALL.into_iter().filter(|call| store.refuses(*call));
     let refused: Vec<&str> = refused.map(StoreCall::name).collect();
-    let most_us = world
+    let max_us = world
         .broker_of(reader)
         .map_or(u64::MAX, Broker::remote_fetch_max_wait_us);
     let trouble = match refused.len() {
-        0 if store.read_us() > most_us => Some(format!("too slow: {}", time_exact(store.read_us()))),
+        0 if store.read_us() > max_us => Some(format!("too slow: {}", time_exact(store.read_us()))),
         0 => None,
         3 => Some("down".to_owned()),
         _ => Some(format!("cannot {}", refused.join(" or "))),

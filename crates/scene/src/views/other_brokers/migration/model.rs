@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use tiny_sort::stable::sort;
 
 /// The most waiting jobs that are taken from a queue, a consumer or a partition.
-const MOST_WAITING: usize = 32;
+const MAX_WAITING: usize = 32;
 
 /// One job, on both sides.
 #[derive(Debug, Clone, Copy)]
@@ -80,8 +80,8 @@ fn in_queue<'r>(queue: &OtherSide<'r>) -> impl Iterator<Item = MigratedMessage> 
         .iter()
         .filter_map(OtherConsumer::work)
         .map(|work| work.delivery.body);
-    let prefetched = (0..model.consumers().len()).flat_map(move |place| model.prefetched(place).take(MOST_WAITING));
-    let items = in_work.chain(prefetched.chain(model.queued().take(MOST_WAITING)).copied());
+    let prefetched = (0..model.consumers().len()).flat_map(move |place| model.prefetched(place).take(MAX_WAITING));
+    let items = in_work.chain(prefetched.chain(model.queued().take(MAX_WAITING)).copied());
     items.map(
         |WorkItem {
              subject,
@@ -103,7 +103,7 @@ fn in_kafka(sheet: &Sheet) -> Vec<MigratedMessage> {
         };
         let position = partition.position.or(partition.committed).unwrap_or(0).max(log.start());
         let jobs = (position..log.end())
-            .take(MOST_WAITING)
+            .take(MAX_WAITING)
             .filter_map(|offset| kafka::job_at(log, offset));
         messages.extend(jobs.filter_map(|job| {
             Some(MigratedMessage {

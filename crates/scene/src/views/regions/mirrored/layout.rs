@@ -6,9 +6,9 @@ use partitura_draw::{Point, Rect};
 use partitura_engine::trace::Region;
 
 /// In a lower picture, the names of the topics do not fit between their lanes and the edge of the region.
-const LEAST_HEIGHT: f64 = 270.0;
+const MIN_HEIGHT: f64 = 270.0;
 /// A picture that is higher would only have more empty room.
-const MOST_HEIGHT: f64 = 580.0;
+const MAX_HEIGHT: f64 = 580.0;
 /// The share of the width for the column of the topic that is shown, if there are two.
 const MAIN_SHARE: f64 = 0.6;
 
@@ -27,9 +27,9 @@ pub(super) struct Layout {
 impl Layout {
     /// `main` is the region whose records get the wider column; `None` while only east has records.
     pub(super) fn new(sheet: &mut Sheet, main: Option<Region>) -> Self {
-        sheet.grow_to(LEAST_HEIGHT);
-        let full_height = sheet.size.1.max(LEAST_HEIGHT);
-        let (width, height) = (sheet.size.0, (full_height - 12.0).min(MOST_HEIGHT));
+        sheet.grow_to(MIN_HEIGHT);
+        let full_height = sheet.size.1.max(MIN_HEIGHT);
+        let (width, height) = (sheet.size.0, (full_height - 12.0).min(MAX_HEIGHT));
         let room = Rect::new(6.0, (full_height - height) / 2.0, width - 12.0, height);
         let (pad, aisle_width) = if sheet.is_narrow() { (7.0, 18.0) } else { (18.0, 44.0) };
         let aisle_x = match main {

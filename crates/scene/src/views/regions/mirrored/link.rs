@@ -17,13 +17,13 @@ use partitura_words::time_down;
 
 const NAME: &str = "MirrorMaker";
 /// The width of a channel for dots.
-const LEAST_WIDTH: f64 = 26.0;
+const MIN_WIDTH: f64 = 26.0;
 /// An edge has dots for at most this many batches.
-const MOST_BATCHES: usize = 2_000;
+const MAX_BATCHES: usize = 2_000;
 
 /// The first record of each of the last batches, with the time of its `send()`. The newest comes first.
 pub(super) fn last_batches(log: &Log) -> impl Iterator<Item = (Micros, RecordId)> {
-    log.entries_backwards().take(MOST_BATCHES).filter_map(|entry| {
+    log.entries_backwards().take(MAX_BATCHES).filter_map(|entry| {
         let record = entry.batch.records().first()?;
         Some((entry.batch.base_timestamp_us, (record.subject, record.sequence)))
     })
@@ -45,7 +45,7 @@ pub(super) fn draw_channel(
     let (pair, origin, (left, right)) = (&column.pair, column.origin(), column.edges());
     pair.mirror_runs?;
     let tiles = column.scale.stretch(column.source_lane, &column.scale.tiles());
-    let width = tiles.w.max(LEAST_WIDTH);
+    let width = tiles.w.max(MIN_WIDTH);
     let x = (tiles.right() - width / 2.0).max(left + width / 2.0);
     let card_width = words_at(0.0, 0.0, layout.font, NAME).width() + 20.0;
     let card_x = x.min(right - card_width / 2.0).max(left + card_width / 2.0);

@@ -8,9 +8,9 @@ use partitura_engine::trace::{Event, Fact, Region};
 use std::ops::Range;
 
 /// The search for the last fetch of MirrorMaker reads at most this many events.
-const MOST_EVENTS: usize = 20_000;
+const MAX_EVENTS: usize = 20_000;
 /// The stretches that are shown of what a group has processed in one log.
-const MOST_STRETCHES: usize = 3;
+const MAX_STRETCHES: usize = 3;
 
 /// One partition of a region's topic, and its copy in the other region.
 pub(super) struct LogPair<'w> {
@@ -130,7 +130,7 @@ impl<'w> RegionLog<'w> {
         let position = view.and_then(|view| view.partitions.get(usize::from(index))?.position);
         let (offsets, at) = (log.start()..log.end(), position.or(committed));
         let processed = stretches(&offsets, at.unwrap_or(0), |offset| topic.has_handled(partition, offset));
-        let latest = &processed[processed.len().saturating_sub(MOST_STRETCHES)..];
+        let latest = &processed[processed.len().saturating_sub(MAX_STRETCHES)..];
         let places = |stretch: &Range<Offset>| place(stretch.start)..place(stretch.end);
         Some(Self {
             region,
@@ -153,7 +153,7 @@ fn last_fetch(world: &World, partition: PartitionId) -> Option<(Range<Offset>, M
         Fact::Sent(sent) if sent.to == NodeId::System(System::Link) && sent.records > 0 => Some((sent, event.at)),
         _ => None,
     };
-    let (sent, at_us) = world.trace().since(0).rev().take(MOST_EVENTS).find_map(answer)?;
+    let (sent, at_us) = world.trace().since(0).rev().take(MAX_EVENTS).find_map(answer)?;
     let offsets = sent.offset..sent.offset + u64::from(sent.records);
     (sent.partition == Some(partition) && sent.more == 0).then(|| (offsets, world.now().saturating_sub(at_us)))
 }

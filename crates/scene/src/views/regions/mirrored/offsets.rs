@@ -8,7 +8,7 @@ use tiny_sort::stable::sort;
 /// The offsets at which a log is probed for stretches.
 const PROBES: u64 = 64;
 /// The search for a record ends after this many batches that are late enough to have it.
-const MOST_BATCHES: usize = 2_048;
+const MAX_BATCHES: usize = 2_048;
 
 /// The records from that offset on.
 pub(super) fn records_from(log: &Log, from: Offset) -> impl Iterator<Item = (Offset, &Record)> {
@@ -23,7 +23,7 @@ fn offset_in_source(source: &Log, copy: &Log, offset: Offset) -> Option<Offset> 
     let timestamp = entry.batch.create_time_at(place);
     let entries = source.entries_from(source.start());
     let late_enough = entries.filter(|entry| entry.batch.max_timestamp() >= timestamp);
-    let mut records = late_enough.take(MOST_BATCHES).flat_map(LogEntry::records);
+    let mut records = late_enough.take(MAX_BATCHES).flat_map(LogEntry::records);
     let found = records.find(|(_, record)| (record.subject, record.sequence) == (wanted.subject, wanted.sequence));
     found.map(|(offset, _)| offset)
 }

@@ -7,8 +7,8 @@ use partitura_engine::base::Offset;
 use std::ops::Range;
 
 /// The eye follows at most this many records in a second of wall time. More are dots.
-const MOST_PER_S: f64 = 8.0;
-const MOST_TILES: f64 = 14.0;
+const MAX_PER_S: f64 = 8.0;
+const MAX_TILES: f64 = 14.0;
 /// A bar with this many records fills half of its room. So a young log is seen to grow.
 const HALF_BAR: f64 = 25.0;
 
@@ -25,15 +25,15 @@ pub(super) struct Scale {
 impl Scale {
     /// Tiles distort the lengths. So with `keeps_lengths`, only the tail of a lost region has tiles.
     pub(super) fn new(sheet: &mut Sheet, pair: &LogPair, lane: Rect, keeps_lengths: bool) -> Self {
-        let (tile_share, most_tiles) = match (keeps_lengths, pair.source.is_down) {
-            (false, _) => (0.62, MOST_TILES),
-            (true, true) => (0.45, (pair.tail().count() as f64).min(MOST_TILES)),
+        let (tile_share, max_tiles) = match (keeps_lengths, pair.source.is_down) {
+            (false, _) => (0.62, MAX_TILES),
+            (true, true) => (0.45, (pair.tail().count() as f64).min(MAX_TILES)),
             (true, false) => (0.45, 0.0),
         };
         let (room, offsets) = ((lane.w - 10.0).max(1.0), pair.source.stored.clone());
-        let pitch = (tile_share * room / MOST_TILES).min(0.7 * lane.h).max(13.0);
-        let is_slow = f64::from(pair.source.topic.rate()) * sheet.speed <= MOST_PER_S;
-        let wanted = (tile_share * room / pitch + 0.01).min(most_tiles).floor();
+        let pitch = (tile_share * room / MAX_TILES).min(0.7 * lane.h).max(13.0);
+        let is_slow = f64::from(pair.source.topic.rate()) * sheet.speed <= MAX_PER_S;
+        let wanted = (tile_share * room / pitch + 0.01).min(max_tiles).floor();
         // In tenths, because a change of less than a few units is no movement.
         let tenths = if is_slow { 10.0 * wanted } else { 0.0 };
         let tiles = (sheet.ease(1 + pair.source.region as u32, "tiles", tenths) / 10.0).min(room / pitch);

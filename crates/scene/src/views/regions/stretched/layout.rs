@@ -1,6 +1,6 @@
 //! The sites are the corners of a triangle, which grows with their distance. The waits are below it.
 
-use super::model::{MOST_SITES, Stretched};
+use super::model::{MAX_SITES, Stretched};
 use crate::drawing::Sheet;
 use crate::views::regions::signs::client_size;
 use partitura_draw::{Point, Rect, around, between};
@@ -10,7 +10,7 @@ const FARTHEST_US: f64 = 80_000.0;
 
 /// The places of one moment.
 pub(super) struct Layout {
-    pub(super) sites: [Rect; MOST_SITES],
+    pub(super) sites: [Rect; MAX_SITES],
     /// The margin of the ground around a site.
     pub(super) ground: f64,
     pub(super) producer: Rect,
@@ -56,7 +56,7 @@ impl Layout {
 }
 
 /// The producer is close to the leader: beside the lower site, or below an upper one.
-fn beside(sites: &[Rect; MOST_SITES], leader: usize, (w, h): (f64, f64), gap: f64) -> Rect {
+fn beside(sites: &[Rect; MAX_SITES], leader: usize, (w, h): (f64, f64), gap: f64) -> Rect {
     let (low, own) = (sites[0], sites[leader]);
     let below = (own.bottom() + 0.6 * h).min(low.bottom() - h);
     match leader {

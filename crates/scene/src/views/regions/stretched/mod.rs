@@ -17,7 +17,7 @@ use partitura_engine::base::NodeId;
 use partitura_words::counted;
 
 /// The pile below the producer has at most this many records.
-const MOST_WAITING: usize = 24;
+const MAX_WAITING: usize = 24;
 
 pub(super) fn draw(sheet: &mut Sheet) {
     let Some(model) = Stretched::from_sheet(sheet) else {
@@ -47,11 +47,11 @@ fn draw_producer(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
         shapes.extend(sheet.edge(&[course], if is_live { 5.0 } else { 0.0 }));
     }
     shapes.extend(client(Client::Producer, rect, "producer", sheet.font, false));
-    let (in_row, pitch) = (MOST_WAITING / 2, rect.w / (MOST_WAITING / 2) as f64);
+    let (in_row, pitch) = (MAX_WAITING / 2, rect.w / (MAX_WAITING / 2) as f64);
     let pile = model
         .unanswered
         .iter()
-        .take(MOST_WAITING)
+        .take(MAX_WAITING)
         .enumerate()
         .map(|(place, sample)| {
             let (column, row) = ((place % in_row) as f64, (place / in_row) as f64);

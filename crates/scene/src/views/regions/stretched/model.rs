@@ -8,7 +8,7 @@ use partitura_run::account::round_trips::RoundTrips;
 use partitura_run::account::traffic::{RecordId, Sample};
 
 /// The picture is a triangle.
-pub(super) const MOST_SITES: usize = 3;
+pub(super) const MAX_SITES: usize = 3;
 
 /// One partition of a cluster with several racks.
 pub(super) struct Stretched<'w> {
@@ -52,7 +52,7 @@ impl<'w> Stretched<'w> {
         let id = world.topic_id()?.partition_at(row.index);
         let mut brokers = row.replicas.clone();
         if let Some(place) = brokers.iter().position(|broker| Some(*broker) == row.leader) {
-            brokers.swap(place, place.min(MOST_SITES - 1));
+            brokers.swap(place, place.min(MAX_SITES - 1));
         }
         let mut flights = Vec::new();
         world.flights(&mut flights);
@@ -70,7 +70,7 @@ impl<'w> Stretched<'w> {
                 incoming: flight.filter(|_| !is_down).map(|flight| progress(flight, sheet.now)),
             })
         };
-        let sites: Vec<Site> = brokers.iter().take(MOST_SITES).filter_map(site).collect();
+        let sites: Vec<Site> = brokers.iter().take(MAX_SITES).filter_map(site).collect();
         let sent = account
             .traffic
             .sent

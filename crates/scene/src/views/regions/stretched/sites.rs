@@ -14,7 +14,7 @@ use std::ops::Range;
 /// The records that a copy shows.
 const TILES: u64 = 6;
 /// With more records in a second of wall time, the tiles do not travel.
-const MOST_PER_S: f64 = 8.0;
+const MAX_PER_S: f64 = 8.0;
 
 /// The ground of each site. Sites that are close share one.
 pub(super) fn draw_grounds(sheet: &mut Sheet, layout: &Layout, model: &Stretched) {
@@ -98,7 +98,7 @@ fn draw_records(sheet: &mut Sheet, layout: &Layout, model: &Stretched, place: us
         around(Point::new(x, lane.centre().y), 0.82 * pitch, 0.72 * lane.h)
     };
     let (copy, leads) = (u16::from(site.broker.0), model.leader == Some(place));
-    let is_slow = f64::from(sheet.world.rate()) * sheet.speed <= MOST_PER_S;
+    let is_slow = f64::from(sheet.world.rate()) * sheet.speed <= MAX_PER_S;
     let link = model.leader.filter(|_| !leads).map(|leader| layout.link(leader, place));
     let origin = link.map_or(layout.producer.centre(), |(from, _)| from);
     for (offset, id) in records_in(site.log, first..end) {

@@ -8,13 +8,13 @@ use partitura_engine::base::Micros;
 use partitura_words::time_down;
 
 /// The bars have room for at least this wait. So a short one looks short.
-const LEAST_ROOM_US: Micros = 180_000;
+const MIN_ROOM_US: Micros = 180_000;
 
 pub(super) fn draw(sheet: &mut Sheet, room: Rect, model: &Stretched) {
     let (font, all) = (sheet.font, model.waits(sheet.now));
     let rows = if room.h < 90.0 { 3 } else { 4 };
     let shown = &all[all.len().saturating_sub(rows)..];
-    let full_us = shown.iter().map(|wait| wait.us).fold(LEAST_ROOM_US, Micros::max);
+    let full_us = shown.iter().map(|wait| wait.us).fold(MIN_ROOM_US, Micros::max);
     let title = words_at(
         room.x + 4.0,
         room.y + 0.7 * font,

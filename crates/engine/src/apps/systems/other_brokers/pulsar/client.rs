@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 
 /// A client tries to connect again after this time, and doubles the wait after each failure, up to a minute.
 const FIRST_BACKOFF_US: Micros = 100_000;
-const MOST_BACKOFF_US: Micros = 60_000_000;
+const MAX_BACKOFF_US: Micros = 60_000_000;
 /// Negative acknowledgements that are due within one such tick go in one request.
 const NACK_TICK_US: Micros = 100_000;
 /// When its oldest message has waited this long, a producer fails all that wait (`sendTimeoutMs`, `ProducerImpl`).
@@ -17,7 +17,7 @@ pub(super) const SEND_TIMEOUT_US: Micros = 30_000_000;
 pub(super) fn reconnect_us(gap_us: Micros) -> Micros {
     let (mut attempt_us, mut backoff_us) = (FIRST_BACKOFF_US, FIRST_BACKOFF_US);
     while attempt_us < gap_us {
-        backoff_us = (backoff_us * 2).min(MOST_BACKOFF_US);
+        backoff_us = (backoff_us * 2).min(MAX_BACKOFF_US);
         attempt_us += backoff_us;
     }
     attempt_us

@@ -1,6 +1,6 @@
 //! The messages of a topic in BookKeeper. Pulsar deletes only whole ledgers, and never the open one.
 
-use super::super::MOST_MESSAGES;
+use super::super::MAX_MESSAGES;
 use super::hash_ring::StickyHash;
 use crate::base::Micros;
 use std::collections::{BTreeMap, VecDeque};
@@ -8,8 +8,8 @@ use std::ops::Range;
 
 /// A ledger is closed when it has this many messages and is ten minutes old, or when it is four hours old.
 const FULL: u64 = 50_000;
-const LEAST_AGE_US: Micros = 600_000_000;
-const MOST_AGE_US: Micros = 14_400_000_000;
+const MIN_AGE_US: Micros = 600_000_000;
+const MAX_AGE_US: Micros = 14_400_000_000;
 
 /// Counts the messages of the topic, from 0.
 pub(super) type MessageId = u64;
@@ -49,7 +49,7 @@ impl<T> Ledgers<T> {
 
     pub(super) fn append(&mut self, entry: LedgerEntry<T>, now: Micros) -> MessageId {
         let (entries, age_us) = (self.end - self.open.0, now - self.open.1);
-        if entries >= FULL && age_us >= LEAST_AGE_US || age_us >= MOST_AGE_US {
+        if entries >= FULL && age_us >= MIN_AGE_US || age_us >= MAX_AGE_US {
             self.close_ledger(now);
         }
         self.unacked.insert(self.end, entry);
@@ -67,7 +67,7 @@ impl<T> Ledgers<T> {
 
     pub(super) fn ack(&mut self, id: MessageId) {
         self.acked.extend(self.unacked.remove_entry(&id));
-        if self.acked.len() > MOST_MESSAGES {
+        if self.acked.len() > MAX_MESSAGES {
             self.acked.pop_first();
         }
         self.trim();
