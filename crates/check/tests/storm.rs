@@ -309,7 +309,7 @@ fn storms_that_once_failed_pass() {
         include_str!("storms/a-timer-commits-a-copy-under-way.toml"),
         // A worker finished a record from before a rebalance, and the commit never passed those behind it.
         include_str!("storms/a-worker-ends-a-record-from-before.toml"),
-        // A consumer's producer was refused at its first sign-in, and never wrote a copy. Java's does the same.
+        // A consumer's producer was refused at its first authentication, and never wrote a copy. Java's does the same.
         include_str!("storms/a-producer-of-copies-without-its-id.toml"),
         // The last commit was refused for a right, and no record came after it: a false alarm.
         include_str!("storms/the-last-commit-had-no-right.toml"),

@@ -1,5 +1,5 @@
-//! A tool that runs as a user: it signs in, and the cluster's authorizer decides on each of its calls. A tool without
-//! a user is the operator's, who is a super user.
+//! A tool that runs as a user: it authenticates, and the cluster's authorizer decides on each of its calls. A tool
+//! without a user is the operator's, who is a super user.
 
 use crate::call::Call;
 use crate::hash_order::TopicPartition;
@@ -52,8 +52,8 @@ impl Call<'_> {
         credential(properties, "username").filter(|_| self.is_secured())
     }
 
-    /// Signs in as the user of these properties, or logs the failure. `client` is the client's name in the log.
-    pub(crate) fn sign_in(&mut self, properties: &Fields, client: &str) -> Result<(), Thrown> {
+    /// Authenticates as the user of these properties, or logs the failure. `client` is the client's name in the log.
+    pub(crate) fn authenticate(&mut self, properties: &Fields, client: &str) -> Result<(), Thrown> {
         let Some(user) = self.user_in(properties) else {
             return Ok(());
         };

@@ -31,7 +31,7 @@ pub(crate) struct Call<'c> {
     pub(crate) options: Options,
     /// The broker that answers, after [`Call::connect`].
     pub(crate) broker: BrokerId,
-    /// The user, after [`Call::sign_in`]; `None` for the operator.
+    /// The user, after [`Call::authentication`]; `None` for the operator.
     pub(crate) user: Option<String>,
     /// Whether the call has changed anything.
     pub(crate) has_acted: bool,
@@ -136,7 +136,7 @@ impl Call<'_> {
         let option = self.options.among("command-config admin.config").pop();
         let properties = self.properties_in(option.unwrap_or_default())?;
         self.connect_as(ADMIN, "Failed to create new KafkaAdminClient")?;
-        Ok(self.sign_in(&properties, ADMIN).map_err(Thrown::in_future)?)
+        Ok(self.authenticate(&properties, ADMIN).map_err(Thrown::in_future)?)
     }
 
     /// Finds the first broker of `--bootstrap-server` that runs. `client` is the name in the log, and `failure` the

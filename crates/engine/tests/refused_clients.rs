@@ -119,7 +119,7 @@ fn an_application_with_transactions_continues_when_its_right_is_back() {
 }
 
 #[test]
-fn an_idempotent_producer_that_is_refused_at_its_first_sign_in_never_writes() {
+fn an_idempotent_producer_that_is_refused_at_its_first_authenticate_never_writes() {
     let written = |idempotence, action| {
         let settings = [("credentials", "wrong-password"), ("enable.idempotence", idempotence)];
         figure(&secured(&settings, &[(8_000, action)], 20_000), "acknowledged")

@@ -76,7 +76,7 @@ pub(super) fn may_hide_topic(action: &Command) -> bool {
     matches!(action, Command::Admin { call: AdminCall::CreateAcl | AdminCall::DeleteAcl, value, .. } if value.get("topic").is_some())
 }
 
-/// Restarts each consumer whose own producer was refused at its first sign-in. Java's never writes after that
+/// Restarts each consumer whose own producer was refused at its first authentication. Java's never writes after that
 /// (the recorded story `password-comes-late`), so the consumer would wait for its copies for ever.
 pub(super) fn restarts(world: &World) -> Vec<Command> {
     let is_stuck = |number: &u8| {

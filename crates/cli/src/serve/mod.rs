@@ -40,7 +40,7 @@ pub(crate) struct Args {
     /// The port of the page and of the HTTP API; 100 above --port, or any free one, if not given
     #[arg(long, value_name = "PORT")]
     http_port: Option<u16>,
-    /// Make clients sign in with SASL: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; can be given more than once
+    /// Make clients authenticate with SASL: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; can be given more than once
     #[arg(long, value_name = "NAME:PASSWORD", allow_hyphen_values = true)]
     user: Vec<String>,
     /// Speak TLS, with a new certificate; the line `ready` and PARTITURA_CA_FILE name the file that clients must trust

@@ -79,7 +79,7 @@ errors! {
     TransactionalIdAuthorizationFailed = 53, "TRANSACTIONAL_ID_AUTHORIZATION_FAILED", false, false;
     /// The client's user has no ACL for this on the cluster.
     ClusterAuthorizationFailed = 31, "CLUSTER_AUTHORIZATION_FAILED", false, false;
-    /// The client could not sign in.
+    /// The client could not authenticate.
     SaslAuthenticationFailed = 58, "SASL_AUTHENTICATION_FAILED", false, false;
     /// The cluster has not finalized the feature, or a broker's version does not know the levels.
     UnsupportedVersion = 35, "UNSUPPORTED_VERSION", false, false;
@@ -253,7 +253,7 @@ errors! {
 }
 
 impl ErrorCode {
-    /// Whether the client's user lacks a right, or could not sign in.
+    /// Whether the client's user lacks a right, or could not authenticate.
     pub fn is_refusal(self) -> bool {
         matches!(
             self,

@@ -301,15 +301,15 @@ const OF_CONSUMERS: &[DefaultsRow] = &[
     ),
 ];
 
-/// What a library does in another way than Java's client, when its user lacks a right or cannot sign in.
+/// What a library does in another way than Java's client, when its user lacks a right or cannot authenticate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Habit {
     /// A consumer ends with its first such error.
     ConsumerEnds,
     /// After its first missing right, an idempotent producer fails each record.
     ProducerEnds,
-    /// It only logs a failed sign-in, and tries again. Records wait.
-    WaitsForSignIn,
+    /// It only logs a failed authentication, and tries again. Records wait.
+    WaitsForAuthentication,
     /// A refused heartbeat or commit is an error at once. The member drops its partitions, and joins again.
     RejoinsWhenRefused,
     /// The application does not learn of a refused commit.
@@ -328,7 +328,7 @@ impl ClientLibrary {
         match habit {
             Habit::ConsumerEnds => matches!(self, Kafkajs | Platformatic),
             Habit::ProducerEnds => self == KafkaPython,
-            Habit::WaitsForSignIn => matches!(self, ConfluentKafka | KafkaPython | Aiokafka | FranzGo),
+            Habit::WaitsForAuthentication => matches!(self, ConfluentKafka | KafkaPython | Aiokafka | FranzGo),
             Habit::RejoinsWhenRefused => matches!(self, Kafkajs | FranzGo | Sarama | KafkaGo),
             Habit::HidesRefusedCommits => self == Platformatic,
             Habit::AsksForHiddenTopics => matches!(self, Aiokafka | FranzGo | Sarama | KafkaGo),

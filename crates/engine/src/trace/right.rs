@@ -87,8 +87,8 @@ impl Fact {
         }
     }
 
-    /// The exception of a consumer that cannot sign in.
-    pub(crate) fn poll_cannot_sign_in() -> Self {
+    /// The exception of a consumer that cannot authenticate.
+    pub(crate) fn poll_cannot_authenticate() -> Self {
         Self::CallThrew {
             call: "poll",
             exception: ErrorCode::SaslAuthenticationFailed.name(),

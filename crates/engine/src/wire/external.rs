@@ -32,8 +32,9 @@ pub enum ExternalInput {
     Request(SocketId, ExternalRequest),
     /// The connection is gone, whichever side has closed it.
     Close(SocketId),
-    /// It has signed in as this user, or has failed to. The gateway has checked its password.
-    SignIn(SocketId, Option<Arc<str>>),
+    /// It has authenticated as this user, or has failed to. The gateway has checked its password.
+    #[serde(rename = "SignIn")]
+    Authenticated(SocketId, Option<Arc<str>>),
     /// It sends these requests, which are one on the wire, and a test has ordered an error for that one.
     Failing(SocketId, Vec<ExternalRequest>, InjectedError),
 }

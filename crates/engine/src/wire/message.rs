@@ -23,8 +23,8 @@ use super::transaction::{
     TransactionalCommitRequest, TransactionalId, WriteMarkersRequest,
 };
 use super::{
-    AdminRefusal, Envelope, FeatureLevels, GroupDescription, Login, MetadataImage, ProducedPartition, SignInFailure,
-    SocketId, WorkMessage,
+    AdminRefusal, AuthenticationFailure, Envelope, FeatureLevels, GroupDescription, Login, MetadataImage,
+    ProducedPartition, SocketId, WorkMessage,
 };
 use crate::base::{ErrorCode, GroupId, Micros, Offset, PartitionId};
 use std::sync::Arc;
@@ -126,7 +126,7 @@ apis! {
     EndTxn(EndTransactionRequest) => TransactionResponse;
     WriteTxnMarkers(WriteMarkersRequest) => Vec<ProducedPartition>;
     /// Stands for the handshakes of TLS and SASL. Only a failed one is sent, as the response to the first request.
-    SaslAuthenticate => SignInFailure;
+    SaslAuthenticate => AuthenticationFailure;
     /// Deletes a group's offsets of these partitions (KIP-496).
     OffsetDelete(Box<(GroupId, Vec<PartitionId>)>) => ErrorCode;
     ApiVersions => (crate::base::Offset, FeatureLevels);

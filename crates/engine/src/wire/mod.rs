@@ -30,8 +30,8 @@ mod work;
 
 pub(crate) use access::Need;
 pub use access::{
-    Acl, AclOperation, AdminApi, Authorizer, Credentials, Login, PatternType, Permissions, Proof, ResourceType,
-    SignInFailure, SuperUsers,
+    Acl, AclOperation, AdminApi, AuthenticationFailure, Authorizer, Credentials, Login, PatternType, Permissions,
+    Proof, ResourceType, SuperUsers,
 };
 pub use admin::{AdminRefusal, ConfigChange, CreatableTopic, Envelope, ForwardedRequest};
 pub use cluster::{AdminRequest, AlteredPartition, LogChange, NewTopic, QuorumRole, QuotaType};

@@ -52,7 +52,7 @@ pub enum TroubleKind {
     RecordsLost,
     /// Partitions have no leader.
     NoLeader,
-    /// A client cannot sign in, or its user lacks a right. It comes before its effects, because they mislead.
+    /// A client cannot authenticate, or its user lacks a right. It comes before its effects, because they mislead.
     Refused,
     /// `send()` blocks. The size is the records in front of it.
     SendBlocked,

@@ -5,7 +5,7 @@ use super::fetch_session::FetchSessions;
 use super::share_session::ShareSessions;
 use crate::Endpoint;
 use crate::gateway::{InjectedErrors, Storage};
-use crate::security::{SignIn, Users};
+use crate::security::{Authentication, Users};
 use kafka_protocol::messages::{self, TopicName};
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::base::{BrokerId, ErrorCode, Limits, Micros, PartitionId, TopicId};
@@ -23,7 +23,7 @@ use uuid::Uuid;
 pub(crate) struct ConnectionState {
     pub(crate) endpoint: Endpoint,
     pub(crate) client_id: Arc<str>,
-    pub(crate) sign_in: SignIn,
+    pub(crate) authentication: Authentication,
     pub(super) subscriptions: Subscriptions,
     pub(super) fetch_sessions: FetchSessions,
     pub(super) share_sessions: ShareSessions,
@@ -34,7 +34,7 @@ impl ConnectionState {
         Self {
             endpoint,
             client_id: Arc::default(),
-            sign_in: SignIn::default(),
+            authentication: Authentication::default(),
             subscriptions: Subscriptions::default(),
             fetch_sessions: FetchSessions::default(),
             share_sessions: ShareSessions::default(),

@@ -200,15 +200,15 @@ apis! {
 /// # Errors
 /// Why the frame is no request that the server takes.
 pub(crate) fn translate(mut frame: Bytes, cx: &mut Context) -> Result<Call, String> {
-    if cx.state.sign_in.awaits_bare_message() {
-        (cx.state.sign_in).admit(ApiKey::SaslAuthenticate, frame.len(), cx.world.now())?;
+    if cx.state.authentication.awaits_bare_message() {
+        (cx.state.authentication).admit(ApiKey::SaslAuthenticate, frame.len(), cx.world.now())?;
         return Ok(sasl::bare(&frame, cx));
     }
     let mut start = frame.get(..8).ok_or("the request is shorter than a header")?;
     let (number, version, correlation_id) = (start.get_i16(), start.get_i16(), start.get_i32());
     let key = ApiKey::try_from(number).map_err(|()| format!("Kafka has no request with the key {number}"))?;
-    if cx.users.must_sign_in() {
-        cx.state.sign_in.admit(key, frame.len(), cx.world.now())?;
+    if cx.users.must_authenticate() {
+        cx.state.authentication.admit(key, frame.len(), cx.world.now())?;
     }
     let header_version = key.request_header_version(version);
     let header: RequestHeader = guard::decode(&mut frame, header_version, header_version >= 2)

@@ -1,4 +1,4 @@
-//! What a real client may do. One that has not signed in is `User:ANONYMOUS`.
+//! What a real client may do. One that has not authenticated is `User:ANONYMOUS`.
 
 use super::Context;
 use partitura_engine::base::ErrorCode;
@@ -13,7 +13,7 @@ impl Context<'_> {
     /// `None` if the cluster has no authorizer.
     pub(super) fn permissions(&self) -> Option<Permissions<'_>> {
         let is_secured = self.world.setup().broker.is_secured;
-        let user = self.state.sign_in.user().map_or(Login::ANONYMOUS, |user| user);
+        let user = self.state.authentication.user().map_or(Login::ANONYMOUS, |user| user);
         is_secured.then(|| self.world.authorizer().of_user(user))
     }
 

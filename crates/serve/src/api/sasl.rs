@@ -1,7 +1,7 @@
 //! SaslHandshake and SaslAuthenticate.
 
 use super::{Call, Context};
-use crate::security::SignIn;
+use crate::security::Authentication;
 use bytes::Bytes;
 use kafka_protocol::messages::{
     SaslAuthenticateRequest, SaslAuthenticateResponse, SaslHandshakeRequest, SaslHandshakeResponse,
@@ -9,11 +9,11 @@ use kafka_protocol::messages::{
 use partitura_engine::base::{ErrorCode, Micros};
 
 pub(super) fn handshake(request: SaslHandshakeRequest, cx: &mut Context) -> Call<SaslHandshakeResponse> {
-    let begun = match cx.users.must_sign_in() {
-        true => cx.state.sign_in.begin(&request.mechanism, cx.version == 0),
+    let begun = match cx.users.must_authenticate() {
+        true => cx.state.authentication.begin(&request.mechanism, cx.version == 0),
         false => Err(ErrorCode::IllegalSaslState),
     };
-    let mechanisms = SignIn::mechanisms().filter(|_| begun != Err(ErrorCode::IllegalSaslState));
+    let mechanisms = Authentication::mechanisms().filter(|_| begun != Err(ErrorCode::IllegalSaslState));
     Call::answered(
         SaslHandshakeResponse::default()
             .with_error_code(super::context::code(&begun))
@@ -28,19 +28,19 @@ fn session_us(cx: &Context) -> Micros {
 
 fn step(message: &[u8], cx: &mut Context) -> Result<String, String> {
     let ends_us = Some(session_us(cx)).filter(|us| *us > 0).map(|us| cx.world.now() + us);
-    cx.state.sign_in.step(message, cx.users, ends_us)
+    cx.state.authentication.step(message, cx.users, ends_us)
 }
 
 pub(super) fn authenticate(request: SaslAuthenticateRequest, cx: &mut Context) -> Call<SaslAuthenticateResponse> {
     let response = SaslAuthenticateResponse::default();
-    let answer = if cx.state.sign_in.awaits_message() {
+    let answer = if cx.state.authentication.awaits_message() {
         step(&request.auth_bytes, cx).map_err(|why| (ErrorCode::SaslAuthenticationFailed, why))
     } else {
         let why = "SaslAuthenticate request received after successful authentication";
         Err((ErrorCode::IllegalSaslState, why.to_owned()))
     };
     Call::answered(match answer {
-        Ok(answer) if cx.state.sign_in.awaits_message() => response.with_auth_bytes(answer.into()),
+        Ok(answer) if cx.state.authentication.awaits_message() => response.with_auth_bytes(answer.into()),
         Ok(answer) => response
             .with_auth_bytes(answer.into())
             .with_session_lifetime_ms((session_us(cx) / 1_000).cast_signed()),

@@ -122,7 +122,8 @@ impl Gateway {
         Ok(gateway)
     }
 
-    /// Gives it the users that can sign in. Their rights and quotas need `security.protocol=SASL_SSL` in the scenario.
+    /// Gives it the users that can authenticate. Their rights and quotas need `security.protocol=SASL_SSL` in the
+    /// scenario.
     #[must_use]
     pub fn with_users(mut self, users: Users) -> Self {
         (self.start.1, self.users) = (users.clone(), users);
@@ -211,8 +212,8 @@ impl Gateway {
         };
         let (broker, client_id) = (connection.state.endpoint.broker, connection.state.client_id.clone());
         let is_first = !std::mem::replace(&mut connection.is_in_world, true);
-        let sign_in = &mut connection.state.sign_in;
-        let signed_in = sign_in.take_news().then(|| sign_in.user().cloned());
+        let authentication = &mut connection.state.authentication;
+        let authenticated = authentication.take_news().then(|| authentication.user().cloned());
         let awaited = translated
             .requests
             .iter()
@@ -229,8 +230,8 @@ impl Gateway {
                 client_id,
             });
         }
-        if let Some(user) = signed_in {
-            self.inject(ExternalInput::SignIn(socket, user));
+        if let Some(user) = authenticated {
+            self.inject(ExternalInput::Authenticated(socket, user));
         }
         match translated.injected {
             Some(error) => self.inject(ExternalInput::Failing(socket, translated.requests, error)),
@@ -273,7 +274,7 @@ impl Gateway {
     /// # Errors
     /// If it is not done.
     pub fn act(&mut self, action: &str) -> Result<(), ActionError> {
-        if self.users.must_sign_in() && Scram::ALL.iter().any(|scram| action.contains(scram.name())) {
+        if self.users.must_authenticate() && Scram::ALL.iter().any(|scram| action.contains(scram.name())) {
             let why = "the journal would keep this password: change a user with Kafka's admin client";
             return Err(ActionError::Invalid(why.to_owned()));
         }
@@ -384,7 +385,7 @@ impl Gateway {
         }
         if let Some(why) = connection
             .state
-            .sign_in
+            .authentication
             .failure()
             .filter(|_| connection.calls.is_empty())
         {

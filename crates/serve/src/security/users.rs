@@ -1,10 +1,11 @@
-//! The users that can sign in.
+//! The users that can authenticate.
 
 use super::{Credential, Scram};
 use ring::hmac;
 use std::collections::BTreeMap;
 
-/// Users, and what the server keeps of their passwords. With at least one from the start, each client must sign in.
+/// Users, and what the server keeps of their passwords. With at least one from the start, each client must
+/// authenticate.
 ///
 /// As in Kafka, the passwords for PLAIN are fixed, and those for SCRAM can be changed with the admin client.
 #[derive(Clone, Default)]
@@ -38,8 +39,8 @@ impl Users {
         Ok(())
     }
 
-    /// Whether each client must sign in.
-    pub fn must_sign_in(&self) -> bool {
+    /// Whether each client must authenticate.
+    pub fn must_authenticate(&self) -> bool {
         !self.plain.is_empty()
     }
 

@@ -49,7 +49,7 @@ pub struct ServeOptions {
     pub http_port: Option<u16>,
     /// With a certificate, the ports of the brokers speak only TLS.
     pub tls: Option<Certificate>,
-    /// With users, each client must sign in with SASL.
+    /// With users, each client must authenticate with SASL.
     pub users: Users,
     /// The folder with a built page, in the place of the program's own.
     pub page: Option<PathBuf>,
@@ -143,7 +143,7 @@ struct Server {
 
 impl Server {
     async fn open(mut options: ServeOptions) -> Result<Self, String> {
-        if options.users.must_sign_in() {
+        if options.users.must_authenticate() {
             scenario::with_authorizer(&mut options.scenario)?;
         }
         let names = ["localhost", "127.0.0.1", "::1", &options.host.to_string()].map(str::to_owned);

@@ -141,9 +141,9 @@ fn play(seed: u64) {
 
 /// Damaged messages of SASL, none of which has the password. No write may get through after them.
 #[test]
-fn no_damaged_sign_in_makes_it_panic() {
+fn no_damaged_authenticate_makes_it_panic() {
     let (mut random, known) = (Random::named(0, "fuzz"), Known::default());
-    let mut cluster = crate::sign_in::with_users(&[]);
+    let mut cluster = crate::authentication::with_users(&[]);
     for _ in 0..1_000 {
         let (socket, is_scram) = (cluster.connect(1), random.random_range(0..2));
         let mut frames = vec![sample(ApiKey::SaslHandshake, is_scram, &known)];

@@ -1,6 +1,7 @@
 //! The gateway with a client of our own, in virtual time. Real clients are in `tests/clients` of the project.
 
 mod admin;
+mod authentication;
 mod client;
 mod describing;
 mod fetch_sessions;
@@ -11,7 +12,6 @@ mod records;
 mod rights;
 mod samples;
 mod share;
-mod sign_in;
 mod test_cluster;
 mod verdict;
 mod wrong_input;

@@ -115,16 +115,16 @@ fn run(call: &mut Call) -> Outcome {
     ))))
 }
 
-/// Signs in, and adds the topics to the fields. The inner error is what the first `poll()` throws.
+/// Authenticates, and adds the topics to the fields. The inner error is what the first `poll()` throws.
 pub(super) fn subscribe(
     call: &mut Call,
     (client, group): (&str, &str),
     properties: &Fields,
     fields: &mut Fields,
 ) -> Outcome<Result<(), Thrown>> {
-    let signed_in = call.sign_in(properties, client);
+    let authenticated = call.authenticate(properties, client);
     let named = call.options.value("topic")?;
-    let seen = signed_in.and_then(|()| named.map_or(Ok(()), |topic| authorize_metadata(call, client, &topic)));
+    let seen = authenticated.and_then(|()| named.map_or(Ok(()), |topic| authorize_metadata(call, client, &topic)));
     if seen.is_err() {
         return Ok(seen);
     }

@@ -65,7 +65,7 @@ fn run(call: &mut Call) -> Outcome {
     for (name, value) in flags.values('X').filter_map(|given| given.split_once('=')) {
         login.set(name.replace("mechanisms", "mechanism"), &value);
     }
-    call.sign_in(&login, "kcat")?;
+    call.authenticate(&login, "kcat")?;
     let name = topic.unwrap_or_default();
     for topic in flags.values('t').filter_map(|query| query.split(':').next()) {
         call.authorize(AdminApi::DescribeTopics, topic)?;

@@ -111,7 +111,7 @@ fn run(call: &mut Call) -> Outcome {
     check(call, &fields, [1_000, 1_500])?;
     call.connect_as(CLIENT, "Failed to construct kafka producer")?;
     let mut sending = Sending::new(call, fields, reader)?;
-    sending.refusal = call.sign_in(&given, CLIENT).err();
+    sending.refusal = call.authenticate(&given, CLIENT).err();
     Err(Stop::Runs(Box::new(sending)))
 }
 

@@ -42,7 +42,7 @@ pub(in crate::tools) struct Sending {
     /// The first requests of a real producer ask for versions, metadata and an id.
     correlation: u32,
     failures: usize,
-    /// Why the producer could not sign in. Each record fails with that.
+    /// Why the producer could not authenticate. Each record fails with that.
     pub(super) refusal: Option<Thrown>,
 }
 

@@ -86,7 +86,7 @@ fn run(call: &mut Call) -> Outcome {
     load(call, &mut fields)?;
     let topic = call.options.text("topic")?;
     check_topic_name(&topic).map_err(|_| Thrown::api("InvalidTopic", &format!("Invalid topics: [{topic}]")))?;
-    call.sign_in(&given, &client)?;
+    call.authenticate(&given, &client)?;
     authorize_send(call, &client, &topic, &fields)?;
     if call.partitions(&topic).is_empty() {
         ask_for_topic(call, &client, &topic)?;

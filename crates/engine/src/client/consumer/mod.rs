@@ -180,7 +180,7 @@ impl Consumer {
     #[inline(never)]
     pub(crate) fn on_response(&mut self, response: Response, ctx: &mut Ctx) {
         if let ResponseBody::SaslAuthenticate(_) = response.body {
-            return self.on_sign_in_failed(response.correlation, ctx);
+            return self.on_authentication_failed(response.correlation, ctx);
         }
         // A response to a request that was given up is ignored.
         let Some(asked) = self.requests.take(response.correlation) else {

@@ -1,4 +1,4 @@
-//! What a consumer does when its user lacks a right, or cannot sign in. The recordings are in
+//! What a consumer does when its user lacks a right, or cannot authenticate. The recordings are in
 //! `tests/stories/recorded/security.json`.
 
 use super::membership::{GroupMetadata, Held};
@@ -14,7 +14,7 @@ use crate::wire::{AclOperation, Api, Channel, JoinGroupResponse, ResourceType};
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Refusal {
     error: ErrorCode,
-    /// The missing right; `None` if the consumer could not sign in.
+    /// The missing right; `None` if the consumer could not authenticate.
     right: Option<Right>,
     cause: EventId,
     /// Whether the consumer is of no more use.
@@ -42,7 +42,9 @@ impl Consumer {
             is_fatal,
         } = *self.refusal.take()?;
         ctx.set_cause(cause);
-        ctx.record_as_cause(right.map_or(Fact::poll_cannot_sign_in(), |right| Fact::not_authorized(error, right)));
+        ctx.record_as_cause(right.map_or(Fact::poll_cannot_authenticate(), |right| {
+            Fact::not_authorized(error, right)
+        }));
         if self.is_open() && (is_fatal || self.has(Habit::ConsumerEnds)) {
             ctx.fatal_error(FatalError::Refused(error));
             self.membership.generation = None;
@@ -188,11 +190,11 @@ impl Consumer {
 
     /// Handles a broker's refusal of the login, which ends the connection.
     #[cold]
-    pub(super) fn on_sign_in_failed(&mut self, correlation: u32, ctx: &mut Ctx) {
+    pub(super) fn on_authentication_failed(&mut self, correlation: u32, ctx: &mut Ctx) {
         let Some(asked) = self.requests.find(correlation) else {
             return;
         };
-        if !self.has(Habit::WaitsForSignIn) {
+        if !self.has(Habit::WaitsForAuthentication) {
             self.refuse(ErrorCode::SaslAuthenticationFailed, None, ctx);
             self.refuse_commit();
         }

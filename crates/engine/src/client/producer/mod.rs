@@ -158,7 +158,7 @@ impl Producer {
         match message {
             Message::Response(response) => match response.body {
                 ResponseBody::SaslAuthenticate(failure) => {
-                    self.on_sign_in_failed((from, response.channel), failure, caller, ctx);
+                    self.on_authentication_failed((from, response.channel), failure, caller, ctx);
                 }
                 _ => self.on_response(*response, caller, ctx),
             },

@@ -1,4 +1,4 @@
-//! What a producer does when its user lacks a right, or cannot sign in. The recordings are in
+//! What a producer does when its user lacks a right, or cannot authenticate. The recordings are in
 //! `tests/stories/recorded/security.json`.
 
 use super::{Caller, Pending, Producer};
@@ -7,7 +7,7 @@ use crate::client::defaults::Habit;
 use crate::handover::Exception;
 use crate::node::Ctx;
 use crate::trace::{Fact, Right};
-use crate::wire::{AclOperation, Channel, Login, MetadataImage, SignInFailure};
+use crate::wire::{AclOperation, AuthenticationFailure, Channel, Login, MetadataImage};
 use std::sync::Arc;
 
 /// The longest wait for the next attempt. A library with a longer `retry.backoff.max.ms` starts over with each `send()`.
@@ -16,11 +16,12 @@ const LONGEST_BACKOFF_US: Micros = 1_000_000;
 /// What refusals have left behind.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Refusals {
-    /// Whether a sign-in has failed since the last metadata. Java's producer then drops them (KIP-899).
+    /// Whether an authentication has failed since the last metadata. Java's producer then drops them (KIP-899).
     is_signed_out: bool,
     /// The topics that the last metadata hide, by their place among the producer's topics.
     hidden: Vec<(usize, TopicId)>,
-    /// Whether the request for the first producer id has failed with a sign-in. Java's producer never repeats it.
+    /// Whether the request for the first producer id has failed with an authentication. Java's producer never repeats
+    /// it.
     pub(super) has_given_up_id: bool,
     /// The topic whose refusal has ended a producer with [`Habit::ProducerEnds`].
     ended_by: Option<TopicId>,
@@ -40,7 +41,7 @@ impl Refusals {
 }
 
 impl Producer {
-    /// Whether it was refused at its first sign-in, and so never writes. Only a new producer helps.
+    /// Whether it was refused at its first authentication, and so never writes. Only a new producer helps.
     pub fn has_given_up_id(&self) -> bool {
         self.refusals.has_given_up_id
     }
@@ -104,17 +105,17 @@ impl Producer {
     /// Handles a broker's refusal of the login, which ends the connection. Batches wait for the next attempt, and
     /// `send()` fails (`Metadata.fatalError`).
     #[cold]
-    pub(super) fn on_sign_in_failed(
+    pub(super) fn on_authentication_failed(
         &mut self,
         (broker, channel): (BrokerId, Channel),
-        failure: SignInFailure,
+        failure: AuthenticationFailure,
         caller: &mut dyn Caller,
         ctx: &mut Ctx,
     ) {
         let error = ErrorCode::SaslAuthenticationFailed;
         self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
         self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
-        if !self.config.library.has(Habit::WaitsForSignIn) {
+        if !self.config.library.has(Habit::WaitsForAuthentication) {
             self.refusals.is_signed_out = true;
             self.refusals.has_given_up_id |= self.idempotence.identity().is_none();
             let exception = failure.exception();

@@ -78,8 +78,8 @@ impl World {
         self.nodes.consumers.len()
     }
 
-    /// `sasl.username` signs in with the usual password. The tool has checked that of `signed.in.as`, so that no link
-    /// holds it. Without either, the client is the operator's.
+    /// `sasl.username` authenticates with the usual password. The tool has checked that of `signed.in.as`, so that no
+    /// link holds it. Without either, the client is the operator's.
     pub(super) fn console_login(&self, fields: &Fields) -> Option<Arc<Login>> {
         let Some(user) = fields.get("signed.in.as") else {
             return self.setup.login(fields.get("sasl.username")?, Credentials::Valid);

@@ -34,8 +34,8 @@ use crate::log::Arrival;
 use crate::sim::access::learn_names;
 use crate::trace::{Fact, Sent};
 use crate::wire::{
-    Acks, Channel, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest, InjectedError, Login, Message,
-    ProduceRequest, Proof, Request, RequestBody, SignInFailure, SocketId,
+    Acks, AuthenticationFailure, Channel, ExternalInput, ExternalOutput, ExternalProduce, ExternalRequest,
+    InjectedError, Login, Message, ProduceRequest, Proof, Request, RequestBody, SocketId,
 };
 use injected::Failure;
 use late_answers::LateAnswer;
@@ -91,7 +91,7 @@ struct Client {
 struct Socket {
     client: u8,
     broker: BrokerId,
-    /// `None` until its client has signed in.
+    /// `None` until its client has authenticated.
     user: Option<Arc<str>>,
     correlation: u32,
     /// The injected errors of its open requests, the oldest first.
@@ -140,7 +140,7 @@ impl World {
             } => self.open_socket(*socket, *broker, client_id),
             ExternalInput::Request(socket, request) => self.send_request(*socket, request, None),
             ExternalInput::Failing(socket, requests, error) => self.send_failing(*socket, requests, error),
-            ExternalInput::SignIn(socket, user) => self.sign_in(*socket, user.as_ref()),
+            ExternalInput::Authenticated(socket, user) => self.authenticate(*socket, user.as_ref()),
             ExternalInput::Close(socket) => self.close_socket(*socket),
         }
     }
@@ -174,13 +174,13 @@ impl World {
         self.externals.sockets.entry(id).or_insert(socket);
     }
 
-    fn sign_in(&mut self, id: SocketId, user: Option<&Arc<str>>) {
+    fn authenticate(&mut self, id: SocketId, user: Option<&Arc<str>>) {
         let Some(socket) = self.externals.sockets.get_mut(&id) else {
             return;
         };
         socket.user = user.cloned();
         if user.is_none() {
-            let (client, why) = (NodeId::External(socket.client), SignInFailure::WRONG_PASSWORD);
+            let (client, why) = (NodeId::External(socket.client), AuthenticationFailure::WRONG_PASSWORD);
             let fact = Fact::ClientRefused { client, why };
             self.trace.record(self.now, socket.broker.into(), 0, fact);
         }

@@ -43,7 +43,7 @@ pub enum Proof {
 }
 
 impl Login {
-    /// The user of a real client that does not sign in.
+    /// The user of a real client that does not authenticate.
     pub const ANONYMOUS: &str = "ANONYMOUS";
     /// The password that the users of a run have at its start.
     pub const PASSWORD: &str = "secret";
@@ -69,16 +69,16 @@ impl Login {
     }
 }
 
-/// Why a client could not sign in, as far as the broker tells it.
+/// Why a client could not authenticate, as far as the broker tells it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum SignInFailure {
+pub enum AuthenticationFailure {
     /// TLS has failed.
     Certificate,
     /// The password is wrong, or there is no such user.
     Password,
 }
 
-impl SignInFailure {
+impl AuthenticationFailure {
     /// The line in the log of a broker.
     pub(crate) const WRONG_PASSWORD: &str = "Authentication failed: invalid credentials";
 

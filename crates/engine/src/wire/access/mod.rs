@@ -1,4 +1,4 @@
-//! Who may do what: what a client shows when it signs in, ACLs, and the rights that each request needs.
+//! Who may do what: what a client shows when it authenticates, ACLs, and the rights that each request needs.
 
 mod acl;
 mod admin_api;
@@ -9,5 +9,5 @@ mod needs;
 pub use acl::{Acl, AclOperation, PatternType, ResourceType};
 pub use admin_api::AdminApi;
 pub use authorizer::{Authorizer, Permissions, SuperUsers};
-pub use login::{Credentials, Login, Proof, SignInFailure};
+pub use login::{AuthenticationFailure, Credentials, Login, Proof};
 pub(crate) use needs::Need;

@@ -33,7 +33,7 @@ impl Player<'_> {
             let (reads, is_hidden) = (!own.writes(), lacks(Describe));
             let password = world.metadata().configs.password_of(user);
             let is_unknown = password != Some(text(&own.step["password"]));
-            let signs_in_again = own.step.get("connections.max.reauth.ms").is_some();
+            let authenticates_again = own.step.get("connections.max.reauth.ms").is_some();
             let lacks_group = reads && !rights.allows(Read, Group, text(&own.step["group"]));
             let has_acks_0 = config["acks"] == 0 || config["acks"] == "0" || config.get("RequiredAcks").is_some();
             own.seconds_without_group += if lacks_group { seconds } else { 0 };
@@ -53,12 +53,12 @@ impl Player<'_> {
                     "confluent-kafka kafka-python franz-go",
                 ),
                 (
-                    signs_in_again,
+                    authenticates_again,
                     "a second sign-in",
                     "confluent-kafka kafkajs platformatic sarama",
                 ),
                 (
-                    signs_in_again && config.get("group.protocol").is_some(),
+                    authenticates_again && config.get("group.protocol").is_some(),
                     "a second sign-in with KIP-848",
                     "",
                 ),

@@ -2,7 +2,7 @@
 
 use partitura_engine::base::{ErrorCode, Micros, NodeId, ShortMap};
 use partitura_engine::trace::{Event, Fact, Right};
-use partitura_engine::wire::SignInFailure;
+use partitura_engine::wire::AuthenticationFailure;
 
 /// A refused client tries again within this time.
 const QUIET_US: Micros = 2_500_000;
@@ -10,7 +10,7 @@ const QUIET_US: Micros = 2_500_000;
 /// How a secured cluster has refused its clients.
 #[derive(Debug, Clone, Default)]
 pub struct Refusals {
-    /// When each client could not sign in for the last time.
+    /// When each client could not authenticate for the last time.
     shut_out_us: ShortMap<NodeId, Micros>,
     denied: ShortMap<NodeId, Right>,
     /// Since the last change of the ACLs.
@@ -32,7 +32,7 @@ impl Refusals {
                 ..
             } => thrown("TimeoutException: Expiring records"),
             Fact::CallThrew { exception, .. } if exception == ErrorCode::SaslAuthenticationFailed.name() => {
-                thrown(SignInFailure::Password.exception());
+                thrown(AuthenticationFailure::Password.exception());
             }
             Fact::NotAuthorized { error, right, .. } => {
                 thrown(match error {
@@ -47,7 +47,7 @@ impl Refusals {
         }
     }
 
-    /// The clients that have failed to sign in during the last moments.
+    /// The clients that have failed to authenticate during the last moments.
     pub fn shut_out(&self, now_us: Micros) -> impl Iterator<Item = NodeId> {
         let lately = self.shut_out_us.iter();
         lately.filter_map(move |(client, at_us)| (now_us < at_us + QUIET_US).then_some(*client))

@@ -1,4 +1,5 @@
-//! The scene *Security*: each application signs in at two gates, and has a door in the third for each right that it needs.
+//! The scene *Security*: each application authenticates at two gates, and has a door in the third for each right that
+//! it needs.
 
 mod cards;
 mod gate;

@@ -22,7 +22,7 @@ pub(super) struct Application<'w> {
     pub(super) rights: Vec<(u16, RightStatus)>,
     /// The gate that refuses it now.
     pub(super) closed: Option<Gate>,
-    /// Why it cannot sign in; empty if it can.
+    /// Why it cannot authenticate; empty if it can.
     pub(super) note: &'static str,
     /// Whether it leads a group whose members read different topics.
     pub(super) is_leader: bool,
@@ -69,7 +69,7 @@ impl<'w> Application<'w> {
                 add(name, Work::Writes(topic), nodes, &acls);
             }
         }
-        // By number: the user of each consumer that signs in and has not ended.
+        // By number: the user of each consumer that authenticates and has not ended.
         let mut consumers: Vec<(u8, &str)> = Vec::new();
         for number in (1..=world.consumer_count() as u8).filter(|number| world.is_there(NodeId::Consumer(*number))) {
             let login = world.consumer(number).and_then(|own| own.config().login.as_ref());
@@ -174,7 +174,7 @@ impl<'w> Application<'w> {
         })
     }
 
-    /// Whether that gate for signing in, and each before it, lets it pass.
+    /// Whether that gate for authenticating, and each before it, lets it pass.
     pub(super) fn passes(&self, gate: Gate) -> bool {
         self.closed.is_none_or(|closed| gate < closed)
     }

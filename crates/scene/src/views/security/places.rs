@@ -84,8 +84,8 @@ impl<'a> Places<'a> {
         let bottom = height.max(needed) - 4.0;
 
         let is_shut_out = |application: &Application| !application.passes(Gate::Password);
-        let signs_in = sheet.shown.details.has(Detail::SignIn) || applications.iter().any(is_shut_out);
-        let [side, fork, acl, right] = match signs_in {
+        let authenticates = sheet.shown.details.has(Detail::Authentication) || applications.iter().any(is_shut_out);
+        let [side, fork, acl, right] = match authenticates {
             true => [0.25, 0.445, 0.7, 0.77],
             false => [0.29, 0.31, 0.6, 0.705],
         }
@@ -93,12 +93,15 @@ impl<'a> Places<'a> {
         let thickness = (width * 0.02).clamp(9.0, 20.0);
         let wall = |x: f64| Rect::new(x - thickness / 2.0, top, thickness, bottom - top);
         let mut walls = vec![(Gate::Acl, wall(acl))];
-        if signs_in {
+        if authenticates {
             walls.extend([(Gate::Tls, wall(0.3 * width)), (Gate::Password, wall(0.425 * width))]);
         }
 
         let font = (width / 52.0).min(pitch * 0.42).clamp(11.0, 18.0);
-        let ticket = (font * if signs_in { 6.4 } else { 7.5 }, (font * 2.1).min(pitch - 4.0));
+        let ticket = (
+            font * if authenticates { 6.4 } else { 7.5 },
+            (font * 2.1).min(pitch - 4.0),
+        );
         let mut y = top + (height - needed).max(0.0) / 2.0;
         let (mut rows, mut resources) = (Vec::new(), Vec::<(&Acl, f64, f64)>::new());
         for application in applications {

@@ -110,7 +110,7 @@ impl Probe {
         }
     }
 
-    /// Plays all cases but those of ACLs and of signing in.
+    /// Plays all cases but those of ACLs and of authenticating.
     fn play(&mut self) {
         for key_type in [0, 1, 0, 1] {
             let request = FindCoordinatorRequest::default().with_key(s("g"));
@@ -198,8 +198,8 @@ fn wrong_requests_get_the_answers_of_kafka() {
     probe.play();
     probe.broker = Broker::Ours(acls::secured().into());
     acls::play(&mut probe);
-    probe.broker = Broker::Ours(crate::sign_in::with_users(&[]).into());
-    users::play_signing_in(&mut probe);
+    probe.broker = Broker::Ours(crate::authentication::with_users(&[]).into());
+    users::play_authentication(&mut probe);
     let recorded: Vec<&str> = include_str!("kafka.txt").lines().collect();
     assert_eq!(recorded.len(), probe.lines.len(), "record again");
     let parts = |line: &str| Vec::from_iter(line.splitn(4, '|').map(|part| part.trim().to_owned()));
@@ -224,6 +224,6 @@ fn record_kafka() {
     probe.play();
     acls::play(&mut probe);
     probe.broker = listener("KAFKA_SASL");
-    users::play_signing_in(&mut probe);
+    users::play_authentication(&mut probe);
     std::fs::write("tests/gateway/wrong_input/kafka.txt", probe.lines.join("\n") + "\n").unwrap();
 }

@@ -1,9 +1,9 @@
-//! Credentials for SCRAM, and signing in.
+//! Credentials for SCRAM, and authenticating.
 
 use super::{Probe, s, twice};
+use crate::authentication::PASSWORD;
 use crate::client::frame;
 use crate::samples::with;
-use crate::sign_in::PASSWORD;
 use kafka_protocol::messages::{self as m, alter_user_scram_credentials_request as scram};
 
 /// On a listener without SASL. The user `anna` gets a credential.
@@ -55,7 +55,7 @@ fn saying(message: &str) -> m::SaslAuthenticateRequest {
 
 /// On a listener with SASL, and with the user `anna`.
 #[rustfmt::skip] // One case in each line.
-pub(super) fn play_signing_in(probe: &mut Probe) {
+pub(super) fn play_authentication(probe: &mut Probe) {
     let right = format!("\0anna\0{PASSWORD}");
     probe.vary(1, handshake("PLAIN"))
         .case("an unknown mechanism", |r| *r = handshake("NOPE"))

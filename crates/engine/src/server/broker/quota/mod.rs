@@ -52,7 +52,7 @@ impl Broker {
         }
     }
 
-    /// The quota of a `client.id` at this broker for a client that does not sign in, in bytes per second
+    /// The quota of a `client.id` at this broker for a client that does not authenticate, in bytes per second
     /// (`DefaultQuotaCallback.quotaLimit`). 0 means unlimited. `None` means that no quota of that type was ever set, so
     /// nothing is measured (`ClientQuotaManager.quotasEnabled`).
     pub fn quota_of(&self, of: QuotaType, client_id: &str) -> Option<u64> {

@@ -1,10 +1,10 @@
-//! A listener with `SASL_SSL`. A client signs in once for each connection, and each of its requests is authorised.
+//! A listener with `SASL_SSL`. A client authenticates once for each connection, and each of its requests is authorised.
 //!
 //! A request without a login is one of the cluster itself or of its operator, who are super users.
 
+mod authentication;
 mod request;
 mod response;
-mod sign_in;
 
 use super::Broker;
 use crate::base::Micros;
@@ -12,11 +12,11 @@ use crate::node::{Ctx, ReplyTo};
 use crate::wire::{Authorizer, Login, RefusedPartition, RequestBody};
 use std::sync::Arc;
 
-/// A connection whose client has signed in.
+/// A connection whose client has authenticated.
 #[derive(Debug, Clone)]
 pub(super) struct Session {
     login: Arc<Login>,
-    /// When the client must sign in again (KIP-368).
+    /// When the client must authenticate again (KIP-368).
     expires_us: Micros,
     /// What was taken out of the request in progress. Its response gets an error for each.
     refused: Vec<RefusedPartition>,
@@ -46,7 +46,7 @@ impl Broker {
         body: RequestBody,
         ctx: &mut Ctx,
     ) -> Option<RequestBody> {
-        self.sign_in(to, login, ctx)?;
+        self.authenticate(to, login, ctx)?;
         self.authorize(to, &login.user, body, ctx)
     }
 }

@@ -4,13 +4,13 @@ use super::{Broker, Session};
 use crate::base::Micros;
 use crate::node::{Ctx, ReplyTo};
 use crate::trace::Fact;
-use crate::wire::{Login, Proof, ResponseBody, SignInFailure};
+use crate::wire::{AuthenticationFailure, Login, Proof, ResponseBody};
 use std::sync::Arc;
 
 impl Broker {
     /// Checks the login, unless the connection has a session with it. So a new password, or a deleted user, does not
     /// concern a connection that is open. Returns `None` if the client is refused.
-    pub(super) fn sign_in(&mut self, to: ReplyTo, login: &Arc<Login>, ctx: &mut Ctx) -> Option<()> {
+    pub(super) fn authenticate(&mut self, to: ReplyTo, login: &Arc<Login>, ctx: &mut Ctx) -> Option<()> {
         let session = self.connections.session(to)?;
         if session
             .take_if(|own| own.login != *login || own.expires_us <= ctx.now())
@@ -21,10 +21,11 @@ impl Broker {
         }
         let (why, failure) = match &login.proof {
             Proof::NoPassword => ("Unexpected Kafka request of type METADATA during SASL handshake", None),
-            Proof::ExpiredCertificate => ("SSL handshake failed", Some(SignInFailure::Certificate)),
-            Proof::Password(shown) if self.image.configs.password_of(&login.user) != Some(shown) => {
-                (SignInFailure::WRONG_PASSWORD, Some(SignInFailure::Password))
-            }
+            Proof::ExpiredCertificate => ("SSL handshake failed", Some(AuthenticationFailure::Certificate)),
+            Proof::Password(shown) if self.image.configs.password_of(&login.user) != Some(shown) => (
+                AuthenticationFailure::WRONG_PASSWORD,
+                Some(AuthenticationFailure::Password),
+            ),
             Proof::Password(_) | Proof::Checked => {
                 let lasts_us = Some(self.config.max_reauth_us).filter(|us| *us > 0);
                 *session = Some(Box::new(Session {

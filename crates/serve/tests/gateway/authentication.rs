@@ -41,7 +41,7 @@ fn plain(cluster: &mut Cluster, socket: SocketId, user: &str, password: &str) ->
     say(cluster, socket, format!("\0{user}\0{password}")).error_code
 }
 
-fn signed_in(cluster: &mut Cluster, user: &str) -> SocketId {
+fn authenticated(cluster: &mut Cluster, user: &str) -> SocketId {
     let socket = cluster.connect(1);
     assert_eq!(plain(cluster, socket, user, PASSWORD), 0);
     socket
@@ -54,7 +54,7 @@ fn write(cluster: &mut Cluster, socket: SocketId) -> Option<i16> {
 }
 
 #[test]
-fn a_client_that_has_not_signed_in_can_only_sign_in() {
+fn a_client_that_has_not_authenticated_can_only_authenticate() {
     let cluster = &mut with_users(&[]);
     for (key, versions) in offered_versions() {
         for has_begun in [false, true] {
@@ -84,7 +84,7 @@ fn a_wrong_password_ends_the_connection_and_no_password_is_kept() {
     }
     let socket = cluster.connect(1);
     assert_eq!(handshake(&mut cluster, socket, "GSSAPI", 1), Some(33));
-    signed_in(&mut cluster, "anna");
+    authenticated(&mut cluster, "anna");
     assert!(
         cluster
             .gateway
@@ -100,7 +100,7 @@ fn a_wrong_password_ends_the_connection_and_no_password_is_kept() {
 #[test]
 fn each_user_has_its_own_rights() {
     let mut cluster = secured();
-    let [anna, root] = ["anna", "root"].map(|user| signed_in(&mut cluster, user));
+    let [anna, root] = ["anna", "root"].map(|user| authenticated(&mut cluster, user));
     assert_eq!([anna, root].map(|user| write(&mut cluster, user)), [Some(29), Some(0)]);
     cluster.gateway.act("add-acl:anna:operation=Write,topic=t").unwrap();
     cluster.wait_ms(100);
@@ -112,9 +112,9 @@ fn each_user_has_its_own_rights() {
 }
 
 #[test]
-fn a_session_ends_unless_the_same_user_signs_in_again() {
+fn a_session_ends_unless_the_same_user_authenticates_again() {
     let cluster = &mut secured();
-    let [same, other, idle] = ["root"; 3].map(|user| signed_in(cluster, user));
+    let [same, other, idle] = ["root"; 3].map(|user| authenticated(cluster, user));
     cluster.wait_ms(50_000);
     assert_eq!(plain(cluster, same, "root", PASSWORD), 0);
     assert_eq!(plain(cluster, other, "anna", PASSWORD), 58);
@@ -138,7 +138,7 @@ fn after_the_oldest_handshake_the_messages_have_no_header() {
 }
 
 #[test]
-fn without_users_a_client_cannot_sign_in_but_credentials_are_stored() {
+fn without_users_a_client_cannot_authenticate_but_credentials_are_stored() {
     let cluster = &mut Cluster::new(&[]);
     let socket = cluster.connect(1);
     assert_eq!(handshake(cluster, socket, "PLAIN", 1), Some(34));

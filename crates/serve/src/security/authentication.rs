@@ -9,9 +9,9 @@ use std::sync::Arc;
 const PLAIN: &str = "PLAIN";
 const OTHER_USER: &str = "Authentication failed: Client requested an authorization id that is different from username";
 
-/// How far a connection is with its sign-in.
+/// How far a connection is with its authentication.
 #[derive(Default)]
-pub(crate) struct SignIn {
+pub(crate) struct Authentication {
     stage: Stage,
     user: Option<Arc<str>>,
     /// After a handshake of version 0, the messages of SASL come without a header.
@@ -32,7 +32,7 @@ enum Stage {
     Failed(String),
 }
 
-impl SignIn {
+impl Authentication {
     /// `sasl.server.max.receive.size`.
     const MAX_BYTES: usize = 512 << 10;
 
@@ -40,7 +40,7 @@ impl SignIn {
         [PLAIN].into_iter().chain(Scram::ALL.map(Scram::name))
     }
 
-    /// The user, once the client has signed in.
+    /// The user, once the client has authenticated.
     pub(crate) fn user(&self) -> Option<&Arc<str>> {
         self.user.as_ref()
     }
@@ -79,7 +79,7 @@ impl SignIn {
         }
     }
 
-    /// Begins an exchange. A client that has signed in may do that only if its session has an end.
+    /// Begins an exchange. A client that has authenticated may do that only if its session has an end.
     pub(crate) fn begin(&mut self, mechanism: &str, is_bare: bool) -> Result<(), ErrorCode> {
         if matches!(self.stage, Stage::Done(None)) {
             return Err(ErrorCode::IllegalSaslState);
@@ -163,7 +163,7 @@ fn next(
     }
 }
 
-impl std::fmt::Debug for SignIn {
+impl std::fmt::Debug for Authentication {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "the authentication of {:?}", self.user)
     }
