@@ -6,7 +6,7 @@ use crate::components::data_table::{DataTable, TableCell, TableRow, headings};
 use crate::components::record_chip::RecordChip;
 use crate::context::{Pace, RunContext, use_run};
 use partitura_engine::sim::ExternalTopicReport;
-use partitura_engine::trace::RecordFate;
+use partitura_engine::trace::DeliveryOutcome;
 use partitura_scene::panel::verdict::{Verdict, VerdictLine, VerdictRecord};
 use partitura_words::counted;
 use yew::prelude::*;
@@ -55,12 +55,16 @@ fn topics(topics: &[ExternalTopicReport]) -> Html {
         };
         TableRow::new([
             TableCell::heading(own.topic.clone()),
-            fault(own.figures.fates.lost),
-            fault(own.figures.fates.stored_twice),
+            fault(own.figures.outcomes.lost),
+            fault(own.figures.outcomes.stored_twice),
         ])
     };
     let rows: Vec<_> = topics.iter().map(row).collect();
-    let head = headings(["Topic", RecordFate::Lost.words(), RecordFate::StoredTwice.words()]);
+    let head = headings([
+        "Topic",
+        DeliveryOutcome::Lost.words(),
+        DeliveryOutcome::StoredTwice.words(),
+    ]);
     html! { <DataTable ruled=true class="verdict-topics" {head} {rows} /> }
 }
 

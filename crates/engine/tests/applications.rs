@@ -235,8 +235,8 @@ fn without_retry_poison_a_broken_record_gets_one_attempt_and_an_outage_is_waited
         let world = run(&setup, 30);
         let (reads, sent) = (world.first().reads(), world.first().writes().sent);
         assert!(reads.retries.failed_attempts > broken, "{policy:?}");
-        let fates = (world.first().retries().dead, reads.processed, reads.out_of_order);
-        assert_eq!(fates, (broken, sent - broken, 0), "{policy:?}");
+        let outcomes = (world.first().retries().dead, reads.processed, reads.out_of_order);
+        assert_eq!(outcomes, (broken, sent - broken, 0), "{policy:?}");
     }
 }
 

@@ -38,17 +38,21 @@ fn without_faults_every_record_is_acknowledged_and_none_is_lost_or_duplicated() 
         let mut world = World::new(&setup(acks));
         world.run_until(4_000_000);
         let under_way = world.first().ledger();
-        assert_eq!((under_way.fates.lost, under_way.fates.stored_twice), (0, 0), "{acks:?}");
+        assert_eq!(
+            (under_way.outcomes.lost, under_way.outcomes.stored_twice),
+            (0, 0),
+            "{acks:?}"
+        );
         world.command(&Command::Rate(0));
         world.run_until(6_000_000);
         let figures = world.first().ledger();
         assert!(figures.sent > 500);
         assert_eq!(figures.acknowledged, figures.sent, "{acks:?}");
         let rest = (
-            figures.fates.refused,
+            figures.outcomes.refused,
             figures.retried,
-            figures.fates.stored_twice,
-            figures.fates.lost,
+            figures.outcomes.stored_twice,
+            figures.outcomes.lost,
         );
         assert_eq!(rest, (0, 0, 0, 0), "{acks:?}");
     }
@@ -88,12 +92,12 @@ fn acks_1_loses_records_that_only_the_dead_leader_had_and_the_election_is_the_ca
     setup.commands = vec![(4_000_000, cut), process(4_300_000, leader, ProcessFault::Crash)];
     let mut world = World::new(&setup);
     world.run_until(4_400_000);
-    assert_eq!(world.first().ledger().fates.lost, 0, "nobody else leads yet");
+    assert_eq!(world.first().ledger().outcomes.lost, 0, "nobody else leads yet");
     world.run_until(30_000_000);
     let figures = world.first().ledger();
-    assert!(figures.fates.lost > 20, "{figures:?}");
+    assert!(figures.outcomes.lost > 20, "{figures:?}");
     let lost = world.first().ledger_lines(LedgerColumn::Lost, 1_000);
-    assert_eq!(lost.len() as u64, figures.fates.lost);
+    assert_eq!(lost.len() as u64, figures.outcomes.lost);
     for line in lost {
         assert_eq!(line.offset, None);
         let election = world.trace().get(line.event).expect("it is kept");
@@ -123,9 +127,9 @@ fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
         world.run_until(20_000_000);
         let figures = world.first().ledger();
         assert!(figures.retried > 0, "{figures:?}");
-        assert_eq!(figures.fates.stored_twice > 0, duplicates, "{figures:?}");
+        assert_eq!(figures.outcomes.stored_twice > 0, duplicates, "{figures:?}");
         let lines = world.first().ledger_lines(LedgerColumn::StoredTwice, 10_000);
-        assert_eq!(lines.len() as u64, figures.fates.stored_twice);
-        assert_eq!((figures.fates.lost, figures.acknowledged), (0, figures.sent));
+        assert_eq!(lines.len() as u64, figures.outcomes.stored_twice);
+        assert_eq!((figures.outcomes.lost, figures.acknowledged), (0, figures.sent));
     }
 }

@@ -25,9 +25,9 @@ fn is_near(told: &Told, run: &str, within_s: f64) {
 
 fn nothing_is_lost(told: &Told) {
     let figures = (
-        told.ledger.fates.lost,
-        told.ledger.fates.stored_twice,
-        told.ledger.fates.refused,
+        told.ledger.outcomes.lost,
+        told.ledger.outcomes.stored_twice,
+        told.ledger.outcomes.refused,
     );
     assert_eq!(figures, (0, 0, 0), "lost, duplicated, refused");
     assert_eq!(told.ledger.acknowledged, told.ledger.sent);
@@ -83,7 +83,7 @@ fn with_acks_1_replacing_a_killed_leader_takes_as_long() {
     let told = cluster.run(30.0);
     is_near(&told, "leader killed (SIGKILL), acks=1", CHANCE_S);
     assert_eq!(
-        told.ledger.fates.lost, 0,
+        told.ledger.outcomes.lost, 0,
         "at 20 records a second the followers had them all"
     );
 }

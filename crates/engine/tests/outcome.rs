@@ -204,9 +204,9 @@ fn commands_without_effect_are_listed_with_their_reason() {
     assert!(world.not_done().iter().all(|not_done| !not_done.why.is_empty()));
 }
 
-/// Checks that every acknowledged record has exactly one fate: processed, dead letter, skipped, never
+/// Checks that every acknowledged record has exactly one outcome: processed, dead letter, skipped, never
 /// read, still unread, or lost.
-fn fates_add_up(story: &str, world: &World) -> [u64; 6] {
+fn outcomes_add_up(story: &str, world: &World) -> [u64; 6] {
     let (ledger, effects, counters) = (
         world.first().ledger(),
         world.first().effects(),
@@ -220,34 +220,38 @@ fn fates_add_up(story: &str, world: &World) -> [u64; 6] {
         .map(|row| row.unprocessed)
         .sum::<u64>();
     let retries = world.first().retries();
-    let fates = [
+    let outcomes = [
         effects.applied,
         retries.dead + retries.in_retry(),
         world.first().reads().retries.skipped,
         effects.lost,
         waiting,
-        ledger.fates.lost,
+        ledger.outcomes.lost,
     ];
     let counted = (counters.sent, world.first().writes().acknowledged);
     assert_eq!(counted, (ledger.sent, ledger.acknowledged), "{story}");
-    assert_eq!(ledger.fates.refused, 0, "{story}: what is refused may be stored");
-    assert_eq!(fates.iter().sum::<u64>(), ledger.acknowledged, "{story}: {fates:?}");
-    fates
+    assert_eq!(ledger.outcomes.refused, 0, "{story}: what is refused may be stored");
+    assert_eq!(
+        outcomes.iter().sum::<u64>(),
+        ledger.acknowledged,
+        "{story}: {outcomes:?}"
+    );
+    outcomes
 }
 
 #[test]
-fn every_acknowledged_record_has_one_fate() {
+fn every_acknowledged_record_has_one_outcome() {
     let stop = (10 * SECOND, "rate:0");
     let usual = setup(&[]);
-    fates_add_up("all is well", &play(&usual, &[stop], 30 * SECOND));
+    outcomes_add_up("all is well", &play(&usual, &[stop], 30 * SECOND));
 
     let latest = setup(&[("auto.offset.reset", "latest"), ("start.consumers.ms", "4000")]);
-    let fates = fates_add_up("a group that comes late", &play(&latest, &[stop], 30 * SECOND));
-    assert!(fates[3] > 0);
+    let outcomes = outcomes_add_up("a group that comes late", &play(&latest, &[stop], 30 * SECOND));
+    assert!(outcomes[3] > 0);
 
     let slow = setup(&[("processing.ms", "20")]);
-    let fates = fates_add_up("a group that is slow", &play(&slow, &[stop], 20 * SECOND));
-    assert!(fates[4] > 0);
+    let outcomes = outcomes_add_up("a group that is slow", &play(&slow, &[stop], 20 * SECOND));
+    assert!(outcomes[4] > 0);
 
     let hasty = setup(&[("acks", "1")]);
     let leader = leader(&hasty);
@@ -257,8 +261,8 @@ fn every_acknowledged_record_has_one_fate() {
         format!("crash:b{leader}"),
     );
     let actions = [(6 * SECOND, &*cut), (6_300_000, &*crash), (6_400_000, "rate:0")];
-    let fates = fates_add_up("a leader that dies alone", &play(&hasty, &actions, 60 * SECOND));
-    assert!(fates[5] > 0);
+    let outcomes = outcomes_add_up("a leader that dies alone", &play(&hasty, &actions, 60 * SECOND));
+    assert!(outcomes[5] > 0);
 
     let mut failing = setup(&[]);
     failing.groups[0].application.delays = RetryDelays::Listed(vec![200_000]);
@@ -267,15 +271,15 @@ fn every_acknowledged_record_has_one_fate() {
         crash: false,
     }];
     failing.groups[0].application.policy = FailurePolicy::RetryTopics;
-    let fates = fates_add_up("dead letters", &play(&failing, &[stop], 30 * SECOND));
-    assert!(fates[1] > 0);
+    let outcomes = outcomes_add_up("dead letters", &play(&failing, &[stop], 30 * SECOND));
+    assert!(outcomes[1] > 0);
     failing.groups[0].application.policy = FailurePolicy::Skip;
-    let fates = fates_add_up("records passed over", &play(&failing, &[stop], 30 * SECOND));
-    assert!(fates[2] > 0);
+    let outcomes = outcomes_add_up("records passed over", &play(&failing, &[stop], 30 * SECOND));
+    assert!(outcomes[2] > 0);
 
     let mut early = setup(&[("processing.ms", "4"), ("session.timeout.ms", "6000")]);
     early.groups[0].application.commit = CommitStrategy::BeforeProcessing;
     let actions = [(5 * SECOND, "crash:c1"), (6 * SECOND, "start:c1"), stop];
-    let fates = fates_add_up("commits before the work", &play(&early, &actions, 40 * SECOND));
-    assert!(fates[3] > 0);
+    let outcomes = outcomes_add_up("commits before the work", &play(&early, &actions, 40 * SECOND));
+    assert!(outcomes[3] > 0);
 }

@@ -1,5 +1,5 @@
 //! Share groups (KIP-932) in complete runs: several consumers per partition, acquisition locks,
-//! and the fate of each record.
+//! and the outcome of each record.
 
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::observe::Measure;

@@ -109,10 +109,10 @@ fn tell(scenario: &Scenario) -> String {
     let figures = [
         ("sent", ledger.sent),
         ("acknowledged", ledger.acknowledged),
-        ("refused", ledger.fates.refused),
+        ("refused", ledger.outcomes.refused),
         ("retried", ledger.retried),
-        ("duplicated", ledger.fates.stored_twice),
-        ("lost", ledger.fates.lost),
+        ("duplicated", ledger.outcomes.stored_twice),
+        ("lost", ledger.outcomes.lost),
         ("lost_relayed", ledger.lost_relayed),
     ];
     let figures = figures.map(|(name, count)| format!("    {name}: {count},\n")).concat();

@@ -57,7 +57,7 @@ fn only_a_crash_makes_it_copy_records_twice() {
     for (end, copies_twice) in [("crash:mirror", true), ("stop:mirror", false)] {
         let run = failover(&[], &[(5_000, end), (6_000, "start:mirror"), (8_000, "rate:0")], 10);
         let copy = run.0.region(Region::West).unwrap().mirror_copy().unwrap();
-        assert_eq!(copy.ledger().fates.stored_twice > 0, copies_twice, "{end}");
+        assert_eq!(copy.ledger().outcomes.stored_twice > 0, copies_twice, "{end}");
         assert_eq!(run.read("billing", "not_mirrored"), 0, "{end}");
     }
 }

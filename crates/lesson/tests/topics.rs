@@ -50,7 +50,7 @@ fn on<'w>(world: &'w World, topic: &str, group: &str) -> Focus<'w> {
 fn assert_all_is_read(focus: Focus) {
     let (sent, effects) = (focus.writes().sent, focus.effects());
     assert!(sent > 0);
-    assert_eq!((focus.ledger().acknowledged, focus.ledger().fates.lost), (sent, 0));
+    assert_eq!((focus.ledger().acknowledged, focus.ledger().outcomes.lost), (sent, 0));
     assert_eq!((focus.reads().processed, focus.reads().out_of_order), (sent, 0));
     assert_eq!((effects.applied, effects.repeated, effects.lost), (sent, 0, 0));
 }

@@ -8,7 +8,7 @@ use anstyle::{AnsiColor, Style};
 use partitura_engine::base::Micros;
 use partitura_engine::setup::Setting;
 use partitura_engine::setup::decimal::format_seconds;
-use partitura_engine::trace::RecordFate;
+use partitura_engine::trace::DeliveryOutcome;
 use partitura_words::time_exact;
 
 /// The largest number of partitions named in one result. `--json` has all of them.
@@ -65,11 +65,15 @@ impl Answer {
 
 pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer> {
     let by_partition = |of: fn(&Partition) -> u64| in_partitions(partitions.iter().map(|p| (p.partition, of(p))));
-    let with_fate = |fate: RecordFate, about| Answer::count(fate.words(), outcome.fates[fate], "record", about);
+    let count_of =
+        |delivery: DeliveryOutcome, about| Answer::count(delivery.words(), outcome.outcomes[delivery], "record", about);
     let mut answers = vec![
-        with_fate(RecordFate::Lost, lost(by_partition(|p| p.lost), outcome.lost_in_retry)),
-        with_fate(RecordFate::StoredTwice, by_partition(|p| p.stored_twice)),
-        with_fate(RecordFate::Refused, reasons(&outcome.refused_because)),
+        count_of(
+            DeliveryOutcome::Lost,
+            lost(by_partition(|p| p.lost), outcome.lost_in_retry),
+        ),
+        count_of(DeliveryOutcome::StoredTwice, by_partition(|p| p.stored_twice)),
+        count_of(DeliveryOutcome::Refused, reasons(&outcome.refused_because)),
     ];
     // A group without any records is shown only if there is no other group.
     let is_idle = |group: &&Group| {
@@ -94,7 +98,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
         ));
     }
     for group in &groups {
-        let name = named(RecordFate::ProcessedTwice.words(), group);
+        let name = named(DeliveryOutcome::ProcessedTwice.words(), group);
         answers.push(Answer::count(&name, group.processed_again, "time", String::new()));
     }
     for group in &groups {
@@ -108,7 +112,7 @@ pub(super) fn answers(outcome: &Outcome, partitions: &[Partition]) -> Vec<Answer
     }
     answers.extend(outcome.regions.iter().flat_map(regions));
     answers.push(unwritable(outcome));
-    answers.push(with_fate(RecordFate::InDeadLetters, String::new()));
+    answers.push(count_of(DeliveryOutcome::InDeadLetters, String::new()));
     answers.push(Answer {
         each: first(&outcome.refused_requests, |request| {
             let (at, asked) = (format_seconds(request.at_us), &request.asked);

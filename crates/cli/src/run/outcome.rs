@@ -8,7 +8,7 @@ use partitura_engine::base::{BrokerIds, ErrorCode, Micros};
 use partitura_engine::observe::{Balance, GroupReads, Measure, Readings};
 use partitura_engine::setup::{Scope, Setting, write_action_for};
 use partitura_engine::sim::{Command, Focus, NotDone, Selection, World};
-use partitura_engine::trace::FateCounts;
+use partitura_engine::trace::OutcomeCounts;
 use serde::Serialize;
 
 /// The results, in the order of the output. `docs/reference/run.md` explains each of them.
@@ -16,7 +16,7 @@ use serde::Serialize;
 pub(super) struct Outcome {
     /// Here the refused records include those that `send()` itself has refused.
     #[serde(flatten)]
-    pub(super) fates: FateCounts,
+    pub(super) outcomes: OutcomeCounts,
     pub(super) refused_because: Vec<Refused>,
     /// Records that were lost in a retry topic or the DLQ, or on the way there. They also count in `lost`.
     pub(super) lost_in_retry: u64,
@@ -246,15 +246,15 @@ impl Outcome {
         };
         let has_service = world.setup().systems.service_topic == world.topic().name;
         let lost_in_retry = world.groups().map(Focus::lost_in_retry).sum();
-        let fates = origin.ledger().fates;
+        let outcomes = origin.ledger().outcomes;
         Self {
             lost_in_retry,
-            fates: FateCounts {
-                lost: fates.lost + lost_in_retry,
+            outcomes: OutcomeCounts {
+                lost: outcomes.lost + lost_in_retry,
                 refused: origin.writes().failed,
                 dead_letters: world.groups().map(|group| group.retries().dead).sum(),
                 processed_twice: sum(|group| group.processed_again),
-                ..fates
+                ..outcomes
             },
             refused_because: refused_because(origin),
             never_read: sum(|group| group.never_read),
@@ -266,9 +266,9 @@ impl Outcome {
                     processed_in_both: records.processed_twice,
                     not_mirrored: records.not_copied,
                     never_mirrored: records.never_copied,
-                    mirrored_lost: copy.fates.lost,
+                    mirrored_lost: copy.outcomes.lost,
                     aborted_mirrored: records.aborted_copied,
-                    mirrored_twice: copy.fates.stored_twice,
+                    mirrored_twice: copy.outcomes.stored_twice,
                 }
             }),
             longest_unwritable: longest,

@@ -1,7 +1,7 @@
 //! The verdict of a server, for a person.
 
 use partitura_engine::sim::{ExternalClientReport, ExternalRecordReport};
-use partitura_engine::trace::{RecordFate, Repeat};
+use partitura_engine::trace::{DeliveryOutcome, Repeat};
 use partitura_run::real_client;
 use partitura_serve::ServeVerdict;
 use partitura_words::counted;
@@ -14,10 +14,10 @@ pub(super) fn of(verdict: &ServeVerdict) -> String {
     let (report, figures) = (&verdict.report, verdict.report.figures);
     let mut lines = vec![line("acknowledged", figures.acknowledged)];
     let repeats = |how: Repeat| line(how.words(), format!("{} ({})", figures.repeats(how), how.about()));
-    lines.push(line(RecordFate::Lost.words(), figures.fates.lost));
-    lines.extend(named(&report.lost_records, figures.fates.lost));
+    lines.push(line(DeliveryOutcome::Lost.words(), figures.outcomes.lost));
+    lines.extend(named(&report.lost_records, figures.outcomes.lost));
     lines.push(repeats(Repeat::Retry));
-    lines.extend(named(&report.records_stored_twice, figures.fates.stored_twice));
+    lines.extend(named(&report.records_stored_twice, figures.outcomes.stored_twice));
     lines.extend([Repeat::SameTimestamp, Repeat::NewTimestamp].map(repeats));
     lines.push(line("never fetched", figures.never_fetched));
     if figures.sent_without_acks > 0 {
@@ -29,7 +29,7 @@ pub(super) fn of(verdict: &ServeVerdict) -> String {
     }
     if verdict.refused_at_limit > 0 {
         let refused = format!("{} at a limit of the server", verdict.refused_at_limit);
-        lines.push(line(RecordFate::Refused.words(), refused));
+        lines.push(line(DeliveryOutcome::Refused.words(), refused));
     }
     for own in &report.injected {
         let (error, requests) = (own.error, counted(own.times, &format!("{} request", own.request)));

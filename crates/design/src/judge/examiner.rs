@@ -6,7 +6,7 @@ use super::playing::{PATIENCE_US, Playing, TICK_US};
 use super::way::{Way, has_broken_record};
 use super::{Cause, Design, causes, waits};
 use partitura_engine::base::Micros;
-use partitura_engine::trace::FateCounts;
+use partitura_engine::trace::OutcomeCounts;
 use partitura_lesson::challenge::{Flaw, FlawLimits};
 use partitura_run::Action;
 use partitura_run::link::write_action;
@@ -57,7 +57,8 @@ pub struct FlawReport {
     /// The most that was allowed.
     pub limit: u64,
     /// What became of the records on the way to the database.
-    pub fates: FateCounts,
+    #[serde(rename = "fates")]
+    pub outcomes: OutcomeCounts,
     /// Whether the lost records are still on their way when the run ends.
     pub still_waits: bool,
     /// Why it is there.
@@ -161,7 +162,7 @@ impl FinishedRun<'_> {
             flaw,
             amount: arrivals.amount(flaw),
             limit,
-            fates: way.fates(),
+            outcomes: way.outcomes(),
             still_waits: flaw == Flaw::Lost && cause.is_none(),
             cause: cause.or_else(waited).unwrap_or_else(unknown),
             course: arrivals.course(flaw, (0..=now).step_by(TICK_US as usize)),

@@ -1,6 +1,6 @@
 use super::*;
 use partitura_engine::setup::ScopedSetting;
-use partitura_engine::trace::FateCounts;
+use partitura_engine::trace::OutcomeCounts;
 use partitura_lesson::challenge::Flaw;
 use partitura_run::Run;
 use partitura_run::link::Link;
@@ -57,13 +57,13 @@ fn the_run_that_is_watched_has_the_flaw_of_the_verdict() {
 #[test]
 fn missing_records_are_named_by_what_became_of_them() {
     let words = |lost, refused, dead_letters| {
-        let fates = FateCounts {
+        let outcomes = OutcomeCounts {
             refused,
             dead_letters,
             lost,
-            ..FateCounts::default()
+            ..OutcomeCounts::default()
         };
-        verdict::how_missing(9, fates)
+        verdict::how_missing(9, outcomes)
     };
     assert_eq!(words(9, 0, 0), "acknowledged and lost");
     assert_eq!(

@@ -2,7 +2,7 @@
 
 use super::playing::PATIENCE_US;
 use super::{Examination, Finding, FlawReport, Hint, Replay, TestOutcome, dollars};
-use partitura_engine::trace::{FateCounts, RecordFate};
+use partitura_engine::trace::{DeliveryOutcome, OutcomeCounts};
 use partitura_lesson::challenge::{Challenge, Demand, DemandTest, Flaw, FlawLimits};
 use partitura_lesson::{Glossary, Span, Text};
 use partitura_words::{counted, grouped, listed, time_down, time_exact};
@@ -187,13 +187,13 @@ fn figure(challenge: &Challenge, report: &FlawReport) -> String {
     let records = counted(report.amount, &challenge.record);
     match report.flaw {
         Flaw::Lost if report.still_waits => format!("{records} still missing after {}", time_exact(PATIENCE_US)),
-        Flaw::Lost => format!("{records} {}", how_missing(report.amount, report.fates)),
+        Flaw::Lost => format!("{records} {}", how_missing(report.amount, report.outcomes)),
         Flaw::Invented => format!("{records} without a row"),
         Flaw::Twice if challenge.window_us() > 0 => format!("{} written again", counted(report.amount, "count")),
         Flaw::Twice => {
-            let mut fates = [RecordFate::StoredTwice, RecordFate::ProcessedTwice].into_iter();
-            let fate = fates.find(|fate| report.fates[*fate] >= report.amount);
-            format!("{records} {}", fate.map_or("twice", RecordFate::words))
+            let mut outcomes = [DeliveryOutcome::StoredTwice, DeliveryOutcome::ProcessedTwice].into_iter();
+            let outcome = outcomes.find(|outcome| report.outcomes[*outcome] >= report.amount);
+            format!("{records} {}", outcome.map_or("twice", DeliveryOutcome::words))
         }
         Flaw::OutOfOrder => format!("{records} out of order"),
         Flaw::Discarded => format!(
@@ -206,14 +206,18 @@ fn figure(challenge: &Challenge, report: &FlawReport) -> String {
 
 /// What became of that many records that a database lacks: `refused`, or `missing, with 2 acknowledged and lost and 7
 /// refused`. Records that a group has skipped or never read are only `missing`.
-pub(super) fn how_missing(records: u64, counts: FateCounts) -> String {
-    let mut fates = vec![RecordFate::Lost, RecordFate::Refused, RecordFate::InDeadLetters];
-    fates.retain(|fate| counts[*fate] > 0);
-    let with_count = |fate: RecordFate| format!("{} {}", grouped(counts[fate]), fate.words());
-    match fates[..] {
+pub(super) fn how_missing(records: u64, counts: OutcomeCounts) -> String {
+    let mut outcomes = vec![
+        DeliveryOutcome::Lost,
+        DeliveryOutcome::Refused,
+        DeliveryOutcome::InDeadLetters,
+    ];
+    outcomes.retain(|outcome| counts[*outcome] > 0);
+    let with_count = |outcome: DeliveryOutcome| format!("{} {}", grouped(counts[outcome]), outcome.words());
+    match outcomes[..] {
         [] => "missing".to_owned(),
         [only] if counts[only] >= records => only.words().to_owned(),
-        _ => format!("missing, with {}", listed(fates.into_iter().map(with_count))),
+        _ => format!("missing, with {}", listed(outcomes.into_iter().map(with_count))),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::Design;
 use partitura_engine::observe::Measure;
 use partitura_engine::sim::{Focus, World};
-use partitura_engine::trace::FateCounts;
+use partitura_engine::trace::OutcomeCounts;
 use partitura_lesson::challenge::{BROKEN_KEY, ChallengeDatabase, Flaw};
 
 /// The way to one database. Its topics and groups are in the order in which a record passes them.
@@ -42,15 +42,15 @@ impl<'a> Way<'a> {
 
     /// What became of the records in its topics and groups. A broken record belongs in the dead letters, and does not
     /// count.
-    pub(super) fn fates(&self) -> FateCounts {
+    pub(super) fn outcomes(&self) -> OutcomeCounts {
         let mut groups = self.groups.clone();
         groups.dedup_by_key(|focus| focus.group);
-        let of_groups = groups.into_iter().map(|group| FateCounts {
+        let of_groups = groups.into_iter().map(|group| OutcomeCounts {
             dead_letters: (group.retries().dead).saturating_sub(has_broken_record(group.world()).into()),
             processed_twice: group.sink().repeated + group.sink().ignored,
-            ..FateCounts::default()
+            ..OutcomeCounts::default()
         });
-        let of_topics = self.topics.iter().map(|topic| topic.ledger().fates);
+        let of_topics = self.topics.iter().map(|topic| topic.ledger().outcomes);
         of_topics.chain(of_groups).sum()
     }
 

@@ -5,7 +5,7 @@ use super::terms::capacity_terms;
 use super::verdict::on_runs;
 use super::{Design, Examiner, Finding, FlawReport, FollowUp, Hint, Replay, TestRun};
 use partitura_engine::base::{Micros, Random};
-use partitura_engine::trace::RecordFate;
+use partitura_engine::trace::DeliveryOutcome;
 use partitura_engine::wire::Acks;
 use partitura_lesson::challenge::{ChallengeTrouble, Flaw};
 use partitura_words::{counted, listed, time_exact};
@@ -34,9 +34,9 @@ impl Effect {
         // A partition without a leader counts no record as lost, although its disks are gone.
         let is_gone = matches!(report.cause.hint, Some(Hint::MoreCopies | Hint::HigherMinimum));
         match report.flaw {
-            Flaw::Lost if is_gone || report.fates[RecordFate::Lost] > 0 => Self::Lost,
+            Flaw::Lost if is_gone || report.outcomes[DeliveryOutcome::Lost] > 0 => Self::Lost,
             Flaw::Lost if is_unavailable => Self::Refused,
-            Flaw::Lost if report.fates[RecordFate::InDeadLetters] > 0 => Self::GivenUp,
+            Flaw::Lost if report.outcomes[DeliveryOutcome::InDeadLetters] > 0 => Self::GivenUp,
             Flaw::Lost => Self::Undelivered,
             flaw => Self::Flaw(flaw),
         }

@@ -52,7 +52,7 @@ impl<'w> Focus<'w> {
         let unread = self.unread_in_topic(|_| true);
         let mut balance = Balance {
             processed: self.sink_in_all_regions().applied,
-            lost: self.ledger().fates.lost + lost.count(),
+            lost: self.ledger().outcomes.lost + lost.count(),
             removed: self.removed(),
             ..Balance::default()
         };

@@ -32,7 +32,7 @@ impl Focus<'_> {
         let counters = self.writes().share.group(group);
         let mut balance = Balance {
             processed: counters.map_or(0, |counters| counters.processed),
-            lost: self.ledger().fates.lost,
+            lost: self.ledger().outcomes.lost,
             removed: self.removed(),
             ..Balance::default()
         };

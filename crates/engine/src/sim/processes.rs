@@ -85,7 +85,7 @@ pub(super) struct WaitingInput {
     pub(super) cause: EventId,
 }
 
-/// The fate of an input.
+/// The outcome of an input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Reach {
     /// The node handles it now.
@@ -241,7 +241,7 @@ impl Processes {
         self.resident(node).map_or(0, |resident| resident.life)
     }
 
-    /// The fate of an input that was sent or scheduled in `life` of the node and is due now. If the input `connects`
+    /// The outcome of an input that was sent or scheduled in `life` of the node and is due now. If the input `connects`
     /// and was sent while the node was dead, it reaches the node's next life, or is refused if that has not begun. It
     /// never reaches a later life, because a death closes all connections.
     pub(super) fn reach(&self, node: NodeId, life: Life, connects: bool) -> Reach {

@@ -41,7 +41,7 @@ pub use group_history::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, Span
 pub(crate) use groups::Groups;
 pub use journeys::{JourneyStep, JourneyWhat};
 pub(crate) use latency::LatencyHistogram;
-pub use ledger::{FateCounts, LedgerColumn, LedgerFigures, LedgerLine, RecordFate, Repeat};
+pub use ledger::{DeliveryOutcome, LedgerColumn, LedgerFigures, LedgerLine, OutcomeCounts, Repeat};
 pub(crate) use ledger::{Ledger, SlowestAck};
 pub(crate) use merge::MergeFigures;
 pub use partials::PartialCount;

@@ -329,7 +329,7 @@ impl Account {
     }
 
     fn count_lost(&mut self, world: Focus, event: &Event) {
-        let lost = world.ledger().fates.lost;
+        let lost = world.ledger().outcomes.lost;
         if lost > self.lost {
             self.landmarks.note(Landmark::Loss, event.at);
             self.mark(

@@ -251,9 +251,9 @@ fn a_rebalance_and_a_loss_are_found() {
         playback.moment()
     );
     does(&mut playback, Intent::Next(Landmark::Loss));
-    assert!(playback.run().focus().ledger().fates.lost > 0);
+    assert!(playback.run().focus().ledger().outcomes.lost > 0);
     does(&mut playback, Intent::StepBack);
-    assert_eq!(playback.run().focus().ledger().fates.lost, 0);
+    assert_eq!(playback.run().focus().ledger().outcomes.lost, 0);
 }
 
 #[test]

@@ -146,7 +146,7 @@ fn lost_records(observed: &Observed) -> Option<Trouble> {
     // The ledger reads the logs, and a run without a failure has lost nothing.
     let failed_us = observed.watch().last_failure_us()?;
     let ledger = observed.world.ledger_by_partition();
-    let lost: u64 = ledger.iter().map(|figures| figures.fates.lost).sum();
+    let lost: u64 = ledger.iter().map(|figures| figures.outcomes.lost).sum();
     if lost == 0 {
         return None;
     }
@@ -161,7 +161,7 @@ fn lost_records(observed: &Observed) -> Option<Trouble> {
     if let acks @ (Acks::None | Acks::Leader) = observed.world.acks() {
         sentence = format!("with acks={}, {sentence}", acks.as_str());
     }
-    let losing = (0..).zip(&ledger).filter(|(_, figures)| figures.fates.lost > 0);
+    let losing = (0..).zip(&ledger).filter(|(_, figures)| figures.outcomes.lost > 0);
     let trouble = Trouble::new(TroubleKind::RecordsLost, severity, &sentence);
     Some(trouble.in_partitions(losing.map(|(index, _)| index)).with_size(lost))
 }

@@ -5,7 +5,7 @@ use crate::real_clients::{LONG_NAME, client_name};
 use partitura_draw::KeyMark;
 use partitura_engine::base::EventId;
 use partitura_engine::sim::{ExternalFigures, ExternalRecordReport, ExternalTopicReport, RealRecordPlace, World};
-use partitura_engine::trace::{RecordFate, Repeat};
+use partitura_engine::trace::{DeliveryOutcome, Repeat};
 use partitura_run::real_client;
 
 /// The verdict of `partitura serve`, at the moment of the picture.
@@ -83,10 +83,10 @@ fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
         is_fault: false,
         records: Vec::new(),
     };
-    let fault = |id, fate: RecordFate, records| VerdictLine {
-        is_fault: figures.fates[fate] > 0,
+    let fault = |id, outcome: DeliveryOutcome, records| VerdictLine {
+        is_fault: figures.outcomes[outcome] > 0,
         records,
-        ..line(id, fate.words(), fate.about(), figures.fates[fate])
+        ..line(id, outcome.words(), outcome.about(), figures.outcomes[outcome])
     };
     let suspected = |id, how: Repeat| line(id, how.words(), how.about(), figures.repeats(how));
     let mut lines = vec![
@@ -96,10 +96,10 @@ fn lines(figures: ExternalFigures, lost: Vec<VerdictRecord>, twice: Vec<VerdictR
             "the answer has reached the client",
             figures.acknowledged,
         ),
-        fault("lost", RecordFate::Lost, lost),
+        fault("lost", DeliveryOutcome::Lost, lost),
         VerdictLine {
             about: Repeat::Retry.about(),
-            ..fault("stored_again", RecordFate::StoredTwice, twice)
+            ..fault("stored_again", DeliveryOutcome::StoredTwice, twice)
         },
         suspected("equal_same_timestamp", Repeat::SameTimestamp),
         suspected("equal_new_timestamp", Repeat::NewTimestamp),

@@ -1,15 +1,15 @@
 //! The one number of a slide.
 
 use partitura_engine::observe::Measure;
-use partitura_engine::trace::RecordFate;
+use partitura_engine::trace::DeliveryOutcome;
 use partitura_run::Run;
 use partitura_run::units::with_unit;
 use partitura_words::{capitalised, grouped};
 
 /// What a teacher can choose besides the lag: the name on the slide, and the measure.
 const OTHERS: [(&str, &Measure); 4] = [
-    (RecordFate::Lost.words(), Measure::LOST),
-    (RecordFate::StoredTwice.words(), Measure::DUPLICATED),
+    (DeliveryOutcome::Lost.words(), Measure::LOST),
+    (DeliveryOutcome::StoredTwice.words(), Measure::DUPLICATED),
     ("Out of order", Measure::OUT_OF_ORDER),
     ("Latency p99", Measure::P99_US),
 ];

@@ -43,7 +43,7 @@ fn compaction_keeps_the_last_record_of_each_key_also_beyond_the_keys_of_the_pict
         (left[5_999].key.as_deref(), left[5_999].value.as_deref()),
         (Some(&b"11999"[..]), Some(&b"old"[..]))
     );
-    assert_eq!(cluster.finish().report.figures.fates.lost, 0);
+    assert_eq!(cluster.finish().report.figures.outcomes.lost, 0);
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn retention_removes_old_records_and_they_are_not_lost() {
     );
     let figures = cluster.finish().report.figures;
     assert_eq!(
-        (figures.acknowledged, figures.fates.lost, figures.never_fetched),
+        (figures.acknowledged, figures.outcomes.lost, figures.never_fetched),
         (2, 0, 2)
     );
 }

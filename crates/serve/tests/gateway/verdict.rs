@@ -11,7 +11,7 @@ use partitura_serve::ActionError;
 fn repeats(cluster: Cluster) -> [u64; 3] {
     let figures = cluster.finish().report.figures;
     [
-        figures.fates.stored_twice,
+        figures.outcomes.stored_twice,
         figures.equal_same_timestamp,
         figures.equal_new_timestamp,
     ]
@@ -26,7 +26,7 @@ fn what_an_isolated_leader_acknowledges_alone_is_lost() {
     assert!(cluster.write(1, -1, &[record(b"never acknowledged", "v", 0)]).is_none());
     assert!(cluster.write(1, 0, &[record(b"without acks", "v", 0)]).is_none());
     assert_eq!(
-        cluster.gateway.verdict().report.figures.fates.lost,
+        cluster.gateway.verdict().report.figures.outcomes.lost,
         0,
         "there is no other leader yet"
     );
@@ -34,7 +34,7 @@ fn what_an_isolated_leader_acknowledges_alone_is_lost() {
     assert_eq!(
         (
             report.figures.acknowledged,
-            report.figures.fates.lost,
+            report.figures.outcomes.lost,
             report.figures.missing_without_acks
         ),
         (2, 1, 1)
@@ -68,7 +68,11 @@ fn a_retry_after_a_lost_answer_is_stored_again_unless_it_is_idempotent() {
         assert_eq!(cluster.write(1, -1, &attempt(retry_ms)).unwrap().error_code, 0);
         let figures = cluster.finish().report.figures;
         assert_eq!(
-            (figures.acknowledged, figures.fates.stored_twice, figures.fates.lost),
+            (
+                figures.acknowledged,
+                figures.outcomes.stored_twice,
+                figures.outcomes.lost
+            ),
             (1, again, 0)
         );
     }
@@ -148,7 +152,7 @@ fn a_stall_lasts_from_the_unanswered_write_to_the_next_acknowledgement() {
     assert_eq!(
         (
             report.clients[0].longest_stall_ms / 1_000,
-            report.figures.fates.stored_twice
+            report.figures.outcomes.stored_twice
         ),
         (20, 0)
     );
@@ -163,7 +167,7 @@ fn the_only_disk_takes_its_records_with_it() {
     ]);
     cluster.write(1, -1, &[record(b"k", "v", 0)]);
     cluster.gateway.act("leader:lose-disk").unwrap();
-    assert_eq!(cluster.finish().report.figures.fates.lost, 1);
+    assert_eq!(cluster.finish().report.figures.outcomes.lost, 1);
 }
 
 #[test]
@@ -237,11 +241,15 @@ fn the_late_answer_of_a_former_leader_loses_only_what_was_not_sent_again() {
         cluster.gateway.act(action).unwrap();
     }
     cluster.wait_ms(1_000);
-    assert_eq!(cluster.gateway.verdict().report.figures.fates.lost, 2);
+    assert_eq!(cluster.gateway.verdict().report.figures.outcomes.lost, 2);
     cluster.write(2, -1, &[record(b"k", "sent again later", 16_000)]);
     let figures = cluster.finish().report.figures;
     assert_eq!(
-        (figures.acknowledged, figures.fates.lost, figures.fates.stored_twice),
+        (
+            figures.acknowledged,
+            figures.outcomes.lost,
+            figures.outcomes.stored_twice
+        ),
         (3, 1, 0)
     );
 }
@@ -261,7 +269,7 @@ fn an_idempotent_producer_may_write_the_same_value_after_a_lost_answer() {
         assert_eq!(cluster.write(1, -1, &[record]).unwrap().error_code, 0);
     }
     let figures = cluster.finish().report.figures;
-    assert_eq!((figures.acknowledged, figures.fates.stored_twice), (3, 0));
+    assert_eq!((figures.acknowledged, figures.outcomes.stored_twice), (3, 0));
 }
 
 #[test]

@@ -10,7 +10,7 @@ use crate::apps::systems::{OtherBroker, OtherBrokerFigures as Figures, Service};
 use crate::base::{NodeId, System};
 use crate::observe::Drains;
 use crate::sim::{Metric, Rolled, World};
-use crate::trace::RecordFate::{Lost, ProcessedTwice, Refused, StoredTwice};
+use crate::trace::DeliveryOutcome::{Lost, ProcessedTwice, Refused, StoredTwice};
 use crate::trace::{GroupHistory, Region, SlowestAck};
 use crate::wire::{Feature, KafkaVersion};
 
@@ -119,13 +119,13 @@ measures! { |s|
     failed (Run) "records that failed, as the application was told; also those that send() itself refused"
         = s.writes().failed;
     refused (RunOrPartition) "records that failed, as the application was told"
-        [RECORDS (Refused.words()) Less] = s.ledger().fates.refused;
+        [RECORDS (Refused.words()) Less] = s.ledger().outcomes.refused;
     lost (RunOrPartition) "acknowledged records that are missing in the leader’s log, also those of applications and \
         systems"
-        [RECORDS (Lost.words()) Less] = s.ledger().fates.lost;
+        [RECORDS (Lost.words()) Less] = s.ledger().outcomes.lost;
     duplicated (RunOrPartition) "records that are in the leader’s log more than once, also those of applications and \
                                  systems"
-        [RECORDS (StoredTwice.words()) Less] = s.ledger().fates.stored_twice;
+        [RECORDS (StoredTwice.words()) Less] = s.ledger().outcomes.stored_twice;
     retried_records (RunOrPartition) "records that producers sent more than once. Retries of an application do not \
         count" [RECORDS "retried by producers" Less] = s.ledger().retried;
     redelivered (Run) "how often the group processed a record again, for example one that was not committed before a \
@@ -368,7 +368,7 @@ measures! { |s|
     never_mirrored (Run) "records that were deleted before MirrorMaker mirrored them, in both regions"
         = s.mirrored(|from| from.never_copied);
     mirrored_lost (Run) "records acknowledged to MirrorMaker that are missing in a remote topic of either region"
-        = Region::ALL.map(|region| Some(s.world.ledger_of_copy(region)?.fates.lost)).into_iter().sum::<Option<u64>>();
+        = Region::ALL.map(|region| Some(s.world.ledger_of_copy(region)?.outcomes.lost)).into_iter().sum::<Option<u64>>();
     aborted_mirrored (Run) "aborted records that MirrorMaker has copied. They are plain records in the other region"
         = s.mirrored(|from| from.aborted_copied);
     processed_in_both (Run) "records that the group has processed in both regions"

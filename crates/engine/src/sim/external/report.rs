@@ -5,7 +5,7 @@ use crate::base::{EventId, KeyId, Micros, NodeId, Offset, PartitionId, ShortMap}
 use crate::log::{Batch, LogEntry};
 use crate::sim::World;
 use crate::sim::ledger::PartitionLedger;
-use crate::trace::{FateCounts, Repeat};
+use crate::trace::{OutcomeCounts, Repeat};
 use serde::{Serialize, Serializer};
 use std::ops::AddAssign;
 
@@ -16,7 +16,7 @@ pub struct ExternalFigures {
     pub acknowledged: u64,
     /// Those that are lost or stored twice. Only a committed [`Repeat::Retry`] counts as stored twice.
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
-    pub fates: FateCounts,
+    pub outcomes: OutcomeCounts,
     /// See [`Repeat::SameTimestamp`].
     pub equal_same_timestamp: u64,
     /// See [`Repeat::NewTimestamp`].
@@ -34,22 +34,22 @@ impl ExternalFigures {
     #[must_use]
     pub fn repeats(&self, repeat: Repeat) -> u64 {
         match repeat {
-            Repeat::Retry => self.fates.stored_twice,
+            Repeat::Retry => self.outcomes.stored_twice,
             Repeat::SameTimestamp => self.equal_same_timestamp,
             Repeat::NewTimestamp => self.equal_new_timestamp,
         }
     }
 }
 
-/// The fates that a broker can know, with the keys that scripts read in the verdict's JSON.
-fn with_keys_of_verdict<S: Serializer>(fates: &FateCounts, serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_map([("lost", fates.lost), ("stored_again", fates.stored_twice)])
+/// The outcomes that a broker can know, with the keys that scripts read in the verdict's JSON.
+fn with_keys_of_verdict<S: Serializer>(outcomes: &OutcomeCounts, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map([("lost", outcomes.lost), ("stored_again", outcomes.stored_twice)])
 }
 
 impl AddAssign for ExternalFigures {
     fn add_assign(&mut self, more: Self) {
         self.acknowledged += more.acknowledged;
-        self.fates += more.fates;
+        self.outcomes += more.outcomes;
         self.equal_same_timestamp += more.equal_same_timestamp;
         self.equal_new_timestamp += more.equal_new_timestamp;
         self.never_fetched += more.never_fetched;
@@ -119,7 +119,7 @@ pub struct ExternalClientReport {
     pub acknowledged: u64,
     /// As in [`ExternalFigures`].
     #[serde(flatten, serialize_with = "with_keys_of_verdict")]
-    pub fates: FateCounts,
+    pub outcomes: OutcomeCounts,
     /// Records that brokers have sent to it. A record that it has fetched twice counts twice.
     pub fetched: u64,
     /// The longest time in which it could not write to a partition, until it could again, in ms.
@@ -181,7 +181,7 @@ impl World {
             let figures = ledger.figures();
             report.figures += figures;
             *topics.or_default(self.names().topic(partition.topic)) += figures;
-            if figures.fates.lost > 0 {
+            if figures.outcomes.lost > 0 {
                 self.add_lost(*partition, ledger, &mut report);
             }
             self.add_repeated(*partition, ledger, &mut report);
@@ -208,7 +208,7 @@ impl World {
             client_id: self.dictionary.client_id(number).to_string(),
             sent: client.sent,
             acknowledged: client.acknowledged,
-            fates: FateCounts::default(),
+            outcomes: OutcomeCounts::default(),
             fetched: client.fetched,
             longest_stall_ms: millis(client.stalls.longest_us()),
             unanswered_for_ms: client
@@ -222,7 +222,7 @@ impl World {
     fn add_lost(&self, partition: PartitionId, ledger: &PartitionLedger, report: &mut ExternalReport) {
         for (base_offset, own) in ledger.lost() {
             let (batch, client) = (&own.batch, own.batch.producer);
-            report.clients[usize::from(client.number()) - 1].fates.lost += u64::from(batch.len());
+            report.clients[usize::from(client.number()) - 1].outcomes.lost += u64::from(batch.len());
             for place in (0..batch.records().len()).take(ExternalReport::LISTED - report.lost_records.len()) {
                 let offset = base_offset + u64::from(batch.offset_delta(place));
                 report.lost_records.push(ExternalRecordReport {
@@ -237,7 +237,7 @@ impl World {
         let state = self.image().partitions.get(&partition);
         let log = state.and_then(|state| self.speaker(partition, state));
         for (offset, client) in ledger.again() {
-            report.clients[usize::from(client.number()) - 1].fates.stored_twice += 1;
+            report.clients[usize::from(client.number()) - 1].outcomes.stored_twice += 1;
             if report.records_stored_twice.len() < ExternalReport::LISTED {
                 let entry = log.and_then(|(_, log)| log.entries_from(offset).next());
                 let found = entry.and_then(|entry| Some((&*entry.batch, entry.record_at(offset)?.0)));

@@ -25,7 +25,7 @@ pub(super) use real_write::RealWrite;
 use crate::base::{EventId, Intervals, NodeId, Offset, PartitionId, grown};
 use crate::sim::queue::Due;
 use crate::sim::{Focus, World};
-use crate::trace::{FateCounts, LedgerColumn, LedgerFigures, LedgerLine};
+use crate::trace::{LedgerColumn, LedgerFigures, LedgerLine, OutcomeCounts};
 use crate::wire::{Acks, Message, RequestBody};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -51,11 +51,11 @@ impl Focus<'_> {
                 sent: lane.sent.into(),
                 acknowledged: lane.acknowledged.count(),
                 retried: lane.retried.count(),
-                fates: FateCounts {
+                outcomes: OutcomeCounts {
                     refused: lane.refused.count(),
                     lost: self.lost(&audit, producer, partition).into_iter().map(length).sum(),
                     stored_twice: audit.found(producer, partition).map_or(0, |found| found.twice.count()),
-                    ..FateCounts::default()
+                    ..OutcomeCounts::default()
                 },
                 lost_relayed: 0,
             };
@@ -66,7 +66,7 @@ impl Focus<'_> {
             partitions[index] = [partitions[index], figures].into_iter().sum();
         }
         for (index, twice) in audit.repeats().enumerate().filter(|(_, twice)| *twice > 0) {
-            grown(&mut partitions, index).fates.stored_twice += twice;
+            grown(&mut partitions, index).outcomes.stored_twice += twice;
         }
         if !self.writes().real_producers.is_empty() {
             self.add_real_figures(&mut partitions);
@@ -78,7 +78,7 @@ impl Focus<'_> {
         };
         for (index, lost) in lost_relayed.into_iter().enumerate().filter(|(_, lost)| *lost > 0) {
             let figures = grown(&mut partitions, index);
-            (figures.fates.lost, figures.lost_relayed) = (figures.fates.lost + lost, lost);
+            (figures.outcomes.lost, figures.lost_relayed) = (figures.outcomes.lost + lost, lost);
         }
         partitions
     }
@@ -89,7 +89,7 @@ impl Focus<'_> {
             let (real, figures) = (self.external_figures(id), grown(partitions, id.index.into()));
             figures.sent = written.sent;
             figures.acknowledged += real.acknowledged;
-            figures.fates += real.fates;
+            figures.outcomes += real.outcomes;
         }
     }
 

@@ -6,7 +6,7 @@ use super::real_repeats::RecentRecords;
 use crate::base::{EventId, Intervals, LeaderEpoch, NodeId, Offset, PartitionId};
 use crate::log::{Batch, Log};
 use crate::sim::ExternalFigures;
-use crate::trace::{FateCounts, Repeat};
+use crate::trace::{OutcomeCounts, Repeat};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
@@ -96,7 +96,7 @@ impl PartitionLedger {
         let is_lost = log.is_some_and(|log| matches!(presence(log, key), Presence::Missing));
         let (batch, records) = (batch.clone(), u64::from(batch.len()));
         self.figures.acknowledged += records;
-        self.figures.fates.lost += if is_lost { records } else { 0 };
+        self.figures.outcomes.lost += if is_lost { records } else { 0 };
         let lost_by = is_lost.then_some(event);
         self.acknowledged.insert(key, Acknowledged { batch, lost_by });
         true
@@ -111,7 +111,7 @@ impl PartitionLedger {
     pub(in crate::sim) fn withdraw(&mut self, base_offset: Offset, batch: &Batch) {
         self.acknowledged.remove(&(base_offset, digest_of(batch).unwrap_or(0)));
         self.figures.acknowledged -= u64::from(batch.len());
-        self.figures.fates.lost -= u64::from(batch.len());
+        self.figures.outcomes.lost -= u64::from(batch.len());
     }
 
     /// Looks for each acknowledged batch in the log, after an event that may have changed which log counts.
@@ -125,7 +125,7 @@ impl PartitionLedger {
             }
             true
         });
-        self.figures.fates.lost = self.lost().map(|(_, own)| u64::from(own.batch.len())).sum();
+        self.figures.outcomes.lost = self.lost().map(|(_, own)| u64::from(own.batch.len())).sum();
     }
 
     /// Reads the leader's log up to its last stable offset.
@@ -183,9 +183,9 @@ impl PartitionLedger {
     pub(in crate::sim) fn figures(&self) -> ExternalFigures {
         let never_fetched = self.stored.without(&self.fetched);
         ExternalFigures {
-            fates: FateCounts {
+            outcomes: OutcomeCounts {
                 stored_twice: self.again.len() as u64,
-                ..self.figures.fates
+                ..self.figures.outcomes
             },
             equal_same_timestamp: self.same_timestamp.count(),
             equal_new_timestamp: self.new_timestamp.count(),

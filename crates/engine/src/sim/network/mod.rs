@@ -32,7 +32,7 @@ struct Maker {
     faults: Faults,
 }
 
-/// The fate of a message.
+/// The outcome of a message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Way {
     /// The message arrives at this time.

@@ -4,11 +4,11 @@
 //! records of this producer for this partition. The ledger takes acknowledgements and errors from the events. `sim::ledger`
 //! compares them with the logs.
 
-mod fate;
 mod identities;
+mod outcome;
 
-pub use fate::{FateCounts, RecordFate, Repeat};
 pub(crate) use identities::Identities;
+pub use outcome::{DeliveryOutcome, OutcomeCounts, Repeat};
 
 use super::{Event, Fact};
 use crate::base::{Chunked, EventId, Intervals, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
@@ -46,7 +46,7 @@ pub struct LedgerFigures {
     /// See [`LedgerColumn::Retried`].
     pub retried: u64,
     /// The records that are refused, lost or stored twice.
-    pub fates: FateCounts,
+    pub outcomes: OutcomeCounts,
     /// The part of the lost ones that applications and systems have written. These are not among the sent ones.
     pub lost_relayed: u64,
 }
@@ -55,7 +55,7 @@ impl LedgerFigures {
     /// The part of the lost records that the topic's own producers have written.
     #[must_use]
     pub fn lost_of_producers(&self) -> u64 {
-        self.fates.lost - self.lost_relayed
+        self.outcomes.lost - self.lost_relayed
     }
 }
 
@@ -65,7 +65,7 @@ impl Sum for LedgerFigures {
             sent: sum.sent + more.sent,
             acknowledged: sum.acknowledged + more.acknowledged,
             retried: sum.retried + more.retried,
-            fates: [sum.fates, more.fates].into_iter().sum(),
+            outcomes: [sum.outcomes, more.outcomes].into_iter().sum(),
             lost_relayed: sum.lost_relayed + more.lost_relayed,
         })
     }

@@ -87,18 +87,20 @@ impl<'v> Rows<'v> {
         let may_tell = !(sheet.playback.is_lesson() && sheet.playback.is_asking());
         let row = |(place, partition): (usize, &'v PartitionView)| {
             let ledger = ledgers.get(usize::from(partition.index)).copied().unwrap_or_default();
-            let on_their_way = ledger.sent.saturating_sub(ledger.acknowledged + ledger.fates.refused);
+            let on_their_way = ledger
+                .sent
+                .saturating_sub(ledger.acknowledged + ledger.outcomes.refused);
             let stuck = sheet.shown.troubles.waiting_for(partition.index);
             Row {
                 place,
                 partition,
                 waiting: if stuck > 0 { stuck } else { on_their_way },
-                repeats: if may_tell && ledger.fates.stored_twice > 0 {
+                repeats: if may_tell && ledger.outcomes.stored_twice > 0 {
                     repeats(sheet.world, partition.index)
                 } else {
                     Vec::new()
                 },
-                lost: if may_tell { ledger.fates.lost } else { 0 },
+                lost: if may_tell { ledger.outcomes.lost } else { 0 },
             }
         };
         // The rows keep their order when one gets worse than another.

@@ -150,7 +150,7 @@ impl DisksScene {
 
 impl Receipts {
     fn new(world: Focus, rect: Rect, each: u64) -> Self {
-        let (acknowledged, lost) = (world.writes().acknowledged, world.ledger().fates.lost);
+        let (acknowledged, lost) = (world.writes().acknowledged, world.ledger().outcomes.lost);
         // They are those of all partitions, also the deleted ones, and may need larger blocks.
         let each = each.max(records_per_block(acknowledged, 150));
         let area = Rect::new(

@@ -6,7 +6,7 @@ use partitura_engine::apps::application::FailurePolicy;
 use partitura_engine::base::TopicId;
 use partitura_engine::observe::{Measure, Readings, RetriesView};
 use partitura_engine::setup::Setting;
-use partitura_engine::trace::RecordFate;
+use partitura_engine::trace::DeliveryOutcome;
 use partitura_run::Run;
 use partitura_words::{grouped, seconds_down};
 
@@ -66,7 +66,7 @@ pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost>
         )),
         Some((
             "repeated",
-            RecordFate::ProcessedTwice.words(),
+            DeliveryOutcome::ProcessedTwice.words(),
             again_words(repeated, ignored),
             repeated + ignored,
         )),

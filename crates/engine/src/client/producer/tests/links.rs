@@ -1,6 +1,6 @@
 //! Lost connections: which requests fail, and when the producer reconnects.
 
-use super::little_brokers::{Fate, LATENCY, LittleBrokers, MILLI, SECOND};
+use super::little_brokers::{LATENCY, LittleBrokers, MILLI, SECOND, Treatment};
 use crate::base::{BrokerId, ErrorCode, NodeId};
 use crate::trace::{BatchWhy, Fact};
 use crate::wire::Api;
@@ -29,7 +29,7 @@ fn asked_of(broker: u8, api: Api) -> impl Fn(&Fact) -> bool {
 #[test]
 fn a_crashed_broker_fails_only_its_own_batches_in_flight() {
     let mut brokers = two();
-    brokers.fates = [Fate::Gone].into();
+    brokers.treatments = [Treatment::Gone].into();
     brokers.dead.insert(BrokerId(1));
     let before = brokers.stored(1).len();
     for _ in 0..10 {
@@ -165,7 +165,7 @@ fn batches_for_a_cut_off_broker_time_out_and_go_to_the_new_leader() {
 fn metadata_is_requested_until_the_partition_has_a_leader() {
     let mut brokers = two();
     brokers.lead(0, None, 1);
-    brokers.fates = [Fate::Refused(ErrorCode::NotLeaderOrFollower)].into();
+    brokers.treatments = [Treatment::Refused(ErrorCode::NotLeaderOrFollower)].into();
     for key in ["a", "b", "c", "d"] {
         brokers.send(key);
     }

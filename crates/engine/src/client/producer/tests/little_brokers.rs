@@ -27,7 +27,7 @@ const ME: NodeId = NodeId::Producer(1);
 
 /// Treatment of a produce request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Fate {
+pub(super) enum Treatment {
     /// Handled normally.
     Handled,
     /// Rejected with that error; nothing is appended.
@@ -70,7 +70,7 @@ pub(super) struct LittleBrokers {
     pub(super) image: MetadataImage,
     pub(super) logs: BTreeMap<PartitionId, Log>,
     /// Treatment of the next produce requests. Further ones are handled normally.
-    pub(super) fates: VecDeque<Fate>,
+    pub(super) treatments: VecDeque<Treatment>,
     /// Brokers that are down: connections are refused.
     pub(super) dead: BTreeSet<BrokerId>,
     /// Brokers that are cut off from the network: no message arrives.
@@ -112,7 +112,7 @@ impl LittleBrokers {
             trace: Trace::new(1_000_000),
             image: MetadataImage::default(),
             logs: BTreeMap::new(),
-            fates: VecDeque::new(),
+            treatments: VecDeque::new(),
             dead: BTreeSet::new(),
             cut: BTreeSet::new(),
             id_errors: VecDeque::new(),
@@ -290,19 +290,19 @@ impl LittleBrokers {
             && let Some(request) = self.connection(broker).waiting.pop_front()
         {
             let body = match request.body {
-                RequestBody::Produce(ref produce) => match self.fates.pop_front().unwrap_or(Fate::Handled) {
-                    Fate::Late(by) => {
+                RequestBody::Produce(ref produce) => match self.treatments.pop_front().unwrap_or(Treatment::Handled) {
+                    Treatment::Late(by) => {
                         self.connection(broker).waiting.push_front(request);
                         self.connection(broker).busy = true;
-                        self.fates.push_front(Fate::Handled);
+                        self.treatments.push_front(Treatment::Handled);
                         let number = self.connection(broker).number;
                         self.push(self.now + by, Due::Handle(broker, number));
                         return;
                     }
-                    Fate::Gone => return self.close(broker),
-                    fate => {
-                        let response = self.produce(broker, produce, fate);
-                        if fate == Fate::AppendedAndGone {
+                    Treatment::Gone => return self.close(broker),
+                    treatment => {
+                        let response = self.produce(broker, produce, treatment);
+                        if treatment == Treatment::AppendedAndGone {
                             return self.close(broker);
                         }
                         ResponseBody::Produce(response)
@@ -331,17 +331,17 @@ impl LittleBrokers {
         }
     }
 
-    fn produce(&mut self, broker: BrokerId, request: &ProduceRequest, fate: Fate) -> ProduceResponse {
+    fn produce(&mut self, broker: BrokerId, request: &ProduceRequest, treatment: Treatment) -> ProduceResponse {
         let mut partitions = Vec::new();
         for (partition, batch) in &request.batches {
             let is_there = self.stored(partition.index).contains(&batch.ordinal);
-            let appended = match fate {
-                Fate::Refused(error) if error.is_retriable() => Err(error),
-                Fate::Refused(error) if !is_there => {
+            let appended = match treatment {
+                Treatment::Refused(error) if error.is_retriable() => Err(error),
+                Treatment::Refused(error) if !is_there => {
                     self.refused.insert((*partition, batch.ordinal), error);
                     Err(error)
                 }
-                Fate::AppendedBut(error) => self.append(broker, *partition, batch.clone()).and(Err(error)),
+                Treatment::AppendedBut(error) => self.append(broker, *partition, batch.clone()).and(Err(error)),
                 _ => self.append(broker, *partition, batch.clone()),
             };
             partitions.push(ProducedPartition {

@@ -1,27 +1,27 @@
 //! With idempotence no record is stored twice or out of order, whatever fails.
 
-use super::little_brokers::{Fate, LittleBrokers, MILLI, SECOND};
+use super::little_brokers::{LittleBrokers, MILLI, SECOND, Treatment};
 use crate::base::{BrokerId, ErrorCode, Micros};
 use crate::trace::Fact;
 use proptest::prelude::*;
 
-fn any_fate() -> impl Strategy<Value = Fate> {
+fn any_treatment() -> impl Strategy<Value = Treatment> {
     prop_oneof![
-        6 => Just(Fate::Handled),
+        6 => Just(Treatment::Handled),
         2 => prop::sample::select(vec![
             ErrorCode::NotEnoughReplicas,
             ErrorCode::NotLeaderOrFollower,
             ErrorCode::UnknownTopicOrPartition,
             ErrorCode::InvalidRequest,
-        ]).prop_map(Fate::Refused),
+        ]).prop_map(Treatment::Refused),
         2 => prop::sample::select(vec![
             ErrorCode::RequestTimedOut,
             ErrorCode::NotEnoughReplicasAfterAppend,
             ErrorCode::NotLeaderOrFollower,
-        ]).prop_map(Fate::AppendedBut),
-        1 => Just(Fate::AppendedAndGone),
-        1 => Just(Fate::Gone),
-        1 => (1u64..3_000).prop_map(|late| Fate::Late(late * MILLI)),
+        ]).prop_map(Treatment::AppendedBut),
+        1 => Just(Treatment::AppendedAndGone),
+        1 => Just(Treatment::Gone),
+        1 => (1u64..3_000).prop_map(|late| Treatment::Late(late * MILLI)),
     ]
 }
 
@@ -52,7 +52,7 @@ const KEYS: [&str; 6] = ["a", "b", "c", "d", "e", "f"];
 
 #[derive(Debug, Clone)]
 struct Course {
-    fates: Vec<Fate>,
+    treatments: Vec<Treatment>,
     strays: Vec<Micros>,
     turns: Vec<(Micros, Turn)>,
     sends: Vec<(Micros, usize)>,
@@ -63,7 +63,7 @@ struct Course {
 
 prop_compose! {
     fn any_course()(
-        fates in prop::collection::vec(any_fate(), 0..60),
+        treatments in prop::collection::vec(any_treatment(), 0..60),
         strays in prop::collection::vec(0u64..5_000, 0..10),
         turns in prop::collection::vec((0u64..10_000, any_turn()), 0..8),
         sends in prop::collection::vec((0u64..10_000, 0..KEYS.len()), 1..120),
@@ -72,7 +72,7 @@ prop_compose! {
         linger_us in prop_oneof![Just(0), Just(5_000)],
     ) -> Course {
         Course {
-            fates,
+            treatments,
             strays: strays.into_iter().map(|after| after * MILLI).collect(),
             turns: turns.into_iter().map(|(at, turn)| (at * MILLI, turn)).collect(),
             sends: sends.into_iter().map(|(at, key)| (at * MILLI, key)).collect(),
@@ -85,10 +85,10 @@ prop_compose! {
 
 /// Removes permanent errors if more than one request can be in flight. Such an error renumbers an earlier batch that is
 /// in doubt, and Kafka's producer may write that batch twice; `numbers.rs` tests this case.
-fn fair(fate: Fate, max_in_flight: u32) -> Fate {
-    match fate {
-        Fate::Refused(error) if !error.is_retriable() && max_in_flight > 1 => Fate::Handled,
-        fate => fate,
+fn fair(treatment: Treatment, max_in_flight: u32) -> Treatment {
+    match treatment {
+        Treatment::Refused(error) if !error.is_retriable() && max_in_flight > 1 => Treatment::Handled,
+        treatment => treatment,
     }
 }
 
@@ -112,10 +112,10 @@ fn play(course: &Course) -> LittleBrokers {
     KEYS.iter().for_each(|key| brokers.send(key));
     brokers.pass(50 * MILLI);
     assert!((0..3).all(|index| !brokers.stored(index).is_empty()));
-    brokers.fates = course
-        .fates
+    brokers.treatments = course
+        .treatments
         .iter()
-        .map(|fate| fair(*fate, course.max_in_flight))
+        .map(|treatment| fair(*treatment, course.max_in_flight))
         .collect();
     brokers.stray_after = course.strays.clone().into();
     for (at, key) in &course.sends {
@@ -138,7 +138,7 @@ fn play(course: &Course) -> LittleBrokers {
     }
     brokers.pass(12 * SECOND);
     // Then all failures end.
-    brokers.fates.clear();
+    brokers.treatments.clear();
     brokers.stray_after.clear();
     brokers.dead.clear();
     brokers.cut.clear();

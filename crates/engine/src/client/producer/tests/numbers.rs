@@ -1,6 +1,6 @@
 //! Producer id, epoch and sequence numbers, tested end to end.
 
-use super::little_brokers::{Fate, LittleBrokers, MILLI, SECOND, partition};
+use super::little_brokers::{LittleBrokers, MILLI, SECOND, Treatment, partition};
 use crate::base::ErrorCode;
 use crate::client::producer::ProducerConfig;
 use crate::log::BatchSequence;
@@ -51,7 +51,7 @@ fn a_new_epoch_closes_the_gap_of_a_permanently_rejected_batch() {
     let mut brokers = ready(|_| {});
     brokers.send("kick-off");
     brokers.pass(10 * MILLI);
-    brokers.fates = [Fate::Refused(ErrorCode::InvalidRequest)].into();
+    brokers.treatments = [Treatment::Refused(ErrorCode::InvalidRequest)].into();
     for _ in 0..3 {
         brokers.send("goal");
     }
@@ -71,9 +71,9 @@ fn a_new_epoch_can_write_a_batch_in_doubt_twice() {
     let mut brokers = ready(|_| {});
     brokers.send("kick-off");
     brokers.pass(10 * MILLI);
-    brokers.fates = [
-        Fate::AppendedBut(ErrorCode::RequestTimedOut),
-        Fate::Refused(ErrorCode::InvalidRequest),
+    brokers.treatments = [
+        Treatment::AppendedBut(ErrorCode::RequestTimedOut),
+        Treatment::Refused(ErrorCode::InvalidRequest),
     ]
     .into();
     brokers.send("goal");
@@ -103,7 +103,7 @@ fn a_fenced_producer_continues_in_a_later_epoch() {
     let mut brokers = ready(|_| {});
     brokers.send("kick-off");
     brokers.pass(10 * MILLI);
-    brokers.fates = [Fate::Refused(ErrorCode::InvalidProducerEpoch)].into();
+    brokers.treatments = [Treatment::Refused(ErrorCode::InvalidProducerEpoch)].into();
     brokers.send("goal");
     brokers.send("goal");
     brokers.pass(5 * SECOND);
@@ -114,7 +114,7 @@ fn a_fenced_producer_continues_in_a_later_epoch() {
 #[test]
 fn a_duplicate_without_a_known_offset_counts_as_acknowledged() {
     let mut brokers = ready(|_| {});
-    brokers.fates = [Fate::AppendedBut(ErrorCode::DuplicateSequenceNumber)].into();
+    brokers.treatments = [Treatment::AppendedBut(ErrorCode::DuplicateSequenceNumber)].into();
     brokers.send("goal");
     brokers.pass(SECOND);
     assert_eq!(brokers.count(|fact| matches!(fact, Fact::BatchAcknowledged { .. })), 1);
@@ -122,14 +122,14 @@ fn a_duplicate_without_a_known_offset_counts_as_acknowledged() {
 }
 
 /// Gives up a batch after two attempts, the second without a response, while another batch waits behind it.
-fn given_up_in_doubt(second: Fate) -> LittleBrokers {
+fn given_up_in_doubt(second: Treatment) -> LittleBrokers {
     let mut brokers = ready(|config| {
         config.delivery_timeout_us = SECOND;
         config.request_timeout_us = 900 * MILLI;
     });
     brokers.send("kick-off");
     brokers.pass(10 * MILLI);
-    brokers.fates = [Fate::Refused(ErrorCode::NotEnoughReplicas), second].into();
+    brokers.treatments = [Treatment::Refused(ErrorCode::NotEnoughReplicas), second].into();
     brokers.send("goal");
     brokers.pass(990 * MILLI);
     brokers.send("red card");
@@ -144,7 +144,7 @@ fn given_up_in_doubt(second: Fate) -> LittleBrokers {
 #[test]
 fn after_a_batch_in_doubt_the_epoch_is_new_and_nothing_is_stored_twice() {
     // The slow broker handles the batch after it was given up, so the response comes too late.
-    let mut brokers = given_up_in_doubt(Fate::Late(5 * SECOND));
+    let mut brokers = given_up_in_doubt(Treatment::Late(5 * SECOND));
     brokers.pass(10 * SECOND);
     assert_eq!(brokers.count(bumped), 1);
     assert_eq!(brokers.stored(0), [0, 2]);
@@ -157,11 +157,11 @@ fn a_batch_in_doubt_that_was_written_needs_no_new_epoch() {
         config.delivery_timeout_us = SECOND;
         config.request_timeout_us = 900 * MILLI;
     });
-    brokers.fates = [
-        Fate::Refused(ErrorCode::NotEnoughReplicas),
-        Fate::Refused(ErrorCode::NotEnoughReplicas),
-        Fate::Refused(ErrorCode::NotEnoughReplicas),
-        Fate::Late(500 * MILLI),
+    brokers.treatments = [
+        Treatment::Refused(ErrorCode::NotEnoughReplicas),
+        Treatment::Refused(ErrorCode::NotEnoughReplicas),
+        Treatment::Refused(ErrorCode::NotEnoughReplicas),
+        Treatment::Late(500 * MILLI),
     ]
     .into();
     brokers.send("goal");

@@ -1,12 +1,12 @@
 //! Retries: their effect on order and duplicates, and their end.
 
-use super::little_brokers::{Fate, LATENCY, LittleBrokers, MILLI, SECOND, partition};
+use super::little_brokers::{LATENCY, LittleBrokers, MILLI, SECOND, Treatment, partition};
 use crate::base::ErrorCode;
 use crate::client::producer::ProducerConfig;
 use crate::trace::Fact;
 use crate::wire::{Acks, Api};
 
-const REFUSED: Fate = Fate::Refused(ErrorCode::NotEnoughReplicas);
+const REFUSED: Treatment = Treatment::Refused(ErrorCode::NotEnoughReplicas);
 
 fn not_idempotent(config: &mut ProducerConfig) {
     config.enable_idempotence = false;
@@ -30,7 +30,7 @@ fn three_in_flight(brokers: &mut LittleBrokers) {
 #[test]
 fn a_retry_changes_the_order_with_several_requests_in_flight() {
     let mut brokers = ready(not_idempotent);
-    brokers.fates = [REFUSED].into();
+    brokers.treatments = [REFUSED].into();
     three_in_flight(&mut brokers);
     brokers.pass(SECOND);
     assert_eq!(brokers.stored(0), [1, 2, 0]);
@@ -39,7 +39,7 @@ fn a_retry_changes_the_order_with_several_requests_in_flight() {
 #[test]
 fn two_successive_failures_swap_the_batches() {
     let mut brokers = ready(not_idempotent);
-    brokers.fates = [REFUSED, REFUSED].into();
+    brokers.treatments = [REFUSED, REFUSED].into();
     three_in_flight(&mut brokers);
     brokers.pass(SECOND);
     assert_eq!(brokers.stored(0), [2, 1, 0]);
@@ -51,7 +51,7 @@ fn with_one_request_in_flight_order_holds_without_idempotence() {
         not_idempotent(config);
         config.max_in_flight = 1;
     });
-    brokers.fates = [REFUSED].into();
+    brokers.treatments = [REFUSED].into();
     three_in_flight(&mut brokers);
     brokers.pass(SECOND);
     assert_eq!(brokers.stored(0), [0, 1, 2]);
@@ -59,9 +59,9 @@ fn with_one_request_in_flight_order_holds_without_idempotence() {
 
 #[test]
 fn with_idempotence_order_holds_with_five_requests_in_flight() {
-    for fates in [vec![REFUSED], vec![REFUSED, REFUSED], vec![Fate::Handled, REFUSED]] {
+    for treatments in [vec![REFUSED], vec![REFUSED, REFUSED], vec![Treatment::Handled, REFUSED]] {
         let mut brokers = ready(|_| {});
-        brokers.fates = [Fate::Handled].into_iter().chain(fates).collect();
+        brokers.treatments = [Treatment::Handled].into_iter().chain(treatments).collect();
         brokers.send("kick-off");
         brokers.pass(10 * MILLI);
         three_in_flight(&mut brokers);
@@ -78,7 +78,7 @@ fn with_idempotence_order_holds_with_five_requests_in_flight() {
 fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
     let lost_answer = |settings: fn(&mut ProducerConfig)| {
         let mut brokers = ready(settings);
-        brokers.fates = [Fate::AppendedAndGone].into();
+        brokers.treatments = [Treatment::AppendedAndGone].into();
         brokers.send("goal");
         brokers.pass(SECOND);
         let acknowledged = brokers.count(|fact| matches!(fact, Fact::BatchAcknowledged { .. }));
@@ -91,7 +91,7 @@ fn a_lost_response_causes_a_duplicate_only_without_idempotence() {
 #[test]
 fn a_timeout_at_the_broker_is_retried_and_not_stored_twice() {
     let mut brokers = ready(|_| {});
-    brokers.fates = [Fate::AppendedBut(ErrorCode::RequestTimedOut)].into();
+    brokers.treatments = [Treatment::AppendedBut(ErrorCode::RequestTimedOut)].into();
     brokers.send("goal");
     brokers.pass(SECOND);
     assert_eq!(brokers.stored(0), [0]);
@@ -114,7 +114,7 @@ fn each_retry_event_has_its_ordinal_and_attempt() {
     let mut brokers = ready(|config| config.retry_backoff_max_us = 0);
     brokers.send("kick-off");
     brokers.pass(10 * MILLI);
-    brokers.fates = [REFUSED, REFUSED].into();
+    brokers.treatments = [REFUSED, REFUSED].into();
     brokers.send("goal");
     brokers.pass(SECOND);
     let tries: Vec<(u32, u32)> = brokers
@@ -145,7 +145,7 @@ fn records_with_acks_0_are_counted_as_acknowledged() {
 #[test]
 fn backoff_doubles_with_a_jitter_of_20_percent() {
     let mut brokers = ready(|_| {});
-    brokers.fates = [REFUSED; 6].into();
+    brokers.treatments = [REFUSED; 6].into();
     brokers.send("goal");
     brokers.pass(10 * SECOND);
     let tries = brokers.times(|fact| matches!(fact, Fact::BatchDrained { .. }));
@@ -165,7 +165,7 @@ fn backoff_doubles_with_a_jitter_of_20_percent() {
 #[test]
 fn delivery_timeout_ends_the_retries() {
     let mut brokers = ready(|config| config.delivery_timeout_us = 2 * SECOND);
-    brokers.fates = [REFUSED; 100].into();
+    brokers.treatments = [REFUSED; 100].into();
     let sent = brokers.now;
     brokers.send("goal");
     brokers.pass(10 * SECOND);
@@ -206,7 +206,7 @@ fn metadata_of_a_lagging_broker_does_not_restore_the_old_leader() {
     brokers.pass(50 * MILLI);
     // A lagging broker answers the next Metadata request.
     brokers.lead(0, Some(1), 0);
-    brokers.fates = [Fate::Refused(ErrorCode::NotLeaderOrFollower)].into();
+    brokers.treatments = [Treatment::Refused(ErrorCode::NotLeaderOrFollower)].into();
     brokers.send("goal");
     brokers.pass(3 * MILLI);
     brokers.lead(0, Some(2), 1);

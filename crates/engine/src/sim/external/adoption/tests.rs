@@ -184,8 +184,8 @@ fn the_first_topic_replaces_the_placeholder_and_gets_the_figures_of_its_records(
         (
             ledger.sent,
             ledger.acknowledged,
-            ledger.fates.stored_twice,
-            ledger.fates.lost
+            ledger.outcomes.stored_twice,
+            ledger.outcomes.lost
         ),
         (3, 3, 0, 0)
     );

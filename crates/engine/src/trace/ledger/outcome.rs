@@ -6,7 +6,7 @@ use std::ops::{AddAssign, Index};
 
 /// A way in which a record does not arrive once. A record can have several.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum RecordFate {
+pub enum DeliveryOutcome {
     /// Its application got an error. After a timeout it may be stored nevertheless.
     Refused,
     /// It is in a dead-letter topic, and was not sent back.
@@ -20,7 +20,7 @@ pub enum RecordFate {
     ProcessedTwice,
 }
 
-impl RecordFate {
+impl DeliveryOutcome {
     /// Its name on the screen and in the terminal. It can follow a number: `3 records stored twice`.
     #[must_use]
     pub const fn words(self) -> &'static str {
@@ -47,7 +47,8 @@ impl RecordFate {
 /// How a record of a real client repeats an earlier one of its topic. A record counts in one way, the first that fits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Repeat {
-    /// Its client got an error or no answer for the earlier one, and has sent it again: [`RecordFate::StoredTwice`].
+    /// Its client got an error or no answer for the earlier one, and has sent it again:
+    /// [`DeliveryOutcome::StoredTwice`].
     Retry,
     /// It has the same key, value, headers and timestamp. MirrorMaker does that after a restart, and so does a test
     /// that writes one value twice in a millisecond.
@@ -71,19 +72,23 @@ impl Repeat {
 
     const fn row(self) -> (&'static str, &'static str) {
         match self {
-            Self::Retry => (RecordFate::StoredTwice.words(), "a retry after an error or no answer"),
+            Self::Retry => (
+                DeliveryOutcome::StoredTwice.words(),
+                "a retry after an error or no answer",
+            ),
             Self::SameTimestamp => ("equal, same timestamp", "maybe a duplicate, but no retry was seen"),
             Self::NewTimestamp => ("equal, new timestamp", "maybe a duplicate: same key, value and headers"),
         }
     }
 }
 
-/// Number of records with each [`RecordFate`]. What a bookkeeper cannot know is 0: no broker knows what is processed.
+/// Number of records with each [`DeliveryOutcome`]. What a bookkeeper cannot know is 0: no broker knows what is
+/// processed.
 ///
 /// Its keys in JSON are those of `partitura run --json`.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[allow(missing_docs)] // See `RecordFate`.
-pub struct FateCounts {
+#[allow(missing_docs)] // See `DeliveryOutcome`.
+pub struct OutcomeCounts {
     pub refused: u64,
     pub dead_letters: u64,
     pub lost: u64,
@@ -93,21 +98,21 @@ pub struct FateCounts {
     pub processed_twice: u64,
 }
 
-impl Index<RecordFate> for FateCounts {
+impl Index<DeliveryOutcome> for OutcomeCounts {
     type Output = u64;
 
-    fn index(&self, fate: RecordFate) -> &u64 {
-        match fate {
-            RecordFate::Refused => &self.refused,
-            RecordFate::InDeadLetters => &self.dead_letters,
-            RecordFate::Lost => &self.lost,
-            RecordFate::StoredTwice => &self.stored_twice,
-            RecordFate::ProcessedTwice => &self.processed_twice,
+    fn index(&self, outcome: DeliveryOutcome) -> &u64 {
+        match outcome {
+            DeliveryOutcome::Refused => &self.refused,
+            DeliveryOutcome::InDeadLetters => &self.dead_letters,
+            DeliveryOutcome::Lost => &self.lost,
+            DeliveryOutcome::StoredTwice => &self.stored_twice,
+            DeliveryOutcome::ProcessedTwice => &self.processed_twice,
         }
     }
 }
 
-impl AddAssign for FateCounts {
+impl AddAssign for OutcomeCounts {
     fn add_assign(&mut self, more: Self) {
         self.refused += more.refused;
         self.dead_letters += more.dead_letters;
@@ -117,7 +122,7 @@ impl AddAssign for FateCounts {
     }
 }
 
-impl Sum for FateCounts {
+impl Sum for OutcomeCounts {
     fn sum<I: Iterator<Item = Self>>(all: I) -> Self {
         let mut sum = Self::default();
         all.for_each(|more| sum += more);
