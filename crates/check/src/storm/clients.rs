@@ -39,7 +39,7 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-/// Leaders resign late, which loses records with `acks=1`. Clients have the habits of other libraries than Java's,
+/// Leaders resign late, which loses records with `acks=1`. Clients have the quirks of other libraries than Java's,
 /// but keep the short timeouts of a storm.
 fn busy_brokers_and_other_libraries(setup: &mut Setup, draw: &mut Draw) {
     set_for_run(setup, "broker.resign.delay.ms", &draw.between(20, 300));

@@ -141,7 +141,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     timestamps::add(&mut setup);
     retries::add(&mut setup);
     pipelines::fit_transactions(&mut setup);
-    super::habits::add(&mut setup);
+    super::quirks::add(&mut setup);
     groups::fit_brokers(&mut setup);
     let patience_us = Storm::PATIENCE_US + systems::extra_patience_us(&setup);
     removals::add(&mut setup, calm_us, &mut faults);

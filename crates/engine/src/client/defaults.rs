@@ -1,7 +1,7 @@
-//! The default settings and the habits of the client libraries that were measured, under the names of the Java client.
+//! The default settings and the quirks of the client libraries that were measured, under the names of the Java client.
 //!
 //! The values are from the source of each library, in the version of [`ClientLibrary::version`].
-//! `tests/other_clients.rs` and `tests/client_habits.rs` compare runs that have them with what the libraries did on a
+//! `tests/other_clients.rs` and `tests/client_quirks.rs` compare runs that have them with what the libraries did on a
 //! real cluster.
 
 use crate::base::named;
@@ -303,7 +303,7 @@ const OF_CONSUMERS: &[DefaultsRow] = &[
 
 /// What a library does in another way than Java's client, when its user lacks a right or cannot authenticate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Habit {
+pub(crate) enum Quirk {
     /// A consumer ends with its first such error.
     ConsumerEnds,
     /// After its first missing right, an idempotent producer fails each record.
@@ -323,17 +323,17 @@ pub(crate) enum Habit {
 }
 
 impl ClientLibrary {
-    /// Whether the library has the habit. `tests/stories/recorded/security.json` has what each one did.
-    pub(crate) fn has(self, habit: Habit) -> bool {
-        match habit {
-            Habit::ConsumerEnds => matches!(self, Kafkajs | Platformatic),
-            Habit::ProducerEnds => self == KafkaPython,
-            Habit::WaitsForAuthentication => matches!(self, ConfluentKafka | KafkaPython | Aiokafka | FranzGo),
-            Habit::RejoinsWhenRefused => matches!(self, Kafkajs | FranzGo | Sarama | KafkaGo),
-            Habit::HidesRefusedCommits => self == Platformatic,
-            Habit::AsksForHiddenTopics => matches!(self, Aiokafka | FranzGo | Sarama | KafkaGo),
-            Habit::NeedsAllTopics => matches!(self, Aiokafka | Sarama | KafkaGo),
-            Habit::LeaderSkipsHiddenTopics => self == ConfluentKafka,
+    /// Whether the library has the quirk. `tests/stories/recorded/security.json` has what each one did.
+    pub(crate) fn has(self, quirk: Quirk) -> bool {
+        match quirk {
+            Quirk::ConsumerEnds => matches!(self, Kafkajs | Platformatic),
+            Quirk::ProducerEnds => self == KafkaPython,
+            Quirk::WaitsForAuthentication => matches!(self, ConfluentKafka | KafkaPython | Aiokafka | FranzGo),
+            Quirk::RejoinsWhenRefused => matches!(self, Kafkajs | FranzGo | Sarama | KafkaGo),
+            Quirk::HidesRefusedCommits => self == Platformatic,
+            Quirk::AsksForHiddenTopics => matches!(self, Aiokafka | FranzGo | Sarama | KafkaGo),
+            Quirk::NeedsAllTopics => matches!(self, Aiokafka | Sarama | KafkaGo),
+            Quirk::LeaderSkipsHiddenTopics => self == ConfluentKafka,
         }
     }
 

@@ -43,7 +43,7 @@ config! {
             then(Setup::share_client_settings), inherited(false)
         )]
         pub topics: Vec<Arc<str>> = Vec::new(),
-        /// Gives the consumers the defaults and the habits of a client library: where they begin, what they commit and
+        /// Gives the consumers the defaults and the quirks of a client library: where they begin, what they commit and
         /// when, their heartbeats, their timeouts and their assignor. A setting beside this one wins.
         #[setting(
             758, consumer.client, Consumers, Choice(&ClientLibrary::NAMES),

@@ -6,7 +6,7 @@
 //! after every input.
 //!
 //! **Invariant:** the consumer knows no application. It assigns and revokes partitions only during `poll()`, unless
-//! it has the [habit](habits) of another library.
+//! it has the [quirk](habits) of another library.
 
 mod auto_commit;
 mod call_timeout;
@@ -17,13 +17,13 @@ mod event;
 mod fetch_order;
 mod fetcher;
 mod gaps;
-mod habits;
 mod heartbeat;
 mod membership;
 mod modern;
 mod owned;
 mod poll;
 mod positions;
+mod quirks;
 mod read_replica;
 mod rebalance;
 mod refusal;
@@ -38,10 +38,10 @@ pub(crate) use commit::CommitResult;
 pub(crate) use config::consumer_settings;
 pub use config::{ConsumerConfig, TruncationDetection};
 pub(crate) use event::ConsumerEvent;
-pub use habits::AutoCommitWhen;
 pub use modern::Protocol;
 pub(crate) use owned::OwnedPartition;
 pub(crate) use poll::{Call, RecordRange};
+pub use quirks::AutoCommitWhen;
 pub use state::ConsumerState;
 
 use crate::base::{BrokerId, Micros, TopicId};

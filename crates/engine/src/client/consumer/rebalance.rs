@@ -10,7 +10,7 @@ use super::owned::Owned;
 use super::{Consumer, tasks};
 use crate::assignor::{MemberSubscription, Strategy};
 use crate::base::{CONSUMER_PROTOCOL_TYPE, ErrorCode, PartitionId, Subscription, TopicId};
-use crate::client::defaults::Habit;
+use crate::client::defaults::Quirk;
 use crate::node::{Bug, Ctx};
 use crate::trace::{Fact, FatalError};
 use crate::wire::{
@@ -28,7 +28,7 @@ impl Consumer {
         if self.ready_coordinator(ctx.now()).is_none() || self.requests.is_waiting(Api::LeaveGroup) {
             return;
         }
-        if self.has(Habit::NeedsAllTopics) && self.hidden_topic().is_some() {
+        if self.has(Quirk::NeedsAllTopics) && self.hidden_topic().is_some() {
             return;
         }
         if self.auto_commits_first(self.config.max_poll_interval_us, ctx) {

@@ -5,7 +5,7 @@ use super::membership::{GroupMetadata, Held};
 use super::owned::PositionState;
 use super::{Call, CommitResult, Consumer, ConsumerEvent};
 use crate::base::{ErrorCode, EventId, TopicId};
-use crate::client::defaults::Habit;
+use crate::client::defaults::Quirk;
 use crate::node::Ctx;
 use crate::trace::{Fact, FatalError, Right};
 use crate::wire::{AclOperation, Api, Channel, JoinGroupResponse, ResourceType};
@@ -22,8 +22,8 @@ pub(super) struct Refusal {
 }
 
 impl Consumer {
-    pub(super) fn has(&self, habit: Habit) -> bool {
-        self.config.library.has(habit)
+    pub(super) fn has(&self, quirk: Quirk) -> bool {
+        self.config.library.has(quirk)
     }
 
     /// Whether the next `poll()` throws.
@@ -45,7 +45,7 @@ impl Consumer {
         ctx.record_as_cause(right.map_or(Fact::poll_cannot_authenticate(), |right| {
             Fact::not_authorized(error, right)
         }));
-        if self.is_open() && (is_fatal || self.has(Habit::ConsumerEnds)) {
+        if self.is_open() && (is_fatal || self.has(Quirk::ConsumerEnds)) {
             ctx.fatal_error(FatalError::Refused(error));
             self.membership.generation = None;
             self.end(ctx);
@@ -101,7 +101,7 @@ impl Consumer {
         if self.is_subscribed || self.call != Some(Call::CommitSync) {
             self.refuse_topic(AclOperation::Read, topic, ctx);
         }
-        if self.has(Habit::AsksForHiddenTopics) {
+        if self.has(Quirk::AsksForHiddenTopics) {
             self.metadata.request_update();
         }
     }
@@ -124,13 +124,13 @@ impl Consumer {
         let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });
         let is_of_group = error == ErrorCode::GroupAuthorizationFailed;
         let is_routine = matches!(api, Api::Heartbeat | Api::OffsetCommit);
-        let rejoins = is_routine && is_of_group && self.has(Habit::RejoinsWhenRefused);
+        let rejoins = is_routine && is_of_group && self.has(Quirk::RejoinsWhenRefused);
         if rejoins {
             self.membership.reset(false, refused);
         }
         // Java only logs a refused heartbeat or automatic commit.
         let is_awaited =
-            api == Api::OffsetCommit && self.call == Some(Call::CommitSync) && !self.has(Habit::HidesRefusedCommits);
+            api == Api::OffsetCommit && self.call == Some(Call::CommitSync) && !self.has(Quirk::HidesRefusedCommits);
         if is_routine && !is_awaited && !rejoins {
             return;
         }
@@ -176,7 +176,7 @@ impl Consumer {
         }
         let is_hidden = |topic: &TopicId| {
             let mut hidden = self.metadata.image().into_iter().flat_map(|image| &image.unauthorized);
-            hidden.any(|(_, id)| *id == Some(*topic)) && !self.has(Habit::LeaderSkipsHiddenTopics)
+            hidden.any(|(_, id)| *id == Some(*topic)) && !self.has(Quirk::LeaderSkipsHiddenTopics)
         };
         let Some(topic) = others.into_iter().find(is_hidden) else {
             return Some(joined);
@@ -194,7 +194,7 @@ impl Consumer {
         let Some(asked) = self.requests.find(correlation) else {
             return;
         };
-        if !self.has(Habit::WaitsForAuthentication) {
+        if !self.has(Quirk::WaitsForAuthentication) {
             self.refuse(ErrorCode::SaslAuthenticationFailed, None, ctx);
             self.refuse_commit();
         }

@@ -3,7 +3,7 @@
 
 use super::{Caller, Pending, Producer};
 use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
-use crate::client::defaults::Habit;
+use crate::client::defaults::Quirk;
 use crate::handover::Exception;
 use crate::node::Ctx;
 use crate::trace::{Fact, Right};
@@ -23,7 +23,7 @@ pub(super) struct Refusals {
     /// Whether the request for the first producer id has failed with an authentication. Java's producer never repeats
     /// it.
     pub(super) has_given_up_id: bool,
-    /// The topic whose refusal has ended a producer with [`Habit::ProducerEnds`].
+    /// The topic whose refusal has ended a producer with [`Quirk::ProducerEnds`].
     ended_by: Option<TopicId>,
 }
 
@@ -69,11 +69,11 @@ impl Producer {
         if let Some(right) = right {
             ctx.record(Fact::not_authorized(error, right));
         }
-        self.end_by_habit(id.topic);
+        self.end_by_quirk(id.topic);
     }
 
-    fn end_by_habit(&mut self, topic: TopicId) {
-        if self.config.library.has(Habit::ProducerEnds) && self.config.is_idempotent() && self.transactions.is_none() {
+    fn end_by_quirk(&mut self, topic: TopicId) {
+        if self.config.library.has(Quirk::ProducerEnds) && self.config.is_idempotent() && self.transactions.is_none() {
             self.refusals.ended_by = Some(topic);
         }
     }
@@ -92,7 +92,7 @@ impl Producer {
         let error = ErrorCode::TopicAuthorizationFailed;
         let refusal = |producer: &mut Self, pending: &Pending, ctx: &Ctx| {
             let topic = producer.refusals.refused(producer.topic_of(pending))?;
-            producer.end_by_habit(topic);
+            producer.end_by_quirk(topic);
             Some(Fact::NotAuthorized {
                 error,
                 right: producer.right_to_write(topic, ctx),
@@ -115,7 +115,7 @@ impl Producer {
         let error = ErrorCode::SaslAuthenticationFailed;
         self.metadata.refresh.back_off(u32::MAX, &self.requests, ctx);
         self.metadata.refresh.limit_backoff(ctx.now() + LONGEST_BACKOFF_US);
-        if !self.config.library.has(Habit::WaitsForAuthentication) {
+        if !self.config.library.has(Quirk::WaitsForAuthentication) {
             self.refusals.is_signed_out = true;
             self.refusals.has_given_up_id |= self.idempotence.identity().is_none();
             let exception = failure.exception();

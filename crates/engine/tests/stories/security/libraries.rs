@@ -1,6 +1,6 @@
 //! Which libraries the engine can play in which situation. Java's clients are played in all of them.
 //!
-//! Another library has only a few habits (`client/defaults.rs`). It is played where a recording shows that those are
+//! Another library has only a few quirks (`client/defaults.rs`). It is played where a recording shows that those are
 //! enough, or where the broker alone decides what happens.
 
 use super::Player;

@@ -1,14 +1,14 @@
-//! The habits of other libraries than Java's in a storm, and workers, producers that wait for each answer, and the ways
+//! The quirks of other libraries than Java's in a storm, and workers, producers that wait for each answer, and the ways
 //! of retries between groups. Drawn from a random stream of its own, so that the rest of the storm does not change.
 
 use super::draw::Draw;
 use partitura_engine::apps::workload::SourceKind;
 use partitura_engine::setup::{ScopedSetting, Setup, validate};
 
-/// Percentage of storms with such habits.
+/// Percentage of storms with such quirks.
 const SHARE_PERCENT: u32 = 35;
 
-/// Adds the habits, in any mix. The timeouts stay those of the storm.
+/// Adds the quirks, in any mix. The timeouts stay those of the storm.
 pub(super) fn add(setup: &mut Setup) {
     let mut draw = Draw::named(setup.seed, "storm habits");
     if !draw.percent(SHARE_PERCENT) {
@@ -18,7 +18,7 @@ pub(super) fn add(setup: &mut Setup) {
     let shares_retry_topics = draw.percent(50);
     for group in &groups {
         let when = draw.one_of(&["on-timer", "on-timer", "on-timer-after-poll"]);
-        let habits = [
+        let quirks = [
             (30, "heartbeats", "between-records"),
             (50, "poll.limit", "off"),
             (50, "rebalance.waits.for.work", "off"),
@@ -30,7 +30,7 @@ pub(super) fn add(setup: &mut Setup) {
             (if shares_retry_topics { 100 } else { 0 }, "retry.topics.shared", "on"),
             (50, "redrive.to", "retry-topic"),
         ];
-        for (percent, setting, value) in habits {
+        for (percent, setting, value) in quirks {
             if draw.percent(percent) {
                 set_if_it_fits(setup, &format!("{group}/{setting}"), value);
             }

@@ -1,6 +1,6 @@
-//! The habits of nine libraries, beside what they did on a real cluster (`measured/client_habits.json`).
+//! The quirks of nine libraries, beside what they did on a real cluster (`measured/client_quirks.json`).
 //!
-//! `UPDATE=1 cargo test -p partitura-engine-tests --test all client_habits` writes the handbook's tables of them.
+//! `UPDATE=1 cargo test -p partitura-engine-tests --test all client_quirks` writes the handbook's tables of them.
 
 use crate::played::{figure, play, setup};
 use partitura_engine::client::defaults::ClientLibrary;
@@ -215,7 +215,7 @@ fn a_limit_that_a_library_does_not_have_is_noted() {
 }
 
 /// A row of the handbook's table, from the settings that the library stands for.
-fn habits(library: &str) -> String {
+fn quirks(library: &str) -> String {
     let setup = setup(1, &[("consumer.client", library)], &[]);
     let value = |setting: &Setting| setting.read(&setup);
     let seconds = |setting: &Setting| format!("{} s", value(setting).parse::<u64>().unwrap() / 1_000);
@@ -256,7 +256,7 @@ fn tables() -> String {
         "| `consumer.client` | It has in hand | Heartbeats during the work | Limit for the work | It commits | A \
                     rebalance |\n| --- | --- | --- | --- | --- | --- |\n"
             .to_owned();
-    text.extend(libraries().map(habits));
+    text.extend(libraries().map(quirks));
     text += "\nA run says what it does not play:\n\n";
     for library in libraries() {
         let notes = notes(&setup(
@@ -279,7 +279,7 @@ fn tables() -> String {
 }
 
 #[test]
-fn the_handbook_has_the_table_of_habits() {
+fn the_handbook_has_the_table_of_quirks() {
     const START: &str =
         "<!-- written by `UPDATE=1 cargo test -p partitura-engine-tests --test all client_habits` -->\n";
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../docs/handbook/clients.md");

@@ -1,5 +1,5 @@
 //! Where the code of other libraries differs from Java's consumer. [`crate::client::defaults`] says which library has
-//! which habit.
+//! which quirk.
 
 use super::{Call, Consumer};
 use crate::node::Ctx;
