@@ -10,9 +10,9 @@ mod more;
 mod notices;
 mod page;
 mod paper;
+mod presets;
 mod recovery;
 mod shortcuts;
-mod tryouts;
 
 use crate::browser::{announce, handle_panics, make_room};
 use crate::class::{self, HomeworkRecorder};

@@ -3,7 +3,7 @@
 use super::back_bar::BackBar;
 use super::header::Header;
 use super::more;
-use super::tryouts::Tryouts;
+use super::presets::Presets;
 use crate::challenge::{ChallengePanel, WatchedFigure};
 use crate::compare::Pair;
 use crate::components::button::button;
@@ -104,7 +104,7 @@ fn Stage() -> Html {
     let (shown, has_picture) = (context.shown(Side::Left), !awaits_picture(&context.read()));
     html! {
         <main class="place-stage" tabindex="-1">
-            <Tryouts />
+            <Presets />
             <LiveBar />
             <BackBar />
             if context.read().is_challenge() { <WatchedFigure /> }

@@ -102,7 +102,7 @@ for (const viewport of [{ width: 1280, height: 720 }, phone]) {
     await page.setViewportSize(viewport);
     await visit(page, "./");
     await page.getByRole("link", { name: /^Free mode/ }).click();
-    await expect(page.locator(".tryouts")).toBeVisible();
+    await expect(page.locator(".presets")).toBeVisible();
     await frames(page, 5);
     await expect(id(page, "settings")).toHaveCount(0);
     const press = async (name) => {

@@ -134,7 +134,7 @@ export async function open(page, address = "./#v1;scenario=world-cup") {
   await visit(page, address);
   for (const name of ["show-me", "lab"]) await clickIfThere(page, name);
   // The free mode opens without its settings, also in a wide window.
-  const closed = page.locator(".page:has(.tryouts) .rail").getByTestId("fold-panel");
+  const closed = page.locator(".page:has(.presets) .rail").getByTestId("fold-panel");
   if (page.viewportSize().width >= 1100 && (await closed.isVisible())) await closed.dispatchEvent("click");
   await arrive(page);
 }

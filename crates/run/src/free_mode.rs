@@ -4,7 +4,7 @@ use crate::Plan;
 use crate::intent::Intent;
 use crate::link::Link;
 use crate::playback::Playback;
-use crate::tryout::READY_US;
+use crate::preset::READY_US;
 use partitura_engine::setup::{ScopedSetting, Setting};
 use partitura_lesson::{EMPTY, Speed};
 

@@ -2,7 +2,7 @@
 
 use crate::guess::Given;
 use crate::landmark::Landmark;
-use crate::tryout::Tryout;
+use crate::preset::Preset;
 use crate::{On, Plan, Side};
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::setup::Setting;
@@ -55,8 +55,8 @@ pub enum Intent {
     /// Plays another run of the same design from that moment on, in real time. The text says what happens in it.
     Watch(Box<Plan>, Micros, String),
     /// Sets up one of the five subjects, and plays it.
-    Try(Tryout),
-    /// Plays the crash of the last tryout again, with `acks=all`.
+    Try(Preset),
+    /// Plays the crash of the last preset again, with `acks=all`.
     CrashAgainWithAcksAll,
     /// Cuts a broker off from the others, and kills it a second later. No setting changes.
     CrashAtWorstMoment(BrokerId),

@@ -216,7 +216,7 @@ mod tests {
         "keyframes",
         "travel",
         "trouble",
-        "tryout",
+        "preset",
         "intent",
         "pair",
         "player",

@@ -5,17 +5,17 @@ mod branch;
 mod control;
 mod lesson;
 mod live;
+mod preset;
 mod search;
 mod sides;
 mod time;
 mod topics;
-mod tryout;
 mod undo;
 mod verdict;
 
 pub use branch::BranchLane;
 pub use lesson::{DraftedStep, Later};
-pub use tryout::Tried;
+pub use preset::Tried;
 
 use crate::guess::Guess;
 use crate::headline::Headline;
@@ -80,7 +80,7 @@ pub struct Playback {
     /// The first frame after the last change, on the wall clock.
     touched_us: Option<u64>,
     following: live::Following,
-    /// The last tryout, for as long as the run is the one that it has set up.
+    /// The last preset, for as long as the run is the one that it has set up.
     tried: Option<Tried>,
 }
 
@@ -360,7 +360,7 @@ impl Playback {
             Intent::FollowRecord => self.runs.iter_mut().for_each(|(_, run)| run.follow_next_record()),
             Intent::Edit(plan, what) => return self.edit(*plan, &what),
             Intent::Watch(plan, from_us, _) => return self.watch(*plan, from_us),
-            Intent::Try(tryout) => return self.try_out(tryout),
+            Intent::Try(preset) => return self.try_out(preset),
             Intent::CrashAgainWithAcksAll => return self.crash_again_with_acks_all(),
             Intent::CrashAtWorstMoment(broker) => return self.crash_at_worst_moment(broker),
             Intent::GoToPresent => {}

@@ -175,7 +175,7 @@ impl Playback {
             Intent::Play(_, what) => return Some(format!("the run with {what}")),
             Intent::Edit(_, what) => return Some(what.clone()),
             Intent::Watch(.., what) => return Some(format!("the run “{what}”")),
-            Intent::Try(tryout) => return Some(format!("“{}”", tryout.row()[0])),
+            Intent::Try(preset) => return Some(format!("“{}”", preset.row()[0])),
             Intent::CrashAgainWithAcksAll => "the crash with acks=all",
             Intent::CrashAtWorstMoment(_) => "the crash at the worst moment",
             Intent::Answer(_) => "your answer",

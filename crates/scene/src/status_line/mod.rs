@@ -7,8 +7,8 @@ use partitura_engine::sim::Command;
 use partitura_lesson::{Symptom, ViewId};
 use partitura_run::headline::{Headline, HeadlineTone};
 use partitura_run::playback::{Playback, Tried};
+use partitura_run::preset::Preset;
 use partitura_run::trouble::{BottleneckCause, Trouble, TroubleArea, TroubleKind, Troubles};
-use partitura_run::tryout::Tryout;
 use partitura_run::{Action, Side};
 
 /// A lasting event of an earlier step is shown for this long, outside of the lesson.
@@ -83,7 +83,7 @@ impl StatusLine {
         let beside = beside.filter(|_| trouble.kind.area() != TroubleArea::Reading);
         let line = Self::from_trouble(trouble, troubles, beside);
         // The crash with `acks=all` is played for what does not happen.
-        let is_safe_crash = |tried: &Tried| tried.tryout == Tryout::Crash && !tried.can_be_made_safe(playback);
+        let is_safe_crash = |tried: &Tried| tried.preset == Preset::Crash && !tried.can_be_made_safe(playback);
         let has_lost = troubles.of_kind(TroubleKind::RecordsLost).is_some();
         match playback.tried().is_some_and(is_safe_crash) && !has_lost {
             true => Some(line.without_loss()),

@@ -1,17 +1,17 @@
-//! Plays a [`Tryout`] from the present moment on.
+//! Plays a [`Preset`] from the present moment on.
 
 use super::{Answer, Playback};
-use crate::tryout::{Tryout, TryoutPlans};
+use crate::preset::{Preset, PresetPlans};
 use crate::{On, Sides};
 use partitura_engine::base::BrokerId;
 use partitura_engine::setup::Setting;
 use partitura_engine::sim::Selection;
 
-/// A tryout that was played.
+/// A preset that was played.
 pub struct Tried {
     /// Its button.
-    pub tryout: Tryout,
-    plans: TryoutPlans,
+    pub preset: Preset,
+    plans: PresetPlans,
 }
 
 impl Tried {
@@ -27,45 +27,45 @@ impl Tried {
     ///
     /// [`Intent::CrashAgainWithAcksAll`]: crate::intent::Intent::CrashAgainWithAcksAll
     pub fn can_be_made_safe(&self, playback: &Playback) -> bool {
-        self.tryout == Tryout::Crash && playback.run().value(Setting::ACKS) == "1"
+        self.preset == Preset::Crash && playback.run().value(Setting::ACKS) == "1"
     }
 }
 
 impl Playback {
-    /// The last tryout, for as long as the run is the one that it has set up.
+    /// The last preset, for as long as the run is the one that it has set up.
     pub fn tried(&self) -> Option<&Tried> {
         self.tried
             .as_ref()
             .filter(|tried| tried.plans.left == *self.run().plan())
     }
 
-    pub(super) fn try_out(&mut self, tryout: Tryout) -> Answer {
+    pub(super) fn try_out(&mut self, preset: Preset) -> Answer {
         self.show(&Selection::default());
         self.arrive_soon();
-        let plans = tryout.plans(self.run(), self.moment());
-        self.play_tryout(plans, Some(tryout), tryout.row()[1])
+        let plans = preset.plans(self.run(), self.moment());
+        self.play_preset(plans, Some(preset), preset.row()[1])
     }
 
     /// Plays the last crash again from the same moment, with `acks=all`.
     pub(super) fn crash_again_with_acks_all(&mut self) -> Answer {
-        let Some(Tried { tryout, plans }) = self.tried() else {
+        let Some(Tried { preset, plans }) = self.tried() else {
             return Answer::Refused("The run has changed since that crash.".to_owned());
         };
-        let (tryout, mut plans) = (*tryout, plans.clone());
+        let (preset, mut plans) = (*preset, plans.clone());
         plans.changes = vec![Setting::ACKS.label_with("all")];
         let plans = self.run().set_in(&mut plans.left, Setting::ACKS, "all").map(|()| plans);
         let said = "With acks=all, the leader acknowledges nothing while it is cut off. So the producers retry.";
-        self.play_tryout(plans, Some(tryout), said)
+        self.play_preset(plans, Some(preset), said)
     }
 
     pub(super) fn crash_at_worst_moment(&mut self, broker: BrokerId) -> Answer {
-        let plans = TryoutPlans::for_crash(self.run(), self.moment(), broker);
+        let plans = PresetPlans::for_crash(self.run(), self.moment(), broker);
         let said = "The broker takes writes for a second while it is cut off from its followers. Then it dies.";
-        self.play_tryout(plans, None, said)
+        self.play_preset(plans, None, said)
     }
 
     /// On an error, nothing has changed.
-    fn play_tryout(&mut self, plans: Result<TryoutPlans, String>, tryout: Option<Tryout>, said: &str) -> Answer {
+    fn play_preset(&mut self, plans: Result<PresetPlans, String>, preset: Option<Preset>, said: &str) -> Answer {
         let checked = plans.and_then(|plans| {
             for plan in plans.right.iter().chain([&plans.left]) {
                 plan.setup()?;
@@ -84,7 +84,7 @@ impl Playback {
         self.player.set_speed(plans.speed);
         self.go_to(plans.from_us, true);
         self.arrive_soon();
-        self.tried = tryout.map(|tryout| Tried { tryout, plans });
+        self.tried = preset.map(|preset| Tried { preset, plans });
         Answer::Said(said.to_owned())
     }
 }
@@ -129,10 +129,10 @@ mod tests {
         }
 
         /// Presses the button, and says whether its effect is there after five seconds.
-        fn shows(&mut self, tryout: Tryout) -> bool {
+        fn shows(&mut self, preset: Preset) -> bool {
             assert_eq!(
-                self.0.execute(Intent::Try(tryout)),
-                Answer::Said(tryout.row()[1].to_owned())
+                self.0.execute(Intent::Try(preset)),
+                Answer::Said(preset.row()[1].to_owned())
             );
             self.watch(1);
             let (pile, lost, dead) = (
@@ -147,17 +147,17 @@ mod tests {
                 .right
                 .as_ref()
                 .map(|run| Measure::LOST.read(run.focus(), None, None));
-            match tryout {
-                Tryout::HotKey => {
+            match preset {
+                Preset::HotKey => {
                     self.longest_pile() > pile + 150
                         && Troubles::from_run(self.0.run())
                             .of_kind(TroubleKind::LagGrows)
                             .is_some()
                 }
-                Tryout::Salt => self.longest_pile() < pile,
-                Tryout::Crash => self.read(Measure::LOST) > lost && lost_beside.is_none(),
-                Tryout::BadRecord => self.read(Measure::DEAD_LETTERS) > dead,
-                Tryout::CompareAcks => self.read(Measure::LOST) > lost && lost_beside == Some(0),
+                Preset::Salt => self.longest_pile() < pile,
+                Preset::Crash => self.read(Measure::LOST) > lost && lost_beside.is_none(),
+                Preset::BadRecord => self.read(Measure::DEAD_LETTERS) > dead,
+                Preset::CompareAcks => self.read(Measure::LOST) > lost && lost_beside == Some(0),
             }
         }
     }
@@ -165,11 +165,11 @@ mod tests {
     #[test]
     fn each_shows_its_effect_within_five_seconds_after_any_other() {
         let mut failed = Vec::new();
-        for (first, second) in Tryout::ALL
+        for (first, second) in Preset::ALL
             .into_iter()
-            .flat_map(|first| Tryout::ALL.map(|second| (first, second)))
+            .flat_map(|first| Preset::ALL.map(|second| (first, second)))
         {
-            // The second press comes in the middle of the first tryout, or after it.
+            // The second press comes in the middle of the first preset, or after it.
             for tenths in [2, 15, 50] {
                 let mut page = Page::open("");
                 page.0.execute(Intent::Try(first));
@@ -183,7 +183,7 @@ mod tests {
     #[test]
     fn the_crash_names_its_setting_and_loses_nothing_when_it_is_repeated_with_acks_all() {
         let mut page = Page::open("");
-        assert!(page.shows(Tryout::Crash));
+        assert!(page.shows(Preset::Crash));
         let (tried, end_us) = (page.0.tried().unwrap(), page.0.moment());
         assert!(tried.changes().starts_with("Changed: acks=1") && tried.can_be_made_safe(&page.0));
         let troubles = Troubles::from_run(page.0.run());
@@ -214,14 +214,14 @@ mod tests {
             "",
             ";partitions=1;consumers=1;replication.factor=1;min.insync.replicas=1;key=none",
         ] {
-            for tryout in Tryout::ALL {
+            for preset in Preset::ALL {
                 let mut page = Page::open(settings);
                 let before = (page.0.plans(), page.0.moment());
-                assert!(page.shows(tryout), "{tryout:?} with {settings}");
+                assert!(page.shows(preset), "{preset:?} with {settings}");
                 let (link, problems) = Link::parse(&page.0.link().to_fragment().unwrap());
                 assert!(problems.is_empty() && link.plan(link.lesson()) == *page.0.run().plan());
                 page.0.execute(Intent::Revert(UndoDirection::Undo));
-                assert!((page.0.plans(), page.0.moment()) == before, "{tryout:?}");
+                assert!((page.0.plans(), page.0.moment()) == before, "{preset:?}");
             }
         }
     }

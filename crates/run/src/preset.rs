@@ -1,4 +1,4 @@
-//! The five subjects in the free mode, each with one press. A tryout is only settings and actions, so a link holds it.
+//! The five subjects in the free mode, each with one press. A preset is only settings and actions, so a link holds it.
 
 use crate::{Action, Plan, Run};
 use partitura_engine::base::{BrokerId, Micros};
@@ -37,7 +37,7 @@ const RETRIES: [(&Setting, &str); 4] = [
 
 partitura_words::table! {
     /// Something to try, with the text of its button and a sentence about what it sets up.
-    pub enum Tryout: [&'static str; 2] {
+    pub enum Preset: [&'static str; 2] {
         /// A pile grows in one partition.
         HotKey = ["Make a key hot", "One key now has 80 % of all records. Its consumer cannot keep up."],
         /// That pile drains.
@@ -57,9 +57,9 @@ partitura_words::table! {
     }
 }
 
-/// How a tryout is played.
+/// How a preset is played.
 #[derive(Clone)]
-pub(crate) struct TryoutPlans {
+pub(crate) struct PresetPlans {
     pub(crate) left: Plan,
     pub(crate) right: Option<Plan>,
     pub(crate) from_us: Micros,
@@ -70,7 +70,7 @@ pub(crate) struct TryoutPlans {
     pub(crate) changes: Vec<String>,
 }
 
-impl Tryout {
+impl Preset {
     /// The view that shows its effect.
     pub fn view(self) -> ViewId {
         match self {
@@ -80,7 +80,7 @@ impl Tryout {
     }
 
     /// Continues the run at that moment, for its first topic and group. Fails if a setting of the person forbids it.
-    pub(crate) fn plans(self, run: &Run, now: Micros) -> Result<TryoutPlans, String> {
+    pub(crate) fn plans(self, run: &Run, now: Micros) -> Result<PresetPlans, String> {
         let mut script = Script::with_whole_cluster(run, now)?;
         let (mut from_us, mut until_us) = (script.at_us, None);
         let crashes = matches!(self, Self::Crash | Self::CompareAcks);
@@ -116,14 +116,14 @@ impl Tryout {
         right
             .iter_mut()
             .try_for_each(|plan| run.set_in(plan, Setting::ACKS, "all"))?;
-        Ok(TryoutPlans {
+        Ok(PresetPlans {
             right,
             ..script.played(from_us, until_us)
         })
     }
 }
 
-impl TryoutPlans {
+impl PresetPlans {
     /// Crashes a broker at the worst moment, with the settings that the run has.
     pub(crate) fn for_crash(run: &Run, now: Micros, broker: BrokerId) -> Result<Self, String> {
         let (mut script, id) = (Script::new(run, now), run.world().names().brokers.of(broker));
@@ -212,8 +212,8 @@ impl<'r> Script<'r> {
     }
 
     /// The script alone, from that moment on. It plays fast if it has an end.
-    fn played(self, from_us: Micros, until_us: Option<Micros>) -> TryoutPlans {
-        TryoutPlans {
+    fn played(self, from_us: Micros, until_us: Option<Micros>) -> PresetPlans {
+        PresetPlans {
             left: self.plan,
             right: None,
             from_us,

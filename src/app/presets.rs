@@ -3,25 +3,25 @@
 use crate::components::button::button;
 use crate::context::{Pace, use_run};
 use partitura_run::intent::Intent;
-use partitura_run::tryout::Tryout;
+use partitura_run::preset::Preset;
 use yew::prelude::*;
 
 #[partitura_component::component]
-pub(super) fn Tryouts() -> Html {
+pub(super) fn Presets() -> Html {
     let context = use_run(Pace::Still);
-    let one = |tryout: Tryout| {
+    let one = |preset: Preset| {
         let play = context.callback(move |context, _| {
-            context.execute(Intent::Try(tryout));
-            context.open_view(tryout.view());
+            context.execute(Intent::Try(preset));
+            context.open_view(preset.view());
         });
-        button("quiet", "").on(play).text(tryout.row()[0])
+        button("quiet", "").on(play).text(preset.row()[0])
     };
     let page = context.read();
     let again = context.on_intent().reform(|_| Intent::CrashAgainWithAcksAll);
     html! {
         if page.is_free_mode() {
-            <div class="tryouts" role="group" aria-label="Things to try" data-screen-only="">
-                { for Tryout::ALL.map(one) }
+            <div class="presets" role="group" aria-label="Things to try" data-screen-only="">
+                { for Preset::ALL.map(one) }
             </div>
             if let Some(tried) = page.playback.tried() {
                 <p class="tried" data-screen-only="" data-testid="tried">
