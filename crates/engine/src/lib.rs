@@ -26,6 +26,6 @@ pub mod log;
 pub mod server;
 
 // What passes between the parts, and between them and the world.
-pub mod handover;
+pub mod local_call;
 pub mod node;
 pub mod wire;

@@ -139,7 +139,7 @@ mod tests {
         "base",
         "log",
         "wire",
-        "handover",
+        "local_call",
         "apps::application",
         "apps::workload",
         "trace",

@@ -27,7 +27,7 @@ enum Kind {
     Consumers,
     Rate,
     /// Two brokers restart, the second when the first comes back.
-    Handover,
+    LocalCall,
 }
 
 /// The relative frequency of each kind, by theme.
@@ -38,16 +38,16 @@ fn weights(theme: Theme) -> &'static [(Kind, u32)] {
         Theme::Mixed => &[
             (Crash, 4), (Stop, 2), (Pause, 3), (LoseDisk, 1), (SlowDisk, 1), (Cut, 3), (CutOneWay, 2),
             (Impair, 2), (CutClients, 2), (Controller, 2), (ControllerCut, 1), (Elect, 1), (AddPartitions, 1),
-            (Reassign, 1), (Configure, 1), (Consumers, 1), (Rate, 1), (Handover, 1),
+            (Reassign, 1), (Configure, 1), (Consumers, 1), (Rate, 1), (LocalCall, 1),
         ],
         Theme::Leaders => &[
-            (Crash, 4), (Pause, 2), (Cut, 4), (CutOneWay, 2), (Stop, 1), (Elect, 1), (Handover, 6), (Impair, 1),
+            (Crash, 4), (Pause, 2), (Cut, 4), (CutOneWay, 2), (Stop, 1), (Elect, 1), (LocalCall, 6), (Impair, 1),
         ],
-        Theme::Disks => &[(LoseDisk, 4), (Crash, 2), (Cut, 2), (Pause, 2), (Handover, 2)],
+        Theme::Disks => &[(LoseDisk, 4), (Crash, 2), (Cut, 2), (Pause, 2), (LocalCall, 2)],
         Theme::Followers => &[
             (SlowDisk, 3), (Cut, 4), (CutOneWay, 3), (Impair, 4), (Pause, 2), (Crash, 2), (Rate, 1),
         ],
-        Theme::Controllers => &[(Controller, 5), (ControllerCut, 5), (Crash, 2), (Cut, 1), (Impair, 1), (Handover, 1)],
+        Theme::Controllers => &[(Controller, 5), (ControllerCut, 5), (Crash, 2), (Cut, 1), (Impair, 1), (LocalCall, 1)],
         Theme::Administrators => &[
             (Elect, 3), (AddPartitions, 1), (Reassign, 5), (Configure, 2), (Crash, 2), (Stop, 2), (Cut, 2),
             (Consumers, 2),
@@ -174,7 +174,7 @@ impl Faults<'_> {
                 let both_ways = self.draw.percent(60);
                 self.cut(at, one, other, both_ways);
             }
-            Kind::Handover => self.handover(at),
+            Kind::LocalCall => self.local_call(at),
             _ => self.administrator(at, kind),
         }
     }
@@ -235,7 +235,7 @@ impl Faults<'_> {
 
     /// Restarts the brokers in turn, each when the one before comes back. That leads to short
     /// epochs and diverging logs.
-    fn handover(&mut self, at: Micros) {
+    fn local_call(&mut self, at: Micros) {
         let mut when = at;
         let first = self.draw.small(1, self.setup.brokers);
         let rounds = self.draw.small(2, 4);

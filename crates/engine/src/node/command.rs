@@ -3,7 +3,7 @@
 use crate::apps::application::CallName;
 use crate::apps::workload::{Interval, KeySampler, Keying};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, Offset, PartitionId, TopicId, ValueId};
-use crate::handover::ProducerCall;
+use crate::local_call::ProducerCall;
 use crate::server::share::ShareCall;
 use crate::wire::{AdminRequest, Login, NewTopic, SeekTo};
 use std::sync::Arc;

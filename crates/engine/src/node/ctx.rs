@@ -2,7 +2,7 @@
 
 use super::{Bug, Timer};
 use crate::base::{BrokerId, Dictionary, EventId, KeyId, Micros, NodeId, PartitionId, Random};
-use crate::handover::Handover;
+use crate::local_call::LocalCall;
 use crate::log::{Batch, RemoteStore};
 use crate::server::share::ShareStates;
 use crate::trace::{Fact, FatalError, Sent, Trace};
@@ -17,7 +17,7 @@ pub(crate) struct Outbox {
     /// Timers, each with time and cause.
     pub timers: Vec<(Micros, Timer, EventId)>,
     /// Handovers to another node of the same process, each with its cause.
-    pub handovers: Vec<(NodeId, Handover, EventId)>,
+    pub local_calls: Vec<(NodeId, LocalCall, EventId)>,
     /// Messages for the link to the other region, each with the broker that it is for or from.
     pub remote: Vec<(BrokerId, Message)>,
     /// Requests of a system's admin client for the controller, each with its cause.
@@ -75,8 +75,8 @@ impl<'w> Ctx<'w> {
 
     /// Hands something to another node of the same process. It arrives in the same microsecond, after
     /// everything already due then.
-    pub fn hand_over(&mut self, to: NodeId, handover: Handover) {
-        self.outbox.handovers.push((to, handover, self.cause));
+    pub fn hand_over(&mut self, to: NodeId, local_call: LocalCall) {
+        self.outbox.local_calls.push((to, local_call, self.cause));
     }
 
     /// The texts of keys and values.

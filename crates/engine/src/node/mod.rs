@@ -25,7 +25,7 @@ pub(crate) use timer::{AppTimer, BrokerTimer, ClientTimer, ControllerTimer, Coor
 pub(crate) use crate::wire::NewTopic;
 
 use crate::base::NodeId;
-use crate::handover::Handover;
+use crate::local_call::LocalCall;
 use crate::wire::Message;
 
 /// An input for a node.
@@ -45,5 +45,5 @@ pub enum Input {
     /// A command of the user or the scenario.
     Command(NodeCommand),
     /// A call between a consumer's application and the producer in its process.
-    Handover(Handover),
+    LocalCall(LocalCall),
 }

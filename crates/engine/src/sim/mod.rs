@@ -42,7 +42,7 @@ pub use crate::trace::Command;
 use crate::apps::application::Downstream;
 use crate::apps::workload::Subjects;
 use crate::base::{Dictionary, EventId, Micros, NodeId, NodeSet, QuorumEpoch, System, TopicId, grown};
-use crate::handover::Handover;
+use crate::local_call::LocalCall;
 use crate::log::RemoteStore;
 use crate::node::{AppCtx, AppTimer, ConsumerFault, Ctx, Input, NodeCommand, Outbox, Timer};
 use crate::server::share::ShareStates;
@@ -195,14 +195,14 @@ impl World {
                 Reach::Waits => self.wait(node, Input::Timer(timer), cause),
                 Reach::Void | Reach::Refused(_) => {}
             },
-            Due::Handover {
+            Due::LocalCall {
                 to,
-                handover,
+                local_call,
                 cause,
                 life,
             } => match self.processes.reach(to, life, false) {
-                Reach::Handled => self.tell(to, Input::Handover(*handover), cause),
-                Reach::Waits => self.wait(to, Input::Handover(*handover), cause),
+                Reach::Handled => self.tell(to, Input::LocalCall(*local_call), cause),
+                Reach::Waits => self.wait(to, Input::LocalCall(*local_call), cause),
                 Reach::Void | Reach::Refused(_) => {}
             },
             // A process killed or stopped before its start time never starts.
@@ -357,7 +357,7 @@ impl World {
         if !self.outbox.messages.is_empty() {
             self.post_messages(from);
         }
-        if !self.outbox.handovers.is_empty() {
+        if !self.outbox.local_calls.is_empty() {
             self.hand_over_all();
         }
         if !self.outbox.timers.is_empty() {
@@ -434,21 +434,21 @@ impl World {
 
     #[inline(never)]
     fn hand_over_all(&mut self) {
-        for (to, mut handover, cause) in self.outbox.handovers.drain(..) {
+        for (to, mut local_call, cause) in self.outbox.local_calls.drain(..) {
             // A node cannot add a subject to the dictionary.
-            if let Handover::Send(relayed) = &mut handover
+            if let LocalCall::Send(relayed) = &mut local_call
                 && let Some(source) = &relayed.source
                 && let Some(subject) = Dictionary::via(&mut self.dictionary, relayed.record.subject, source)
             {
                 relayed.record.subject = subject;
             }
             let life = self.processes.life(to);
-            let handover = Box::new(handover);
+            let local_call = Box::new(local_call);
             self.queue.push(
                 self.now,
-                Due::Handover {
+                Due::LocalCall {
                     to,
-                    handover,
+                    local_call,
                     cause,
                     life,
                 },

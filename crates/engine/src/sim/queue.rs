@@ -5,7 +5,7 @@ use super::control::admin::ControllerCall;
 use super::network::link::Parcel;
 use super::processes::Life;
 use crate::base::{EventId, Micros, NodeId};
-use crate::handover::Handover;
+use crate::local_call::LocalCall;
 use crate::node::Timer;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -24,9 +24,9 @@ pub(crate) enum Due {
         life: Life,
     },
     /// A node passes data to another node of the same process.
-    Handover {
+    LocalCall {
         to: NodeId,
-        handover: Box<Handover>,
+        local_call: Box<LocalCall>,
         cause: EventId,
         /// The life of the receiver. The sender has the same life span, because it shares the process.
         life: Life,

@@ -2,7 +2,7 @@
 
 use super::{Event, Fact};
 use crate::base::{ErrorCode, EventId, KeyId, Micros, NodeId, Offset, PartitionId};
-use crate::handover::Destination;
+use crate::local_call::Destination;
 use crate::log::FailureWhy;
 use std::collections::{BTreeMap, VecDeque};
 

@@ -6,7 +6,7 @@ use super::partials::Partials;
 use super::recent::Recent;
 use super::{Event, Fact, JourneyStep, LatencyHistogram, MergeFigures};
 use crate::base::{ErrorCode, KeyId, Micros, PartitionId, TopicId, grown};
-use crate::handover::Destination;
+use crate::local_call::Destination;
 use crate::wire::Api;
 
 /// Sums over a group's work on a topic, including its retry topics.

@@ -8,7 +8,7 @@ use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, NodeId, NodeSet, PartitionId, RestartOrder, ServiceWrites,
     TopicId,
 };
-use crate::handover::Destination;
+use crate::local_call::Destination;
 use crate::log::{Breach, CleanupPolicy, FailureWhy, MaxMillis, StoreCall, TransactionState};
 use crate::wire::{Acks, Api, KafkaVersion, QuorumRole, QuotaType, Schema};
 

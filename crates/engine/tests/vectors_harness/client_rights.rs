@@ -3,7 +3,7 @@
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
 use partitura_engine::client::producer::ProducerConfig;
-use partitura_engine::handover::{Destination, Exception, Handover, Partitioning, ProducerCall, RelayedRecord};
+use partitura_engine::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall, RelayedRecord};
 use partitura_engine::log::Record;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::setup::{Setting, Setup, parse_action};
@@ -123,7 +123,7 @@ impl Client {
     }
 
     fn call_producer(&mut self, call: ProducerCall) -> Result<(), Exception> {
-        self.world.call_producer(self.number, Handover::Call(call));
+        self.world.call_producer(self.number, LocalCall::Call(call));
         self.result(|_, _| false)
     }
 
@@ -145,7 +145,7 @@ impl Client {
             timestamp: None,
             source: None,
         };
-        self.world.call_producer(self.number, Handover::Send(relayed.into()));
+        self.world.call_producer(self.number, LocalCall::Send(relayed.into()));
         self.result(|_, _| false)
     }
 

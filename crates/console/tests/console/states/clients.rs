@@ -5,7 +5,7 @@ use partitura_engine::apps::application::{ApplicationConfig, Destination};
 use partitura_engine::client::consumer::ConsumerConfig;
 use partitura_engine::client::producer::ProducerConfig;
 use partitura_engine::client::share_consumer::ShareConsumerConfig;
-use partitura_engine::handover::{Handover, Partitioning, ProducerCall, RelayedRecord};
+use partitura_engine::local_call::{LocalCall, Partitioning, ProducerCall, RelayedRecord};
 use partitura_engine::log::Record;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::server::share::{AcknowledgementMode, ShareCall};
@@ -44,7 +44,10 @@ pub(super) fn transaction(cluster: &mut Cluster, id: &str, end: Option<ProducerC
         .world
         .open_client(ConsumerConfig::default(), producer, Vec::new())
         .expect("room for a client");
-    let mut calls = vec![Handover::Call(ProducerCall::Init), Handover::Call(ProducerCall::Begin)];
+    let mut calls = vec![
+        LocalCall::Call(ProducerCall::Init),
+        LocalCall::Call(ProducerCall::Begin),
+    ];
     for partition in 0..3 {
         let dictionary = cluster.world.dictionary_mut();
         let record = Record {
@@ -55,7 +58,7 @@ pub(super) fn transaction(cluster: &mut Cluster, id: &str, end: Option<ProducerC
             value_bytes: 2,
             timestamp_delta_us: 0,
         };
-        calls.push(Handover::Send(Box::new(RelayedRecord {
+        calls.push(LocalCall::Send(Box::new(RelayedRecord {
             ticket: record.sequence,
             to: Destination::Main,
             partition: Partitioning::Index(partition),
@@ -65,7 +68,7 @@ pub(super) fn transaction(cluster: &mut Cluster, id: &str, end: Option<ProducerC
             source: None,
         })));
     }
-    for call in calls.into_iter().chain(end.map(Handover::Call)) {
+    for call in calls.into_iter().chain(end.map(LocalCall::Call)) {
         cluster.world.call_producer(client, call);
         cluster.wait(SECOND);
     }

@@ -6,7 +6,7 @@ use crate::cluster::{Cluster, SECOND};
 pub(crate) use clients::lead_share_consumers;
 use clients::{member, share_consumer, transaction};
 use partitura_engine::client::consumer::Protocol;
-use partitura_engine::handover::ProducerCall;
+use partitura_engine::local_call::ProducerCall;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::server::coordinator::partition_for::partition_for;
 use partitura_engine::server::share::ShareCall;

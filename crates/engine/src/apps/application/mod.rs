@@ -17,7 +17,7 @@ mod role;
 mod sink;
 mod stream;
 
-pub use crate::handover::Destination;
+pub use crate::local_call::Destination;
 pub(crate) use config::application_settings;
 pub use config::{
     ApplicationConfig, CallName, CommitStrategy, FailurePolicy, Guarantee, Poison, PoisonWhat, RetryDelays, WorkerOrder,

@@ -3,7 +3,7 @@
 use super::ConsumerApp;
 use super::poll::Phase;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
-use crate::handover::{Exception, Handover, ProducerCall, Thrown};
+use crate::local_call::{Exception, LocalCall, ProducerCall, Thrown};
 use crate::log::{Record, Timestamp};
 use crate::node::{AppCtx, ConsumerCall};
 use crate::wire::OffsetFetchResponse;
@@ -140,11 +140,11 @@ impl ConsumerApp {
     }
 
     /// Keeps what the producer in its process reports.
-    pub(super) fn keep_result(&mut self, handover: Handover) {
-        match (self.results(), handover) {
-            (Some(results), Handover::Sent { ticket, stored }) => results.sent.push((ticket, stored)),
-            (Some(results), Handover::Refused { ticket, thrown }) => results.refused.push((ticket, thrown)),
-            (Some(results), Handover::Returned(call, result)) => results.returned.push((call, result)),
+    pub(super) fn keep_result(&mut self, local_call: LocalCall) {
+        match (self.results(), local_call) {
+            (Some(results), LocalCall::Sent { ticket, stored }) => results.sent.push((ticket, stored)),
+            (Some(results), LocalCall::Refused { ticket, thrown }) => results.refused.push((ticket, thrown)),
+            (Some(results), LocalCall::Returned(call, result)) => results.returned.push((call, result)),
             _ => {}
         }
     }

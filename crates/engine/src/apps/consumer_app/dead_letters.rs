@@ -8,7 +8,7 @@ use super::poll::Phase;
 use super::processing::InHand;
 use crate::apps::application::Role;
 use crate::base::{LeaderEpoch, Micros, Offset, PartitionId};
-use crate::handover::Destination;
+use crate::local_call::Destination;
 use crate::log::RetryHeaders;
 use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};

@@ -5,7 +5,7 @@ use super::ConsumerApp;
 use super::poll::Phase;
 use crate::apps::application::Role;
 use crate::base::{ErrorCode, Micros, Offset, PartitionId};
-use crate::handover::Destination;
+use crate::local_call::Destination;
 use crate::log::Record;
 use crate::node::AppCtx;
 use crate::trace::PauseWhy;

@@ -5,7 +5,7 @@ use super::processing::InHand;
 use super::seek_back::BackOff;
 use crate::apps::application::{FailurePolicy, Role};
 use crate::base::Micros;
-use crate::handover::Destination;
+use crate::local_call::Destination;
 use crate::log::FailureWhy;
 use crate::node::AppCtx;
 use crate::trace::{Fact, PauseWhy};

@@ -3,7 +3,7 @@
 
 use super::ConsumerApp;
 use crate::base::{Micros, Offset, PartitionId};
-use crate::handover::ProducerCall;
+use crate::local_call::ProducerCall;
 use crate::node::{Alarm, AppCtx, AppTimer};
 
 /// The time of the next commit.

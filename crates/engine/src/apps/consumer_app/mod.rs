@@ -47,7 +47,7 @@ use crate::apps::application::Role;
 use crate::base::{BrokerId, NodeId};
 use crate::client::common::Reader;
 use crate::client::consumer::{Consumer, ConsumerEvent};
-use crate::handover::{Handover, ProducerCall};
+use crate::local_call::{LocalCall, ProducerCall};
 use crate::node::{AppCtx, AppTimer, Input, NodeCommand, Timer};
 use crate::wire::{Message, WorkMessage};
 use poll::{AppState, Phase};
@@ -150,21 +150,21 @@ impl ConsumerApp {
             Input::Command(NodeCommand::Seek(to, topic)) => self.consumer.seek(to, topic),
             Input::Command(NodeCommand::Call(call)) => self.on_call(call, ctx),
             Input::Command(NodeCommand::CrashAfter(call)) => self.state.transform.dies_after = Some(call),
-            Input::Handover(handover) if self.by_hand.is_some() => self.keep_result(handover),
-            Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, ctx),
-            Input::Handover(Handover::Sent { ticket, stored })
+            Input::LocalCall(local_call) if self.by_hand.is_some() => self.keep_result(local_call),
+            Input::LocalCall(LocalCall::Returned(call, result)) => self.on_returned(call, result, ctx),
+            Input::LocalCall(LocalCall::Sent { ticket, stored })
                 if self.guarantee().is_none() || self.state.sending.awaits(ticket) =>
             {
                 self.on_sent_on(ticket, stored, ctx);
             }
-            Input::Handover(Handover::Refused { ticket, thrown }) if self.state.sending.awaits(ticket) => {
+            Input::LocalCall(LocalCall::Refused { ticket, thrown }) if self.state.sending.awaits(ticket) => {
                 self.on_sent_on(ticket, Err(thrown.class), ctx);
             }
-            Input::Handover(Handover::Sent {
+            Input::LocalCall(LocalCall::Sent {
                 stored: Err(exception), ..
             }) => self.on_result_failed(exception, ctx),
-            Input::Handover(Handover::Refused { thrown, .. }) => self.on_result_failed(thrown.class, ctx),
-            Input::Message { .. } | Input::Timer(_) | Input::Command(_) | Input::Handover(_) => return,
+            Input::LocalCall(LocalCall::Refused { thrown, .. }) => self.on_result_failed(thrown.class, ctx),
+            Input::Message { .. } | Input::Timer(_) | Input::Command(_) | Input::LocalCall(_) => return,
         }
         self.handle_events(ctx);
         if self.consumer.run_background(ctx) {

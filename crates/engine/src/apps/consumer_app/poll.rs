@@ -13,7 +13,7 @@ use super::{ConsumerApp, FailedCopy, Store};
 use crate::apps::application::{CallName, CommitStrategy, Guarantee, Role};
 use crate::base::{Micros, Offset, PartitionId, TopicId};
 use crate::client::consumer::{Call, RecordRange};
-use crate::handover::ProducerCall;
+use crate::local_call::ProducerCall;
 use crate::node::AppCtx;
 use crate::trace::FatalError;
 use crate::wire::Schema;

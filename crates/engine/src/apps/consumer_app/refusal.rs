@@ -2,7 +2,7 @@
 
 use super::ConsumerApp;
 use crate::base::{ErrorCode, Micros};
-use crate::handover::Exception;
+use crate::local_call::Exception;
 use crate::node::{AppCtx, ClientTimer};
 use crate::trace::FatalError;
 

@@ -3,7 +3,7 @@
 use super::ConsumerApp;
 use crate::base::murmur2::to_positive;
 use crate::base::{Dictionary, NodeId, PartitionId};
-use crate::handover::{Destination, Handover, Partitioning, RelayedRecord};
+use crate::local_call::{Destination, LocalCall, Partitioning, RelayedRecord};
 use crate::log::{Record, Timestamp};
 use crate::node::AppCtx;
 use std::sync::Arc;
@@ -82,7 +82,7 @@ impl ConsumerApp {
             source,
         };
         let relay = NodeId::Relay(ctx.me().number());
-        ctx.hand_over(relay, Handover::Send(Box::new(result)));
+        ctx.hand_over(relay, LocalCall::Send(Box::new(result)));
     }
 
     /// A number for the next `send()`, of a result or of a copy.

@@ -10,7 +10,7 @@ use super::processing::InHand;
 use super::{ConsumerApp, FailedCopy};
 use crate::apps::application::Role;
 use crate::base::{ErrorCode, LeaderEpoch, Micros, NodeId, Offset, PartitionId};
-use crate::handover::{Destination, Exception, Handover, Partitioning, RelayedRecord};
+use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord};
 use crate::log::size::estimate_upper_bound;
 use crate::log::{FailureWhy, Record, RetryHeaders};
 use crate::node::{AppCtx, Bug};
@@ -162,7 +162,7 @@ impl ConsumerApp {
 
     fn call_relay(&self, relayed: RelayedRecord, ctx: &mut AppCtx) {
         if let NodeId::Consumer(number) = ctx.me() {
-            ctx.hand_over(NodeId::Relay(number), Handover::Send(Box::new(relayed)));
+            ctx.hand_over(NodeId::Relay(number), LocalCall::Send(Box::new(relayed)));
         }
     }
 

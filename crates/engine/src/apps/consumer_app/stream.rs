@@ -6,7 +6,7 @@ use super::store::Windows;
 use crate::apps::application::{Emit, MigrationSide, Operation, Restore};
 use crate::base::{KeyId, PartitionId};
 use crate::client::consumer::RecordRange;
-use crate::handover::Partitioning;
+use crate::local_call::Partitioning;
 use crate::log::{Record, Timestamp};
 use crate::node::AppCtx;
 use crate::trace::Fact;

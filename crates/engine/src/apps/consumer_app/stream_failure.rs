@@ -3,7 +3,7 @@
 
 use super::ConsumerApp;
 use super::processing::InHand;
-use crate::handover::Partitioning;
+use crate::local_call::Partitioning;
 use crate::node::AppCtx;
 use crate::trace::FatalError;
 

@@ -9,7 +9,7 @@ use super::ConsumerApp;
 use super::poll::Phase;
 use crate::apps::application::{CallName, Guarantee};
 use crate::base::{ErrorCode, NodeId, OffsetAndMetadata, PartitionId};
-use crate::handover::{Exception, Handover, Partitioning, ProducerCall, Thrown};
+use crate::local_call::{Exception, LocalCall, Partitioning, ProducerCall, Thrown};
 use crate::log::Record;
 use crate::node::{AppCtx, AppTimer};
 use crate::trace::{Fact, FatalError};
@@ -117,7 +117,7 @@ impl ConsumerApp {
             self.state.transform.publishing = rows;
         }
         let relay = NodeId::Relay(ctx.me().number());
-        ctx.hand_over(relay, Handover::Call(call));
+        ctx.hand_over(relay, LocalCall::Call(call));
     }
 
     /// Continues after a call of the producer.

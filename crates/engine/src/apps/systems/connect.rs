@@ -7,7 +7,7 @@ use super::writer::{GracefulStop, SystemClient, Writer, keyed};
 use super::{CONNECT_OFFSETS_TOPIC, SystemsConfig};
 use crate::base::{BrokerId, KeyId, Micros, NodeId, System};
 use crate::client::common::Reader;
-use crate::handover::{Destination, Partitioning};
+use crate::local_call::{Destination, Partitioning};
 use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
 use crate::trace::{Fact, FatalError};
 use crate::wire::{Message, WorkMessage};

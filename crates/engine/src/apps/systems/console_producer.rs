@@ -2,7 +2,7 @@
 
 use super::perf_test::{PerfLoad, PerfTest};
 use super::writer::{SystemClient, Writer};
-use crate::handover::{Destination, Exception, Handover, Partitioning, ProducerCall};
+use crate::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall};
 use crate::log::Record;
 use crate::node::{Ctx, Input};
 
@@ -86,20 +86,20 @@ impl ConsoleProducer {
     /// `initTransactions()`, which is all that `Admin.fenceProducers` does.
     pub(crate) fn fence(&mut self, ctx: &mut Ctx) {
         self.is_in_call = true;
-        self.on(Input::Handover(Handover::Call(ProducerCall::Init)), ctx);
+        self.on(Input::LocalCall(LocalCall::Call(ProducerCall::Init)), ctx);
     }
 
     /// `flush()`.
     pub(crate) fn flush(&mut self, ctx: &mut Ctx) {
         if !std::mem::replace(&mut self.is_in_call, true) {
-            self.on(Input::Handover(Handover::Call(ProducerCall::Flush)), ctx);
+            self.on(Input::LocalCall(LocalCall::Call(ProducerCall::Flush)), ctx);
         }
     }
 
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) {
         if let Some(test) = &mut self.test {
             test.on(input, &mut self.writer.producer, ctx);
-        } else if let Input::Handover(Handover::Returned(..)) = input {
+        } else if let Input::LocalCall(LocalCall::Returned(..)) = input {
             self.is_in_call = false;
         } else if let Some((record, Err(exception))) = self.writer.on(input, ctx)
             && self.failed.len() < Self::MAX_FAILED

@@ -3,7 +3,7 @@
 
 use crate::base::{ErrorCode, KeyId, Micros, ValueId};
 use crate::client::producer::{Callback, Producer};
-use crate::handover::{Exception, Handover, ProducerCall};
+use crate::local_call::{Exception, LocalCall, ProducerCall};
 use crate::log::{Batch, Record};
 use crate::node::{Alarm, AppTimer, Ctx, Input, NodeCommand, Timer};
 use std::collections::BTreeMap;
@@ -140,8 +140,8 @@ impl PerfTest {
     pub(super) fn on(&mut self, input: Input, producer: &mut Producer, ctx: &mut Ctx) {
         match &input {
             Input::Timer(Timer::App(AppTimer::Request)) => _ = self.alarm.rang(ctx.now()),
-            Input::Handover(Handover::Returned(_, Err(thrown))) => _ = self.report.thrown.get_or_insert(thrown.class),
-            Input::Handover(Handover::Returned(ProducerCall::Commit, _)) => self.needs_commit &= !self.is_committing,
+            Input::LocalCall(LocalCall::Returned(_, Err(thrown))) => _ = self.report.thrown.get_or_insert(thrown.class),
+            Input::LocalCall(LocalCall::Returned(ProducerCall::Commit, _)) => self.needs_commit &= !self.is_committing,
             _ => {}
         }
         producer.on(input, ctx);
@@ -165,7 +165,7 @@ impl PerfTest {
             let last = if self.needs_commit {
                 Input::Command(NodeCommand::Transaction(ProducerCall::Commit))
             } else {
-                Input::Handover(Handover::Call(ProducerCall::Flush))
+                Input::LocalCall(LocalCall::Call(ProducerCall::Flush))
             };
             return self.on(last, producer, ctx);
         }

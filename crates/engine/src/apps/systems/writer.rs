@@ -3,7 +3,7 @@
 use crate::base::{BrokerId, KeyId, Micros, Offset, PartitionId};
 use crate::client::common::Reader;
 use crate::client::producer::{Producer, ProducerConfig};
-use crate::handover::{Destination, Exception, Handover, Partitioning, RelayedRecord};
+use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord};
 use crate::log::{Record, Timestamp};
 use crate::node::{Alarm, AppTimer, Ctx, Input};
 use std::sync::Arc;
@@ -75,12 +75,12 @@ impl<T> Writer<T> {
             source: None,
         };
         self.producer
-            .on(Input::Handover(Handover::Send(Box::new(relayed))), ctx);
+            .on(Input::LocalCall(LocalCall::Send(Box::new(relayed))), ctx);
     }
 
     /// Passes an input to the producer. Returns the result of a `send()`, if the input is one.
     pub(super) fn on(&mut self, input: Input, ctx: &mut Ctx) -> Option<(T, Stored)> {
-        let Input::Handover(Handover::Sent { ticket, stored }) = input else {
+        let Input::LocalCall(LocalCall::Sent { ticket, stored }) = input else {
             self.producer.on(input, ctx);
             return None;
         };

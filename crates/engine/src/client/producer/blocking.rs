@@ -3,7 +3,7 @@
 
 use super::Producer;
 use crate::base::{ErrorCode, EventId, KeyId, Micros};
-use crate::handover::Exception;
+use crate::local_call::Exception;
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::log::{Record, Timestamp};
 use crate::node::{ClientTimer, Ctx};

@@ -37,7 +37,7 @@ pub(crate) use config::producer_settings;
 
 use crate::base::{BrokerId, Micros, NodeId};
 use crate::client::common::NetworkClient;
-use crate::handover::{Handover, ProducerCall};
+use crate::local_call::{LocalCall, ProducerCall};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::wire::{Login, Message, Response, ResponseBody};
 use accumulator::Accumulator;
@@ -126,13 +126,13 @@ impl Producer {
             Input::Timer(_) => {}
             // Only a relay gets this command: it ends together with its consumer.
             Input::Command(NodeCommand::ShutDown) => ctx.exit(),
-            Input::Handover(Handover::Send(relayed)) => self.send_on(*relayed, ctx),
+            Input::LocalCall(LocalCall::Send(relayed)) => self.send_on(*relayed, ctx),
             Input::Command(NodeCommand::Transaction(call)) => self.call_for_source(call, ctx),
             Input::Command(NodeCommand::SetTransactionalId(id)) => self.change_transactional_id(id, ctx),
             Input::Command(NodeCommand::SetLogin(login)) => self.set_login(login),
-            Input::Handover(Handover::Call(call)) => self.call(call, ctx),
-            Input::Handover(Handover::Returned(call, result)) => self.on_returned(call, result, caller, ctx),
-            Input::Command(_) | Input::Handover(_) => {}
+            Input::LocalCall(LocalCall::Call(call)) => self.call(call, ctx),
+            Input::LocalCall(LocalCall::Returned(call, result)) => self.on_returned(call, result, caller, ctx),
+            Input::Command(_) | Input::LocalCall(_) => {}
         }
         self.wake_blocked(caller, ctx);
         self.check_flush(ctx);

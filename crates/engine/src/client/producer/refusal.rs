@@ -4,7 +4,7 @@
 use super::{Caller, Pending, Producer};
 use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
 use crate::client::defaults::Quirk;
-use crate::handover::Exception;
+use crate::local_call::Exception;
 use crate::node::Ctx;
 use crate::trace::{Fact, Right};
 use crate::wire::{AclOperation, AuthenticationFailure, Channel, Login, MetadataImage};

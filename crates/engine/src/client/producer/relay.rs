@@ -7,7 +7,7 @@ use super::blocking::{Attempt, Pending};
 use super::queued_batch::QueuedBatch;
 use crate::base::murmur2::to_positive;
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId};
-use crate::handover::{Destination, Exception, Handover, Partitioning, RelayedRecord, Thrown};
+use crate::local_call::{Destination, Exception, LocalCall, Partitioning, RelayedRecord, Thrown};
 use crate::log::size::{NO_HEADER_BYTES, estimate_upper_bound};
 use crate::node::Ctx;
 use crate::trace::Fact;
@@ -139,7 +139,7 @@ impl Producer {
             }) => self.tell_relayed(ticket, Err(class), ctx),
             Err(thrown) => ctx.hand_over(
                 NodeId::Consumer(ctx.me().number()),
-                Handover::Refused { ticket, thrown },
+                LocalCall::Refused { ticket, thrown },
             ),
         }
         let placed = Placed {
@@ -209,6 +209,6 @@ impl Producer {
             system @ NodeId::System(_) => system,
             _ => return,
         };
-        ctx.hand_over(application, Handover::Sent { ticket, stored });
+        ctx.hand_over(application, LocalCall::Sent { ticket, stored });
     }
 }

@@ -123,7 +123,7 @@ impl ShareConsumer {
             Input::Timer(_) => {}
             Input::Command(NodeCommand::Close) if !self.is_closing => self.close(ctx),
             Input::Command(NodeCommand::Lead(call)) => self.execute(call, ctx),
-            Input::Message { .. } | Input::Command(_) | Input::Handover(_) => return,
+            Input::Message { .. } | Input::Command(_) | Input::LocalCall(_) => return,
         }
         if self.is_closing {
             self.finish_close(ctx);

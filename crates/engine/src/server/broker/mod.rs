@@ -214,7 +214,7 @@ impl Broker {
             Input::Command(NodeCommand::FallBehind(partition, follower)) => self.fall_behind(partition, follower, ctx),
             Input::Command(NodeCommand::CatchUp) => self.catch_up(ctx),
             Input::Command(NodeCommand::ShutDown) => self.shut_down(ctx),
-            Input::Command(_) | Input::Handover(_) => {}
+            Input::Command(_) | Input::LocalCall(_) => {}
         }
     }
 

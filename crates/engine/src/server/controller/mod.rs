@@ -94,7 +94,7 @@ impl Controller {
             Input::Message { from, message } => self.on_message(from, message, ctx),
             Input::Timer(Timer::Controller(timer)) => self.on_timer(timer, ctx),
             Input::Command(command) => self.on_command(command, ctx),
-            Input::Timer(_) | Input::Handover(_) => {}
+            Input::Timer(_) | Input::LocalCall(_) => {}
         }
         self.quorum.poll(ctx);
         self.follow_quorum(ctx);

@@ -4,7 +4,7 @@ use crate::apps::consumer_app::ConsumerApp;
 use crate::base::{ErrorCode, NodeId, Offset, PartitionId, Random};
 use crate::client::consumer::{Consumer, ConsumerConfig};
 use crate::client::producer::{Producer, ProducerConfig};
-use crate::handover::Handover;
+use crate::local_call::LocalCall;
 use crate::node::{ConsumerCall, Input, NodeCommand};
 use crate::server::broker::Replica;
 use crate::sim::start::bootstrap;
@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 impl World {
     /// Starts a process with a consumer and a producer that do nothing until they are called. The producer can write to
-    /// `topics`, as [`Destination::Output`](crate::handover::Destination::Output) of their place; its own
+    /// `topics`, as [`Destination::Output`](crate::local_call::Destination::Output) of their place; its own
     /// topic must exist. Returns the consumer's number, or `None` if there is no room.
     pub fn open_client(
         &mut self,
@@ -45,9 +45,9 @@ impl World {
         self.order(NodeId::Consumer(client), NodeCommand::Call(call), 0);
     }
 
-    /// Calls the producer of a client, with [`Handover::Send`] or [`Handover::Call`].
-    pub fn call_producer(&mut self, client: u8, call: Handover) {
-        self.tell(NodeId::Relay(client), Input::Handover(call), 0);
+    /// Calls the producer of a client, with [`LocalCall::Send`] or [`LocalCall::Call`].
+    pub fn call_producer(&mut self, client: u8, call: LocalCall) {
+        self.tell(NodeId::Relay(client), Input::LocalCall(call), 0);
     }
 
     /// A client, with [the results](ConsumerApp::results) of its consumer and its producer.

@@ -3,7 +3,7 @@
 use crate::apps::application::Role;
 use crate::base::{BrokerId, ErrorCode, EventId, KeyId, Micros, NodeId, System};
 use crate::client::admin::Work;
-use crate::handover::ProducerCall;
+use crate::local_call::ProducerCall;
 use crate::node::NodeCommand;
 use crate::setup::{Limits, Scope};
 use crate::sim::network::Impairment;

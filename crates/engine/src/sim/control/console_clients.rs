@@ -131,7 +131,7 @@ impl World {
         // They would reach the next producer.
         self.queue.retain(|due| match due {
             Due::Message(parcel) => parcel.to != CONSOLE,
-            Due::Timer { node: to, .. } | Due::Handover { to, .. } => *to != CONSOLE,
+            Due::Timer { node: to, .. } | Due::LocalCall { to, .. } => *to != CONSOLE,
             _ => true,
         });
         was_open.then_some(()).ok_or(ErrorCode::InvalidRequest)

@@ -40,7 +40,7 @@ use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ProducerEpoch,
     ProducerId, QuorumEpoch, TopicId,
 };
-use crate::handover::Destination;
+use crate::local_call::Destination;
 use crate::log::{Breach, FailureWhy, StoreCall, TransactionState};
 use crate::wire::{Api, QuorumRole, QuotaType};
 use std::hash::{Hash, Hasher};

@@ -188,7 +188,7 @@ impl<'a> Player<'a> {
                     .unwrap_or(self.program.leader(partition)?.high_watermark());
                 match self.program.delete_records(partition, before)? {
                     Ok(start) => json!({ "low_watermark": start }),
-                    Err(error) => clients::error(partitura_engine::handover::Exception::Of(error)),
+                    Err(error) => clients::error(partitura_engine::local_call::Exception::Of(error)),
                 }
             }
             "isr" => self.isr(text(&step["topic"])),

@@ -2,7 +2,7 @@
 
 use super::{items, text};
 use partitura_engine::base::ErrorCode;
-use partitura_engine::handover::{Exception, Thrown};
+use partitura_engine::local_call::{Exception, Thrown};
 use serde_json::Value;
 
 /// Kafka's table of errors. The last column has the class.

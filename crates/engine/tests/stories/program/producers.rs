@@ -3,7 +3,7 @@
 use super::{Needs, Program, SECOND};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::Offset;
-use partitura_engine::handover::{Exception, Handover, ProducerCall, RelayedRecord, Thrown};
+use partitura_engine::local_call::{Exception, LocalCall, ProducerCall, RelayedRecord, Thrown};
 use partitura_engine::log::{Record, Timestamp};
 
 /// Longer than `delivery.timeout.ms`.
@@ -54,13 +54,13 @@ impl Program {
         let relayed = RelayedRecord {
             ticket: self.last_ticket,
             to: Destination::Output(topic as u8),
-            partition: partitura_engine::handover::Partitioning::Index(outgoing.partition as u16),
+            partition: partitura_engine::local_call::Partitioning::Index(outgoing.partition as u16),
             record,
             headers: None,
             timestamp: outgoing.timestamp,
             source: None,
         };
-        self.world.call_producer(client, Handover::Send(relayed.into()));
+        self.world.call_producer(client, LocalCall::Send(relayed.into()));
         Ok(self.last_ticket)
     }
 
@@ -86,7 +86,7 @@ impl Program {
 
     pub(crate) fn begin_call(&mut self, client: u8, call: ProducerCall) {
         self.results(client).returned.clear();
-        self.world.call_producer(client, Handover::Call(call));
+        self.world.call_producer(client, LocalCall::Call(call));
     }
 
     /// The result of the last call; `None` if it never returns.

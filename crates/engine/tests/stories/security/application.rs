@@ -4,7 +4,7 @@
 use super::{node_of, partition, set};
 use crate::program::{MS, Needs, class_name, fields, items, text};
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
-use partitura_engine::handover::{Destination, Exception, Handover, Partitioning, ProducerCall, RelayedRecord};
+use partitura_engine::local_call::{Destination, Exception, LocalCall, Partitioning, ProducerCall, RelayedRecord};
 use partitura_engine::log::Record;
 use partitura_engine::node::ConsumerCall;
 use partitura_engine::setup::Setup;
@@ -145,7 +145,7 @@ impl<'s> Application<'s> {
         match self.role {
             Role::Transactional => {
                 self.next_us = Micros::MAX;
-                world.call_producer(client, Handover::Call(ProducerCall::Init));
+                world.call_producer(client, LocalCall::Call(ProducerCall::Init));
             }
             Role::Consumer if step.is_null() => {
                 world.call_consumer(client, ConsumerCall::Assign(topics, partitions));
@@ -220,7 +220,7 @@ impl<'s> Application<'s> {
                     } else {
                         ProducerCall::Init
                     };
-                    world.call_producer(client, Handover::Call(call));
+                    world.call_producer(client, LocalCall::Call(call));
                 }
             }
         }
@@ -251,7 +251,7 @@ impl<'s> Application<'s> {
             }
             _ => ProducerCall::Commit,
         };
-        world.call_producer(self.node.number(), Handover::Call(next));
+        world.call_producer(self.node.number(), LocalCall::Call(next));
     }
 
     fn send(&mut self, world: &mut World) {
@@ -277,7 +277,7 @@ impl<'s> Application<'s> {
             timestamp: None,
             source: None,
         };
-        world.call_producer(self.node.number(), Handover::Send(relayed.into()));
+        world.call_producer(self.node.number(), LocalCall::Send(relayed.into()));
     }
 
     /// All that it has read or written.

@@ -6,7 +6,7 @@ use crate::program::{Needs, SECOND, items, text};
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::Micros;
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_engine::handover::{Exception, Handover, Partitioning, RelayedRecord};
+use partitura_engine::local_call::{Exception, LocalCall, Partitioning, RelayedRecord};
 use partitura_engine::log::{Record, Timestamp};
 use serde_json::Value;
 
@@ -155,7 +155,7 @@ impl Player<'_> {
             timestamp,
             source: None,
         };
-        self.world.call_producer(self.client, Handover::Send(relayed.into()));
+        self.world.call_producer(self.client, LocalCall::Send(relayed.into()));
     }
 
     /// Waits for the outcome of the last record, and of those that were sent with it.

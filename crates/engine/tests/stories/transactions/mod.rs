@@ -7,7 +7,7 @@ mod operator;
 use crate::Played;
 use crate::program::{MS, Needs, Program, Refusal, SECOND, Settings, fields, items, text};
 use partitura_engine::base::{BrokerId, Micros, PartitionId, ProducerId};
-use partitura_engine::handover::ProducerCall;
+use partitura_engine::local_call::ProducerCall;
 use partitura_engine::wire::OffsetCommitRequest;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;

@@ -3,7 +3,7 @@
 use super::{Player, needs};
 use crate::program::{MS, Needs, SECOND, Settings, items, option, text};
 use partitura_engine::base::NodeId;
-use partitura_engine::handover::ProducerCall;
+use partitura_engine::local_call::ProducerCall;
 use partitura_engine::sim::Command;
 use partitura_engine::trace::{Fact, FenceProducerWhy, ProcessFault};
 use partitura_engine::wire::{AdminRequest, Feature, LogChange, UpgradeType};

@@ -7,7 +7,7 @@ use crate::apps::systems::RegionsConfig;
 use crate::apps::systems::writer::{SystemClient, Writer};
 use crate::base::{BrokerId, KeyId, Micros, Offset, TopicId};
 use crate::client::common::Reader;
-use crate::handover::{Destination, Partitioning};
+use crate::local_call::{Destination, Partitioning};
 use crate::node::{Ctx, Input};
 use crate::trace::{Fact, FatalError};
 use crate::wire::Message;

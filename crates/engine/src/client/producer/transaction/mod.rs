@@ -10,7 +10,7 @@ use super::Producer;
 use super::idempotence::Idempotence;
 use crate::base::{ErrorCode, Micros, NodeId, ProducerEpoch, ProducerId, named};
 use crate::client::common::CoordinatorLookup;
-use crate::handover::{Exception, Handover, ProducerCall, Thrown};
+use crate::local_call::{Exception, LocalCall, ProducerCall, Thrown};
 use crate::node::{Alarm, ClientTimer, Ctx};
 use crate::trace::Fact;
 use crate::wire::{OffsetCommitRequest, TransactionalId};
@@ -237,7 +237,7 @@ impl Producer {
             NodeId::Relay(number) => NodeId::Consumer(number),
             me => me,
         };
-        ctx.hand_over(application, Handover::Returned(call, result));
+        ctx.hand_over(application, LocalCall::Returned(call, result));
     }
 
     /// Whether batches are sent without waiting for `linger.ms`.

@@ -4,7 +4,7 @@ use super::{State, Transactions};
 use crate::base::ErrorCode;
 use crate::client::producer::Producer;
 use crate::client::producer::idempotence::Identity;
-use crate::handover::Exception;
+use crate::local_call::Exception;
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::{Fact, Right};
 use crate::wire::AclOperation::{Read, Write};

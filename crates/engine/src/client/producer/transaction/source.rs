@@ -3,7 +3,7 @@
 
 use super::State;
 use crate::client::producer::{Caller, Producer};
-use crate::handover::{ProducerCall, Thrown};
+use crate::local_call::{ProducerCall, Thrown};
 use crate::node::{Alarm, AppTimer, ClientTimer, Ctx};
 use crate::wire::TransactionalId;
 

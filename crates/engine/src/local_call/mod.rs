@@ -57,7 +57,7 @@ pub struct RelayedRecord {
 
 /// A call between a consumer and its relay: `send()` and its callback.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Handover {
+pub enum LocalCall {
     /// To the relay: send this record.
     Send(Box<RelayedRecord>),
     /// From the relay: the result of a `send()`.
