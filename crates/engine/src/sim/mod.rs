@@ -189,8 +189,8 @@ impl World {
                 node,
                 timer,
                 cause,
-                life,
-            } => match self.processes.reach(node, life, false) {
+                incarnation,
+            } => match self.processes.reach(node, incarnation, false) {
                 Reach::Handled => self.tell(node, Input::Timer(timer), cause),
                 Reach::Waits => self.wait(node, Input::Timer(timer), cause),
                 Reach::Void | Reach::Refused(_) => {}
@@ -199,8 +199,8 @@ impl World {
                 to,
                 local_call,
                 cause,
-                life,
-            } => match self.processes.reach(to, life, false) {
+                incarnation,
+            } => match self.processes.reach(to, incarnation, false) {
                 Reach::Handled => self.tell(to, Input::LocalCall(*local_call), cause),
                 Reach::Waits => self.wait(to, Input::LocalCall(*local_call), cause),
                 Reach::Void | Reach::Refused(_) => {}
@@ -225,7 +225,7 @@ impl World {
     }
 
     /// Sends at most `most` records of the producers' applications, until another event is due or `moment` has passed.
-    /// Returns their number. This is the hot path. A producer has only one life.
+    /// Returns their number. This is the hot path. A producer has only one incarnation.
     #[inline(never)]
     fn send_records(&mut self, moment: Micros, most: u32) -> u32 {
         let mut sent = 0;
@@ -386,7 +386,7 @@ impl World {
 
     #[inline(never)]
     fn set_timers(&mut self, from: NodeId) {
-        let life = self.processes.life(from);
+        let incarnation = self.processes.incarnation(from);
         for (at, timer, cause) in &self.outbox.timers {
             let (at, timer, cause) = (*at, *timer, *cause);
             if let (NodeId::Producer(producer), Timer::App(AppTimer::Arrival(schedule))) = (from, timer) {
@@ -397,7 +397,7 @@ impl World {
                 node: from,
                 timer,
                 cause,
-                life,
+                incarnation,
             };
             self.queue.push(at, due);
         }
@@ -420,7 +420,7 @@ impl World {
                 message,
                 cause,
                 sent: self.now,
-                life: self.processes.life(to),
+                incarnation: self.processes.incarnation(to),
             };
             post(
                 &mut self.network,
@@ -442,7 +442,7 @@ impl World {
             {
                 relayed.record.subject = subject;
             }
-            let life = self.processes.life(to);
+            let incarnation = self.processes.incarnation(to);
             let local_call = Box::new(local_call);
             self.queue.push(
                 self.now,
@@ -450,7 +450,7 @@ impl World {
                     to,
                     local_call,
                     cause,
-                    life,
+                    incarnation,
                 },
             );
         }

@@ -29,9 +29,9 @@ pub enum ProcessState {
     Removed,
 }
 
-/// Counts the starts and deaths of a node: even while it runs, odd while it is dead. Inputs for an earlier life are
-/// void. A producer has only one life.
-pub(super) type Life = u32;
+/// Counts the starts and deaths of a node: even while it runs, odd while it is dead. Inputs for an earlier incarnation
+/// are void. A producer has only one incarnation.
+pub(super) type Incarnation = u32;
 
 /// All processes that can have faults, in this order: the brokers, the controllers with their own process, the systems,
 /// the share consumers, and all consumers that ever started.
@@ -71,8 +71,8 @@ pub(crate) struct Process {
 #[derive(Debug, Clone)]
 pub(super) struct Resident {
     pub(super) node: NodeId,
-    pub(super) life: Life,
-    /// The event that ended its last life.
+    pub(super) incarnation: Incarnation,
+    /// The event that ended its last incarnation.
     pub(super) died: EventId,
 }
 
@@ -80,7 +80,7 @@ pub(super) struct Resident {
 #[derive(Debug, Clone)]
 pub(super) struct WaitingInput {
     pub(super) node: NodeId,
-    pub(super) life: Life,
+    pub(super) incarnation: Incarnation,
     pub(super) input: Input,
     pub(super) cause: EventId,
 }
@@ -92,7 +92,7 @@ pub(super) enum Reach {
     Handled,
     /// The input waits until the process resumes.
     Waits,
-    /// The input is dropped, because it was for an earlier life.
+    /// The input is dropped, because it was for an earlier incarnation.
     Void,
     /// The connection is refused, because the node died at this event.
     Refused(EventId),
@@ -100,13 +100,17 @@ pub(super) enum Reach {
 
 impl Resident {
     pub(super) fn is_there(&self) -> bool {
-        self.life.is_multiple_of(2)
+        self.incarnation.is_multiple_of(2)
     }
 }
 
 impl Process {
     fn new(residents: Vec<NodeId>) -> Self {
-        let resident = |node| Resident { node, life: 0, died: 0 };
+        let resident = |node| Resident {
+            node,
+            incarnation: 0,
+            died: 0,
+        };
         Self {
             state: ProcessState::Running,
             since_us: 0,
@@ -233,18 +237,18 @@ impl Processes {
         self.all[process].residents.get_mut(place)
     }
 
-    /// The current life of a node.
-    pub(super) fn life(&self, node: NodeId) -> Life {
+    /// The current incarnation of a node.
+    pub(super) fn incarnation(&self, node: NodeId) -> Incarnation {
         if self.calm {
             return 0;
         }
-        self.resident(node).map_or(0, |resident| resident.life)
+        self.resident(node).map_or(0, |resident| resident.incarnation)
     }
 
     /// The outcome of an input that was sent or scheduled in `life` of the node and is due now. If the input `connects`
-    /// and was sent while the node was dead, it reaches the node's next life, or is refused if that has not begun. It
-    /// never reaches a later life, because a death closes all connections.
-    pub(super) fn reach(&self, node: NodeId, life: Life, connects: bool) -> Reach {
+    /// and was sent while the node was dead, it reaches the node's next incarnation, or is refused if that has not
+    /// begun. It never reaches a later life, because a death closes all connections.
+    pub(super) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reach {
         if self.calm {
             return Reach::Handled;
         }
@@ -255,8 +259,11 @@ impl Processes {
         let Some(resident) = process.residents.get(place) else {
             return Reach::Void;
         };
-        let is_next_life = connects && !life.is_multiple_of(2) && resident.life == life + 1;
-        match (resident.is_there(), resident.life == life || is_next_life) {
+        let is_next_incarnation = connects && !incarnation.is_multiple_of(2) && resident.incarnation == incarnation + 1;
+        match (
+            resident.is_there(),
+            resident.incarnation == incarnation || is_next_incarnation,
+        ) {
             (true, true) if process.state == ProcessState::Paused => Reach::Waits,
             (true, true) => Reach::Handled,
             (false, true) if connects => Reach::Refused(resident.died),
@@ -356,7 +363,8 @@ mod tests {
     fn inputs_for_an_earlier_life_are_void() {
         let mut processes = processes(1, false);
         processes.disturb();
-        let live = |processes: &mut Processes, life| processes.resident_mut(B1).unwrap().life = life;
+        let live =
+            |processes: &mut Processes, incarnation| processes.resident_mut(B1).unwrap().incarnation = incarnation;
         assert_eq!(processes.reach(B1, 0, true), Reach::Handled);
         live(&mut processes, 1);
         processes.resident_mut(B1).unwrap().died = 7;

@@ -3,7 +3,7 @@
 use super::Command;
 use super::control::admin::ControllerCall;
 use super::network::link::Parcel;
-use super::processes::Life;
+use super::processes::Incarnation;
 use crate::base::{EventId, Micros, NodeId};
 use crate::local_call::LocalCall;
 use crate::node::Timer;
@@ -21,7 +21,7 @@ pub(crate) enum Due {
         timer: Timer,
         cause: EventId,
         /// The life in which the node set the timer.
-        life: Life,
+        incarnation: Incarnation,
     },
     /// A node passes data to another node of the same process.
     LocalCall {
@@ -29,7 +29,7 @@ pub(crate) enum Due {
         local_call: Box<LocalCall>,
         cause: EventId,
         /// The life of the receiver. The sender has the same life span, because it shares the process.
-        life: Life,
+        incarnation: Incarnation,
     },
     /// A node starts.
     Start { node: NodeId, cause: EventId },

@@ -14,7 +14,8 @@ pub struct ShareMember {
     pub node: NodeId,
     /// Number of the consumer's process: a restarted consumer is a new member. For a real client, see
     /// [`ShareMember::real`].
-    pub life: u32,
+    #[serde(rename = "life")]
+    pub incarnation: u32,
 }
 
 fn no_node() -> NodeId {
@@ -26,7 +27,7 @@ impl ShareMember {
     pub fn real(hash: u32) -> Self {
         Self {
             node: no_node(),
-            life: hash,
+            incarnation: hash,
         }
     }
 }

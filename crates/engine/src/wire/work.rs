@@ -27,12 +27,12 @@ pub enum WorkMessage {
     /// Worker: request one message.
     Receive {
         /// Number of the worker's process. Deliveries for an earlier one are ignored.
-        life: u32,
+        incarnation: u32,
     },
     /// Queue: deliver a message. It stays hidden from other workers until its visibility timeout.
     Delivered {
         /// Number of the worker's process that requested it.
-        life: u32,
+        incarnation: u32,
         /// Identifies the delivery.
         receipt: Receipt,
         /// Number of deliveries of this message.

@@ -25,7 +25,7 @@ pub(super) fn describe(call: &Call, names: &[String]) -> Outcome {
             Some("members") => {
                 let first = members.iter().map(|one| one.member.node.number()).min().unwrap_or(1);
                 let rows = members.iter().map(|one| {
-                    let id = uuid(&format!("{} {}", one.member.node, one.member.life));
+                    let id = uuid(&format!("{} {}", one.member.node, one.member.incarnation));
                     let client = format!("consumer-{name}-{}", one.member.node.number() - first + 1);
                     row(&[
                         name,

@@ -74,7 +74,9 @@ impl WorkQueue {
                 message: Message::Work(message),
             } => match (message, from) {
                 (WorkMessage::Put(item), _) => self.put(item, ctx),
-                (WorkMessage::Receive { life }, NodeId::Worker(worker)) => self.receive(worker, life, ctx),
+                (WorkMessage::Receive { incarnation }, NodeId::Worker(worker)) => {
+                    self.receive(worker, incarnation, ctx)
+                }
                 (
                     WorkMessage::Acknowledge {
                         receipt,
@@ -106,15 +108,16 @@ impl WorkQueue {
     }
 
     /// Handles a worker's request. A repeated request replaces the earlier one.
-    fn receive(&mut self, worker: u8, life: u32, ctx: &mut Ctx) {
+    fn receive(&mut self, worker: u8, incarnation: u32, ctx: &mut Ctx) {
         self.asking.retain(|(asking, _)| *asking != worker);
-        self.asking.push_back((worker, life));
+        self.asking.push_back((worker, incarnation));
         self.deliver(ctx);
     }
 
     /// Delivers waiting messages to waiting workers, both in order.
     fn deliver(&mut self, ctx: &mut Ctx) {
-        while let (Some((worker, life)), Some(message)) = (self.asking.front().copied(), self.ready.front_mut()) {
+        while let (Some((worker, incarnation)), Some(message)) = (self.asking.front().copied(), self.ready.front_mut())
+        {
             message.receives += 1;
             let message = *message;
             self.ready.pop_front();
@@ -129,7 +132,7 @@ impl WorkQueue {
             });
             note(WorkStep::Delivered, worker, &message, ctx);
             let delivered = WorkMessage::Delivered {
-                life,
+                incarnation,
                 receipt,
                 receives: message.receives,
                 item: message.item,

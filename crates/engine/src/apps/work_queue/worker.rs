@@ -31,7 +31,7 @@ pub(crate) struct Worker {
     processing_us: Micros,
     is_up: bool,
     /// Number of the worker's process.
-    life: u32,
+    incarnation: u32,
     task: Option<Task>,
     /// Counts tasks, so that timers of a killed process are ignored.
     round: u32,
@@ -63,7 +63,7 @@ impl Worker {
             number,
             processing_us,
             is_up: false,
-            life: 0,
+            incarnation: 0,
             task: None,
             round: 0,
         }
@@ -79,13 +79,13 @@ impl Worker {
             Input::Message {
                 message:
                     Message::Work(WorkMessage::Delivered {
-                        life,
+                        incarnation,
                         receipt,
                         receives,
                         item,
                     }),
                 ..
-            } if self.is_up && life == self.life && self.task.is_none() => self.begin(
+            } if self.is_up && incarnation == self.incarnation && self.task.is_none() => self.begin(
                 Task {
                     receipt,
                     receives,
@@ -100,13 +100,18 @@ impl Worker {
 
     fn start(&mut self, ctx: &mut Ctx) {
         self.is_up = true;
-        self.life += 1;
+        self.incarnation += 1;
         ctx.record_as_cause(Fact::WorkerStarted);
         self.ask(ctx);
     }
 
     fn ask(&self, ctx: &mut Ctx) {
-        ctx.work(NodeId::Queue, WorkMessage::Receive { life: self.life });
+        ctx.work(
+            NodeId::Queue,
+            WorkMessage::Receive {
+                incarnation: self.incarnation,
+            },
+        );
     }
 
     /// Kills the process. The connection closes, so no more messages arrive. The current one stays hidden

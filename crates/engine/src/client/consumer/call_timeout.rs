@@ -2,7 +2,7 @@
 //! own timeout for `close()`. Also `max.poll.interval.ms`, the longest time between two calls of `poll()`.
 
 use super::Consumer;
-use super::state::Life;
+use super::state::Lifecycle;
 use crate::base::Micros;
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::Fact;
@@ -10,9 +10,9 @@ use crate::trace::Fact;
 impl Consumer {
     /// Starts `close()` and its timeout, unless it has started before.
     pub(super) fn begin_close(&mut self, ctx: &mut Ctx) {
-        if self.life == Life::Stopping {
+        if self.lifecycle == Lifecycle::Stopping {
             let until = ctx.now() + self.config.close_timeout_us;
-            self.life = Life::Closing { until };
+            self.lifecycle = Lifecycle::Closing { until };
             self.call_alarm.arm(until, ClientTimer::CallTimeout, ctx);
         }
     }
@@ -41,7 +41,8 @@ impl Consumer {
     /// When a member of a classic group leaves, unless its application polls before (KIP-62). Members with the consumer
     /// protocol check this when a heartbeat is due.
     fn leaves_at(&self) -> Option<Micros> {
-        let is_member = self.life == Life::Open && self.membership.generation.is_some() && self.modern.is_none();
+        let is_member =
+            self.lifecycle == Lifecycle::Open && self.membership.generation.is_some() && self.modern.is_none();
         let poll_deadline = self.poll_deadline();
         poll_deadline.filter(|_| is_member)
     }
@@ -54,8 +55,8 @@ impl Consumer {
         if self.leaves_at().is_some_and(|at| at <= ctx.now()) {
             self.leave_group(ctx);
         }
-        let closes_at = match self.life {
-            Life::Closing { until } => Some(until),
+        let closes_at = match self.lifecycle {
+            Lifecycle::Closing { until } => Some(until),
             _ => None,
         };
         let deadlines = [closes_at, self.commit.deadline, self.leaves_at()];

@@ -55,7 +55,7 @@ use fetcher::Fetcher;
 use membership::{GroupMetadata, Held, Membership};
 use modern::Modern;
 use refusal::Refusal;
-use state::Life;
+use state::Lifecycle;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -64,7 +64,7 @@ use std::sync::Arc;
 pub struct Consumer {
     config: Arc<ConsumerConfig>,
     client_id: Arc<str>,
-    life: Life,
+    lifecycle: Lifecycle,
     requests: NetworkClient,
     metadata: Metadata,
     coordinator: CoordinatorLookup,
@@ -100,7 +100,7 @@ impl Consumer {
             _ => config.client_id.clone(),
         };
         Self {
-            life: Life::Open,
+            lifecycle: Lifecycle::Open,
             requests: NetworkClient::new(config.client()).with_client_id(&client_id),
             client_id,
             metadata: Metadata::new(bootstrap),
@@ -157,16 +157,16 @@ impl Consumer {
     /// Does what needs no call: refreshes the metadata, finds the coordinator, sends heartbeats, and ends a `close()`
     /// that has timed out. Call it after every input. Returns whether the current call can continue.
     pub(crate) fn run_background(&mut self, ctx: &mut Ctx) -> bool {
-        if self.life == Life::Closed {
+        if self.lifecycle == Lifecycle::Closed {
             return false;
         }
-        if self.life.is_over(ctx.now()) {
+        if self.lifecycle.is_over(ctx.now()) {
             self.end(ctx);
             return false;
         }
         self.metadata.refresh(&mut self.requests, ctx);
         if !self.has_topics() {
-            return self.life != Life::Open || self.is_refused();
+            return self.lifecycle != Lifecycle::Open || self.is_refused();
         }
         self.coordinator
             .find(&self.config.group, 0, &self.metadata, &mut self.requests, ctx);
@@ -284,7 +284,7 @@ impl Consumer {
                 Api::Metadata => self.metadata.update_failed(),
                 Api::FindCoordinator => self.back_off_coordinator(ctx),
                 Api::Fetch | Api::ListOffsets => self.back_off_fetches(request.to, ctx),
-                Api::LeaveGroup | Api::ConsumerGroupHeartbeat if self.life != Life::Open => {
+                Api::LeaveGroup | Api::ConsumerGroupHeartbeat if self.lifecycle != Lifecycle::Open => {
                     self.forget_coordinator(request.to, ctx);
                     self.on_left(ctx);
                 }
@@ -295,8 +295,8 @@ impl Consumer {
 
     /// Announces `close()`. The application may still commit. Then it calls [`Consumer::close`].
     pub(crate) fn prepare_close(&mut self) {
-        if self.life == Life::Open {
-            self.life = Life::Stopping;
+        if self.lifecycle == Lifecycle::Open {
+            self.lifecycle = Lifecycle::Stopping;
         }
     }
 
@@ -305,14 +305,14 @@ impl Consumer {
         self.membership.round += 1;
         self.fetcher.give_up();
         self.requests = NetworkClient::new(self.config.client());
-        self.life = Life::Closed;
+        self.lifecycle = Lifecycle::Closed;
         self.enter_poll();
     }
 
     fn end(&mut self, ctx: &mut Ctx) {
         self.give_up_partitions(self.membership.generation.is_none(), ctx);
         self.requests = NetworkClient::new(self.config.client());
-        self.life = Life::Closed;
+        self.lifecycle = Lifecycle::Closed;
         ctx.record_as_cause(Fact::ConsumerClosed);
         ctx.exit();
     }

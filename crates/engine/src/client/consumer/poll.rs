@@ -2,7 +2,7 @@
 
 use super::Consumer;
 use super::membership::MemberState;
-use super::state::Life;
+use super::state::Lifecycle;
 use crate::base::{EventId, Micros, Offset, PartitionId};
 use crate::log::LogEntry;
 use crate::node::Ctx;
@@ -76,7 +76,7 @@ impl Consumer {
     /// Joins the group, and takes over an assignment. Returns whether the consumer may read.
     pub(crate) fn poll_group(&mut self, ctx: &mut Ctx) -> bool {
         self.read_held(ctx);
-        if self.life != Life::Open {
+        if self.lifecycle != Lifecycle::Open {
             return false; // The response has ended the consumer.
         }
         if !self.is_subscribed {

@@ -336,7 +336,7 @@ impl Consumer {
     }
 
     pub(super) fn on_left(&mut self, ctx: &mut Ctx) {
-        if self.life != super::state::Life::Open {
+        if self.lifecycle != super::state::Lifecycle::Open {
             self.end(ctx);
         }
     }

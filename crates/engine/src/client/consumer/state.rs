@@ -8,7 +8,7 @@ use crate::base::Micros;
 
 /// Life cycle of a consumer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Life {
+pub(super) enum Lifecycle {
     Open,
     /// The application is stopping, and has not called `close()` yet.
     Stopping,
@@ -19,9 +19,9 @@ pub(super) enum Life {
     Closed,
 }
 
-impl Life {
+impl Lifecycle {
     pub(super) fn is_over(self, now: Micros) -> bool {
-        matches!(self, Life::Closing { until } if until <= now)
+        matches!(self, Lifecycle::Closing { until } if until <= now)
     }
 }
 
@@ -69,25 +69,25 @@ impl Consumer {
 
     /// Whether the application has not begun to close it.
     pub(crate) fn is_open(&self) -> bool {
-        self.life == Life::Open
+        self.lifecycle == Lifecycle::Open
     }
 
     /// Whether it has closed or crashed.
     pub(crate) fn is_closed(&self) -> bool {
-        self.life == Life::Closed
+        self.lifecycle == Lifecycle::Closed
     }
 
     /// The current state.
     #[must_use]
     pub fn state(&self) -> ConsumerState {
-        match (self.life, self.membership.state) {
-            (Life::Closed, _) => ConsumerState::Closed,
-            (Life::Stopping | Life::Closing { .. }, _) => ConsumerState::Closing,
-            (Life::Open, _) if !self.has_topics() => ConsumerState::Starting,
-            (Life::Open, MemberState::Stable) => ConsumerState::Stable,
-            (Life::Open, MemberState::Syncing) => ConsumerState::Syncing,
-            (Life::Open, _) if self.coordinator.broker().is_none() => ConsumerState::FindingCoordinator,
-            (Life::Open, _) => ConsumerState::Joining,
+        match (self.lifecycle, self.membership.state) {
+            (Lifecycle::Closed, _) => ConsumerState::Closed,
+            (Lifecycle::Stopping | Lifecycle::Closing { .. }, _) => ConsumerState::Closing,
+            (Lifecycle::Open, _) if !self.has_topics() => ConsumerState::Starting,
+            (Lifecycle::Open, MemberState::Stable) => ConsumerState::Stable,
+            (Lifecycle::Open, MemberState::Syncing) => ConsumerState::Syncing,
+            (Lifecycle::Open, _) if self.coordinator.broker().is_none() => ConsumerState::FindingCoordinator,
+            (Lifecycle::Open, _) => ConsumerState::Joining,
         }
     }
 

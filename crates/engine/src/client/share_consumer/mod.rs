@@ -73,7 +73,7 @@ impl ShareConsumer {
         Self {
             me: ShareMember {
                 node: NodeId::ShareConsumer(number),
-                life: 1,
+                incarnation: 1,
             },
             is_closed: false,
             is_closing: false,
@@ -94,7 +94,7 @@ impl ShareConsumer {
     #[must_use]
     pub fn restarted(&self, number: u8, bootstrap: Arc<[BrokerId]>) -> Self {
         let mut next = Self::new(number, self.config.clone(), bootstrap);
-        next.me.life = self.me.life + 1;
+        next.me.incarnation = self.me.incarnation + 1;
         // The caller can still read the results that the callback received before the restart.
         if let (Some(hand), Some(before)) = (&mut next.hand, &self.hand) {
             hand.told.clone_from(&before.told);

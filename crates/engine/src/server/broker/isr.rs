@@ -238,8 +238,8 @@ impl Replica {
         let follower = leading.followers.iter_mut().find(|f| f.broker == by.broker);
         let follower = follower.ok_or(ErrorCode::UnknownLeaderEpoch)?;
         // Looked up only when the epoch has changed: followers fetch very often.
-        let is_same_life = follower.epoch == Some(by.epoch);
-        if !is_same_life && around.brokers.get(&by.broker).is_some_and(|b| b.epoch > by.epoch) {
+        let is_same_incarnation = follower.epoch == Some(by.epoch);
+        if !is_same_incarnation && around.brokers.get(&by.broker).is_some_and(|b| b.epoch > by.epoch) {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         let before = follower.log_end;

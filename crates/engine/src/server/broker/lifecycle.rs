@@ -84,7 +84,7 @@ impl Broker {
         self.remote_reads = super::remote_read::RemoteReads::default();
         self.peers = super::peers::Peers::new(&self.config);
         self.has_caught_up = false;
-        self.lives += 1;
+        self.incarnations += 1;
         self.stopped_in_order = clean;
     }
 
@@ -98,13 +98,16 @@ impl Broker {
     /// Makes it a broker that joins a running cluster. It must catch up with the metadata before it takes requests.
     #[must_use]
     pub(crate) fn joining_later(self) -> Self {
-        Self { lives: 1, ..self }
+        Self {
+            incarnations: 1,
+            ..self
+        }
     }
 
     /// Whether the broker accepts requests. A restarted process does so once it has caught up with the metadata
     /// (`SocketServer.enableRequestProcessing`). At the start of a run only a secured broker waits, because the users
     /// and their rights are metadata.
     pub(super) fn is_open(&self) -> bool {
-        self.has_caught_up || self.lives == 0 && !self.config.is_secured
+        self.has_caught_up || self.incarnations == 0 && !self.config.is_secured
     }
 }

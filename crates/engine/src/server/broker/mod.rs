@@ -116,7 +116,7 @@ pub struct Broker {
     /// Whether this process has applied its own registration and acts on metadata.
     has_caught_up: bool,
     /// Number of earlier processes. A broker that joins later begins with 1.
-    lives: u32,
+    incarnations: u32,
     /// Whether the last process exited cleanly.
     stopped_in_order: bool,
     /// Appends of the current request whose waiting requests are not completed yet.
@@ -162,7 +162,7 @@ impl Broker {
             remote_reads: remote_read::RemoteReads::default(),
             peers: peers::Peers::new(&config),
             has_caught_up: false,
-            lives: 0,
+            incarnations: 0,
             stopped_in_order: false,
             appended: Vec::new(),
             config,

@@ -45,7 +45,7 @@ impl Controller {
         }
 
         ctx.record_as_cause(Fact::BrokerRegistered { broker });
-        self.end_last_life(broker, existing.as_ref(), request.previous_broker_epoch, ctx);
+        self.end_last_incarnation(broker, existing.as_ref(), request.previous_broker_epoch, ctx);
         let epoch = self.image.offset;
         let record = MetadataRecord::RegisterBroker {
             broker,
@@ -78,7 +78,7 @@ impl Controller {
     /// `handleBrokerUncleanShutdown`). A controller without ELR does not detect clean shutdowns
     /// (`cleanShutdownDetectionEnabled`) and treats the broker as fenced. An unregistered broker has no earlier epoch
     /// that could have ended cleanly.
-    fn end_last_life(
+    fn end_last_incarnation(
         &mut self,
         broker: BrokerId,
         existing: Option<&BrokerState>,

@@ -89,7 +89,7 @@ impl SharePartition {
     pub fn restored(config: ShareConfig, leader_epoch: LeaderEpoch, written: &ShareState) -> Self {
         let no_member = ShareMember {
             node: NodeId::User,
-            life: 0,
+            incarnation: 0,
         };
         let records = written.records.iter().map(|(state, delivery_count)| SharedRecord {
             state: *state,

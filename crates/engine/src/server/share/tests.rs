@@ -14,11 +14,11 @@ use std::sync::Arc;
 const LOCK: Micros = 30_000_000;
 const ANNA: ShareMember = ShareMember {
     node: NodeId::ShareConsumer(1),
-    life: 1,
+    incarnation: 1,
 };
 const BEN: ShareMember = ShareMember {
     node: NodeId::ShareConsumer(2),
-    life: 1,
+    incarnation: 1,
 };
 
 /// A log of batches with that many records each, from offset 0.
@@ -187,8 +187,12 @@ fn a_departed_member_releases_only_its_own_records() {
         [(ShareStep::SessionEnded, 2)]
     );
     assert_eq!(states(&shared), "0:vvaa");
-    let next_life = ShareMember { life: 2, ..BEN };
-    assert_eq!(shared.release_member(next_life), [], "another life is another member");
+    let next_incarnation = ShareMember { incarnation: 2, ..BEN };
+    assert_eq!(
+        shared.release_member(next_incarnation),
+        [],
+        "another life is another member"
+    );
 }
 
 #[test]

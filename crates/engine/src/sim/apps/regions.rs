@@ -147,7 +147,7 @@ impl World {
                 message,
                 cause: 0,
                 sent: self.now,
-                life: self.processes.life(to),
+                incarnation: self.processes.incarnation(to),
             };
             self.queue.push(at.max(self.now), Due::Message(parcel));
         }

@@ -333,7 +333,7 @@ impl World {
             message,
             cause,
             sent: self.now,
-            life: self.processes.life(to),
+            incarnation: self.processes.incarnation(to),
         };
         super::post(&mut self.network, &mut self.queue, parcel, bytes, Network::hold);
     }

@@ -171,12 +171,12 @@ impl World {
             .partition(|waiting| matches!(waiting.input, Input::Message { .. }));
         for WaitingInput {
             node,
-            life,
+            incarnation,
             input,
             cause,
         } in messages.into_iter().chain(others)
         {
-            if self.processes.reach(node, life, false) == Reach::Handled {
+            if self.processes.reach(node, incarnation, false) == Reach::Handled {
                 self.hand_over(node, input, cause);
             }
         }
@@ -190,7 +190,7 @@ impl World {
         }
     }
 
-    /// Restarts a process, with a new life for each of its nodes. The controller starts first, as in
+    /// Restarts a process, with a new incarnation for each of its nodes. The controller starts first, as in
     /// `KafkaRaftServer.startup`.
     fn start_again(&mut self, node: NodeId, cause: EventId) {
         self.enter(node, ProcessState::Running);
@@ -200,7 +200,7 @@ impl World {
             return;
         };
         for resident in &mut process.residents {
-            resident.life += 1;
+            resident.incarnation += 1;
         }
         let residents: Vec<NodeId> = process.residents.iter().rev().map(|resident| resident.node).collect();
         for node in residents {
@@ -222,10 +222,10 @@ impl World {
         }
     }
 
-    /// Ends the current life of a node.
+    /// Ends the current incarnation of a node.
     fn mark_dead(&mut self, node: NodeId, died: EventId) {
         if let Some(resident) = self.processes.resident_mut(node) {
-            resident.life += 1;
+            resident.incarnation += 1;
             resident.died = died;
         }
     }
@@ -269,7 +269,7 @@ impl World {
             message,
             cause,
             sent: self.now,
-            life: self.processes.life(to),
+            incarnation: self.processes.incarnation(to),
         };
         post(&mut self.network, &mut self.queue, parcel, bytes, Network::hold);
     }
@@ -281,12 +281,12 @@ impl World {
             to,
             message,
             cause,
-            life,
+            incarnation,
             ..
         } = parcel;
-        // A disconnect follows the requests of its connection, so it reaches the same life of the receiver.
+        // A disconnect follows the requests of its connection, so it reaches the same incarnation of the receiver.
         let connects = matches!(message, Message::Request(_) | Message::Disconnect(_));
-        match (self.processes.reach(to, life, connects), message) {
+        match (self.processes.reach(to, incarnation, connects), message) {
             (Reach::Handled, message) => self.hand_over(to, Input::Message { from, message }, cause),
             (Reach::Waits, message) => self.wait(to, Input::Message { from, message }, cause),
             (Reach::Void | Reach::Refused(_), Message::Disconnect(channel)) => {
@@ -306,7 +306,7 @@ impl World {
     /// Sends a command to a node. Dropped if the node is not running.
     pub(super) fn order(&mut self, node: NodeId, command: NodeCommand, cause: EventId) {
         let input = Input::Command(command);
-        match self.processes.reach(node, self.processes.life(node), false) {
+        match self.processes.reach(node, self.processes.incarnation(node), false) {
             Reach::Handled => self.tell(node, input, cause),
             Reach::Waits => self.wait(node, input, cause),
             Reach::Void | Reach::Refused(_) => {}
@@ -315,11 +315,11 @@ impl World {
 
     /// Keeps an input until the paused process resumes.
     pub(super) fn wait(&mut self, node: NodeId, input: Input, cause: EventId) {
-        let life = self.processes.life(node);
+        let incarnation = self.processes.incarnation(node);
         self.change(node, |process| {
             process.waiting.push_back(WaitingInput {
                 node,
-                life,
+                incarnation,
                 input,
                 cause,
             });

@@ -93,15 +93,24 @@ fn timers_of_an_earlier_life_are_void() {
     let mut world = world(|_| {});
     commanded(&mut world, B2, ProcessFault::Crash);
     commanded(&mut world, B2, ProcessFault::Start);
-    let life = world.processes.life(B2);
-    assert_eq!(life, 2);
-    let old = world
-        .queue
-        .take_out(|due| matches!(due, Due::Timer { node: B2, life: 0, .. }));
+    let incarnation = world.processes.incarnation(B2);
+    assert_eq!(incarnation, 2);
+    let old = world.queue.take_out(|due| {
+        matches!(
+            due,
+            Due::Timer {
+                node: B2,
+                incarnation: 0,
+                ..
+            }
+        )
+    });
     assert!(!old.is_empty());
     for due in old {
-        let Due::Timer { node, life, .. } = due else { continue };
-        assert_eq!(world.processes.reach(node, life, false), Reach::Void);
+        let Due::Timer { node, incarnation, .. } = due else {
+            continue;
+        };
+        assert_eq!(world.processes.reach(node, incarnation, false), Reach::Void);
     }
 }
 

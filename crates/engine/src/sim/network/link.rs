@@ -2,7 +2,7 @@
 
 use crate::base::{EventId, Micros, NodeId, Random};
 use crate::setup::LinkConfig;
-use crate::sim::processes::Life;
+use crate::sim::processes::Incarnation;
 use crate::wire::{Channel, Message};
 use std::cmp::Ordering;
 use std::collections::VecDeque;
@@ -57,7 +57,7 @@ pub(crate) struct Parcel {
     pub(crate) cause: EventId,
     pub(crate) sent: Micros,
     /// The receiver's life at the time of sending.
-    pub(crate) life: Life,
+    pub(crate) incarnation: Incarnation,
 }
 
 /// Sender and receiver. Compared by one number, because the network looks up a link for each message.
@@ -174,7 +174,7 @@ impl Link {
         }
     }
 
-    /// Clears the state of a dead sender: its next life knows none of the connections.
+    /// Clears the state of a dead sender: its next incarnation knows none of the connections.
     pub(crate) fn forget_all(&mut self) {
         self.open = Channels::default();
         self.stale = Channels::default();

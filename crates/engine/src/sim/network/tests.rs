@@ -42,7 +42,7 @@ fn parcel((from, to): (NodeId, NodeId), message: Message) -> Parcel {
         message,
         cause: 0,
         sent: 0,
-        life: 0,
+        incarnation: 0,
     }
 }
 

@@ -4,7 +4,7 @@
 use super::State;
 use crate::base::{ErrorCode, PartitionId};
 use crate::client::consumer::membership::MemberState;
-use crate::client::consumer::state::Life;
+use crate::client::consumer::state::Lifecycle;
 use crate::client::consumer::{Consumer, Protocol};
 use crate::node::{ClientTimer, Ctx};
 use crate::trace::{Fact, FatalError};
@@ -22,7 +22,7 @@ impl Consumer {
             return;
         };
         let has_something_to_say = matches!(modern.state, State::Joining | State::Acknowledging);
-        let may_send = self.life == Life::Open
+        let may_send = self.lifecycle == Lifecycle::Open
             && !self.requests.is_waiting(Api::ConsumerGroupHeartbeat)
             && self.ready_coordinator(ctx.now()).is_some();
         if !(modern.is_due || has_something_to_say) || !may_send {
@@ -83,7 +83,7 @@ impl Consumer {
     pub(in crate::client::consumer) fn on_group_heartbeat_timer(&mut self, number: u32, ctx: &mut Ctx) {
         let poll_deadline = self.poll_deadline();
         let Some(modern) = &mut self.modern else { return };
-        if number != self.membership.heartbeats || !modern.is_in_group() || self.life != Life::Open {
+        if number != self.membership.heartbeats || !modern.is_in_group() || self.lifecycle != Lifecycle::Open {
             return;
         }
         if poll_deadline.is_some_and(|until| until <= ctx.now()) {

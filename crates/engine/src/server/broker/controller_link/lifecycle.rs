@@ -21,7 +21,7 @@ const SHUT_DOWN_US: Micros = 300_000_000;
 #[derive(Debug, Clone, Default)]
 pub(super) struct Lifecycle {
     /// Number of earlier processes.
-    lives_before: u32,
+    incarnations_before: u32,
     /// Broker epoch of the previous process, from its clean-shutdown file. `None` if it did not stop cleanly.
     previous_epoch: Option<BrokerEpoch>,
     registered_at: Option<BrokerEpoch>,
@@ -54,7 +54,7 @@ struct ShutDown {
 impl Lifecycle {
     pub(super) fn restarted(&self, clean: bool) -> Self {
         Self {
-            lives_before: self.lives_before + 1,
+            incarnations_before: self.incarnations_before + 1,
             // A process that stops before it is registered writes −1 into that file (`BrokerServer.shutdown`).
             previous_epoch: self.registered_at.filter(|_| clean),
             heartbeats_us: self.heartbeats_us.clone(),
@@ -130,7 +130,7 @@ impl Broker {
             broker: self.id,
             rack: self.controller.rack.clone(),
             previous_broker_epoch: self.controller.lifecycle.previous_epoch,
-            incarnation: self.controller.lifecycle.lives_before + 1,
+            incarnation: self.controller.lifecycle.incarnations_before + 1,
             version: self.version(),
         })
     }

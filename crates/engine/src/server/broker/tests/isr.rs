@@ -120,7 +120,7 @@ fn a_fenced_or_restarted_broker_does_not_join_the_isr() {
         epoch: 0,
     };
     let now = around(1, 0, &brokers);
-    assert_eq!(replica.expand_isr(BrokerId(3), &now), None); // the fetch that it knows is of an earlier life
+    assert_eq!(replica.expand_isr(BrokerId(3), &now), None); // the fetch that it knows is of an earlier incarnation
     let mut other = leader(&[1, 2]);
     assert_eq!(other.note_fetch(by, 0, 0, &now), Err(ErrorCode::NotLeaderOrFollower));
 }

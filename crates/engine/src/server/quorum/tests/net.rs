@@ -19,12 +19,12 @@ enum Due {
     Message {
         from: u8,
         to: u8,
-        lives: (u32, u32),
+        incarnations: (u32, u32),
         message: Message,
     },
     Timer {
         voter: u8,
-        life: u32,
+        incarnation: u32,
         timer: ControllerTimer,
     },
 }
@@ -33,7 +33,7 @@ struct Voter {
     quorum: Quorum,
     random: Random,
     alive: bool,
-    life: u32,
+    incarnation: u32,
 }
 
 /// A record's epoch and number; the first record of an epoch has no number.
@@ -64,7 +64,7 @@ impl Net {
             quorum: Quorum::new(number, voters, CONFIG),
             random: Random::named(seed, &format!("ctrl{number}")),
             alive: false,
-            life: 0,
+            incarnation: 0,
         };
         let mut net = Self {
             now: 0,
@@ -115,7 +115,7 @@ impl Net {
     pub(super) fn kill(&mut self, number: u8) {
         let voter = &mut self.voters[usize::from(number) - 1];
         voter.alive = false;
-        voter.life += 1;
+        voter.incarnation += 1;
         voter.quorum.killed();
     }
 
@@ -152,7 +152,7 @@ impl Net {
         act(&mut voter.quorum, &mut ctx);
         voter.quorum.poll(&mut ctx);
         voter.quorum.settle(&mut ctx);
-        let life = voter.life;
+        let incarnation = voter.incarnation;
         for (at, timer, _) in std::mem::take(&mut self.bench.outbox.timers) {
             let Timer::Controller(timer) = timer else {
                 panic!("a voter has set {timer:?}")
@@ -161,7 +161,7 @@ impl Net {
                 at,
                 Due::Timer {
                     voter: number,
-                    life,
+                    incarnation,
                     timer,
                 },
             );
@@ -179,8 +179,8 @@ impl Net {
         self.due.insert((at.max(self.now), self.sequence), due);
     }
 
-    fn life(&self, number: u8) -> u32 {
-        self.voters[usize::from(number) - 1].life
+    fn incarnation(&self, number: u8) -> u32 {
+        self.voters[usize::from(number) - 1].incarnation
     }
 
     fn send(&mut self, from: u8, to: u8, message: Message) {
@@ -191,21 +191,21 @@ impl Net {
         let takes = 500 + self.weather.below_u64(200);
         let last = self.last_arrival.entry((from, to)).or_default();
         *last = (self.now + takes).max(*last);
-        let (at, lives) = (*last, (self.life(from), self.life(to)));
+        let (at, incarnations) = (*last, (self.incarnation(from), self.incarnation(to)));
         self.push(
             at,
             Due::Message {
                 from,
                 to,
-                lives,
+                incarnations,
                 message,
             },
         );
     }
 
-    fn deliver(&mut self, from: u8, to: u8, lives: (u32, u32), message: Message) {
-        let refused = !self.voters[usize::from(to) - 1].alive || self.life(to) != lives.1;
-        if self.life(from) != lives.0 {
+    fn deliver(&mut self, from: u8, to: u8, incarnations: (u32, u32), message: Message) {
+        let refused = !self.voters[usize::from(to) - 1].alive || self.incarnation(to) != incarnations.1;
+        if self.incarnation(from) != incarnations.0 {
             return;
         }
         let back = NodeId::Controller(to);
@@ -238,10 +238,14 @@ impl Net {
                 Due::Message {
                     from,
                     to,
-                    lives,
+                    incarnations,
                     message,
-                } => self.deliver(from, to, lives, message),
-                Due::Timer { voter, life, timer } if self.life(voter) == life => {
+                } => self.deliver(from, to, incarnations, message),
+                Due::Timer {
+                    voter,
+                    incarnation,
+                    timer,
+                } if self.incarnation(voter) == incarnation => {
                     self.act(voter, |quorum, ctx| quorum.on_timer(timer, ctx));
                 }
                 Due::Timer { .. } => {}
