@@ -101,7 +101,7 @@ impl Patient {
 
     pub(crate) fn replica(&mut self, broker: BrokerId) -> &mut Replica {
         let partition = self.partition();
-        self.world.doctor_broker(broker).doctor_replica(partition)
+        self.world.corrupt_broker(broker).corrupt_replica(partition)
     }
 
     /// A replica's batches.
@@ -171,8 +171,8 @@ impl Patient {
         for broker in (1..=3).map(BrokerId) {
             if self
                 .world
-                .doctor_broker(broker)
-                .doctor_offset(&group, partition, offset)
+                .corrupt_broker(broker)
+                .corrupt_offset(&group, partition, offset)
             {
                 let group = self.world.group_key(&group);
                 self.claim(
@@ -206,12 +206,12 @@ impl Patient {
 
     /// Records an event that has not happened.
     pub(crate) fn claim(&mut self, node: NodeId, fact: Fact) -> EventId {
-        self.world.doctor_trace(node, fact)
+        self.world.corrupt_trace(node, fact)
     }
 
     /// The invariant that is violated now.
     pub(crate) fn diagnosis(&mut self) -> Option<&'static str> {
-        self.world.doctor_touched(NodeSet::ALL);
+        self.world.corrupt_touched(NodeSet::ALL);
         self.checker
             .look(&self.world)
             .err()

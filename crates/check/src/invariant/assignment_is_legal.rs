@@ -83,7 +83,7 @@ mod tests {
         patient.claim(NodeId::User, settled);
         assert_eq!(patient.diagnosis(), None);
         for broker in (1..=3).map(partitura_engine::base::BrokerId) {
-            patient.world.doctor_broker(broker).doctor_assignments(&[partition]);
+            patient.world.corrupt_broker(broker).corrupt_assignments(&[partition]);
         }
         patient.claim(NodeId::User, settled);
         assert_eq!(patient.diagnosis(), Some("assignment-is-legal"));

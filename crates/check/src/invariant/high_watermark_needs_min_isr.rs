@@ -81,7 +81,7 @@ mod tests {
     fn a_high_watermark_that_advances_below_min_isr_is_noticed() {
         let mut patient = Patient::healthy();
         let leader = patient.leader();
-        patient.replica(leader).doctor_isr(&[leader]);
+        patient.replica(leader).corrupt_isr(&[leader]);
         assert_eq!(patient.diagnosis(), Some("isr-within-maximal"), "and still it stands");
         patient.replica(leader).high_watermark += 1;
         assert_eq!(patient.diagnosis(), Some("high-watermark-needs-min-isr"));

@@ -59,7 +59,7 @@ mod tests {
     fn an_electable_replica_outside_the_maximal_isr_is_noticed() {
         let mut patient = Patient::healthy();
         let (leader, follower) = (patient.leader(), patient.follower());
-        patient.replica(leader).doctor_isr(&[leader, follower]);
+        patient.replica(leader).corrupt_isr(&[leader, follower]);
         assert_eq!(patient.diagnosis(), Some("isr-within-maximal"));
     }
 }

@@ -86,7 +86,7 @@ mod tests {
         assert_eq!(patient.finding_of_group(&mut Rule::default()), None);
         comes(&mut patient, 2);
         assert_eq!(patient.finding_of_group(&mut Rule::default()), None, "it is held");
-        patient.world.doctor_merge();
+        patient.world.corrupt_merge();
         let broken = patient.finding_of_group(&mut Rule::default()).expect("it is noticed");
         assert!(broken.contains("and 0 were given up"), "{broken}");
     }

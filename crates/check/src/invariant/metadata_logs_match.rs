@@ -94,7 +94,7 @@ mod tests {
     fn a_different_record_at_an_offset_is_noticed() {
         let mut patient = Patient::with(|setup| setup.controllers = 3);
         assert_eq!(patient.first_impression(), None);
-        patient.world.doctor_controller(2).doctor_log();
+        patient.world.corrupt_controller(2).corrupt_log();
         assert_eq!(patient.first_impression(), Some("metadata-logs-match"));
     }
 }

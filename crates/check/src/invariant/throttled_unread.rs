@@ -27,7 +27,7 @@ mod tests {
         let mut patient = Patient::with(|setup| setup.broker.producer_byte_rate = 200);
         assert_eq!(patient.diagnosis(), None);
         let leader = patient.leader();
-        patient.world.doctor_broker(leader).doctor_throttled();
+        patient.world.corrupt_broker(leader).corrupt_throttled();
         assert_eq!(patient.diagnosis(), Some("throttled-unread"));
     }
 }

@@ -7,7 +7,7 @@ mod apps;
 mod authority;
 mod availability;
 mod control;
-mod doctor;
+mod corrupt;
 mod external;
 mod faults;
 mod focus;

@@ -315,7 +315,7 @@ impl Accounts {
     }
 
     /// For tests of the invariants: makes the merge steps report one finished record too many per subject.
-    pub(crate) fn doctor_merge(&mut self) {
-        self.merges(NodeId::Producer(1)).for_each(|merge| merge.doctor());
+    pub(crate) fn corrupt_merge(&mut self) {
+        self.merges(NodeId::Producer(1)).for_each(|merge| merge.corrupt());
     }
 }

@@ -162,7 +162,7 @@ impl Connections {
         found.map(|(until, to)| (to.node, *until))
     }
 
-    pub(super) fn doctor_throttled(&mut self) {
+    pub(super) fn corrupt_throttled(&mut self) {
         for (_, to) in &self.throttled {
             if let Some(state) = self.channels.get_mut(&(to.node, to.channel)) {
                 state.muted = false;

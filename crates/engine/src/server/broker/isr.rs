@@ -299,7 +299,7 @@ impl Replica {
 
     /// Sets a wrong ISR, for tests of the invariants.
     #[doc(hidden)]
-    pub fn doctor_isr(&mut self, isr: &[BrokerId]) {
+    pub fn corrupt_isr(&mut self, isr: &[BrokerId]) {
         if let ReplicaRole::Leader(leading) = &mut self.role {
             leading.commit(isr.into());
         }

@@ -390,7 +390,7 @@ impl Broker {
 
     /// A replica to corrupt, for tests of the invariants.
     #[doc(hidden)]
-    pub fn doctor_replica(&mut self, partition: PartitionId) -> &mut Replica {
+    pub fn corrupt_replica(&mut self, partition: PartitionId) -> &mut Replica {
         self.replicas.or_default(partition)
     }
 
@@ -401,25 +401,25 @@ impl Broker {
 
     /// Assigns these partitions to every member of every group, for tests of the invariants.
     #[doc(hidden)]
-    pub fn doctor_assignments(&mut self, partitions: &[PartitionId]) {
-        self.coordinator.groups.doctor_assignments(partitions);
+    pub fn corrupt_assignments(&mut self, partitions: &[PartitionId]) {
+        self.coordinator.groups.corrupt_assignments(partitions);
     }
 
     /// Sets a group's committed offset, for tests of the invariants. Returns whether the group is here.
     #[doc(hidden)]
-    pub fn doctor_offset(
+    pub fn corrupt_offset(
         &mut self,
         group: &crate::base::GroupId,
         partition: PartitionId,
         offset: crate::base::Offset,
     ) -> bool {
-        self.coordinator.groups.doctor_offset(group, partition, offset)
+        self.coordinator.groups.corrupt_offset(group, partition, offset)
     }
 
     /// Unmutes throttled connections, for tests of the invariants.
     #[doc(hidden)]
-    pub fn doctor_throttled(&mut self) {
-        self.connections.doctor_throttled();
+    pub fn corrupt_throttled(&mut self) {
+        self.connections.corrupt_throttled();
     }
 
     /// Whether an ISR proposal for the partition is unanswered.

@@ -201,8 +201,8 @@ impl Controller {
 
     /// Changes the log, for tests of the invariants.
     #[doc(hidden)]
-    pub fn doctor_log(&mut self) {
-        self.quorum.doctor_log();
+    pub fn corrupt_log(&mut self) {
+        self.quorum.corrupt_log();
     }
 
     /// Keeps a deleted topic from being created again.

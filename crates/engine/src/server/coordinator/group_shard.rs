@@ -260,14 +260,14 @@ impl GroupShard {
     }
 
     /// Assigns these partitions to every member of every classic group, for tests of the invariants.
-    pub(crate) fn doctor_assignments(&mut self, partitions: &[PartitionId]) {
+    pub(crate) fn corrupt_assignments(&mut self, partitions: &[PartitionId]) {
         for member in self.all.iter_mut().flat_map(|group| &mut group.members) {
             member.assignment.partitions = partitions.into();
         }
     }
 
     /// Sets a committed offset, for tests of the invariants. Returns whether the group exists.
-    pub(crate) fn doctor_offset(&mut self, id: &GroupId, partition: PartitionId, offset: Offset) -> bool {
+    pub(crate) fn corrupt_offset(&mut self, id: &GroupId, partition: PartitionId, offset: Offset) -> bool {
         let group = self.all.iter_mut().find(|group| group.id() == id);
         group.is_some_and(|group| {
             group.offsets.insert(partition, offset.into());

@@ -14,7 +14,7 @@ pub(super) struct Log {
 
 impl Log {
     /// Changes the first record, for tests of the invariants.
-    pub(super) fn doctor(&mut self) {
+    pub(super) fn corrupt(&mut self) {
         if let Some(first) = Arc::make_mut(&mut self.entries).first_mut() {
             first.cause += 1;
         }

@@ -135,8 +135,8 @@ impl Quorum {
 
     /// Changes the log, for tests of the invariants.
     #[doc(hidden)]
-    pub(crate) fn doctor_log(&mut self) {
-        self.log.doctor();
+    pub(crate) fn corrupt_log(&mut self) {
+        self.log.corrupt();
     }
 
     /// The voter's role.

@@ -244,7 +244,7 @@ impl Merge {
         line.map_or((0, 0), |line| (line.done, line.given_up.len() as u64))
     }
 
-    pub(super) fn doctor(&mut self) {
+    pub(super) fn corrupt(&mut self) {
         self.lines.iter_mut().for_each(|line| line.done += 1);
     }
 

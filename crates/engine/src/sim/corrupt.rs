@@ -8,23 +8,23 @@ use crate::server::broker::Broker;
 
 #[doc(hidden)]
 impl World {
-    pub fn doctor_broker(&mut self, id: BrokerId) -> &mut Broker {
+    pub fn corrupt_broker(&mut self, id: BrokerId) -> &mut Broker {
         &mut self.nodes.brokers[usize::from(id.0) - 1].0
     }
 
-    pub fn doctor_controller(&mut self, number: u8) -> &mut crate::server::controller::Controller {
+    pub fn corrupt_controller(&mut self, number: u8) -> &mut crate::server::controller::Controller {
         &mut self.nodes.controllers[usize::from(number) - 1].0
     }
 
-    pub fn doctor_trace(&mut self, node: NodeId, fact: crate::trace::Fact) -> crate::base::EventId {
+    pub fn corrupt_trace(&mut self, node: NodeId, fact: crate::trace::Fact) -> crate::base::EventId {
         self.trace.record(self.now, node, 0, fact)
     }
 
-    pub fn doctor_merge(&mut self) {
-        self.trace.accounts.doctor_merge();
+    pub fn corrupt_merge(&mut self) {
+        self.trace.accounts.corrupt_merge();
     }
 
-    pub fn doctor_touched(&mut self, nodes: NodeSet) {
+    pub fn corrupt_touched(&mut self, nodes: NodeSet) {
         self.touched = nodes;
     }
 }
