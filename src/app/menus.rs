@@ -101,7 +101,7 @@ fn choose(context: &RunContext, action: MenuAction) {
         MenuAction::CrashAtWorstMoment(broker) => context.execute(Intent::CrashAtWorstMoment(broker)),
         MenuAction::Events(target) => events::show_events_of(context, target),
         MenuAction::WhyLeader(partition) => {
-            let election = context.read().panel_run().account().election(partition).copied();
+            let election = context.read().panel_run().projections().election(partition).copied();
             if let Some(event) = election {
                 events::show_causes(context, &event);
             }

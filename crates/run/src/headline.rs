@@ -308,7 +308,7 @@ mod tests {
     fn headline(id: &str, at_us: u64) -> String {
         let mut run = Run::open(Plan::new(Rc::new(Scenario::built_in(id).unwrap()))).unwrap();
         assert!(run.advance_to(at_us, || true));
-        run.account().headline().unwrap().text.clone()
+        run.projections().headline().unwrap().text.clone()
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The keyframes of a run. A jump in time starts at the nearest one, instead of at the start of the run.
 
-use crate::account::Account;
+use crate::projections::Projections;
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 
@@ -9,7 +9,7 @@ pub(super) struct Keyframe {
     pub(super) world: World,
     /// Number of the plan's actions, or of a journal's entries, that are done.
     pub(super) done: usize,
-    pub(super) account: Account,
+    pub(super) projections: Projections,
     /// The memory that it does not share with the run.
     pub(super) bytes: usize,
 }

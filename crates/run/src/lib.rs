@@ -2,7 +2,7 @@
 //! and the command line both use this crate.
 //!
 //! - A [`Plan`] is what a run is made from, and a [`link`] is a plan as text.
-//! - A [`Run`] plays a plan. Its [`account`] keeps what the trace forgets, and [`trouble`] says what is wrong now.
+//! - A [`Run`] plays a plan. Its [`projections`] keeps what the trace forgets, and [`trouble`] says what is wrong now.
 //! - A [`playback`] holds one run or two, with speed, lesson step and undo. It carries out each [`intent`] of the user.
 //! - [`why`] finds the causes of an event, [`export`] writes a run as a file, and [`mod@format`] writes numbers and
 //!   times.
@@ -11,7 +11,6 @@
 //!
 //! **Invariant:** nothing here knows a browser or reads the wall clock. The same plan gives the same run.
 
-pub mod account;
 pub mod chart;
 pub mod console;
 mod design;
@@ -36,6 +35,7 @@ pub mod plan;
 pub mod playback;
 pub mod player;
 pub mod preset;
+pub mod projections;
 pub mod real_client;
 mod record_name;
 mod scripted;
@@ -55,11 +55,11 @@ pub use record_name::RecordName;
 pub use side::{On, Side, Sides};
 
 use crate::why::{Words, command_words};
-use account::Account;
 use partitura_engine::base::Micros;
 use partitura_engine::setup::{ScopedSetting, Setting, Setup, check_command, check_nodes};
 use partitura_engine::sim::{Command, Selection, World};
 use partitura_lesson::Scenario;
+use projections::Projections;
 use std::rc::Rc;
 use tiny_sort::stable::sort_by_key;
 use travel::Travel;
@@ -79,7 +79,7 @@ pub struct Run {
     selection: Selection,
     /// The records that the steps of the lesson point at.
     story: Rc<[RecordName]>,
-    account: Account,
+    projections: Projections,
     travel: Travel,
 }
 
@@ -100,7 +100,7 @@ impl Run {
             done: 0,
             step: 0,
             selection: Selection::default(),
-            account: Account::default(),
+            projections: Projections::default(),
             travel: Travel::default(),
         })
     }
@@ -113,7 +113,7 @@ impl Run {
     /// Keeps the trail of the next record of the shown topic. This changes nothing in the run, and is in no link.
     pub fn follow_next_record(&mut self) {
         let topic = &self.world.focus(&self.selection).topic().name;
-        self.account.system.trails.follow_next(topic);
+        self.projections.system.trails.follow_next(topic);
     }
 
     /// The step of the lesson that a moment belongs to, from 0. The open step wins over others of the same moment.
@@ -139,7 +139,7 @@ impl Run {
 
     fn absorb(&mut self, yours: bool) {
         let steps = &self.plan.scenario.steps;
-        self.account
+        self.projections
             .absorb(self.world.focus(&self.selection), yours, steps, &self.story);
     }
 
@@ -164,8 +164,8 @@ impl Run {
     }
 
     /// What is kept of the events so far.
-    pub fn account(&self) -> &Account {
-        &self.account
+    pub fn projections(&self) -> &Projections {
+        &self.projections
     }
 
     /// Virtual time since the start of the run.
@@ -419,7 +419,7 @@ impl Run {
             .get(self.step)
             .and_then(|step| step.control.as_ref());
         if control.is_some_and(|control| !control.values().is_empty()) {
-            self.account.history.merge_drag(self.world.now());
+            self.projections.history.merge_drag(self.world.now());
         }
         self.done += 1;
         true

@@ -146,7 +146,7 @@ mod tests {
         let found = outlook.found()?;
         run.advance_to(found.at_us, || true);
         assert_eq!(
-            run.account().headline().unwrap().text,
+            run.projections().headline().unwrap().text,
             found.text,
             "the run itself comes there, too"
         );

@@ -182,19 +182,23 @@ fn the_account_of_a_run_agrees_with_its_counters() {
     run_to(&mut run, 10 * SECOND);
     let writes = run.world().first().writes();
     let reads = run.world().first().reads();
-    let account = run.account();
-    assert_eq!(account.reading.processed(), reads.processed);
-    assert_eq!(account.reading.late(), reads.out_of_order);
+    let projections = run.projections();
+    assert_eq!(projections.reading.processed(), reads.processed);
+    assert_eq!(projections.reading.late(), reads.out_of_order);
     assert_eq!(
-        account.history.buckets().iter().map(|b| b.records).sum::<u64>(),
+        projections.history.buckets().iter().map(|b| b.records).sum::<u64>(),
         writes.acknowledged
     );
     let lag: u64 = run.focus().view().partitions.iter().map(|p| p.lag).sum();
-    assert_eq!(account.history.buckets().last().map(|b| b.lag >= lag), Some(true));
+    assert_eq!(projections.history.buckets().last().map(|b| b.lag >= lag), Some(true));
     assert!(
-        account.history.marks().iter().any(|mark| mark.label.contains("stable")),
+        projections
+            .history
+            .marks()
+            .iter()
+            .any(|mark| mark.label.contains("stable")),
         "{:?}",
-        account.history.marks()
+        projections.history.marks()
     );
 }
 

@@ -6,7 +6,7 @@
 use crate::heap::weigh;
 use crate::keyframes::{Keyframe, Keyframes};
 use crate::landmark::Landmark;
-use crate::{Account, Run};
+use crate::{Projections, Run};
 use partitura_engine::base::Micros;
 use partitura_engine::sim::World;
 
@@ -55,7 +55,7 @@ impl Run {
     /// The last moment that is known to come before the next such landmark.
     pub(super) fn quiet_until(&self, landmark: Landmark) -> Micros {
         let later = self.travel.keyframes.split(self.now()).1.iter();
-        let quiet = later.take_while(|keyframe| keyframe.account.landmarks.last(landmark) <= Some(self.now()));
+        let quiet = later.take_while(|keyframe| keyframe.projections.landmarks.last(landmark) <= Some(self.now()));
         quiet.last().map_or(self.now(), Keyframe::at_us)
     }
 
@@ -121,11 +121,11 @@ impl Run {
     }
 
     fn keyframe(&mut self) -> Keyframe {
-        let ((world, account), bytes) = weigh(|| (self.world.keyframe(), self.account.clone()));
+        let ((world, projections), bytes) = weigh(|| (self.world.keyframe(), self.projections.clone()));
         Keyframe {
             world,
             done: self.done,
-            account,
+            projections,
             bytes,
         }
     }
@@ -135,13 +135,13 @@ impl Run {
         Keyframe {
             world: keyframe.map_or_else(|| World::new(&self.setup), |keyframe| keyframe.world.clone()),
             done: keyframe.map_or(0, |keyframe| keyframe.done),
-            account: keyframe.map_or_else(Account::default, |keyframe| keyframe.account.clone()),
+            projections: keyframe.map_or_else(Projections::default, |keyframe| keyframe.projections.clone()),
             bytes: 0,
         }
     }
 
     fn resume(&mut self, state: Keyframe) {
-        (self.world, self.done, self.account) = (state.world, state.done, state.account);
+        (self.world, self.done, self.projections) = (state.world, state.done, state.projections);
         self.travel.recall = None;
     }
 
@@ -155,7 +155,7 @@ impl Run {
             step: self.step,
             selection: self.selection.clone(),
             story: self.story.clone(),
-            account: state.account,
+            projections: state.projections,
             travel: Travel::default(),
         }
     }

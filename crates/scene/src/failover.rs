@@ -12,7 +12,7 @@ const MAX_BEAT_US: Micros = 10_000;
 /// Puts the old leader back into the view of each partition whose failover is less than one beat old.
 pub(crate) fn hold_back_new_leaders(view: &mut ClusterView, run: &Run, beat_us: Micros) {
     for partition in view.partitions.iter_mut().filter(|_| beat_us <= MAX_BEAT_US) {
-        let Some(change) = run.account().leader_change(partition.index) else {
+        let Some(change) = run.projections().leader_change(partition.index) else {
             continue;
         };
         if run.now() < change.at_us + beat_us && !partition.isr.contains(&change.from) {

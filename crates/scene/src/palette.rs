@@ -2,8 +2,8 @@
 
 use partitura_draw::{Colour, KeyMark, RecordLook, Tile, TileId};
 use partitura_engine::base::{Dictionary, KeyId};
-use partitura_run::account::keyless::KeylessRecords;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::keyless::KeylessRecords;
+use partitura_run::projections::traffic::RecordId;
 use partitura_run::{RecordName, Run};
 use partitura_words::capitalised;
 use std::collections::BTreeSet;
@@ -38,7 +38,7 @@ impl Palette {
         let real = run.focus().real_keys().filter(|key| !keys.contains(key)).take(26);
         let all: Vec<KeyId> = keys.iter().copied().chain(real).collect();
         Self {
-            keyless: run.account().keyless.clone(),
+            keyless: run.projections().keyless.clone(),
             ..Self::with_story(texts, &all, story.collect())
         }
     }

@@ -80,7 +80,7 @@ impl ShownRun {
             world.dictionary().key_count(),
             world.known_keys().to_vec(),
         );
-        let palette = if made_for == before.made_for && before.palette.keyless == run.account().keyless {
+        let palette = if made_for == before.made_for && before.palette.keyless == run.projections().keyless {
             before.palette.clone()
         } else {
             Rc::new(Palette::from_run(run))

@@ -212,7 +212,7 @@ mod tests {
         "outlook",
         "link",
         "trial",
-        "account",
+        "projections",
         "keyframes",
         "travel",
         "trouble",

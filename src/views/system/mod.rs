@@ -50,7 +50,7 @@ fn tools(context: &RunContext, open: ViewId, side: Side) -> Html {
     let follow = (open == ViewId::System).then(|| {
         button("quiet", "follow-record")
             .title("Names the next record of the topic, and shows how far it comes")
-            .pressed(page.run(side).account().system.trails.is_awaiting())
+            .pressed(page.run(side).projections().system.trails.is_awaiting())
             .on(context.callback(|context, _| context.execute(Intent::FollowRecord)))
             .text("Follow a record")
     });

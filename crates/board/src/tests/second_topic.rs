@@ -108,11 +108,14 @@ fn the_account_is_that_of_the_topic_and_the_group_that_are_shown() {
     want(&mut playback, Intent::GoTo(15_000_000));
     let processed = ["payments-readers", "audit"].map(|group| {
         show_group(&mut playback, group);
-        let (account, focus) = (playback.run().account(), playback.run().focus());
-        assert_eq!(account.reading.processed(), focus.reads().processed);
-        assert_eq!(account.lag(), focus.drain().iter().map(|drain| drain.lag).sum::<u64>());
+        let (projections, focus) = (playback.run().projections(), playback.run().focus());
+        assert_eq!(projections.reading.processed(), focus.reads().processed);
         assert_eq!(
-            account
+            projections.lag(),
+            focus.drain().iter().map(|drain| drain.lag).sum::<u64>()
+        );
+        assert_eq!(
+            projections
                 .history
                 .buckets()
                 .iter()

@@ -178,7 +178,7 @@ impl Playback {
 
     /// The open step's caption now; `None` before its first one, and outside of the story.
     pub fn caption(&self) -> Option<&Headline> {
-        let captions = &self.run().account().captions;
+        let captions = &self.run().projections().captions;
         captions
             .at(self.step, self.now(), self.beat_us())
             .filter(|_| self.is_story())

@@ -28,7 +28,7 @@ enum Goal {
 impl Search {
     fn is_met(&self, run: &Run) -> bool {
         match &self.goal {
-            Goal::Next(landmark) => run.account().landmarks.last(*landmark) > Some(self.from_us),
+            Goal::Next(landmark) => run.projections().landmarks.last(*landmark) > Some(self.from_us),
             Goal::Holds(condition) => condition.holds(run.focus()),
         }
     }
@@ -36,7 +36,7 @@ impl Search {
 
 impl Playback {
     pub(super) fn go_to_previous(&mut self, landmark: Landmark) -> Answer {
-        let before = |(_, run): (_, &Run)| run.account().landmarks.before(landmark, run.now());
+        let before = |(_, run): (_, &Run)| run.projections().landmarks.before(landmark, run.now());
         let Some(at_us) = self.runs.iter().filter_map(before).max() else {
             return Answer::Said(format!("There is no {} before this moment.", landmark.row()));
         };

@@ -164,7 +164,7 @@ impl Playback {
             .filter(|_| !(self.is_lesson && self.is_asking()))
         {
             Some(seen) => seen.histories.get(side),
-            None => Some(&self.runs.get(side)?.account().history),
+            None => Some(&self.runs.get(side)?.projections().history),
         }
     }
 
@@ -173,7 +173,7 @@ impl Playback {
         further.unwrap_or_else(|| {
             Rc::new(Seen {
                 until_us: self.now(),
-                histories: self.runs.map(|run| run.account().history.clone()),
+                histories: self.runs.map(|run| run.projections().history.clone()),
                 selection: self.run().selection().clone(),
             })
         })

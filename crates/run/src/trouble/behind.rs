@@ -3,13 +3,13 @@
 use super::bottleneck::BROKER_LIMIT_PERMILLE;
 use super::{Bottleneck, BottleneckCause};
 use crate::Run;
-use crate::account::watch::LagTrend;
+use crate::projections::watch::LagTrend;
 use partitura_engine::sim::Focus;
 
 impl Run {
     /// The bottleneck of a lag that grows now, or of brokers at their limit. The shown group comes first.
     pub fn bottleneck(&self) -> Option<Bottleneck> {
-        let (shown, watch) = (self.focus(), &self.account().watch);
+        let (shown, watch) = (self.focus(), &self.projections().watch);
         let grows = |focus: &Focus| {
             let trend = |index| watch.lag_trend(focus.topic_id()?.partition_at(index), focus.group);
             (0..focus.partition_count()).any(|index| trend(index) == Some(LagTrend::Grows))

@@ -1,7 +1,7 @@
 //! Troubles on the way from the log to the application.
 
 use super::{Observed, Severity, Trouble, TroubleKind, partitions_with, process_trouble, records_wait};
-use crate::account::watch::LagTrend;
+use crate::projections::watch::LagTrend;
 use partitura_engine::apps::application::Destination;
 use partitura_engine::base::{ErrorCode, Micros, NodeId};
 use partitura_engine::observe::{BrokerView, ConsumerView, GroupView};
@@ -96,7 +96,7 @@ fn failed_copies(observed: &Observed) -> Vec<Trouble> {
 }
 
 fn blocked_partitions(observed: &Observed, known: &[Trouble], list: &mut Vec<Trouble>) {
-    let blocking = observed.account.retries.stands().iter().filter(|record| {
+    let blocking = observed.projections.retries.stands().iter().filter(|record| {
         observed.is_shown
             && Some(record.partition.topic) == observed.world.topic_id()
             && observed.view.now_us >= record.since_us + RETRY_US

@@ -21,8 +21,8 @@ pub use heat::Heat;
 pub use kind::{Severity, TroubleArea, TroubleKind};
 
 use crate::Run;
-use crate::account::Account;
-use crate::account::watch::TroubleWatch;
+use crate::projections::Projections;
+use crate::projections::watch::TroubleWatch;
 use crate::why::Words;
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_engine::observe::ClusterView;
@@ -110,7 +110,7 @@ impl Troubles {
         let observed = Observed {
             world,
             view,
-            account: run.account(),
+            projections: run.projections(),
             is_shown: (world.topic, world.group) == (shown.topic, shown.group),
         };
         let mut list = Vec::new();
@@ -260,14 +260,14 @@ impl Troubles {
 struct Observed<'a> {
     world: Focus<'a>,
     view: &'a ClusterView,
-    account: &'a Account,
+    projections: &'a Projections,
     /// Whether the whole account is about this topic and this group. Its watch is about all of them.
     is_shown: bool,
 }
 
 impl Observed<'_> {
     fn watch(&self) -> &TroubleWatch {
-        &self.account.watch
+        &self.projections.watch
     }
 
     /// `broker 2`, `consumer 1`.

@@ -1,7 +1,7 @@
 //! Troubles on the way from `send()` to the acknowledgement.
 
 use super::{Observed, Severity, Trouble, TroubleKind, is_cut_off, partition_names, partitions_with, records_wait};
-use crate::account::watch::{TroubleWatch, Unacknowledged};
+use crate::projections::watch::{TroubleWatch, Unacknowledged};
 use partitura_engine::base::{BrokerId, Micros, NodeId, ShortMap};
 use partitura_engine::observe::PartitionView;
 use partitura_engine::wire::Acks;

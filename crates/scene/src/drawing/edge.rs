@@ -3,7 +3,7 @@
 use super::sheet::Sheet;
 use partitura_draw::{Course, Dot, Ink, PathData, Point, Shape};
 use partitura_engine::base::Micros;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 
 /// The least distance between two dots on a thin edge, in pixels.
 const MIN_GAP: f64 = 9.0;

@@ -10,8 +10,8 @@ use partitura_board::PartId;
 use partitura_draw::{Ink, Layer, Motion, Point, Rect, Shape, Tile, words_at};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_engine::sim::Focus;
-use partitura_run::account::traffic::RecordId;
 use partitura_run::playback::Playback;
+use partitura_run::projections::traffic::RecordId;
 use partitura_run::{RecordName, Run};
 use std::hash::Hash;
 use std::mem::take;
@@ -79,7 +79,7 @@ impl<'r> Sheet<'r> {
             }
         }
         let on_its_way = run
-            .account()
+            .projections()
             .system
             .trails
             .followed()

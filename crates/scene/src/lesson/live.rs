@@ -83,7 +83,7 @@ mod tests {
         let mut lags = Vec::new();
         for frame in 0..200 {
             playback.frame(frame * 100_000, || true);
-            lags.push(playback.run().account().lag());
+            lags.push(playback.run().projections().lag());
         }
         let most = *lags.iter().max().unwrap();
         assert!(!playback.is_playing(), "it takes less than 20 seconds");

@@ -65,7 +65,7 @@ pub fn explain(run: &Run, event: &Event) -> Explanation {
 
 /// The event with that id, unless the run has forgotten it.
 pub fn find(run: &Run, id: EventId) -> Option<Event> {
-    let kept = || run.account().milestones.newest_first().find(|event| event.id == id);
+    let kept = || run.projections().milestones.newest_first().find(|event| event.id == id);
     run.world().trace().get(id).or_else(kept).copied()
 }
 
@@ -82,7 +82,7 @@ pub fn event_rows(run: &Run, filter: EventFilter, about: Option<Target>) -> Rc<[
     let row = |event: &Event| row(event, run);
     match filter {
         EventFilter::Important => {
-            let newest = run.account().milestones.newest_first();
+            let newest = run.projections().milestones.newest_first();
             newest.filter(wanted).take(MAX_ROWS).map(row).collect()
         }
         EventFilter::All => {

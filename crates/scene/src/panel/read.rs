@@ -4,7 +4,7 @@ use crate::palette::Palette;
 use partitura_draw::KeyMark;
 use partitura_engine::base::KeyId;
 use partitura_run::Run;
-use partitura_run::account::reading::{ProcessedRecords, ReadRecord};
+use partitura_run::projections::reading::{ProcessedRecords, ReadRecord};
 use std::rc::Rc;
 
 /// A processed record as text.
@@ -47,7 +47,7 @@ pub fn read_rows(run: &Run, palette: &Palette, about: Option<KeyId>) -> Rc<[Read
             sequence: read.sequence,
         }
     };
-    run.account().reading.in_order(about).map(row).collect()
+    run.projections().reading.in_order(about).map(row).collect()
 }
 
 /// Subjects to which the rows can be narrowed: the first keys of the workload, and the chosen one even if the

@@ -56,7 +56,7 @@ impl StatusLine {
         let is_within = |news: &Headline, us: Micros| run.now() <= news.at_us + us;
         let lasts = |news: &Headline| !playback.is_lesson() && news.is_lasting() && is_within(news, LASTING_US);
         let is_news = |news: &&Headline| news.at_us >= begun_us || lasts(news);
-        let news = run.account().headline().filter(is_news);
+        let news = run.projections().headline().filter(is_news);
         let news = news.map(|news| news.with_intended(playback.intended_at(news.at_us)));
         let news = news.as_ref();
         let Some(trouble) = troubles.worst() else {

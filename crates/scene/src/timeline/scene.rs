@@ -49,7 +49,7 @@ impl TimelineScene {
     pub fn from_playback(playback: &Playback, followed: Option<&RecordName>) -> Self {
         let run = playback.run();
         let (world, now, span_us) = (run.focus(), run.now(), playback.span());
-        let history = playback.history(Side::Left).unwrap_or(&run.account().history);
+        let history = playback.history(Side::Left).unwrap_or(&run.projections().history);
         let furthest = playback.furthest();
         let last_event = world.trace().get(world.trace().count());
         let to_come = run.plan().actions.iter().filter(|action| action.at_us > furthest);
@@ -81,8 +81,8 @@ impl TimelineScene {
             seed: run.plan().seed,
             events: world.trace().count(),
             digest: world.trace().digest(),
-            per_second: run.account().history.recent_per_second(now),
-            lag: run.account().lag(),
+            per_second: run.projections().history.recent_per_second(now),
+            lag: run.projections().lag(),
             last_event: last_event.map(|event| said(event, run)).unwrap_or_default(),
             now_us: now,
             span_us,

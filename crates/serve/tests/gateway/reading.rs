@@ -6,13 +6,13 @@ use kafka_protocol::messages::offset_commit_request::{OffsetCommitRequestPartiti
 use kafka_protocol::messages::{self as m, JoinGroupResponse};
 use kafka_protocol::protocol::StrBytes;
 use partitura_engine::trace::Region;
-use partitura_run::account::Account;
-use partitura_run::account::system::{Party, Passage};
+use partitura_run::projections::Projections;
+use partitura_run::projections::system::{Party, Passage};
 
 /// A cluster with five records, and what the picture knows of it.
 struct Watched {
     cluster: Cluster,
-    account: Account,
+    projections: Projections,
 }
 
 /// The only member of a group. All have one `client.id`.
@@ -40,8 +40,8 @@ impl Watched {
     fn new() -> Self {
         let mut cluster = Cluster::new(&[]);
         cluster.write(1, -1, &vec![record(b"k", "v", 0); 5]).unwrap();
-        let account = Account::default();
-        Self { cluster, account }
+        let projections = Projections::default();
+        Self { cluster, projections }
     }
 
     fn join(&mut self, group: &'static str) -> Member {
@@ -84,10 +84,10 @@ impl Watched {
     /// The offset up to which the map has sent records to that member.
     fn reached(&mut self, member: &Member) -> u64 {
         let world = self.cluster.gateway.world();
-        self.account.absorb(world.first(), false, &[], &[]);
+        self.projections.absorb(world.first(), false, &[], &[]);
         let members = world.real_members();
         let own = members.iter().find(|own| **own.at_coordinator.id() == *member.group);
-        let (own, traffic) = (own.unwrap(), self.account.system.of(Region::East));
+        let (own, traffic) = (own.unwrap(), self.projections.system.of(Region::East));
         let partition = own.partitions.iter().next().unwrap();
         let passage = traffic.passage(Party::Group(own.group), *partition);
         passage.map_or(0, Passage::reached)

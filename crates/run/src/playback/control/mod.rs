@@ -7,9 +7,9 @@ mod change;
 
 use super::{Answer, Playback};
 use crate::Run;
-use crate::account::traffic::NamedRecord;
 use crate::intent::ControlInput;
 use crate::link::ControlUse;
+use crate::projections::traffic::NamedRecord;
 use partitura_engine::base::Micros;
 use partitura_lesson::{Control, ControlCounts, ControlKind, Outcome};
 
@@ -74,7 +74,7 @@ impl Playback {
         let (run, texts) = (self.run(), self.run().world().dictionary());
         let has_key_as_value =
             |record: &NamedRecord| record.text.as_deref() == Some(&**texts.key_text(texts.plain(record.id.0)));
-        let mut named = run.account().traffic.named.all().iter();
+        let mut named = run.projections().traffic.named.all().iter();
         named.rfind(|record| record.sent_us >= used.at_us && has_key_as_value(record))
     }
 

@@ -124,7 +124,7 @@ fn a_drag_leaves_one_pin_and_one_step_to_undo() {
     }
     page.frames(6);
     assert_eq!(page.value("rate"), "50");
-    let marks = page.playback.run().account().history.marks();
+    let marks = page.playback.run().projections().history.marks();
     assert_eq!(marks.iter().filter(|mark| mark.kind == MarkKind::You).count(), 1);
     assert!(page.playback.run().plan().actions.len() < 30);
     page.does(Intent::Revert(UndoDirection::Undo));

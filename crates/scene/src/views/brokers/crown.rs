@@ -30,7 +30,7 @@ fn shapes(sheet: &mut Sheet, cluster: &Cluster, row: &Row) -> Option<Vec<Shape>>
         let role = Role::of(replica, partition, &view.brokers[cluster.column(id)?], view);
         Some((Face::new(cluster.cell(row, id)?).crown, role))
     };
-    let change = sheet.run.account().leader_change(partition.index);
+    let change = sheet.run.projections().leader_change(partition.index);
     let wearer = partition.leader.or(change.map(|change| change.from))?;
     let ((place, width), role) = copy(wearer)?;
     let centre = Point::new(sheet.ease(("crown", partition.index), "x", place.x), place.y);

@@ -20,7 +20,7 @@ pub(super) fn draw(
     twin: Rect,
     room: f64,
 ) {
-    let Some(dropped) = sheet.run.account().dropped_duplicate else {
+    let Some(dropped) = sheet.run.projections().dropped_duplicate else {
         return;
     };
     let age_us = sheet.now.saturating_sub(dropped.at_us) as f64 / sheet.speed;

@@ -11,7 +11,7 @@ use partitura_draw::{Ink, Label, PathData, Point, RecordLook, Rect, Shape, Tile,
 use partitura_engine::base::{BrokerId, Micros};
 use partitura_engine::observe::{PartitionView, RecordView, ReplicaView, TruncationView};
 use partitura_lesson::Detail;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 use partitura_words::{grouped, percent_rounded};
 use tiny_sort::stable::sort_by_key;
 

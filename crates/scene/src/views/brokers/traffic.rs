@@ -17,7 +17,7 @@ use partitura_draw::{
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::observe::FlightKind;
 use partitura_run::Run;
-use partitura_run::account::traffic::Samples;
+use partitura_run::projections::traffic::Samples;
 use std::rc::Rc;
 
 /// A way is live for this long after a record.
@@ -49,7 +49,7 @@ struct Messages {
 
 pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hearts: Vec<Heartbeat>) {
     let is_slow = sheet.world.setup().network.client.latency_us as f64 / sheet.speed >= SEEN_US;
-    let (traffic, mut all) = (&sheet.run.account().traffic, Vec::new());
+    let (traffic, mut all) = (&sheet.run.projections().traffic, Vec::new());
     let on_the_way = f64::from(sheet.world.rate()) * sheet.speed * sheet.size.0 / sheet.dot_speed;
     let level = (on_the_way / Samples::KEPT as f64).log2().ceil().max(0.0) as u32;
     let width = (0.09 * cluster.grid.gap()).clamp(1.2, 3.5);
@@ -61,7 +61,7 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster, readers: &[Reader], hea
         );
         let since_us = sheet
             .run
-            .account()
+            .projections()
             .leader_change(row.partition.index)
             .map_or(0, |change| change.at_us);
         for way in &ways {
@@ -182,7 +182,7 @@ fn ways(sheet: &Sheet, cluster: &Cluster, row: &Row, readers: &[Reader]) -> Vec<
             copied_us,
         ));
     }
-    let processed = sheet.run.account().traffic.processed.newest(0);
+    let processed = sheet.run.projections().traffic.processed.newest(0);
     let read_us = processed
         .filter(|sample| sample.partition == partition)
         .map(|sample| sample.at_us)

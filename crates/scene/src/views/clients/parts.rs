@@ -8,7 +8,7 @@ use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_a
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
 use partitura_engine::sim::{Command, Focus};
-use partitura_run::account::clients::Transfers;
+use partitura_run::projections::clients::Transfers;
 use partitura_words::bytes_down;
 
 /// The time on the screen in which a parcel travels along its band.

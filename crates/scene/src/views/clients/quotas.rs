@@ -9,7 +9,7 @@ use crate::drawing::Sheet;
 use partitura_draw::{Course, Ink, Point, Rect, around, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::wire::QuotaType;
-use partitura_run::account::clients::Transfers;
+use partitura_run::projections::clients::Transfers;
 use partitura_words::grouped;
 use tiny_sort::stable::sort;
 
@@ -123,7 +123,7 @@ fn gates<'r>(sheet: &Sheet<'r>) -> Vec<Gate<'r>> {
 fn partners<'r>(sheet: &Sheet<'r>, client: NodeId) -> impl Iterator<Item = (NodeId, &'r Transfers)> + use<'r> {
     sheet
         .run
-        .account()
+        .projections()
         .clients
         .transfers()
         .filter_map(move |(from, to, transfers)| match client {
@@ -259,7 +259,7 @@ fn draw_broker(sheet: &mut Sheet, node: NodeId, rect: Rect, capacity: Option<u64
     let (line, x, now) = (sheet.font + 4.0, rect.centre().x, sheet.now);
     let rates = sheet
         .run
-        .account()
+        .projections()
         .clients
         .transfers()
         .map(|(from, to, transfers)| (from, to, transfers.bytes_per_s(now)));

@@ -9,7 +9,7 @@ use partitura_draw::{Ink, PathData, Point, Rect, around, signs};
 use partitura_engine::base::{Micros, NodeId};
 use partitura_engine::client::producer::{Producer, ProducerTransactionState};
 use partitura_lesson::Symptom;
-use partitura_run::account::clients::{IdTaken, TransactionOutcome};
+use partitura_run::projections::clients::{IdTaken, TransactionOutcome};
 use partitura_words::time_exact;
 use tiny_sort::stable::sort_by_key;
 
@@ -79,7 +79,7 @@ fn draw_transactions(sheet: &mut Sheet, lane: &Lane) {
     let (now, rect) = (sheet.now, lane.rect);
     for span in sheet
         .run
-        .account()
+        .projections()
         .clients
         .transactions(lane.producer)
         .into_iter()
@@ -134,7 +134,7 @@ fn draw_id_lines(sheet: &mut Sheet, lanes: &[Lane]) -> Vec<u8> {
     let now = sheet.now;
     let mut all: Vec<(IdTaken, &Lane)> = Vec::new();
     for lane in lanes {
-        let history = sheet.run.account().clients.transactions(lane.producer);
+        let history = sheet.run.projections().clients.transactions(lane.producer);
         all.extend(
             history
                 .into_iter()
@@ -176,7 +176,7 @@ fn draw_producer(sheet: &mut Sheet, lane: &Lane, producer: &Producer, place: Rec
         return;
     };
     let node = NodeId::Producer(lane.producer);
-    let has_started = sheet.run.account().clients.transactions(lane.producer).is_some();
+    let has_started = sheet.run.projections().clients.transactions(lane.producer).is_some();
     let has_id = took_id_last && state != ProducerTransactionState::FatalError;
     let (ink, status) = match state {
         ProducerTransactionState::Uninitialized => (Ink::Faint, "not started"),

@@ -126,7 +126,7 @@ fn place_nodes(sheet: &Sheet, zone: &str, rect: Rect) -> Vec<(NodeId, Rect)> {
 
 /// Returns the bytes per second that leave their zone, for each of [`KINDS`].
 fn draw_bands(sheet: &mut Sheet, places: &[(NodeId, Rect)], widest: f64) -> [u64; 3] {
-    let (world, now, activity) = (sheet.world, sheet.now, &sheet.run.account().clients);
+    let (world, now, activity) = (sheet.world, sheet.now, &sheet.run.projections().clients);
     let writes = activity
         .transfers()
         .filter(|(from, ..)| !matches!(from, NodeId::Broker(_)));
@@ -265,7 +265,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     let last = Point::new(x, rect.y + (consumer_lines(sheet) - 0.35) * line);
     if unread >= BEHIND {
         text(sheet, behind, last, rect.w, format!("{} unread", grouped(unread)));
-    } else if let Some(delay_us) = sheet.run.account().clients.last_latency_us(number, sheet.now) {
+    } else if let Some(delay_us) = sheet.run.projections().clients.last_latency_us(number, sheet.now) {
         let share = (delay_us as f64 / LONGEST_DELAY_US as f64).min(1.0);
         let track = Rect::new(rect.x + 8.0, rect.bottom() - 13.0, rect.w - 16.0, 7.0);
         let ink = if share > 0.5 { Ink::Warn } else { Ink::Soft };
@@ -286,7 +286,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     if let Some(zone) = world.zone_of(node).filter(|_| !sources.is_empty()) {
         let delay = sheet
             .run
-            .account()
+            .projections()
             .clients
             .last_latency_us(number, sheet.now)
             .map(|us| format!(" Its last record took {}.", time_down(us)));

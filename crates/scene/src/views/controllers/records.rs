@@ -8,7 +8,7 @@ use partitura_draw::signs::{Consumer, Heap, Mood, card, cross_sign};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
-use partitura_run::account::traffic::Samples;
+use partitura_run::projections::traffic::Samples;
 use partitura_run::trouble::{Severity, TroubleKind};
 use partitura_words::{counted, grouped};
 
@@ -18,7 +18,7 @@ const LIVE_US: Micros = 1_000_000;
 const FULL_S: u64 = 36;
 
 pub(super) fn draw(sheet: &mut Sheet, view: &ClusterView, partition: &PartitionView, places: &Places) {
-    let (traffic, index) = (&sheet.run.account().traffic, partition.index);
+    let (traffic, index) = (&sheet.run.projections().traffic, partition.index);
     let troubles = sheet.shown.marked_troubles();
     let is_stuck = troubles
         .all_of_partition(index)
@@ -119,7 +119,7 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
 /// The consumers show the records of the last second.
 fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) {
     let (mut shapes, (centre, radius), room) = client(sheet, rect, ["Consumer", "Cons."], None);
-    let processed = sheet.run.account().traffic.processed.newest(0);
+    let processed = sheet.run.projections().traffic.processed.newest(0);
     let recent = processed.take_while(|sample| sheet.now < sample.at_us + LIVE_US);
     let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
     shapes.extend(Consumer::new(Mood::Works).shapes(centre, radius));

@@ -3,7 +3,7 @@
 use super::layout::FlowScene;
 use partitura_draw::{Dot, Point, on_curve};
 use partitura_engine::base::Micros;
-use partitura_run::account::traffic::{Sample, Samples, Traffic};
+use partitura_run::projections::traffic::{Sample, Samples, Traffic};
 
 /// The wall time in which a dot crosses the picture.
 const CROSSING_MS: f64 = 2_600.0;

@@ -45,7 +45,7 @@ pub(super) fn draw(sheet: &mut Sheet) {
 
 impl Movement for FlowScene {
     fn add_under_way(&self, run: &Run, under_way: &mut UnderWay) {
-        dots::dots(self, &run.account().traffic, run.now(), &mut under_way.dots);
+        dots::dots(self, &run.projections().traffic, run.now(), &mut under_way.dots);
     }
 
     fn way(&self, from: usize, tile: &Tile) -> Vec<Point> {

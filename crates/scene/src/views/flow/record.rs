@@ -3,7 +3,7 @@
 use crate::palette::tile_id;
 use partitura_draw::{KeyMark, Point, RecordLook, RecordTitle, Rect, Tile, TileId, Travel, around};
 use partitura_engine::base::{KeyId, NodeId, Offset};
-use partitura_run::account::traffic::{RecordId, RouteKey};
+use partitura_run::projections::traffic::{RecordId, RouteKey};
 
 /// A band from a source to a lane.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -4,7 +4,7 @@ use super::layout::{FlowScene, PlacedBand};
 use super::record::{FlowRecord, FlowRecordId, Station};
 use partitura_draw::{Point, Tile, on_curve};
 use partitura_engine::base::{KeyId, NodeId};
-use partitura_run::account::traffic::RouteKey;
+use partitura_run::projections::traffic::RouteKey;
 
 const STEPS: u8 = 14;
 

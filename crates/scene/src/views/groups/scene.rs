@@ -9,8 +9,8 @@ use partitura_engine::base::{Micros, NodeId, PartitionId, ShortMap};
 use partitura_engine::observe::{ClusterView, ConsumerView, GroupView};
 use partitura_engine::trace::{GroupHistory, MemberDoes, OwnershipSpan, Rebalance, SpanEnd, Spell, Style};
 use partitura_run::Run;
-use partitura_run::account::reason::Reasons;
 use partitura_run::chart::ChartWindow;
+use partitura_run::projections::reason::Reasons;
 use partitura_run::trouble::{TroubleKind, Troubles};
 use partitura_run::why::Words;
 use std::ops::Range;
@@ -173,7 +173,7 @@ impl Past {
             });
             let mut people: Vec<Person> = people.collect();
             sort_by_key(&mut people, |person| person.consumer);
-            let reasons = &run.account().reasons;
+            let reasons = &run.projections().reasons;
             Past::from_history(history, reasons, view.now_us, window, people, |place| {
                 words.partition(place)
             })
@@ -181,7 +181,7 @@ impl Past {
         (past.now_us, past.window) = (view.now_us, window);
         past.is_modern = group.protocol == "consumer";
         past.forget_the_gone();
-        past.wait_during(run.account().watch.outages());
+        past.wait_during(run.projections().watch.outages());
         let of_topic = past.places.iter().filter(|(place, _)| Some(place.topic) == words.topic);
         let marks = of_topic.filter_map(|(place, _)| {
             // A missing replica does not concern the group.

@@ -4,8 +4,8 @@ use super::topology::{TopicRole, Topology};
 use crate::drawing::Sheet;
 use partitura_engine::base::{Micros, ShortMap, ValueId};
 use partitura_engine::sim::Focus;
-use partitura_run::account::streams::StreamOutcome;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::streams::StreamOutcome;
+use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
 /// The wall time from one stop to the next, in microseconds.
@@ -69,7 +69,7 @@ impl Journeys {
         let mut seen = Seen::new();
         for (role, topic) in topology.topics() {
             read_logs(&mut seen, role, topic);
-            let processed = sheet.run.account().streams.processed(topic.group);
+            let processed = sheet.run.projections().streams.processed(topic.group);
             for record in processed.filter(|record| Some(record.partition.topic) == topic.topic_id()) {
                 let own = seen.or_default((role == TopicRole::Table, record.id));
                 let index = record.partition.index;

@@ -3,7 +3,7 @@
 use super::journey::Journey;
 use partitura_engine::apps::consumer_app::Store;
 use partitura_engine::base::{KeyId, ShortMap};
-use partitura_run::account::streams::StreamOutcome;
+use partitura_run::projections::streams::StreamOutcome;
 
 /// What a line is about.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

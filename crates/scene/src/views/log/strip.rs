@@ -4,7 +4,7 @@ use crate::palette::Palette;
 use partitura_draw::KeyMark;
 use partitura_engine::base::{KeyId, Offset, ProducerId};
 use partitura_engine::log::{Log, LogEntry, RemoteSegment};
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 use partitura_words::shortened;
 use std::collections::BTreeMap;
 use std::ops::Range;

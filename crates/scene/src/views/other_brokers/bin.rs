@@ -5,7 +5,7 @@ use super::row::{Job, Row, TileRole, Way, is_named, pile_ground};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::tick_sign;
 use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, Tile, around, signs, words_at};
-use partitura_run::account::other_brokers::ProcessedMessage;
+use partitura_run::projections::other_brokers::ProcessedMessage;
 use partitura_words::counted;
 
 /// The jobs that are seen in the bin.

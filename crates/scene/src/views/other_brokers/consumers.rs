@@ -9,7 +9,7 @@ use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape};
 use partitura_engine::apps::systems::{MessageInWork, OtherBroker, OtherConsumer};
 use partitura_engine::base::System;
 use partitura_run::Run;
-use partitura_run::account::other_brokers::OtherBrokerHistory;
+use partitura_run::projections::other_brokers::OtherBrokerHistory;
 use partitura_words::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
 
@@ -28,7 +28,7 @@ impl<'r> OtherSide<'r> {
     pub(super) fn from_run(run: &'r Run, product: System) -> Option<Self> {
         let (model, history) = (
             run.world().other_broker(product)?,
-            run.account().other_brokers.of(product)?,
+            run.projections().other_brokers.of(product)?,
         );
         Some(Self {
             product,

@@ -13,8 +13,8 @@ use partitura_draw::{Course, Ink, PathData, Point, RecordLook, Rect, Shape, sign
 use partitura_engine::apps::consumer_app::ConsumerApp;
 use partitura_engine::log::Log;
 use partitura_engine::observe::{ClusterView, ConsumerView, PartitionView};
-use partitura_run::account::failed_records::BlockingRecord;
-use partitura_run::account::traffic::Handler;
+use partitura_run::projections::failed_records::BlockingRecord;
+use partitura_run::projections::traffic::Handler;
 use partitura_run::trouble::TroubleArea;
 use partitura_words::{counted, grouped};
 use tiny_sort::stable::sort_by_key;
@@ -140,7 +140,7 @@ impl<'r> Lane<'r> {
             2.7 * sheet.font
         };
         let room = Rect::new(rect.x + indent, y - 0.6 * unit, rect.w - indent - 0.3 * unit, unit);
-        let mut stands = run.account().retries.stands().iter();
+        let mut stands = run.projections().retries.stands().iter();
         Some(Self {
             index,
             rect,
@@ -221,7 +221,7 @@ impl<'r> Lane<'r> {
 
     /// An arrow from where the marker has been, if the group reads records again.
     fn way_back(&self, sheet: &Sheet, row: &Row) -> Option<Shape> {
-        let reached = sheet.run.account().traffic.work.reached(self.index);
+        let reached = sheet.run.projections().traffic.work.reached(self.index);
         let at = |x: f64| Point::new(x, self.rect.y);
         let (from, to) = (at(self.strip.x(reached)), at(self.marker().x + 0.35 * row.unit));
         (from.x > to.x + row.unit).then(|| {
@@ -243,7 +243,7 @@ fn are(count: u64) -> String {
 }
 
 fn draw_consumer(sheet: &mut Sheet, row: &mut Row, consumer: &ConsumerView, rect: Rect, lanes: &[Lane]) {
-    let (number, work) = (consumer.node.number(), &sheet.run.account().traffic.work);
+    let (number, work) = (consumer.node.number(), &sheet.run.projections().traffic.work);
     let own: Vec<&Lane> = lanes.iter().filter(|lane| lane.is_read_by(consumer)).collect();
     let open: Vec<&Lane> = own.iter().copied().filter(|lane| lane.waiting() > 0).collect();
     let each_us = sheet.world.consumer_app(number).map_or(0, ConsumerApp::processing_us);

@@ -42,7 +42,7 @@ pub(super) fn edge_width(sheet: &Sheet) -> f64 {
 
 /// An edge from the producer. `partition` is the one that it leads to, if it leads into Kafka.
 pub(super) fn edge(sheet: &mut Sheet, courses: &[Course], is_open: bool, partition: Option<u16>) -> Vec<Shape> {
-    let samples = sheet.run.account().traffic.sent.newest(0);
+    let samples = sheet.run.projections().traffic.sent.newest(0);
     let mut sent = samples
         .filter(|sample| partition.is_none_or(|index| index == sample.partition))
         .peekable();

@@ -5,7 +5,7 @@ use crate::drawing::Sheet;
 use partitura_draw::{Ink, Point, Rect, Shape, Tile, around, draw_tiles, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::wire::WorkItem;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 use std::collections::BTreeSet;
 
 /// From this many waiting jobs on, they are a pile.

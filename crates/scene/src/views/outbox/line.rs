@@ -2,7 +2,7 @@
 
 use crate::drawing::Sheet;
 use partitura_draw::{Rect, Tile};
-use partitura_run::account::requests::Request;
+use partitura_run::projections::requests::Request;
 use partitura_words::{capitalised, ordinal};
 
 /// What a request lacks.

@@ -7,8 +7,8 @@ use partitura_engine::apps::systems::{Connect, Database, Service};
 use partitura_engine::base::{Micros, NodeId, ServiceWrites, System};
 use partitura_engine::observe::DatabaseAgreement;
 use partitura_engine::sim::Focus;
-use partitura_run::account::requests::{Request, Requests};
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::requests::{Request, Requests};
+use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort;
 
 /// The groups that have a column.
@@ -39,7 +39,7 @@ pub(super) struct Model<'r> {
 impl<'r> Model<'r> {
     /// `None` without a service or its database.
     pub(super) fn new(sheet: &Sheet<'r>, max_lines: usize) -> Option<Self> {
-        let (world, requests) = (sheet.run.world(), &sheet.run.account().requests);
+        let (world, requests) = (sheet.run.world(), &sheet.run.projections().requests);
         let (topic, service, database) = (Requests::topic(world)?, world.service()?, world.database()?);
         let positions = world.connect().and_then(Connect::positions);
         let confirmed = (database.outbox().len() as u64 - database.kept_for_connect()) as u32;

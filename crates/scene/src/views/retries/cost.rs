@@ -26,7 +26,7 @@ pub struct Cost {
 /// The figures of that run so far.
 #[must_use]
 pub fn costs(run: &Run, retries: &RetriesView, stands: &[StandRow]) -> Vec<Cost> {
-    let (world, tally, failed) = (run.focus(), &run.account().retries, &retries.counters);
+    let (world, tally, failed) = (run.focus(), &run.projections().retries, &retries.counters);
     let mut readings = Readings::new(world);
     let [out_of_order, repeated, ignored, skipped] = [
         Measure::OUT_OF_ORDER,

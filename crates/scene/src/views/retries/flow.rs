@@ -6,7 +6,7 @@ use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Micros, PartitionId, TopicId};
 use partitura_engine::observe::{ClusterView, FailedView, RetriesView};
 use partitura_run::Run;
-use partitura_run::account::failed_records::{FailedRecords, FailureCounts};
+use partitura_run::projections::failed_records::{FailedRecords, FailureCounts};
 use partitura_words::{counted, grouped, seconds_down, time_exact};
 use tiny_sort::stable::{sort, sort_by_key};
 
@@ -91,7 +91,7 @@ struct FlowFacts<'a> {
 
 /// From left to right: the main topic, each retry topic, and the dead-letter topic if the application has one.
 pub fn columns(run: &Run, view: &ClusterView, palette: &Palette, retries: &RetriesView) -> Vec<TopicColumn> {
-    let tally = &run.account().retries;
+    let tally = &run.projections().retries;
     let facts = FlowFacts {
         run,
         view,

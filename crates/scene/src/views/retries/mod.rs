@@ -1,8 +1,8 @@
 //! The view *Retries* shows the records that cannot be processed: retry topics, dead letters, blocked partitions, the
 //! journey of one record, and the cost of the policy.
 //!
-//! The counts come from the run's [`FailedRecords`](partitura_run::account::failed_records::FailedRecords). [`RetriesScene`] is the data of one
-//! moment, and `src/views/retries` draws it.
+//! The counts come from the run's [`FailedRecords`](partitura_run::projections::failed_records::FailedRecords).
+//! [`RetriesScene`] is the data of one moment, and `src/views/retries` draws it.
 
 pub mod cost;
 pub mod flow;

@@ -5,7 +5,7 @@ use partitura_engine::base::{Micros, Offset};
 use partitura_engine::log::FailureWhy;
 use partitura_engine::observe::{ClusterView, ReplicaView, RetriesView};
 use partitura_run::Run;
-use partitura_run::account::failed_records::{BlockingRecord, PassedOver};
+use partitura_run::projections::failed_records::{BlockingRecord, PassedOver};
 use partitura_run::why::node;
 use partitura_words::{clock_ms, counted, seconds_down};
 
@@ -101,7 +101,7 @@ pub fn stands(run: &Run, view: &ClusterView, palette: &Palette) -> Vec<StandRow>
             behind: behind.saturating_sub(1),
         })
     };
-    run.account().retries.stands().iter().filter_map(row).collect()
+    run.projections().retries.stands().iter().filter_map(row).collect()
 }
 
 /// The newest first.
@@ -112,7 +112,7 @@ pub fn skipped(run: &Run, palette: &Palette) -> Vec<SkippedRow> {
         place: format!("{} @ {}", names.partition(passed.partition), passed.offset),
         at_us: passed.at_us,
     };
-    run.account().retries.skipped().rev().map(row).collect()
+    run.projections().retries.skipped().rev().map(row).collect()
 }
 
 /// What a kind of failure means for the record, as a part of a sentence.

@@ -4,7 +4,7 @@ use crate::drawing::Sheet;
 use partitura_draw::signs::cross_sign;
 use partitura_draw::{Ink, PathData, Peg, PegForm, Point, Rect, Shape, Tile, pegged, words_at};
 use partitura_engine::wire::{Schema, SchemaField};
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 
 /// With fewer fields, the slots get no higher.
 const FEWEST_SLOTS: usize = 3;

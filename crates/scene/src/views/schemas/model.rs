@@ -6,8 +6,8 @@ use partitura_engine::base::{Micros, NodeId, System};
 use partitura_engine::log::Record;
 use partitura_engine::sim::Focus;
 use partitura_engine::wire::Schema;
-use partitura_run::account::requests::Requests;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::requests::Requests;
+use partitura_run::projections::traffic::RecordId;
 use tiny_sort::stable::sort_by_key;
 
 /// The waiting records that have a tile.
@@ -69,7 +69,7 @@ impl<'r> Model<'r> {
     /// # Errors
     /// A sentence on why there is nothing to show.
     pub(super) fn new(sheet: &Sheet<'r>) -> Result<Self, String> {
-        let (topic, world, requests) = (sheet.world, sheet.run.world(), &sheet.run.account().requests);
+        let (topic, world, requests) = (sheet.world, sheet.run.world(), &sheet.run.projections().requests);
         let parts = world.service().zip(world.registry()).zip(Requests::topic(world));
         let ((service, registry), own) = parts.ok_or("This run has no service with a schema registry.")?;
         if own.topic != topic.topic {
@@ -107,7 +107,7 @@ impl<'r> Model<'r> {
 
 impl Writer {
     fn new(sheet: &Sheet, (schema, id): (Schema, Option<u8>)) -> Self {
-        let requests = &sheet.run.account().requests;
+        let requests = &sheet.run.projections().requests;
         let step = sheet.playback.step().filter(|_| sheet.playback.is_lesson());
         let since: Micros = step.map_or(0, |step| step.at_us);
         let unsent = requests
@@ -138,7 +138,7 @@ impl Writer {
 
 impl<'r> Reader<'r> {
     fn new(sheet: &Sheet<'r>, versions: &[Schema]) -> Self {
-        let (topic, traffic) = (sheet.world, &sheet.run.account().traffic);
+        let (topic, traffic) = (sheet.world, &sheet.run.projections().traffic);
         let written = |record: &Record| {
             let id = Schema::id_in(topic.dictionary().value_text(record.value?))?;
             let schema = versions.get(usize::from(id).checked_sub(1)?)?;

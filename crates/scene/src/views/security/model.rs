@@ -130,7 +130,7 @@ impl<'w> Application<'w> {
         acls: &[Acl],
         needed: &[Acl],
     ) -> Option<Self> {
-        let (world, refusals) = (sheet.world.world(), &sheet.run.account().watch.refusals);
+        let (world, refusals) = (sheet.world.world(), &sheet.run.projections().watch.refusals);
         let mut rights: Vec<(u16, RightStatus)> = Vec::new();
         for (place, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {
             rights.push((place, RightStatus::new(acl.clone(), world)));

@@ -8,8 +8,8 @@ use partitura_draw::{Ink, Label, Point, Rect, Shape, Tile, draw_tiles, signs, wo
 use partitura_engine::base::{NodeId, Offset};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
-use partitura_run::account::system::RegionTraffic;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::system::RegionTraffic;
+use partitura_run::projections::traffic::RecordId;
 use partitura_run::trouble::Troubles;
 use std::rc::Rc;
 
@@ -120,7 +120,7 @@ impl<'c, 'w> Card<'c, 'w> {
         );
         let side = body.h.min(22.0);
         Self {
-            traffic: sheet.run.account().system.of(node.region),
+            traffic: sheet.run.projections().system.of(node.region),
             sheet,
             node,
             focus: node.focus,

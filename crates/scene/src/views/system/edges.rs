@@ -10,7 +10,7 @@ use partitura_draw::{Course, Ink, PathData, Point, Shape};
 use partitura_engine::apps::application::{Restore, Role};
 use partitura_engine::base::{Micros, NodeId, System, TopicId};
 use partitura_engine::sim::Focus;
-use partitura_run::account::system::{Party, Passage, RegionTraffic};
+use partitura_run::projections::system::{Party, Passage, RegionTraffic};
 use tiny_sort::stable::{sort_by, sort_by_key};
 
 /// Records that are sent and not stored for this long, beyond `linger.ms`, do not pass.
@@ -111,7 +111,7 @@ fn stream(sheet: &mut Sheet, strand: &Strand, width: f64, to: Option<&Ports>) {
 /// The strands of an edge. Things that share a row share a strand.
 fn strands<'w>(sheet: &Sheet<'w>, graph: &Graph<'w>, edge: usize, ports: &[Ports]) -> Vec<Strand<'w>> {
     let (from, to) = graph.edges[edge];
-    let traffic = sheet.run.account().system.of(graph.nodes[to].region);
+    let traffic = sheet.run.projections().system.of(graph.nodes[to].region);
     let mut stretches = stretches(&graph.nodes[from], &graph.nodes[to], traffic, sheet.now);
     if ports[from].is_down || ports[to].is_down {
         stretches.iter_mut().for_each(|(_, passage)| *passage = None);

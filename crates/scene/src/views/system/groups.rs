@@ -19,7 +19,7 @@ use partitura_engine::observe::{ShareGroupView, ShareMemberView};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::Region;
 use partitura_lesson::ViewId;
-use partitura_run::account::system::{Party, Passage};
+use partitura_run::projections::system::{Party, Passage};
 use partitura_run::trouble::Severity;
 use partitura_words::{capitalised, counted, grouped};
 use tiny_sort::stable::sort_by_key;

@@ -6,7 +6,7 @@ use partitura_draw::signs::{Pile, striped};
 use partitura_draw::{Colour, Ink, Point, Rect, around, signs};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 use partitura_run::trouble::Severity;
 use partitura_words::grouped;
 

@@ -16,7 +16,7 @@ use partitura_engine::server::broker::Replica;
 use partitura_engine::sim::{Focus, World};
 use partitura_engine::trace::Region;
 use partitura_lesson::ViewId;
-use partitura_run::account::system::{Party, Passage};
+use partitura_run::projections::system::{Party, Passage};
 use partitura_run::trouble::{Severity, Trouble, TroubleArea, TroubleKind, Troubles};
 use partitura_words::{counted, grouped, time_down};
 use std::rc::Rc;

@@ -9,7 +9,7 @@ use crate::drawing::{Click, Sheet};
 use partitura_draw::{Point, RecordLook, Rect, around};
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::{Offset, System, TopicId};
-use partitura_run::account::system::{Hop, Party, Trail};
+use partitura_run::projections::system::{Hop, Party, Trail};
 
 /// The most tiles of one record.
 const MAX_TILES: usize = 8;
@@ -42,7 +42,7 @@ struct Walk<'a, 'w> {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, graph: &Graph, ports: &[Ports], strands: &[Strand]) {
-    let trails = &sheet.run.account().system.trails;
+    let trails = &sheet.run.projections().system.trails;
     for trail in sheet.named.clone().iter().filter_map(|(id, _)| trails.of(*id)) {
         let mut walk = Walk {
             graph,

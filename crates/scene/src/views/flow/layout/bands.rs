@@ -14,7 +14,7 @@ use crate::views::flow::record::{BandId, PlacedRecord};
 use partitura_draw::{Ink, Motion, PathData, Point, Rect, Shape, around, between, on_curve, signs, words_at};
 
 use partitura_lesson::ViewId;
-use partitura_run::account::traffic::RouteKey;
+use partitura_run::projections::traffic::RouteKey;
 
 /// How long the band of a key takes to split, on the wall clock. A salt is the event of its step.
 const SPLIT_MS: f64 = 2_000.0;

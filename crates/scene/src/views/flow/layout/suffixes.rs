@@ -3,7 +3,7 @@
 use super::{FlowScene, PlacedBand};
 use crate::views::flow::model::FlowSource;
 use partitura_draw::{Ink, Rect, Shape, words_at};
-use partitura_run::account::traffic::RouteKey;
+use partitura_run::projections::traffic::RouteKey;
 
 const HEIGHT: f64 = 12.5;
 

@@ -12,7 +12,7 @@ use partitura_draw::signs::{Mood, Pile};
 use partitura_engine::apps::consumer_app::{ConsumerApp, WorkerTask};
 use partitura_engine::base::NodeId;
 use partitura_engine::observe::{ConsumerView, ShareMemberView};
-use partitura_run::account::traffic::{HandledRecord, Handler, Outcome};
+use partitura_run::projections::traffic::{HandledRecord, Handler, Outcome};
 use partitura_words::seconds_down;
 
 use partitura_run::trouble::{Severity, TroubleKind};

@@ -12,7 +12,7 @@ use partitura_engine::log::Log;
 use partitura_engine::observe::PartitionView;
 use partitura_engine::server::share::RecordState;
 use partitura_lesson::Detail;
-use partitura_run::account::traffic::{DetourPlace, RecordId, RouteKey};
+use partitura_run::projections::traffic::{DetourPlace, RecordId, RouteKey};
 use partitura_run::trouble::{Trouble, TroubleArea, TroubleKind};
 use partitura_words::seconds_down;
 use std::iter::successors;
@@ -287,7 +287,7 @@ fn waiting_record(moment: &Moment, story: &Story, log: &Log, index: u16, offset:
 /// Marks the record at the front if it has failed and is tried again there.
 fn block(moment: &Moment, index: u16, front: Offset, lane: &mut FlowLane) {
     let id = moment.world.topic_id().map(|topic| topic.partition_at(index));
-    let stands = moment.run.account().retries.stands().iter();
+    let stands = moment.run.projections().retries.stands().iter();
     let blocking = stands
         .rev()
         .find(|one| Some(one.partition) == id && one.offset == front);

@@ -28,7 +28,7 @@ use partitura_engine::observe::{ClusterView, ShareGroupView};
 use partitura_engine::sim::Focus;
 use partitura_lesson::{Detail, Symptoms};
 use partitura_run::Run;
-use partitura_run::account::traffic::Traffic;
+use partitura_run::projections::traffic::Traffic;
 use partitura_run::trouble::{Trouble, Troubles};
 use std::rc::Rc;
 
@@ -117,7 +117,7 @@ impl FlowModel {
             world,
             view: &view,
             troubles: &troubles,
-            traffic: &run.account().traffic,
+            traffic: &run.projections().traffic,
             now: run.now(),
             shared: shared.or(share_groups.first().filter(|_| shown.pointed.share_groups)),
         };

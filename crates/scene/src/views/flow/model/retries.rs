@@ -6,7 +6,7 @@ use crate::views::flow::record::{FlowRecord, Station};
 use partitura_draw::RecordLook;
 use partitura_engine::apps::application::Role;
 use partitura_engine::base::Micros;
-use partitura_run::account::traffic::{Detour, DetourPlace, Handler, RecordId};
+use partitura_run::projections::traffic::{Detour, DetourPlace, Handler, RecordId};
 use partitura_words::seconds_down;
 use tiny_sort::stable::sort_by_key;
 
@@ -44,7 +44,7 @@ pub(super) fn side_lanes(moment: &Moment, story: &Story, tail: Option<&Tail>) ->
     if roles.is_empty() || moment.shared.is_some() {
         return Vec::new();
     }
-    let (view, tally) = (moment.world.retries(), &moment.run.account().retries);
+    let (view, tally) = (moment.world.retries(), &moment.run.projections().retries);
     let ways = |role| {
         let topic = moment.world.authoritative_image().topic(&moment.world.topic_for(role));
         topic.map(|(id, _)| tally.ways(id)).unwrap_or_default()

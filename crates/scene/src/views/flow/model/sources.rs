@@ -10,7 +10,7 @@ use partitura_draw::{Colour, KeyMark, RecordLook};
 use partitura_engine::base::murmur2::murmur2;
 use partitura_engine::base::{KeyId, ShortMap};
 use partitura_engine::client::producer::partitioner_class::PartitionerClass;
-use partitura_run::account::traffic::{Route, RouteKey};
+use partitura_run::projections::traffic::{Route, RouteKey};
 use partitura_words::{counted, shortened};
 use std::collections::BTreeSet;
 use tiny_sort::stable::sort_by_key;

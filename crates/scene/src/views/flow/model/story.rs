@@ -8,7 +8,7 @@ use partitura_draw::{RecordLook, RecordTitle};
 use partitura_engine::base::{KeyId, Micros};
 use partitura_lesson::Detail;
 use partitura_run::RecordName;
-use partitura_run::account::traffic::{NamedRecord, RecordId};
+use partitura_run::projections::traffic::{NamedRecord, RecordId};
 use std::rc::Rc;
 
 /// Up to this number of records in a second of wall time, the eye can follow each of them.

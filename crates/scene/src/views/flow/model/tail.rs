@@ -9,7 +9,7 @@ use partitura_engine::base::{KeyId, NodeId};
 use partitura_engine::observe::EffectFigures;
 use partitura_engine::trace::PartialCount;
 use partitura_lesson::Detail;
-use partitura_run::account::traffic::{Handler, NamedRecord, RecordId, RouteKey, Routes};
+use partitura_run::projections::traffic::{Handler, NamedRecord, RecordId, RouteKey, Routes};
 use tiny_sort::stable::{sort, sort_by_key};
 
 #[derive(Debug, Clone, PartialEq)]

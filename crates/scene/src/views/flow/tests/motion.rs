@@ -99,7 +99,7 @@ fn a_steady_run_has_a_steady_picture() {
 fn each_dot_is_on_a_way_that_records_take() {
     let playback = open_step("celebrity-ad", 2, 12_000_000);
     let (scene, run, mut found) = (scene(&playback), playback.run(), Vec::new());
-    dots::dots(&scene, &run.account().traffic, run.now(), &mut found);
+    dots::dots(&scene, &run.projections().traffic, run.now(), &mut found);
     assert!((30..200).contains(&found.len()), "{}", found.len());
     let hot = found.iter().filter(|dot| !dot.is_quiet).count();
     assert!(hot * 10 > found.len() * 4, "{hot} of {}", found.len());

@@ -12,7 +12,7 @@ use partitura_engine::base::{Micros, System};
 use partitura_engine::log::Log;
 use partitura_engine::server::broker::Replica;
 use partitura_engine::trace::Region;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 use partitura_words::time_down;
 
 const NAME: &str = "MirrorMaker";

@@ -12,7 +12,7 @@ use partitura_draw::signs::{cross_sign, lane, striped};
 use partitura_draw::{Ink, Point, RecordLook, Rect, Tile, around, between, signs, words_at};
 use partitura_engine::base::{Micros, Offset};
 use partitura_engine::trace::Region;
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 use partitura_words::counted;
 
 /// A tile that appears has travelled if its record has moved within this wall time. Others only come out of the bar.

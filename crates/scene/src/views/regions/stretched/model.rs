@@ -4,8 +4,8 @@ use crate::drawing::Sheet;
 use partitura_engine::base::{BrokerId, Micros, Offset};
 use partitura_engine::log::Log;
 use partitura_engine::observe::{Flight, FlightKind};
-use partitura_run::account::round_trips::RoundTrips;
-use partitura_run::account::traffic::{RecordId, Sample};
+use partitura_run::projections::round_trips::RoundTrips;
+use partitura_run::projections::traffic::{RecordId, Sample};
 
 /// The picture is a triangle.
 pub(super) const MAX_SITES: usize = 3;
@@ -47,7 +47,7 @@ pub(super) struct Wait {
 impl<'w> Stretched<'w> {
     /// The first partition of the shown topic. `None` until it exists.
     pub(super) fn from_sheet(sheet: &Sheet<'w>) -> Option<Self> {
-        let (world, account) = (sheet.world, sheet.run.account());
+        let (world, projections) = (sheet.world, sheet.run.projections());
         let row = sheet.shown.view.partitions.first()?;
         let id = world.topic_id()?.partition_at(row.index);
         let mut brokers = row.replicas.clone();
@@ -71,13 +71,13 @@ impl<'w> Stretched<'w> {
             })
         };
         let sites: Vec<Site> = brokers.iter().take(MAX_SITES).filter_map(site).collect();
-        let sent = account
+        let sent = projections
             .traffic
             .sent
             .newest(0)
             .filter(|sample| sample.partition == row.index);
         let mut unanswered: Vec<Sample> = sent
-            .take(account.traffic.unanswered(row.index) as usize)
+            .take(projections.traffic.unanswered(row.index) as usize)
             .copied()
             .collect();
         unanswered.reverse();
@@ -86,7 +86,7 @@ impl<'w> Stretched<'w> {
             leader: sites.iter().position(|site| Some(site.broker) == row.leader),
             sites,
             unanswered,
-            round_trips: &account.round_trips,
+            round_trips: &projections.round_trips,
             near_us: world.setup().network.broker.latency_us,
         })
     }

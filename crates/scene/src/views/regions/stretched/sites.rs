@@ -8,7 +8,7 @@ use partitura_draw::signs::{Rule, card, crown, lane, machines, ring};
 use partitura_draw::{Ink, Point, Rect, Shape, around, between, words_at};
 use partitura_engine::base::Offset;
 use partitura_engine::log::{Log, LogEntry};
-use partitura_run::account::traffic::RecordId;
+use partitura_run::projections::traffic::RecordId;
 use std::ops::Range;
 
 /// The records that a copy shows.

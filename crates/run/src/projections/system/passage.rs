@@ -1,6 +1,6 @@
 //! The records that pass one place: their rate, and some of the last ones.
 
-use crate::account::traffic::{Meter, RecordId};
+use crate::projections::traffic::{Meter, RecordId};
 use partitura_engine::base::{Micros, Offset};
 use std::collections::VecDeque;
 

@@ -58,7 +58,7 @@ pub struct LeaderChange {
 
 /// Everything in it is bounded.
 #[derive(Debug, Clone, Default)]
-pub struct Account {
+pub struct Projections {
     /// Throughput, lag and marks, for the timeline.
     pub history: History,
     /// What the shown group has processed, for the panel *Read*.
@@ -120,7 +120,7 @@ pub struct DroppedDuplicate {
     pub offset: Offset,
 }
 
-impl Account {
+impl Projections {
     /// The lag of the shown group, in records, over all partitions of the shown topic.
     pub fn lag(&self) -> u64 {
         self.lag.total()

@@ -2,7 +2,7 @@
 
 use super::Party;
 use crate::RecordName;
-use crate::account::traffic::RecordId;
+use crate::projections::traffic::RecordId;
 use partitura_engine::base::{BrokerId, Dictionary, NodeId, Offset, PartitionId, System};
 use partitura_engine::log::LogEntry;
 use partitura_engine::sim::World;
@@ -65,7 +65,7 @@ impl Trails {
     }
 
     /// A key that is not known yet gets its trail later.
-    pub(in crate::account) fn expect(&mut self, story: &[RecordName], texts: &Dictionary) {
+    pub(in crate::projections) fn expect(&mut self, story: &[RecordName], texts: &Dictionary) {
         for id in story
             .iter()
             .filter_map(|name| Some((texts.find_key(&name.subject)?, name.sequence)))

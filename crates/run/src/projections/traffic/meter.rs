@@ -8,7 +8,7 @@ use partitura_engine::base::Micros;
 /// Counts records in a window that is halved whenever it gets too long: at `SHORT_MS`, if it has enough records for a
 /// calm rate.
 #[derive(Debug, Clone, Copy, Default)]
-pub(in crate::account) struct Meter<const SHORT_MS: u64> {
+pub(in crate::projections) struct Meter<const SHORT_MS: u64> {
     records: f32,
     since_us: Micros,
     last_us: Micros,
@@ -28,7 +28,7 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
 
     /// Counts a record. Returns the factor by which the earlier ones have lost weight; mostly 1.
     #[inline]
-    pub(in crate::account) fn add(&mut self, at_us: Micros) -> f32 {
+    pub(in crate::projections) fn add(&mut self, at_us: Micros) -> f32 {
         let span = at_us - self.since_us.min(at_us);
         let factor = if self.records == 0.0 {
             self.since_us = at_us;
@@ -70,7 +70,7 @@ impl<const SHORT_MS: u64> Meter<SHORT_MS> {
     }
 
     /// Records per second of virtual time.
-    pub(in crate::account) fn per_s(&self, now: Micros) -> f64 {
+    pub(in crate::projections) fn per_s(&self, now: Micros) -> f64 {
         f64::from(self.records) * self.per_record(now)
     }
 

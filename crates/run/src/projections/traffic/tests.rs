@@ -12,7 +12,7 @@ fn lesson_at(id: &str, at_us: Micros) -> Run {
 
 fn routes_of(run: &Run, subject: &str) -> Vec<Route> {
     let subject = run.world().dictionary().find_key(subject);
-    let all = run.account().traffic.routes.all(run.now());
+    let all = run.projections().traffic.routes.all(run.now());
     all.filter(|route| route.subject == subject).collect()
 }
 
@@ -47,7 +47,7 @@ fn a_key_that_moves_leaves_its_old_partition() {
 #[test]
 fn the_counts_of_the_consumers_make_the_total() {
     let run = lesson_at("celebrity-ad", 71_000_000);
-    let (traffic, ad) = (&run.account().traffic, run.focus().keys()[0]);
+    let (traffic, ad) = (&run.projections().traffic, run.focus().keys()[0]);
     let place = traffic.routes.place_of(ad).unwrap();
     let count = |number| traffic.work.count(Handler::Node(NodeId::Consumer(number)), place);
     assert_eq!((1..=6).map(count).sum::<u64>(), run.focus().reads().total_about(ad).0);
@@ -61,7 +61,7 @@ fn a_poison_record_passes_each_retry_topic_and_comes_back() {
     let mut places = Vec::new();
     for at_us in (0..62_100_000).step_by(2_000) {
         run.advance_to(at_us, || true);
-        places.push(run.account().traffic.detours.get(id).map(|detour| detour.place));
+        places.push(run.projections().traffic.detours.get(id).map(|detour| detour.place));
     }
     places.dedup();
     let tier = |tier| Some(DetourPlace::Tier(tier));
@@ -72,7 +72,7 @@ fn a_poison_record_passes_each_retry_topic_and_comes_back() {
 #[test]
 fn listed_events_are_named_and_know_their_turn() {
     let run = lesson_at("world-cup", 2_300_000);
-    let named = run.account().traffic.named.all();
+    let named = run.projections().traffic.named.all();
     let turn = |start: &str| {
         let has_text = |record: &&NamedRecord| record.text.as_ref().is_some_and(|text| text.starts_with(start));
         named.iter().find(has_text).unwrap().turn
@@ -87,6 +87,6 @@ fn a_record_that_workers_have_overtaken_is_not_processed_again() {
     let again = [0, 4, 2, 3, 2, 1, 4, 5].map(|offset| work.pass(0, offset));
     assert_eq!(again, [false, false, false, false, true, false, true, false]);
     let run = lesson_at("many-workers", 40_000_000);
-    let mut last = run.account().traffic.work.last(Handler::Node(NodeId::Consumer(1)));
+    let mut last = run.projections().traffic.work.last(Handler::Node(NodeId::Consumer(1)));
     assert!(last.all(|record| record.outcome == Outcome::Done));
 }
