@@ -21,9 +21,9 @@ pub(crate) struct Bench {
 impl Bench {
     pub(crate) fn new(random: Random) -> Self {
         let mut trace = Trace::new(1_000_000);
-        trace.accounts.add_topic(u8::MAX);
-        trace.accounts.subscribe(0, 0, None);
-        (0..u8::MAX).for_each(|_| trace.accounts.add_consumer(0));
+        trace.statistics.add_topic(u8::MAX);
+        trace.statistics.subscribe(0, 0, None);
+        (0..u8::MAX).for_each(|_| trace.statistics.add_consumer(0));
         Self {
             random,
             outbox: Outbox::default(),

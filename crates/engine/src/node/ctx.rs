@@ -103,50 +103,50 @@ impl<'w> Ctx<'w> {
 
     /// Reports that a numbered record will never be sent, so that the merge step does not wait for it.
     pub fn never_sent(&mut self, subject: KeyId, sequence: u32) {
-        self.trace.accounts.never_sent(self.me, subject, sequence, self.now);
+        self.trace.statistics.never_sent(self.me, subject, sequence, self.now);
     }
 
     /// Reports acknowledged records of a partition, the first of them sent at `sent_us`. Only counted for
     /// producers, not for relays.
     pub fn acknowledged(&mut self, partition: PartitionId, sent_us: Micros) {
         self.trace
-            .accounts
+            .statistics
             .acknowledged(self.me, partition.index, sent_us, self.now);
     }
 
     /// Reports records of a batch that a log has removed as its settings say, so that they do not count as lost.
     /// `places` are those before any compaction.
     pub fn expired(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>) {
-        self.trace.accounts.expired(partition, batch, places);
+        self.trace.statistics.expired(partition, batch, places);
     }
 
     /// The same for retention and DeleteRecords. Unlike compaction, they leave no newer record in the place of an old
     /// one, so a reader that comes too late misses it.
     pub fn deleted(&mut self, partition: PartitionId, batch: &Batch, places: Range<u32>, is_aborted: bool) {
         if !is_aborted {
-            self.trace.accounts.deleted(partition, batch, places.clone());
+            self.trace.statistics.deleted(partition, batch, places.clone());
         }
         self.expired(partition, batch, places);
     }
 
     /// Reports a batch that a broker has acknowledged to an application or a system.
     pub fn relayed(&mut self, partition: PartitionId, batch: &Batch) {
-        self.trace.accounts.relayed(partition, batch.records());
+        self.trace.statistics.relayed(partition, batch.records());
     }
 
     /// Reports the error for which this node ends its process.
     pub fn fatal_error(&mut self, error: FatalError) {
-        self.trace.accounts.fatal_error(self.me, error, self.now);
+        self.trace.statistics.fatal_error(self.me, error, self.now);
     }
 
     /// Whether consumers' applications count records by key.
     pub(crate) fn counts_partials(&self) -> bool {
-        self.trace.accounts.counts_partials()
+        self.trace.statistics.counts_partials()
     }
 
     /// Counts a processed record under its key, or under its subject if it has none.
     pub(crate) fn count_partial(&mut self, partition: PartitionId, key: Option<KeyId>, subject: KeyId) {
-        self.trace.accounts.count_partial(self.me, partition, key, subject);
+        self.trace.statistics.count_partial(self.me, partition, key, subject);
     }
 
     /// Records an event, which becomes the cause of everything that follows in this handler.

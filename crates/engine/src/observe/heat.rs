@@ -22,8 +22,8 @@ impl Focus<'_> {
 
     /// The load that producers put on a partition.
     fn load(&self, partition: PartitionId) -> Load {
-        let topic = self.trace.accounts.topic_with(partition.topic);
-        let writes = topic.map(|topic| self.trace.accounts.writes(topic));
+        let topic = self.trace.statistics.topic_with(partition.topic);
+        let writes = topic.map(|topic| self.trace.statistics.writes(topic));
         let counted = writes.and_then(|writes| writes.partitions.get(usize::from(partition.index)));
         counted.map_or_else(Load::default, |counted| {
             let records_per_s = u64::from(counted.in_per_s(self.now));

@@ -21,7 +21,7 @@ impl World {
     }
 
     pub fn corrupt_merge(&mut self) {
-        self.trace.accounts.corrupt_merge();
+        self.trace.statistics.corrupt_merge();
     }
 
     pub fn corrupt_touched(&mut self, nodes: NodeSet) {

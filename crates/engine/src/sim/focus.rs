@@ -65,7 +65,7 @@ impl World {
 
     /// Every topic of a running world has a group, if only one without consumers.
     pub fn on_topic(&self, topic: usize) -> Focus<'_> {
-        let reads = |group: &usize| self.trace.accounts.reads(topic, *group).is_some();
+        let reads = |group: &usize| self.trace.statistics.reads(topic, *group).is_some();
         let mut readers = (0..self.setup.groups.len()).filter(reads);
         let first = readers.next().unwrap_or(0);
         let is_own = |group: &usize| !self.setup.groups[*group].is_stand_in;
@@ -95,7 +95,7 @@ impl World {
             NodeId::Queue | NodeId::Worker(_) | NodeId::System(System::RabbitMq | System::Sqs | System::Pulsar) => {
                 Some(self.setup.topic_of_work_queue())
             }
-            _ => self.trace.accounts.topic_of(node),
+            _ => self.trace.statistics.topic_of(node),
         }
     }
 
@@ -107,7 +107,7 @@ impl World {
             NodeId::ShareConsumer(_) | NodeId::Worker(_) | NodeId::System(_) => {
                 Some(self.on_topic(self.topic_of(node)?).group)
             }
-            _ => self.trace.accounts.group_of(node),
+            _ => self.trace.statistics.group_of(node),
         }
     }
 }
@@ -151,19 +151,19 @@ impl<'w> Focus<'w> {
     /// The id of the topic, once it exists.
     #[must_use]
     pub fn topic_id(self) -> Option<TopicId> {
-        self.trace.accounts.id(self.topic)
+        self.trace.statistics.id(self.topic)
     }
 
     /// Sums over the records that were written to the topic.
     #[must_use]
     pub fn writes(self) -> &'w Writes {
-        self.world.trace.accounts.writes(self.topic)
+        self.world.trace.statistics.writes(self.topic)
     }
 
     /// Sums over the records that the group has read from the topic.
     #[must_use]
     pub fn reads(self) -> &'w Reads {
-        let reads = self.world.trace.accounts.reads(self.topic, self.group);
+        let reads = self.world.trace.statistics.reads(self.topic, self.group);
         reads.expect("invariant the-group-of-a-focus-reads-its-topic")
     }
 
@@ -205,8 +205,8 @@ impl<'w> Focus<'w> {
     /// Returns whether a node is a part of the cluster, or a client of the topic.
     #[must_use]
     pub fn shows(self, node: NodeId) -> bool {
-        match self.trace.accounts.group_of(node) {
-            Some(group) => self.trace.accounts.reads(self.topic, group).is_some(),
+        match self.trace.statistics.group_of(node) {
+            Some(group) => self.trace.statistics.reads(self.topic, group).is_some(),
             // A console consumer can work for no group of the setup.
             None if matches!(node, NodeId::Consumer(_)) => false,
             None => self.topic_of(node).is_none_or(|topic| topic == self.topic),
@@ -215,7 +215,7 @@ impl<'w> Focus<'w> {
 
     /// Returns whether a node belongs to an application that writes its results to the topic.
     fn gets_results_of(self, node: NodeId) -> bool {
-        let group = self.trace.accounts.group_of(node);
+        let group = self.trace.statistics.group_of(node);
         group.is_some_and(|group| {
             self.setup.groups[group]
                 .application
@@ -227,7 +227,7 @@ impl<'w> Focus<'w> {
     /// Returns whether a partition belongs to another topic of the setup.
     pub(crate) fn is_foreign(self, partition: PartitionId) -> bool {
         self.trace
-            .accounts
+            .statistics
             .topic_with(partition.topic)
             .is_some_and(|topic| topic != self.topic)
     }
@@ -274,7 +274,7 @@ impl<'w> Focus<'w> {
     /// Returns whether an event belongs to the group's work on the topic, including its retry topics.
     #[must_use]
     pub fn is_of_group(self, event: &Event) -> bool {
-        self.trace.accounts.group_of(event.node) == Some(self.group) && self.concerns(event)
+        self.trace.statistics.group_of(event.node) == Some(self.group) && self.concerns(event)
     }
 
     /// The names of the topic's groups, then those of the groups that read their retry topics and dead-letter topics.

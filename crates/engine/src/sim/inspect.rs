@@ -12,7 +12,7 @@ impl World {
     /// The errors that have ended processes of this region, the earliest first.
     #[must_use]
     pub fn fatal_errors(&self) -> &[FatalErrors] {
-        &self.trace.accounts.fatal_errors
+        &self.trace.statistics.fatal_errors
     }
 
     /// The nodes that the last step changed.
@@ -29,7 +29,7 @@ impl World {
 
     /// Returns whether a topic is one of the setup, and neither a retry topic nor one of Kafka's own.
     pub fn is_listed(&self, topic: TopicId) -> bool {
-        self.trace.accounts.topic_with(topic).is_some()
+        self.trace.statistics.topic_with(topic).is_some()
     }
 
     /// The brokers, ascending.

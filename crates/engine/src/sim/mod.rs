@@ -311,7 +311,7 @@ impl World {
     #[inline(always)]
     fn visit(&mut self, id: NodeId, cause: EventId, act: impl FnOnce(Node, Outside, &mut Ctx)) {
         self.touched.add(id);
-        let (topic, group) = (self.trace.accounts.topic_of(id), self.application_of(id));
+        let (topic, group) = (self.trace.statistics.topic_of(id), self.application_of(id));
         let Some((node, random)) = self.nodes.get(id) else {
             return;
         };
@@ -485,7 +485,7 @@ impl World {
                 self.adopt_real_topic(id, &name);
             }
             if let Some(topic) = self.setup.find_topic(&name) {
-                self.trace.accounts.set_id(topic, id);
+                self.trace.statistics.set_id(topic, id);
             }
             *grown(&mut self.topic_names, id.0.into()) = name;
         }

@@ -83,9 +83,9 @@ impl World {
             setup: Arc::new(setup.clone()),
         };
         for topic in &setup.topics {
-            world.trace.accounts.add_topic(topic.producers);
+            world.trace.statistics.add_topic(topic.producers);
         }
-        world.trace.accounts.mirrored = setup.find_topic(&setup.systems.regions.topic);
+        world.trace.statistics.mirrored = setup.find_topic(&setup.systems.regions.topic);
         setup.groups.iter().for_each(|_| world.open_group());
         (0..setup.topics.len()).for_each(|topic| world.configure_producers(topic));
         world.start_nodes();

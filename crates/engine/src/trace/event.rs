@@ -1,8 +1,8 @@
 //! Events, and the trace that keeps the latest of them.
 
-use super::accounts::Accounts;
 use super::latest::Latest;
 use super::ledger::SentLine;
+use super::statistics::Statistics;
 use super::{Counters, Fact, Groups, digest::Digest};
 use crate::base::{EventId, Micros, NodeId};
 use std::ops::Range;
@@ -30,7 +30,7 @@ pub struct Trace {
     next: EventId,
     digest: Digest,
     counters: Counters,
-    pub(crate) accounts: Accounts,
+    pub(crate) statistics: Statistics,
     pub(crate) groups: Groups,
 }
 
@@ -46,7 +46,7 @@ impl Trace {
             next: 1,
             digest: Digest::default(),
             counters: Counters::default(),
-            accounts: Accounts::default(),
+            statistics: Statistics::default(),
             groups: Groups::default(),
         }
     }
@@ -85,8 +85,8 @@ impl Trace {
                     subject,
                     sequence,
                 },
-            ) if !self.accounts.has_merges()
-                && let Some(writes) = self.accounts.writes_of(node) =>
+            ) if !self.statistics.has_merges()
+                && let Some(writes) = self.statistics.writes_of(node) =>
             {
                 self.digest.add(&event);
                 self.counters.sent += 1;
@@ -111,7 +111,7 @@ impl Trace {
                     latency_us,
                     ..
                 },
-            ) if let Some(reads) = self.accounts.reads_of(node, partition)
+            ) if let Some(reads) = self.statistics.reads_of(node, partition)
                 && reads.merge.is_none()
                 && reads.journeys.is_empty() =>
             {
@@ -137,7 +137,7 @@ impl Trace {
         self.digest.add(event);
         self.counters.add(event);
         self.groups.add(event);
-        self.accounts.add(event);
+        self.statistics.add(event);
     }
 
     /// Number of events so far.

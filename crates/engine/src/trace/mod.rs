@@ -1,7 +1,6 @@
 //! The trace of a run: events with their causes, counters, and a digest of everything.
 
 mod about;
-mod accounts;
 mod causes;
 mod command;
 mod counters;
@@ -24,6 +23,7 @@ mod recent;
 mod right;
 mod sent;
 mod share;
+mod statistics;
 mod text;
 mod work;
 mod writes;

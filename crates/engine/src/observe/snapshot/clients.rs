@@ -50,7 +50,7 @@ impl Focus<'_> {
         let numbered = self.nodes.consumers.iter().zip(1..=u8::MAX);
         let shown = numbered.filter(|(_, number)| self.is_wanted(*number) || self.is_there(NodeId::Consumer(*number)));
         let real = self.real_members().into_iter();
-        let real = real.filter(|member| self.trace.accounts.reads(self.topic, member.group).is_some());
+        let real = real.filter(|member| self.trace.statistics.reads(self.topic, member.group).is_some());
         shown
             .filter(|(_, number)| self.shows(NodeId::Consumer(*number)))
             .map(|((app, _), number)| self.consumer_view(app, number))

@@ -19,7 +19,7 @@ impl Focus<'_> {
         let reads = self
             .setup
             .find_group(name)
-            .and_then(|group| self.trace.accounts.reads(self.topic, group));
+            .and_then(|group| self.trace.statistics.reads(self.topic, group));
         let mut view = GroupView {
             id: name.to_owned(),
             partitions: self.group_partitions(name, group),

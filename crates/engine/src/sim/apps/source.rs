@@ -256,7 +256,7 @@ impl World {
     /// Makes the groups of a topic count by key, if its rule spreads a subject over several keys.
     pub(crate) fn count_partials(&mut self, topic: usize) {
         if self.sources[topic].keying.rule().spreads() {
-            self.trace.accounts.count_partials(topic);
+            self.trace.statistics.count_partials(topic);
         }
     }
 

@@ -25,7 +25,7 @@ impl World {
         let number = u8::try_from(self.nodes.consumers.len() + 1).ok()?;
         let key = self.key(&consumer.group)?;
         self.trace.groups.add_consumer(key);
-        self.trace.accounts.add_consumer(0);
+        self.trace.statistics.add_consumer(0);
         let (node, relay) = (NodeId::Consumer(number), NodeId::Relay(number));
         let random = |node: NodeId| Random::named(self.setup.seed, &node.to_string());
         let mut producer = Producer::new(number, Arc::new(producer), bootstrap(&self.setup));

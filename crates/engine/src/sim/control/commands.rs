@@ -110,7 +110,7 @@ impl World {
             Command::Seek { consumer, to } => {
                 // A consumer of retries reads a topic that has no name in the setup.
                 let has_choice = self.consumer_app(*consumer).is_some_and(|app| app.role() == Role::Main);
-                let topic = name.filter(|_| has_choice).and(self.trace.accounts.id(topic));
+                let topic = name.filter(|_| has_choice).and(self.trace.statistics.id(topic));
                 return self.order_consumer(*consumer, NodeCommand::Seek(*to, topic), command, cause);
             }
             Command::Send { key, value, partition } => {
@@ -202,7 +202,7 @@ impl World {
             }
             Command::Redrive(only) => return self.redrive(group, *only, cause),
             Command::FallBehind { partition, broker } => {
-                let id = self.trace.accounts.id(topic).map(|id| id.partition_at(*partition));
+                let id = self.trace.statistics.id(topic).map(|id| id.partition_at(*partition));
                 if let Err(error) = self.fall_behind(id, *broker, cause) {
                     self.refused(command, error);
                 }
@@ -218,7 +218,7 @@ impl World {
                 return;
             }
             Command::DeleteRecords { partition, offset } => {
-                let id = self.trace.accounts.id(topic).map(|id| id.partition_at(*partition));
+                let id = self.trace.statistics.id(topic).map(|id| id.partition_at(*partition));
                 if let Err(error) = id
                     .ok_or(ErrorCode::UnknownTopicOrPartition)
                     .and_then(|id| self.delete_records(id, *offset, cause))

@@ -211,7 +211,7 @@ impl World {
         });
         let key = self.key(group).ok_or(ErrorCode::PolicyViolation)?;
         self.trace.groups.add_consumer(key);
-        self.trace.accounts.add_consumer(shown.unwrap_or(Limits::MAX_GROUPS));
+        self.trace.statistics.add_consumer(shown.unwrap_or(Limits::MAX_GROUPS));
         let node = NodeId::Consumer(number);
         let consumer = Consumer::new(number, Arc::new(config), bootstrap(&self.setup));
         let app = ConsumerApp::new(

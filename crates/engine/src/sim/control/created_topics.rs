@@ -119,7 +119,7 @@ impl World {
             // The new records must not have the numbers of old ones, which a group or another region may know.
             let old = std::mem::replace(&mut self.sources[topic], source);
             (self.sources[topic].subjects, self.audits[topic]) = (old.subjects, Audit::default());
-            self.trace.accounts.restart_topic(topic);
+            self.trace.statistics.restart_topic(topic);
             for (number, producer) in setup.producers_of(topic).zip(producers) {
                 let place = usize::from(number) - 1;
                 self.nodes.producers[place].0 = producer.0;
@@ -130,11 +130,11 @@ impl World {
             self.audits.push(Audit::default());
             self.nodes.producers.extend(producers);
             (self.nodes.producer_apps).resize_with(self.nodes.producers.len(), Default::default);
-            self.trace.accounts.add_topic(1);
+            self.trace.statistics.add_topic(1);
             self.open_group();
             self.start_group(setup.groups.len() - 1);
         }
-        self.trace.accounts.set_id(topic, id);
+        self.trace.statistics.set_id(topic, id);
         self.configure_producers(topic);
         self.start_producers(topic, cause);
     }

@@ -27,7 +27,7 @@ impl World {
         self.set_poison(group, &own.downstream.poison);
         for topic in setup.topics_of(group) {
             self.trace
-                .accounts
+                .statistics
                 .subscribe(topic, group, own.order_repair.then_some(own.order_timeout_us));
             self.count_partials(topic);
         }
@@ -73,7 +73,7 @@ impl World {
         let key = self.key(app.consumer().group())?;
         self.take_up_stand_in(group);
         self.trace.groups.add_consumer(key);
-        self.trace.accounts.add_consumer(group);
+        self.trace.statistics.add_consumer(group);
         if role == Role::Main {
             self.members[group].push(number);
         }

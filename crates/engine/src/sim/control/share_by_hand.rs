@@ -147,7 +147,7 @@ impl World {
         let listed = self.setup.share_groups().find(|(_, listed)| listed.name == group);
         let topic = self
             .trace
-            .accounts
+            .statistics
             .id(listed.map_or(0, |(topic, _)| topic))
             .ok_or(ErrorCode::UnknownTopicOrPartition)?;
         let partition = PartitionId {

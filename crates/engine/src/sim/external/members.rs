@@ -60,7 +60,7 @@ impl World {
     /// counts for a group if there is no other. All consumers of kafkajs or librdkafka have one `client.id` by default.
     #[must_use]
     pub fn groups_fetching(&self, client: NodeId, partition: PartitionId) -> Vec<usize> {
-        let Some(topic) = self.trace.accounts.topic_with(partition.topic) else {
+        let Some(topic) = self.trace.statistics.topic_with(partition.topic) else {
             return Vec::new();
         };
         let has_it = |group: &usize| {
@@ -70,7 +70,7 @@ impl World {
                         .any(|(node, _, all)| node == client && all.contains(&partition))
                 })
         };
-        self.trace.accounts.groups_reading(topic).filter(has_it).collect()
+        self.trace.statistics.groups_reading(topic).filter(has_it).collect()
     }
 
     /// How far a member has fetched a partition. If none of its fetches [counts](World::groups_fetching), that is its

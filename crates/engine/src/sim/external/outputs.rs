@@ -56,7 +56,7 @@ impl World {
             ExternalRequest::Produce(produce) => {
                 if let Some(transaction) = &produce.transaction {
                     let topics = &mut outputs.transactor(&transaction.id).topics;
-                    topics.retain(|topic| self.trace.accounts.topic_with(*topic).is_some());
+                    topics.retain(|topic| self.trace.statistics.topic_with(*topic).is_some());
                     for (partition, _) in &produce.batches {
                         if !topics.contains(&partition.topic) {
                             topics.push(partition.topic);

@@ -35,9 +35,9 @@ impl World {
     }
 
     fn take_over(&mut self, (topic, stand_in): (usize, usize), name: &str) -> usize {
-        let groups: Vec<usize> = self.trace.accounts.groups_reading(topic).collect();
+        let groups: Vec<usize> = self.trace.statistics.groups_reading(topic).collect();
         let old = std::mem::replace(&mut Arc::make_mut(&mut self.setup).topics[topic].name, name.to_owned());
-        self.trace.accounts.restart_topic(topic);
+        self.trace.statistics.restart_topic(topic);
         self.audits[topic] = Audit::default();
         for group in groups {
             let topics = &mut Arc::make_mut(&mut self.setup).groups[group].consumer.topics;
@@ -45,7 +45,7 @@ impl World {
             if topics.is_empty() || group == stand_in {
                 self.put_stand_in(group, topic);
             } else {
-                self.trace.accounts.unsubscribe(topic, group);
+                self.trace.statistics.unsubscribe(topic, group);
             }
         }
         topic
@@ -55,7 +55,7 @@ impl World {
         let own = &self.setup.topics[topic];
         own.producers == 0
             && own.share_groups.is_empty()
-            && (self.trace.accounts.groups_reading(topic)).all(|group| self.is_only_real(group))
+            && (self.trace.statistics.groups_reading(topic)).all(|group| self.is_only_real(group))
     }
 
     fn is_only_real(&self, group: usize) -> bool {
@@ -99,8 +99,8 @@ impl World {
             let topics = vec![setup.topics[topic].name.as_str().into()];
             let own = &mut setup.groups[group];
             (own.consumer.group, own.consumer.topics, own.is_stand_in) = (name.into(), topics, false);
-            (0..setup.topics.len()).for_each(|old| self.trace.accounts.unsubscribe(old, group));
-            self.trace.accounts.subscribe_later(topic, group);
+            (0..setup.topics.len()).for_each(|old| self.trace.statistics.unsubscribe(old, group));
+            self.trace.statistics.subscribe_later(topic, group);
             self.externals.fetched_to.retain(|(own, ..), _| *own != group);
         }
         self.start_group(group);

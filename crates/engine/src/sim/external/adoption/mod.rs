@@ -18,7 +18,7 @@ impl World {
         let is_unused = |topic: &crate::setup::TopicSetup| topic.is_created_by_client && topic.producers == 0;
         setup.serves_clients
             && matches!((&setup.topics[..], &setup.groups[..]), ([topic], [_]) if is_unused(topic))
-            && self.trace.accounts.id(0).is_none()
+            && self.trace.statistics.id(0).is_none()
             && self.nodes.consumers.is_empty()
             && self.nodes.share_consumers.is_empty()
     }
@@ -32,7 +32,7 @@ impl World {
             _ if partitions > Limits::MAX_PARTITIONS || is_internal_topic(name) => return,
             _ if self.awaits_first_topic() => self.replace_placeholder(name),
             Some(topic) if self.setup.topics[topic].is_created_by_client => {
-                self.trace.accounts.restart_topic(topic);
+                self.trace.statistics.restart_topic(topic);
                 self.audits[topic] = Audit::default();
                 topic
             }
@@ -93,7 +93,7 @@ impl World {
         let source = Source::new(&setup.topics[topic], Arc::make_mut(&mut self.dictionary));
         self.sources.push(source);
         self.audits.push(Audit::default());
-        self.trace.accounts.add_topic(0);
+        self.trace.statistics.add_topic(0);
         self.put_stand_in(group, topic);
         self.externals.adopted.groups.retain(|own| *own != group);
         self.externals.adopted.topics.push((topic, group));
@@ -107,7 +107,7 @@ impl World {
         };
         let mut topics: Vec<TopicId> = Vec::new();
         if group.members().any(|(node, ..)| node.is_external()) {
-            let ids = (0..self.setup.topics.len()).filter_map(|topic| self.trace.accounts.id(topic));
+            let ids = (0..self.setup.topics.len()).filter_map(|topic| self.trace.statistics.id(topic));
             topics.extend(ids.filter(|id| group.is_subscribed_to(*id)));
         }
         topics.into_iter().for_each(|id| self.adopt_real_group(key, id));
@@ -115,12 +115,12 @@ impl World {
 
     /// Makes a group a reader of a topic, if the topic is drawn. A group with simulated consumers stays as it is.
     pub(super) fn adopt_real_group(&mut self, key: KeyId, id: TopicId) {
-        let Some(topic) = self.trace.accounts.topic_with(id) else {
+        let Some(topic) = self.trace.statistics.topic_with(id) else {
             return;
         };
         let name = self.dictionary.key_text(key).clone();
         match self.setup.find_group(&name) {
-            Some(group) if self.trace.accounts.reads(topic, group).is_some() => {
+            Some(group) if self.trace.statistics.reads(topic, group).is_some() => {
                 self.take_up_stand_in(group);
             }
             Some(group) if self.consumers_of(&name).next().is_none() => {
@@ -128,7 +128,7 @@ impl World {
                 let topics = setup.topics_of(group).into_iter().chain([topic]);
                 setup.groups[group].consumer.topics =
                     topics.map(|own| setup.topics[own].name.as_str().into()).collect();
-                self.trace.accounts.subscribe_later(topic, group);
+                self.trace.statistics.subscribe_later(topic, group);
             }
             None if !self.setup.has_group_called(&name) => {
                 if let Some(group) = self.place_for_group(self.has_members(&name)) {

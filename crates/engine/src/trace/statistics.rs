@@ -9,7 +9,7 @@ use std::ops::Range;
 /// The sums of each topic, and of each group for each topic that it reads. Topics and groups have the indexes that
 /// they have in the setup.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Accounts {
+pub(crate) struct Statistics {
     /// By topic.
     writes: Vec<Writes>,
     /// By topic: its id, once it exists.
@@ -27,7 +27,7 @@ pub(crate) struct Accounts {
     pub(crate) fatal_errors: Vec<FatalErrors>,
 }
 
-impl Accounts {
+impl Statistics {
     /// Adds the next topic, with the next producers.
     pub(crate) fn add_topic(&mut self, producers: u8) {
         self.producers
