@@ -1,6 +1,6 @@
 //! A producer: a paper plane.
 
-use super::Heap;
+use super::Stack;
 use crate::{Ink, PathData, Point, Rect, Shape};
 
 /// A paper plane that reaches `radius` to each side, and flies to the right. With a negative radius it flies to the left.
@@ -16,7 +16,7 @@ pub fn producer(centre: Point, radius: f64, ink: Ink) -> [Shape; 2] {
 /// One for each producer, as far as they can be told apart in that room.
 pub fn producers(room: Rect, count: usize) -> Vec<Shape> {
     let count = (count as u64).min(12).min((room.w * room.h / 220.0).max(1.0) as u64);
-    let heap = Heap::fitting(room, count, 56.0).centred(count);
-    let one = |place| producer(heap.place(place).centre(), 0.45 * heap.place(place).w, Ink::Soft);
+    let stack = Stack::fitting(room, count, 56.0).centred(count);
+    let one = |place| producer(stack.place(place).centre(), 0.45 * stack.place(place).w, Ink::Soft);
     (0..count).flat_map(one).collect()
 }

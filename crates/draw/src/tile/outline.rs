@@ -1,4 +1,4 @@
-//! The outline of a record. Tiles, heaps and empty places all have it.
+//! The outline of a record. Tiles, stacks and empty places all have it.
 
 use crate::{Ink, Paint, PathData, Rect, Shape};
 

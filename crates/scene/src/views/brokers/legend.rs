@@ -2,14 +2,14 @@
 
 use crate::details::ShownDetails;
 use crate::drawing::{LegendEntry, SAMPLE, entries, sample_tile};
-use partitura_draw::signs::{self, Badge, Heap, Rule, SessionState};
+use partitura_draw::signs::{self, Badge, Rule, SessionState, Stack};
 use partitura_draw::{Ink, Point, RecordLook, Rect, around};
 use partitura_lesson::Detail;
 
 pub(in crate::views) fn legend(details: ShownDetails) -> Vec<LegendEntry> {
     let (at, tile) = (SAMPLE.centre(), |look| sample_tile("", look).numbered(41).shapes());
     let badge = |text, ink| Badge::new(text, ink).shapes(Point::new(1.0, at.y)).to_vec();
-    let waiting = Heap::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
+    let waiting = Stack::with_side(around(at, 36.0, 24.0), 6.0).squares(20);
     let always = [
         (
             vec![signs::crown(at, 24.0, Rule::Rules)],

@@ -2,7 +2,7 @@
 
 use super::Cluster;
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{self, Heap};
+use partitura_draw::signs::{self, Stack};
 use partitura_draw::{Ink, KeyMark, RecordLook, Rect, Tile, TileId, words_at};
 use partitura_words::{counted, grouped};
 
@@ -33,17 +33,17 @@ pub(super) fn draw(sheet: &mut Sheet, cluster: &Cluster) {
             rect.h - size - 10.0,
         );
         let count = row.lost.min(MAX_TILES);
-        let heap = Heap::fitting(room.inset(4.0), count, 40.0);
+        let stack = Stack::fitting(room.inset(4.0), count, 40.0);
         let mut shapes = signs::lane(rect, Some(Ink::Bad));
-        if heap.place(0).w >= 10.0 {
+        if stack.place(0).w >= 10.0 {
             let tile =
-                |place| Tile::new(TileId::default(), KeyMark::blank(), heap.place(place)).looking(RecordLook::Lost);
+                |place| Tile::new(TileId::default(), KeyMark::blank(), stack.place(place)).looking(RecordLook::Lost);
             shapes.extend((0..count).flat_map(|place| tile(place).shapes()));
         } else {
-            shapes.push(Ink::Bad.fill().path(heap.squares(count)));
+            shapes.push(Ink::Bad.fill().path(stack.squares(count)));
         }
         let label = |text: String| {
-            words_at(rect.centre().x, heap.place(count - 1).y - 4.0 - size / 2.0, size, text)
+            words_at(rect.centre().x, stack.place(count - 1).y - 4.0 - size / 2.0, size, text)
                 .strong()
                 .middle()
         };

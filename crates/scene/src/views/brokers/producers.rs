@@ -8,7 +8,7 @@ use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
-use partitura_draw::signs::{self, Heap};
+use partitura_draw::signs::{self, Stack};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, words_at};
 use partitura_engine::base::{BrokerId, NodeId};
 use partitura_lesson::ViewId;
@@ -87,24 +87,24 @@ fn vessel(sheet: &Sheet, cluster: &Cluster, row: &Row) -> Vec<Shape> {
     let walls = PathData::rounded(&corners.map(|(x, y)| Point::new(x, y)), 4.0);
     let head = if rect.h >= 56.0 { 17.0 } else { 0.0 };
     let room = Rect::new(rect.x, rect.y + head, rect.w, rect.h - head).inset(3.0);
-    let heap = Heap::with_side(room, (room.w / 10.0).max(6.0));
+    let stack = Stack::with_side(room, (room.w / 10.0).max(6.0));
     let each = f64::from(sheet.world.rate()) * SCALE_SECONDS / cluster.view.partitions.len().max(1) as f64;
     let level = 1.0 - (-(row.waiting as f64) / each.max(20.0)).exp();
-    let count = ((level * heap.capacity() as f64).ceil() as u64).min(row.waiting);
+    let count = ((level * stack.capacity() as f64).ceil() as u64).min(row.waiting);
     let is_stuck = hold_up(sheet, row).is_some();
     let mut shapes = vec![
         Ink::Paper
             .fill()
             .edged(if is_stuck { Ink::Warn } else { Ink::Edge }, 1.5)
             .path(walls),
-        Ink::Edge.fill().path(heap.squares(count)),
+        Ink::Edge.fill().path(stack.squares(count)),
     ];
     // The number of the only vessel is in the head of the column.
     if is_stuck && head > 0.0 && count > 0 && cluster.rows.len() > 1 {
         let size = if rect.w >= 90.0 { 14.0 } else { 11.0 };
         let label = words_at(
             rect.centre().x,
-            heap.place(count - 1).y - 10.0,
+            stack.place(count - 1).y - 10.0,
             size,
             grouped(row.waiting),
         );

@@ -3,7 +3,7 @@
 use crate::drawing::{Click, Sheet};
 use crate::process::ProcessStatus;
 use crate::target::Target;
-use partitura_draw::signs::{self, Heap};
+use partitura_draw::signs::{self, Stack};
 use partitura_draw::{Colour, Course, Ink, PathData, Point, Rect, around, words_at};
 use partitura_engine::base::{BrokerId, Micros, NodeId};
 use partitura_engine::client::consumer::Consumer;
@@ -109,10 +109,10 @@ pub(super) fn band(sheet: &mut Sheet, courses: &[Course], width: f64, ink: Ink, 
 }
 
 /// Records that wait, until they fill their place.
-pub(super) fn heap(sheet: &mut Sheet, place: Rect, records: u64, ink: Ink) {
+pub(super) fn stack(sheet: &mut Sheet, place: Rect, records: u64, ink: Ink) {
     sheet
         .front
-        .push(ink.fill().path(Heap::with_side(place, 8.0).squares(records)));
+        .push(ink.fill().path(Stack::with_side(place, 8.0).squares(records)));
 }
 
 /// The committed records that a consumer has not processed, in its partitions.

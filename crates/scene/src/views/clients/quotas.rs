@@ -3,7 +3,7 @@
 //! A rate is the width of a band, and a quota the opening of a gate. Clients with one id go through one gate.
 
 use super::parts::{
-    band, card, heap, highest_load, name, per_second, purpose, signed_name, text, title, topic_ink, unread,
+    band, card, highest_load, name, per_second, purpose, signed_name, stack, text, title, topic_ink, unread,
 };
 use crate::drawing::Sheet;
 use partitura_draw::{Course, Ink, Point, Rect, around, words_at};
@@ -233,7 +233,7 @@ fn draw_client(sheet: &mut Sheet, client: NodeId, columns: &Columns, y: f64) -> 
     let high = (columns.row - line - 12.0).min(126.0);
     let top = (y + 1.5 * line + 6.0 - high).max(y - columns.row / 2.0 + 4.0);
     let place = Rect::new(columns.pile.0, top, columns.pile.1, high);
-    heap(sheet, place, waiting, ink);
+    stack(sheet, place, waiting, ink);
     if waiting > 0 {
         let text = if place.w > 90.0 {
             format!("{} wait", grouped(waiting))

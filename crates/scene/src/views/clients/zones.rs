@@ -2,7 +2,7 @@
 //!
 //! A rate is the width of a band. A band that leaves its zone adds to the bar below the columns.
 
-use super::parts::{band, card, heap, highest_load, per_second, purpose, signed_name, text, title, unread};
+use super::parts::{band, card, highest_load, per_second, purpose, signed_name, stack, text, title, unread};
 use crate::drawing::Sheet;
 use partitura_draw::signs::Rule;
 use partitura_draw::{Course, Ink, KeyMark, Point, RecordLook, Rect, Tile, TileId, around, draw_tiles, signs};
@@ -244,7 +244,7 @@ fn draw_consumer(sheet: &mut Sheet, number: u8, rect: Rect) {
     let (node, line, x) = (NodeId::Consumer(number), sheet.font + 4.0, rect.centre().x);
     let unread = unread(sheet, number);
     let high = if is_low(sheet) { 14.0 } else { 50.0 };
-    heap(
+    stack(
         sheet,
         Rect::new(rect.x, rect.y - high - 4.0, rect.w, high),
         unread,

@@ -4,7 +4,7 @@ use super::places::Places;
 use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use crate::trouble_marks::trouble_ink;
-use partitura_draw::signs::{Consumer, Heap, Mood, card, cross_sign};
+use partitura_draw::signs::{Consumer, Mood, Stack, card, cross_sign};
 use partitura_draw::{Course, Ink, Point, Rect, Shape, Tile, draw_tiles, signs, words_at};
 use partitura_engine::base::Micros;
 use partitura_engine::observe::{ClusterView, PartitionView};
@@ -96,9 +96,9 @@ fn producers(sheet: &mut Sheet, rect: Rect, partition: u16, waiting: Option<u64>
         client(sheet, rect, ["Producer", "Prod."], waiting.map(|_| Severity::Fault));
     shapes.extend(signs::producer(centre, radius, Ink::Soft));
     if let Some(waiting) = waiting {
-        let heap = Heap::with_side(room, 12.0);
+        let stack = Stack::with_side(room, 12.0);
         let full = (u64::from(sheet.world.rate()) * FULL_S).max(waiting).max(1);
-        let pile = heap.squares((waiting * heap.capacity()).div_ceil(full));
+        let pile = stack.squares((waiting * stack.capacity()).div_ceil(full));
         let line = |text: String| words_at(rect.centre().x, room.y - 9.0, 11.0, text).strong().middle();
         let label = line(format!("{} wait", grouped(waiting))).or(line(grouped(waiting)), rect.w - 2.0);
         shapes.extend([Ink::Bad.fill().path(pile), Ink::Bad.text(label)]);
@@ -123,10 +123,10 @@ fn consumers(sheet: &mut Sheet, view: &ClusterView, rect: Rect, partition: u16) 
     let recent = processed.take_while(|sample| sheet.now < sample.at_us + LIVE_US);
     let recent: Vec<_> = recent.filter(|sample| sample.partition == partition).collect();
     shapes.extend(Consumer::new(Mood::Works).shapes(centre, radius));
-    let heap = Heap::with_side(room, 12.0);
-    let places = recent.iter().zip(0..heap.capacity());
+    let stack = Stack::with_side(room, 12.0);
+    let places = recent.iter().zip(0..stack.capacity());
     let tiles: Vec<Tile> = places
-        .map(|(sample, place)| sheet.tile(sample.id, 0, heap.place(place)))
+        .map(|(sample, place)| sheet.tile(sample.id, 0, stack.place(place)))
         .collect();
     shapes.extend(draw_tiles(tiles.iter()));
     sheet.layer("consumers", shapes);

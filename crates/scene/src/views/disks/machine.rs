@@ -4,7 +4,7 @@ use super::blocks::{BlockState, LARGEST, RecordBlock};
 use super::level::DiskLevel;
 use crate::process::ProcessStatus;
 use crate::shown::ShownRun;
-use partitura_draw::signs::Heap;
+use partitura_draw::signs::Stack;
 use partitura_draw::{Point, Rect};
 use partitura_engine::base::{BrokerId, Offset};
 use partitura_engine::observe::{BrokerView, PartitionView};
@@ -82,7 +82,7 @@ pub(super) struct CopyLane {
 pub(super) struct MachineScale {
     pub(super) lanes: usize,
     pub(super) records_per_block: u64,
-    pub(super) heap: Heap,
+    pub(super) stack: Stack,
 }
 
 /// The offsets at which a copy starts, leaves the disk, ends, and ended before the power cut that still lasts.
@@ -259,7 +259,7 @@ fn copy_lane(
         };
         RecordBlock {
             number,
-            rect: scale.heap.within(area).place(place),
+            rect: scale.stack.within(area).place(place),
             state,
             from: None,
         }
@@ -283,10 +283,10 @@ fn other_topics(world: Focus, broker: BrokerId, places: &MachinePlaces, scale: &
     let others =
         partitions.filter(|(id, state)| Some(id.topic) != world.topic_id() && state.replicas.contains(&broker));
     let (copies, rect) = (others.count() as u64, places.lane(scale.lanes - 1, scale.lanes).0);
-    let heap = Heap::fitting(rect, copies.max(20), LARGEST);
+    let stack = Stack::fitting(rect, copies.max(20), LARGEST);
     let block = |number| RecordBlock {
         number,
-        rect: heap.place(number),
+        rect: stack.place(number),
         state: BlockState::Stored,
         from: None,
     };

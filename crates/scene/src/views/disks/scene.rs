@@ -4,7 +4,7 @@ use super::blocks::{BlockState, LARGEST, RecordBlock, records_per_block};
 use super::machine::{CopyRole, Machine, MachinePlaces, MachineScale, replica_of, stretches};
 use crate::alerts::{Lamp, lamps_width};
 use crate::shown::ShownRun;
-use partitura_draw::signs::Heap;
+use partitura_draw::signs::Stack;
 use partitura_draw::{Point, Rect};
 use partitura_engine::observe::{BrokerView, PartitionView};
 use partitura_engine::sim::Focus;
@@ -160,13 +160,13 @@ impl Receipts {
             rect.h - LINE - 4.0,
         );
         let all = acknowledged.div_ceil(each);
-        let (heap, kept) = (
-            Heap::fitting(area, all.max(100), LARGEST),
+        let (stack, kept) = (
+            Stack::fitting(area, all.max(100), LARGEST),
             all.saturating_sub(lost.div_ceil(each)),
         );
         let block = |number| RecordBlock {
             number,
-            rect: heap.place(number),
+            rect: stack.place(number),
             state: if number < kept {
                 BlockState::Stored
             } else {
@@ -245,8 +245,8 @@ fn scale(
     MachineScale {
         lanes,
         records_per_block: needs.max().unwrap_or(1),
-        heap: match memory {
-            Some(memory) => Heap::fitting(
+        stack: match memory {
+            Some(memory) => Stack::fitting(
                 Rect {
                     h: memory.h.min(disk.h / 2.0),
                     ..disk
@@ -254,7 +254,7 @@ fn scale(
                 on_disk / 2,
                 LARGEST,
             ),
-            None => Heap::fitting(disk, on_disk, LARGEST),
+            None => Stack::fitting(disk, on_disk, LARGEST),
         },
     }
 }

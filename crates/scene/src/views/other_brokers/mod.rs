@@ -7,7 +7,6 @@
 
 mod bin;
 mod consumers;
-mod heap;
 mod icons;
 mod kafka;
 mod log_strip;
@@ -17,6 +16,7 @@ mod pulsar;
 mod rabbitmq;
 mod row;
 mod sqs;
+mod stack;
 #[cfg(test)]
 mod tests;
 mod worker;

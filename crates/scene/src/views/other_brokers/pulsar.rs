@@ -4,7 +4,7 @@ use super::consumers::{Deliveries, OtherSide};
 use super::log_strip::{LogStrip, StoredState};
 use super::row::{Job, Row, TileRole, pile_ground};
 use super::worker::{Worker, share_passed};
-use super::{heap, producer};
+use super::{producer, stack};
 use crate::drawing::{Click, Sheet};
 use crate::target::{SystemPart, Target};
 use partitura_draw::signs::{card, cylinder, ring, tick_sign};
@@ -81,7 +81,7 @@ impl Cluster {
         let (body, width) = (row.body, right - row.body.x);
         let (left, top) = (body.x + 0.26 * width, body.y + 0.53 * body.h);
         // BookKeeper makes room for the sends that have failed.
-        let has_dropped = heap::dropped_lately(side, sheet.now).next().is_some();
+        let has_dropped = stack::dropped_lately(side, sheet.now).next().is_some();
         let start = sheet.ease(
             row.number,
             "bookkeeper",
@@ -275,7 +275,7 @@ impl Cluster {
         let Some(topic) = side.model.pulsar() else { return };
         let entry: Vec<Point> = self.inlet(row)[0].points().collect();
         let unsent = topic.unsent().map(|(item, _)| Job::from(item));
-        let pile = heap::draw(sheet, row, self.unsent, unsent, RecordLook::Plain, &entry);
+        let pile = stack::draw(sheet, row, self.unsent, unsent, RecordLook::Plain, &entry);
         let mut shapes: Vec<Shape> = pile
             .into_iter()
             .flat_map(|pile| pile_ground(pile.inset(-3.0), Ink::Warn))
@@ -306,7 +306,7 @@ impl Cluster {
             h: self.bookkeeper.h,
             ..self.unsent
         };
-        heap::draw_dropped(sheet, row, side, below);
+        stack::draw_dropped(sheet, row, side, below);
     }
 }
 

@@ -4,7 +4,7 @@ use super::bin::Bin;
 use super::consumers::{Deliveries, OtherSide, narrowed};
 use super::row::{Job, MIN_PILE, Row, TileRole, Way, is_named, pile_ground};
 use super::worker::Worker;
-use super::{heap, icons, producer};
+use super::{icons, producer, stack};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::{Course, Ink, PathData, Point, Rect, Shape, around, words_at};
 use partitura_engine::apps::systems::{OtherConsumer, RabbitMqQueueType};
@@ -69,7 +69,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         0.4 * (broker.queue.right() - row.body.x),
         row.body.bottom() - top,
     );
-    heap::draw_dropped(sheet, row, side, below);
+    stack::draw_dropped(sheet, row, side, below);
 }
 
 impl Broker {
@@ -188,6 +188,6 @@ impl Broker {
         let top = (self.queue.bottom() + 0.9 * row.unit).min(row.body.bottom() - height);
         let width = (2.4 * row.unit).min(self.queue.w);
         let rect = Rect::new(self.queue.right() - width, top, width, height);
-        heap::draw_dead_letters(sheet, row, side, rect, self.queue.bottom());
+        stack::draw_dead_letters(sheet, row, side, rect, self.queue.bottom());
     }
 }

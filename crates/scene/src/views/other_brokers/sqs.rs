@@ -4,7 +4,7 @@ use super::bin::Bin;
 use super::consumers::{Deliveries, OtherSide};
 use super::row::{Job, MIN_PILE, Row, TileRole, pile_ground};
 use super::worker::Worker;
-use super::{heap, icons, producer};
+use super::{icons, producer, stack};
 use crate::drawing::{Click, Sheet};
 use partitura_draw::signs::ring;
 use partitura_draw::{Course, Ink, Point, RecordLook, Rect, Shape, around};
@@ -69,7 +69,7 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         ..inside
     };
     let rest = draw_hidden(sheet, row, side, (workers.len(), &centre, radius), rest);
-    let pile = heap::draw(
+    let pile = stack::draw(
         sheet,
         row,
         rest,
@@ -86,10 +86,10 @@ pub(super) fn draw(sheet: &mut Sheet, row: &mut Row, side: &OtherSide) {
         0.45 * cloud.w,
         row.body.bottom() - cloud.bottom() - 3.0,
     );
-    heap::draw_dropped(sheet, row, side, below);
+    stack::draw_dropped(sheet, row, side, below);
     if !side.history.dead.is_empty() {
         let rect = Rect::new(cloud.right() - 0.3 * cloud.w, below.y, 0.25 * cloud.w, below.h);
-        heap::draw_dead_letters(sheet, row, side, rect, below.y - 8.0);
+        stack::draw_dead_letters(sheet, row, side, rect, below.y - 8.0);
     }
 }
 
@@ -153,7 +153,7 @@ fn draw_hidden(
         w: width,
         ..room
     };
-    for ((_, item, until_us), rect) in abandoned.iter().zip(heap::places(own, abandoned.len(), 2.6 * radius)) {
+    for ((_, item, until_us), rect) in abandoned.iter().zip(stack::places(own, abandoned.len(), 2.6 * radius)) {
         let left_us = until_us.saturating_sub(now);
         shapes.extend(hidden_job(
             sheet,

@@ -7,7 +7,7 @@ use crate::destination::Destination;
 use crate::drawing::{Click, Sheet};
 use crate::palette::tile_id;
 use crate::target::Target;
-use partitura_draw::signs::{self, Badge, Consumer, Heap, Mood, SessionState, card, lane};
+use partitura_draw::signs::{self, Badge, Consumer, Mood, SessionState, Stack, card, lane};
 use partitura_draw::{Colour, Ink, KeyMark, Point, RecordLook, Rect, Shape, Tile, words_at};
 use partitura_engine::base::NodeId;
 use partitura_engine::sim::Focus;
@@ -56,7 +56,7 @@ fn named(rect: Rect, names: [&str; 2], indent: f64, font: f64) -> (Shape, Rect) 
     (Ink::Text.text(long.or(short.fit(width), width)), room)
 }
 
-/// Records of one kind in a heap.
+/// Records of one kind in a stack.
 struct Records {
     count: u64,
     look: RecordLook,
@@ -65,7 +65,7 @@ struct Records {
 
 /// Draws the newest records of two kinds, the second on top. `copy` and the next number tell their tiles from others.
 /// The first `read` records of the first kind look read.
-fn heap(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read: u64, room: Rect, places: &Places) {
+fn stack(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read: u64, room: Rect, places: &Places) {
     let Some(&subject) = topic.keys().first().filter(|_| room.h >= 8.0) else {
         return;
     };
@@ -78,8 +78,8 @@ fn heap(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read: 
     // At a high rate, the tiles are a sample of the records.
     let each = u64::from(topic.rate().div_ceil(4)).next_power_of_two();
     let counts = kinds.each_ref().map(|kind| kind.count.div_ceil(each));
-    let heap = Heap::with_side(room, places.tile * 1.2);
-    let most = heap
+    let stack = Stack::with_side(room, places.tile * 1.2);
+    let most = stack
         .capacity()
         .min((MAX_TILES / (places.rows.len() + places.resources.len())) as u64);
     let upper = counts[1].min(most - counts[0].min(most / 4));
@@ -92,7 +92,7 @@ fn heap(sheet: &mut Sheet, topic: Focus, copy: u16, kinds: &[Records; 2], read: 
             } else {
                 records.look
             };
-            let tile = Tile::new(id, mark.clone(), heap.place(place)).looking(look);
+            let tile = Tile::new(id, mark.clone(), stack.place(place)).looking(look);
             sheet.record(tile.along(records.route.iter().copied()));
             place += 1;
         }
@@ -174,7 +174,7 @@ fn application_card(sheet: &mut Sheet, application: &Application, copy: u16, row
         }
     }
     if let Some(topic) = topic {
-        heap(sheet, topic, copy, &kinds, 0, room, places);
+        stack(sheet, topic, copy, &kinds, 0, room, places);
     }
     if let [NodeId::Consumer(number)] = application.nodes[..] {
         sheet.target(Target::Consumer(number), rect);
@@ -234,7 +234,7 @@ fn topic(
             look: RecordLook::Plain,
             route,
         });
-        heap(sheet, topic, 3 * topic.topic as u16, &kinds, read, room, places);
+        stack(sheet, topic, 3 * topic.topic as u16, &kinds, read, room, places);
         let words = format!("The topic {name} has got {}.", counted(stored, "record"));
         sheet.part(name, rect, words, Click::to(Destination::flow(topic)));
     }

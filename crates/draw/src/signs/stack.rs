@@ -1,10 +1,10 @@
-//! A heap: records without an order, as squares of one size. Its area is their number.
+//! A stack: records without an order, as squares of one size. Its area is their number.
 
 use crate::{PathData, Rect};
 
-/// The places of a heap. It grows row by row from the bottom of its room.
+/// The places of a stack. It grows row by row from the bottom of its room.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub struct Heap {
+pub struct Stack {
     room: Rect,
     /// The squares in a row.
     across: u64,
@@ -14,7 +14,7 @@ pub struct Heap {
     is_lying: bool,
 }
 
-impl Heap {
+impl Stack {
     /// With squares of about that side, which fill the width of the room.
     pub fn with_side(room: Rect, side: f64) -> Self {
         let across = (room.w / side.min(room.h).max(1.0)).ceil().max(1.0);
@@ -42,7 +42,7 @@ impl Heap {
         }
     }
 
-    /// The same for a heap that lies against the right edge of its room, in front of something.
+    /// The same for a stack that lies against the right edge of its room, in front of something.
     pub fn lying(room: Rect, count: u64, largest: f64) -> Self {
         let turned = Self::fitting(Rect::new(0.0, 0.0, room.h, room.w), count, largest);
         // As few rows as hold them, so that a low room has one line.
@@ -103,11 +103,11 @@ mod tests {
     fn all_squares_lie_in_the_room_and_none_on_another() {
         for room in [Rect::new(5.0, 7.0, 200.0, 30.0), Rect::new(0.0, 0.0, 37.0, 160.0)] {
             for count in [1, 2, 7, 40, 150] {
-                for heap in [Heap::fitting(room, count, 30.0), Heap::lying(room, count, 30.0)] {
-                    assert!(heap.capacity() >= count, "{heap:?}");
-                    let places: Vec<Rect> = (0..count).map(|number| heap.place(number)).collect();
+                for stack in [Stack::fitting(room, count, 30.0), Stack::lying(room, count, 30.0)] {
+                    assert!(stack.capacity() >= count, "{stack:?}");
+                    let places: Vec<Rect> = (0..count).map(|number| stack.place(number)).collect();
                     for (number, place) in places.iter().enumerate() {
-                        assert!(room.contains(place), "{heap:?} {number}");
+                        assert!(room.contains(place), "{stack:?} {number}");
                         assert!(!places[..number].iter().any(|other| other.overlaps(place)));
                     }
                 }

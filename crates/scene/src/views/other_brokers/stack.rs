@@ -3,20 +3,20 @@
 use super::consumers::OtherSide;
 use super::row::{Job, Row, TileRole, Way, pile_ground};
 use crate::drawing::{Click, Sheet};
-use partitura_draw::signs::{Heap, cross_sign};
+use partitura_draw::signs::{Stack, cross_sign};
 use partitura_draw::{Ink, PathData, Point, RecordLook, Rect, words_at};
 use partitura_engine::base::Micros;
 use partitura_words::counted;
 
-/// The most tiles in a heap.
+/// The most tiles in a stack.
 pub(super) const MAX: usize = 40;
 /// A job that a broker has not taken stays in the picture for this long.
 const DROPPED_US: Micros = 30_000_000;
 
 /// The places of `count` tiles, from the right of the room.
 pub(super) fn places(room: Rect, count: usize, unit: f64) -> impl Iterator<Item = Rect> {
-    let heap = Heap::lying(room, count as u64, 1.1 * unit);
-    (0..count as u64).map(move |place| heap.place(place))
+    let stack = Stack::lying(room, count as u64, 1.1 * unit);
+    (0..count as u64).map(move |place| stack.place(place))
 }
 
 /// Draws up to [`MAX`] jobs. Returns the room that they take; `None` if there is no job.
