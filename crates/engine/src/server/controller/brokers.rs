@@ -12,7 +12,7 @@ use crate::wire::{
 
 /// A broker's state at the controller (`BrokerControlState`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Standing {
+enum BrokerControlState {
     Fenced,
     Unfenced,
     /// The broker's leaderships move away, and other brokers have yet to apply that.
@@ -111,18 +111,18 @@ impl Controller {
             Some(_) => ErrorCode::None,
         };
         if error != ErrorCode::None {
-            self.answer_heartbeat(to, error, Standing::Fenced, ctx);
+            self.answer_heartbeat(to, error, BrokerControlState::Fenced, ctx);
             return;
         }
         let heard = ctx.cause();
-        let (now, next) = self.standing(&request);
+        let (now, next) = self.control_state(&request);
         if now != next {
             match next {
-                Standing::Unfenced => self.unfence(broker, ctx),
-                Standing::ShuttingDown => self.start_shutdown(broker, ctx),
-                Standing::Fenced => {}
-                Standing::ShutDownNow if now == Standing::Fenced => {}
-                Standing::ShutDownNow => self.fence(broker, FenceWhy::ShutDown, ctx),
+                BrokerControlState::Unfenced => self.unfence(broker, ctx),
+                BrokerControlState::ShuttingDown => self.start_shutdown(broker, ctx),
+                BrokerControlState::Fenced => {}
+                BrokerControlState::ShutDownNow if now == BrokerControlState::Fenced => {}
+                BrokerControlState::ShutDownNow => self.fence(broker, FenceWhy::ShutDown, ctx),
             }
         }
         let others_must_know = self.image.offset;
@@ -131,15 +131,15 @@ impl Controller {
         if let Some(session) = self.duties.sessions.get_mut(broker) {
             session.metadata_offset = request.metadata_offset;
             session.shut_down_at = match next {
-                Standing::ShuttingDown => session.shut_down_at.or(Some(others_must_know)),
-                Standing::Fenced | Standing::Unfenced | Standing::ShutDownNow => None,
+                BrokerControlState::ShuttingDown => session.shut_down_at.or(Some(others_must_know)),
+                BrokerControlState::Fenced | BrokerControlState::Unfenced | BrokerControlState::ShutDownNow => None,
             };
         }
         self.answer_heartbeat(to, ErrorCode::None, next, ctx);
     }
 
     /// The broker's current and next state (`BrokerHeartbeatManager.calculateNextBrokerState`).
-    fn standing(&self, request: &BrokerHeartbeatRequest) -> (Standing, Standing) {
+    fn control_state(&self, request: &BrokerHeartbeatRequest) -> (BrokerControlState, BrokerControlState) {
         let broker = request.broker;
         let fenced = self.image.brokers.get(&broker).is_none_or(|state| state.fenced);
         let shut_down_at = self.duties.sessions.get(broker).and_then(|s| s.shut_down_at);
@@ -148,29 +148,29 @@ impl Controller {
             Some(offset) => {
                 let may_stop = !leads() && self.others_have_applied(offset);
                 let next = if may_stop {
-                    Standing::ShutDownNow
+                    BrokerControlState::ShutDownNow
                 } else {
-                    Standing::ShuttingDown
+                    BrokerControlState::ShuttingDown
                 };
-                (Standing::ShuttingDown, next)
+                (BrokerControlState::ShuttingDown, next)
             }
             None if fenced => {
                 // The broker epoch is the offset of the registration record.
                 let caught_up = request.metadata_offset > request.broker_epoch;
                 let next = match (request.want_shut_down, caught_up) {
-                    (true, _) => Standing::ShutDownNow,
-                    (false, true) => Standing::Unfenced,
-                    (false, false) => Standing::Fenced,
+                    (true, _) => BrokerControlState::ShutDownNow,
+                    (false, true) => BrokerControlState::Unfenced,
+                    (false, false) => BrokerControlState::Fenced,
                 };
-                (Standing::Fenced, next)
+                (BrokerControlState::Fenced, next)
             }
             None => {
                 let next = match request.want_shut_down {
-                    true if leads() => Standing::ShuttingDown,
-                    true => Standing::ShutDownNow,
-                    false => Standing::Unfenced,
+                    true if leads() => BrokerControlState::ShuttingDown,
+                    true => BrokerControlState::ShutDownNow,
+                    false => BrokerControlState::Unfenced,
                 };
-                (Standing::Unfenced, next)
+                (BrokerControlState::Unfenced, next)
             }
         }
     }
@@ -229,11 +229,14 @@ impl Controller {
         self.answer_when_committed(to, ResponseBody::BrokerRegistration(answer), ctx);
     }
 
-    fn answer_heartbeat(&mut self, to: ReplyTo, error: ErrorCode, standing: Standing, ctx: &mut Ctx) {
+    fn answer_heartbeat(&mut self, to: ReplyTo, error: ErrorCode, control_state: BrokerControlState, ctx: &mut Ctx) {
         let answer = BrokerHeartbeatResponse {
             error,
-            fenced: matches!(standing, Standing::Fenced | Standing::ShutDownNow),
-            should_shut_down: standing == Standing::ShutDownNow,
+            fenced: matches!(
+                control_state,
+                BrokerControlState::Fenced | BrokerControlState::ShutDownNow
+            ),
+            should_shut_down: control_state == BrokerControlState::ShutDownNow,
         };
         self.answer_when_committed(to, ResponseBody::BrokerHeartbeat(answer), ctx);
     }

@@ -24,7 +24,7 @@ pub struct ElectionRules {
 
 /// Which replicas an election may consider (`PartitionChangeBuilder.Election`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Reach {
+enum ElectionScope {
     /// The ISR, or the ELR while the ISR is empty.
     Online,
     /// Like `Online`, but the preferred leader comes before the current one.
@@ -60,7 +60,7 @@ pub struct NextPartitionState {
 pub struct PartitionChange<'a> {
     pub(super) before: &'a PartitionState,
     rules: ElectionRules,
-    reach: Reach,
+    scope: ElectionScope,
     pub(super) isr: Vec<BrokerId>,
     elr: Vec<BrokerId>,
     pub(super) replicas: Vec<BrokerId>,
@@ -83,7 +83,11 @@ impl<'a> PartitionChange<'a> {
         Self {
             before,
             rules,
-            reach: if rules.unclean { Reach::Unclean } else { Reach::Online },
+            scope: if rules.unclean {
+                ElectionScope::Unclean
+            } else {
+                ElectionScope::Online
+            },
             isr: before.isr.to_vec(),
             elr: before.elr.to_vec(),
             replicas: before.replicas.to_vec(),
@@ -125,21 +129,21 @@ impl<'a> PartitionChange<'a> {
     /// Prefers the preferred leader. Never unclean.
     #[must_use]
     pub fn preferred(mut self) -> Self {
-        self.reach = Reach::Preferred;
+        self.scope = ElectionScope::Preferred;
         self
     }
 
     /// Allows an unclean election, whatever the settings are.
     #[must_use]
     pub fn unclean(mut self) -> Self {
-        self.reach = Reach::Unclean;
+        self.scope = ElectionScope::Unclean;
         self
     }
 
     /// Forbids an unclean election, whatever the settings are.
     #[must_use]
     pub(super) fn clean(mut self) -> Self {
-        self.reach = Reach::Online;
+        self.scope = ElectionScope::Online;
         self
     }
 
@@ -255,7 +259,7 @@ impl<'a> PartitionChange<'a> {
             Election::FromIsr
         };
         let first = self.replicas.first().copied();
-        if self.reach == Reach::Preferred
+        if self.scope == ElectionScope::Preferred
             && let Some(preferred) = first.filter(eligible)
         {
             return clean(preferred, Election::Preferred);
@@ -269,7 +273,7 @@ impl<'a> PartitionChange<'a> {
         }
         let alive = self.replicas.iter().copied().find(|replica| is_active(*replica));
         match alive {
-            Some(leader) if self.reach == Reach::Unclean => unclean(leader, Election::Unclean),
+            Some(leader) if self.scope == ElectionScope::Unclean => unclean(leader, Election::Unclean),
             _ => Elected {
                 leader: None,
                 how: from,
