@@ -200,7 +200,12 @@ impl<'w> Focus<'w> {
     /// The authoritative log of each partition that the consumers with this role read.
     pub(super) fn logs_for(self, role: Role) -> Vec<(PartitionId, &'w Log)> {
         let world = self.world();
-        let log = |id| Some((id, world.speaker(id, world.image().partitions.get(&id)?)?.1));
+        let log = |id| {
+            Some((
+                id,
+                world.authoritative_replica(id, world.image().partitions.get(&id)?)?.1,
+            ))
+        };
         match role {
             Role::Main => self.topic_partitions().filter_map(|(id, _)| log(id)).collect(),
             _ => self.partitions_for(role).filter_map(log).collect(),

@@ -89,7 +89,7 @@ impl<'w> Focus<'w> {
             .topic_partitions()
             .filter(|_| !reads_in_west && !self.is_real_group())
             .filter_map(|(id, state)| {
-                let start = self.speaker(id, state)?.1.start();
+                let start = self.authoritative_replica(id, state)?.1.start();
                 let next = (start > 0).then(|| self.next_to_read(name, id, start))?;
                 let fetched = self
                     .placed_owner(name, id)
@@ -135,7 +135,9 @@ impl Search<'_> {
     fn partition(&mut self, focus: Focus, role: Role, id: PartitionId) -> NeverRead {
         let handled = &focus.downstreams[focus.group].handled;
         let state = focus.image().partitions.get(&id);
-        let log = state.and_then(|state| focus.speaker(id, state)).map(|(_, log)| log);
+        let log = state
+            .and_then(|state| focus.authoritative_replica(id, state))
+            .map(|(_, log)| log);
         let next = focus.next_to_read(&focus.group().name_for(role), id, log.map_or(0, Log::start));
         let reset_to = handled.reset_to(id);
         // A translated offset passes all that the group has read in the other region, so offsets tell nothing there.

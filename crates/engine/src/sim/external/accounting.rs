@@ -22,10 +22,10 @@ impl World {
             .image()
             .partitions
             .get(&partition)
-            .map(|state| self.speaker(partition, state))
+            .map(|state| self.authoritative_replica(partition, state))
         {
-            Some(Some((speaker, log))) => {
-                let leader = self.leader_replica(partition).filter(|_| speaker.leads);
+            Some(Some((authoritative_replica, log))) => {
+                let leader = self.leader_replica(partition).filter(|_| authoritative_replica.leads);
                 Some((log, leader.map(|replica| replica.high_watermark)))
             }
             // All its disks are lost.

@@ -39,7 +39,7 @@ impl World {
     #[must_use]
     pub fn find_real_records(&self, subject: KeyId, sequence: u32) -> Vec<RealRecordPlace> {
         let in_log = |partition: PartitionId| {
-            let (_, log) = self.speaker(partition, self.image().partitions.get(&partition)?)?;
+            let (_, log) = self.authoritative_replica(partition, self.image().partitions.get(&partition)?)?;
             log.entries_backwards().find_map(|entry| {
                 let records = entry.batch.peek_records();
                 let place = records

@@ -235,7 +235,7 @@ impl World {
 
     fn add_repeated(&self, partition: PartitionId, ledger: &PartitionLedger, report: &mut ExternalReport) {
         let state = self.image().partitions.get(&partition);
-        let log = state.and_then(|state| self.speaker(partition, state));
+        let log = state.and_then(|state| self.authoritative_replica(partition, state));
         for (offset, client) in ledger.again() {
             report.clients[usize::from(client.number()) - 1].outcomes.stored_twice += 1;
             if report.records_stored_twice.len() < ExternalReport::LISTED {

@@ -18,7 +18,7 @@ pub(crate) struct Audit {
 /// Records found in the log of one partition.
 #[derive(Debug, Clone, Default)]
 struct Shelf {
-    speaker: Option<Speaker>,
+    authoritative_replica: Option<AuthoritativeReplica>,
     read_to: Offset,
     /// [`Log::rewrites`] at that time.
     rewrites: u32,
@@ -37,7 +37,7 @@ pub(crate) struct Found {
 
 /// The replica whose log is authoritative.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Speaker {
+pub(crate) struct AuthoritativeReplica {
     pub(crate) broker: BrokerId,
     /// The epoch in which the replica leads, or else the epoch of its last record. Within an epoch, a log only grows.
     epoch: LeaderEpoch,
@@ -52,15 +52,15 @@ impl Audit {
             if index >= self.partitions.len() {
                 self.partitions.resize_with(index + 1, Shelf::default);
             }
-            if let Some((speaker, log)) = world.speaker(id, state)
-                && self.partitions[index].read(speaker, log)
+            if let Some((authoritative_replica, log)) = world.authoritative_replica(id, state)
+                && self.partitions[index].read(authoritative_replica, log)
             {
                 self.repeats = Repeats::default();
             }
         }
         if Repeats::are_possible(world) {
             for (id, state) in world.topic_partitions() {
-                if let Some((_, log)) = world.speaker(id, state) {
+                if let Some((_, log)) = world.authoritative_replica(id, state) {
                     self.repeats.read(id.index, log);
                 }
             }
@@ -93,10 +93,10 @@ impl Audit {
     pub(crate) fn is_fresh(&self, world: Focus) -> bool {
         world.topic_partitions().all(|(id, state)| {
             let shelf = self.partitions.get(usize::from(id.index));
-            match (shelf, world.speaker(id, state)) {
+            match (shelf, world.authoritative_replica(id, state)) {
                 (_, None) => true,
                 (None, Some(_)) => false,
-                (Some(shelf), Some((speaker, log))) => shelf.has_read(speaker, log),
+                (Some(shelf), Some((authoritative_replica, log))) => shelf.has_read(authoritative_replica, log),
             }
         })
     }
@@ -112,25 +112,26 @@ impl Audit {
 }
 
 impl Shelf {
-    fn has_read(&self, speaker: Speaker, log: &Log) -> bool {
-        (self.speaker, self.read_to, self.rewrites) == (Some(speaker), log.end(), log.rewrites())
+    fn has_read(&self, authoritative_replica: AuthoritativeReplica, log: &Log) -> bool {
+        (self.authoritative_replica, self.read_to, self.rewrites)
+            == (Some(authoritative_replica), log.end(), log.rewrites())
     }
 
     /// Returns whether it has begun again.
-    fn read(&mut self, speaker: Speaker, log: &Log) -> bool {
-        if self.has_read(speaker, log) {
+    fn read(&mut self, authoritative_replica: AuthoritativeReplica, log: &Log) -> bool {
+        if self.has_read(authoritative_replica, log) {
             return false;
         }
         // A leader only appends. A different log, or one that may have been truncated, is read again from its start.
-        let is_other = self.speaker != Some(speaker)
-            || !speaker.leads
+        let is_other = self.authoritative_replica != Some(authoritative_replica)
+            || !authoritative_replica.leads
             || log.end() < self.read_to
             || self.rewrites != log.rewrites();
         if is_other {
             self.lanes.clear();
             self.relayed = RecordSet::default();
             (self.read_to, self.rewrites) = (0, log.rewrites());
-            self.speaker = Some(speaker);
+            self.authoritative_replica = Some(authoritative_replica);
         }
         // Real clients have a ledger of their own.
         for entry in log
@@ -181,18 +182,22 @@ impl Focus<'_> {
 impl World {
     /// The replica whose log is authoritative: the leader's, once the leader has applied its own election. Before that,
     /// and while there is no leader, the most advanced replica's.
-    pub(crate) fn speaker(&self, id: PartitionId, state: &PartitionState) -> Option<(Speaker, &Log)> {
+    pub(crate) fn authoritative_replica(
+        &self,
+        id: PartitionId,
+        state: &PartitionState,
+    ) -> Option<(AuthoritativeReplica, &Log)> {
         let leads = |replica: &&Replica| replica.is_leader() && replica.leader_epoch == state.leader_epoch;
         if let Some(broker) = state.leader
             && let Some(replica) = self.replica(broker, id).filter(leads)
         {
             let epoch = state.leader_epoch;
-            let speaker = Speaker {
+            let authoritative_replica = AuthoritativeReplica {
                 broker,
                 epoch,
                 leads: true,
             };
-            return Some((speaker, &replica.log));
+            return Some((authoritative_replica, &replica.log));
         }
         let logs = state
             .replicas
@@ -200,12 +205,12 @@ impl World {
             .filter_map(|broker| Some((*broker, &self.replica(*broker, id)?.log)));
         let epoch_of = |log: &Log| log.entries_backwards().next().map_or(0, |entry| entry.leader_epoch);
         let (broker, log) = logs.max_by_key(|(broker, log)| (epoch_of(log), log.end(), std::cmp::Reverse(*broker)))?;
-        let speaker = Speaker {
+        let authoritative_replica = AuthoritativeReplica {
             broker,
             epoch: epoch_of(log),
             leads: false,
         };
-        Some((speaker, log))
+        Some((authoritative_replica, log))
     }
 
     fn replica(&self, broker: BrokerId, partition: PartitionId) -> Option<&Replica> {

@@ -248,7 +248,7 @@ impl Focus<'_> {
         let told = told.find(|t| (t.partition, t.producer) == (index, producer) && t.ordinals.contains(&ordinal))?;
         let offset = told.base_offset + u64::from(ordinal - told.ordinals.start);
         let (partition, state) = self.topic_partitions().find(|(id, _)| id.index == index)?;
-        let (_, log) = self.speaker(partition, state)?;
+        let (_, log) = self.authoritative_replica(partition, state)?;
         let instead = log.entries_from(offset).next().map(|entry| entry.leader_epoch);
         ledger.election(partition, instead.unwrap_or(state.leader_epoch))
     }
@@ -257,7 +257,7 @@ impl Focus<'_> {
     fn offsets_of(&self, listed: &[(RecordId, EventId)]) -> BTreeMap<RecordId, Offset> {
         let mut offsets: BTreeMap<RecordId, Option<Offset>> = listed.iter().map(|(id, _)| (*id, None)).collect();
         for (id, state) in self.topic_partitions() {
-            let Some((_, log)) = self.speaker(id, state) else {
+            let Some((_, log)) = self.authoritative_replica(id, state) else {
                 continue;
             };
             for entry in log.entries_from(log.start()) {
