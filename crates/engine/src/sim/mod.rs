@@ -58,7 +58,7 @@ use ledger::Audit;
 use network::link::Parcel;
 use network::{Network, Way};
 use nodes::{Node, Nodes};
-use processes::{Processes, Reach};
+use processes::{Processes, Reachability};
 use queue::{Due, Queue};
 use std::sync::Arc;
 
@@ -191,9 +191,9 @@ impl World {
                 cause,
                 incarnation,
             } => match self.processes.reach(node, incarnation, false) {
-                Reach::Handled => self.tell(node, Input::Timer(timer), cause),
-                Reach::Waits => self.wait(node, Input::Timer(timer), cause),
-                Reach::Void | Reach::Refused(_) => {}
+                Reachability::Handled => self.tell(node, Input::Timer(timer), cause),
+                Reachability::Waits => self.wait(node, Input::Timer(timer), cause),
+                Reachability::Void | Reachability::Refused(_) => {}
             },
             Due::LocalCall {
                 to,
@@ -201,15 +201,15 @@ impl World {
                 cause,
                 incarnation,
             } => match self.processes.reach(to, incarnation, false) {
-                Reach::Handled => self.tell(to, Input::LocalCall(*local_call), cause),
-                Reach::Waits => self.wait(to, Input::LocalCall(*local_call), cause),
-                Reach::Void | Reach::Refused(_) => {}
+                Reachability::Handled => self.tell(to, Input::LocalCall(*local_call), cause),
+                Reachability::Waits => self.wait(to, Input::LocalCall(*local_call), cause),
+                Reachability::Void | Reachability::Refused(_) => {}
             },
             // A process killed or stopped before its start time never starts.
             Due::Start { node, cause } => match self.processes.reach(node, 0, false) {
-                Reach::Handled => self.tell(node, Input::Start, cause),
-                Reach::Waits => self.wait(node, Input::Start, cause),
-                Reach::Void | Reach::Refused(_) => {}
+                Reachability::Handled => self.tell(node, Input::Start, cause),
+                Reachability::Waits => self.wait(node, Input::Start, cause),
+                Reachability::Void | Reachability::Refused(_) => {}
             },
             Due::Command(_) if self.script_held_us.is_some() => {}
             Due::Command(command) => self.execute(&command),

@@ -87,7 +87,7 @@ pub(super) struct WaitingInput {
 
 /// The outcome of an input.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Reach {
+pub(super) enum Reachability {
     /// The node handles it now.
     Handled,
     /// The input waits until the process resumes.
@@ -248,26 +248,26 @@ impl Processes {
     /// The outcome of an input that was sent or scheduled in `life` of the node and is due now. If the input `connects`
     /// and was sent while the node was dead, it reaches the node's next incarnation, or is refused if that has not
     /// begun. It never reaches a later life, because a death closes all connections.
-    pub(super) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reach {
+    pub(super) fn reach(&self, node: NodeId, incarnation: Incarnation, connects: bool) -> Reachability {
         if self.calm {
-            return Reach::Handled;
+            return Reachability::Handled;
         }
         let Some((process, place)) = self.place(node) else {
-            return Reach::Handled;
+            return Reachability::Handled;
         };
         let process = &self.all[process];
         let Some(resident) = process.residents.get(place) else {
-            return Reach::Void;
+            return Reachability::Void;
         };
         let is_next_incarnation = connects && !incarnation.is_multiple_of(2) && resident.incarnation == incarnation + 1;
         match (
             resident.is_there(),
             resident.incarnation == incarnation || is_next_incarnation,
         ) {
-            (true, true) if process.state == ProcessState::Paused => Reach::Waits,
-            (true, true) => Reach::Handled,
-            (false, true) if connects => Reach::Refused(resident.died),
-            _ => Reach::Void,
+            (true, true) if process.state == ProcessState::Paused => Reachability::Waits,
+            (true, true) => Reachability::Handled,
+            (false, true) if connects => Reachability::Refused(resident.died),
+            _ => Reachability::Void,
         }
     }
 
@@ -365,29 +365,37 @@ mod tests {
         processes.disturb();
         let live =
             |processes: &mut Processes, incarnation| processes.resident_mut(B1).unwrap().incarnation = incarnation;
-        assert_eq!(processes.reach(B1, 0, true), Reach::Handled);
+        assert_eq!(processes.reach(B1, 0, true), Reachability::Handled);
         live(&mut processes, 1);
         processes.resident_mut(B1).unwrap().died = 7;
         assert_eq!(
             processes.reach(B1, 0, true),
-            Reach::Void,
+            Reachability::Void,
             "its sender is told by the closing"
         );
-        assert_eq!(processes.reach(B1, 1, true), Reach::Refused(7));
-        assert_eq!(processes.reach(B1, 1, false), Reach::Void);
+        assert_eq!(processes.reach(B1, 1, true), Reachability::Refused(7));
+        assert_eq!(processes.reach(B1, 1, false), Reachability::Void);
         live(&mut processes, 2);
-        assert_eq!(processes.reach(B1, 0, true), Reach::Void);
-        assert_eq!(processes.reach(B1, 1, true), Reach::Handled, "it came up in time");
-        assert_eq!(processes.reach(B1, 1, false), Reach::Void, "an answer to who is gone");
+        assert_eq!(processes.reach(B1, 0, true), Reachability::Void);
+        assert_eq!(
+            processes.reach(B1, 1, true),
+            Reachability::Handled,
+            "it came up in time"
+        );
+        assert_eq!(
+            processes.reach(B1, 1, false),
+            Reachability::Void,
+            "an answer to who is gone"
+        );
         live(&mut processes, 4);
         assert_eq!(
             processes.reach(B1, 1, true),
-            Reach::Void,
+            Reachability::Void,
             "the connection was closed when the second life ended"
         );
         live(&mut processes, 2);
         processes.of_mut(B1).unwrap().state = ProcessState::Paused;
-        assert_eq!(processes.reach(B1, 2, false), Reach::Waits);
-        assert_eq!(processes.reach(NodeId::Producer(1), 0, true), Reach::Handled);
+        assert_eq!(processes.reach(B1, 2, false), Reachability::Waits);
+        assert_eq!(processes.reach(NodeId::Producer(1), 0, true), Reachability::Handled);
     }
 }

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use partitura_engine::base::{BrokerEpoch, BrokerId, ErrorCode, LeaderEpoch, Offset, PartitionId, ShortMap, TopicId};
-use partitura_engine::server::broker::{IsrProposal, Readable, Replica, Surroundings};
+use partitura_engine::server::broker::{IsrProposal, Readable, Replica, ReplicaContext};
 use partitura_engine::wire::{
     AlteredPartition, BrokerState, FetchPartition, FetchingReplica, LeaderRecovery, PartitionState,
 };
@@ -269,11 +269,11 @@ impl Cluster {
     }
 
     /// Asks a replica something that depends on its surroundings.
-    fn with<T>(&mut self, number: u8, ask: impl FnOnce(&mut Replica, &Surroundings) -> T) -> T {
+    fn with<T>(&mut self, number: u8, ask: impl FnOnce(&mut Replica, &ReplicaContext) -> T) -> T {
         let (now, lag_time_max_us) = (self.now_ms * 1000, self.lag_time_max_ms * 1000);
         let min_insync_replicas = self.min_insync_replicas;
         let node = self.node(number);
-        let around = Surroundings {
+        let around = ReplicaContext {
             me: BrokerId(number),
             now,
             lag_time_max_us,

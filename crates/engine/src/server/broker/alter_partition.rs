@@ -43,7 +43,7 @@ impl Broker {
         let cause = ctx.cause();
         let partitions: Vec<PartitionId> = self.replicas.iter().map(|(partition, _)| partition).collect();
         for partition in partitions {
-            let around = surroundings!(self, partition, ctx);
+            let around = replica_context!(self, partition, ctx);
             let Some(replica) = self.replicas.get_mut(partition) else {
                 continue;
             };

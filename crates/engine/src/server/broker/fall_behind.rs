@@ -16,7 +16,7 @@ impl Broker {
             self.behind.insert(partition);
             return self.unfollow(partition);
         }
-        let around = surroundings!(self, partition, ctx);
+        let around = replica_context!(self, partition, ctx);
         let Some(replica) = self.replicas.get_mut(partition) else {
             return;
         };

@@ -169,7 +169,7 @@ impl Broker {
                     continue;
                 }
             }
-            let around = surroundings!(self, partition, ctx);
+            let around = replica_context!(self, partition, ctx);
             let Some(replica) = self.replicas.fetched_mut(partition) else {
                 continue;
             };

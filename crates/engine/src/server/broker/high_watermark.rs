@@ -1,7 +1,7 @@
 //! The high watermark: the offset up to which a partition is committed.
 
 use super::Broker;
-use super::replica::{Replica, Surroundings};
+use super::replica::{Replica, ReplicaContext};
 use crate::base::{ErrorCode, Offset, PartitionId};
 use crate::node::{Bug, Ctx};
 use crate::trace::Fact;
@@ -27,7 +27,7 @@ impl Replica {
     ///
     /// It stays while the ISR is below the effective minimum, for every `acks` (KIP-966,
     /// `Partition.maybeIncrementLeaderHW`). On a leader it never goes back.
-    pub fn advance(&mut self, around: &Surroundings) -> Option<Offset> {
+    pub fn advance(&mut self, around: &ReplicaContext) -> Option<Offset> {
         let is_frozen = self.is_under_min_isr(around.min_insync_replicas);
         if is_frozen && !around.has_bug(Bug::HighWatermarkBelowMinIsr) {
             return None;
@@ -42,7 +42,7 @@ impl Replica {
 
     /// The smallest log end among the replicas that count. A caught-up, eligible replica counts even before it is in
     /// the ISR. Otherwise the high watermark would move past its log end while the proposal is open.
-    fn reached(&self, around: &Surroundings) -> Option<Offset> {
+    fn reached(&self, around: &ReplicaContext) -> Option<Offset> {
         let leading = self.leading()?;
         let end = self.log.end();
         if around.has_bug(Bug::HighWatermarkFromLogEnd) {
@@ -107,7 +107,7 @@ impl Broker {
 
     /// Moves the partition's high watermark if possible. The move becomes the cause of later events.
     pub(super) fn move_high_watermark(&mut self, partition: PartitionId, ctx: &mut Ctx) -> Option<Offset> {
-        let around = surroundings!(self, partition, ctx);
+        let around = replica_context!(self, partition, ctx);
         let to = self.replicas.get_mut(partition)?.advance(&around)?;
         ctx.record_as_cause(Fact::HighWatermarkMoved { partition, to });
         Some(to)

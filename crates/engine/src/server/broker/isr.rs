@@ -1,7 +1,7 @@
 //! What a leader knows of its followers: their progress, the ISR, and open proposals to the controller (KIP-497).
 
 use super::fetch_session::LastFetch;
-use super::replica::{Replica, ReplicaRole, Surroundings};
+use super::replica::{Replica, ReplicaContext, ReplicaRole};
 use crate::base::{BrokerEpoch, BrokerId, BrokerSet, ErrorCode, EventId, LeaderEpoch, Micros, Offset, PartitionId};
 use crate::node::Bug;
 use crate::wire::{AlterPartition, AlteredPartition, FetchingReplica, LeaderRecovery};
@@ -147,14 +147,14 @@ impl Follower {
     }
 
     /// Whether the follower has the whole log, or had it within `replica.lag.time.max.ms` (`Replica.isCaughtUp`).
-    pub(super) fn is_caught_up(&self, leader_end: Offset, around: &Surroundings) -> bool {
+    pub(super) fn is_caught_up(&self, leader_end: Offset, around: &ReplicaContext) -> bool {
         let recently = |at: Micros| around.now.saturating_sub(at) <= around.lag_time_max_us;
         self.log_end == Some(leader_end) || self.last_caught_up_us.is_some_and(recently)
     }
 
     /// Whether the follower may join an ISR: not fenced, not shutting down, and fetching with its registered broker
     /// epoch (`Partition.isReplicaIsrEligible`, KIP-903).
-    pub(super) fn is_eligible(&self, around: &Surroundings) -> bool {
+    pub(super) fn is_eligible(&self, around: &ReplicaContext) -> bool {
         let registered = around.brokers.get(&self.broker);
         registered.is_some_and(|state| state.is_active() && self.epoch == Some(state.epoch))
     }
@@ -201,7 +201,7 @@ impl Leading {
         self.pending = None;
     }
 
-    fn epoch_of(&self, broker: BrokerId, around: &Surroundings) -> Option<BrokerEpoch> {
+    fn epoch_of(&self, broker: BrokerId, around: &ReplicaContext) -> Option<BrokerEpoch> {
         if broker == around.me {
             return around.brokers.get(&broker).map(|state| state.epoch);
         }
@@ -229,7 +229,7 @@ impl Replica {
         by: FetchingReplica,
         offset: Offset,
         heard: EventId,
-        around: &Surroundings,
+        around: &ReplicaContext,
     ) -> Result<bool, ErrorCode> {
         let leader_end = self.log.end();
         let ReplicaRole::Leader(leading) = &mut self.role else {
@@ -251,7 +251,7 @@ impl Replica {
     /// Proposes to add the follower if it has reached the high watermark and the start of this leader epoch
     /// (`Partition.maybeExpandIsr`). The follower counts for the high watermark from now on.
     #[inline]
-    pub fn expand_isr(&mut self, follower: BrokerId, around: &Surroundings) -> Option<IsrProposal> {
+    pub fn expand_isr(&mut self, follower: BrokerId, around: &ReplicaContext) -> Option<IsrProposal> {
         let leading = self.leading()?;
         if leading.is_in_sync(follower) || leading.pending.is_some() {
             return None;
@@ -268,7 +268,7 @@ impl Replica {
 
     /// Proposes to drop followers that have not caught up for `replica.lag.time.max.ms` (`Partition.maybeShrinkIsr`).
     /// The check runs every half of that time, so a removal takes up to one and a half times as long.
-    pub fn shrink_isr(&mut self, around: &Surroundings) -> Option<IsrProposal> {
+    pub fn shrink_isr(&mut self, around: &ReplicaContext) -> Option<IsrProposal> {
         let leading = self.leading()?;
         if leading.pending.is_some() || around.has_bug(Bug::IsrNeverShrinks) {
             return None;
@@ -305,7 +305,7 @@ impl Replica {
         }
     }
 
-    fn propose(&mut self, mut members: Vec<BrokerId>, around: &Surroundings) -> IsrProposal {
+    fn propose(&mut self, mut members: Vec<BrokerId>, around: &ReplicaContext) -> IsrProposal {
         // Kafka's leader has them in a hash set, which returns small numbers in ascending order.
         sort(&mut members);
         let (leader_epoch, partition_epoch) = (self.leader_epoch, self.partition_epoch);

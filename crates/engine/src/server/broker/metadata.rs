@@ -113,7 +113,7 @@ impl Broker {
     fn apply_partition(&mut self, partition: PartitionId, state: &PartitionState, ctx: &mut Ctx) {
         let config = self.log_config(partition.topic);
         self.may_flush |= config.flush_messages.0.is_some();
-        let around = surroundings!(self, partition, ctx);
+        let around = replica_context!(self, partition, ctx);
         let replica = self.replicas.or_default(partition);
         replica.log.configure(&config);
         let was_leader = replica.is_leader();

@@ -3,11 +3,11 @@
 //!
 //! **Invariant:** a broker never reads another broker's log. It replicates only by Fetch.
 
-/// Builds the [`Surroundings`] of a partition's replica. A macro, because it must borrow single fields while `replicas`
-/// is changed.
-macro_rules! surroundings {
+/// Builds the [`ReplicaContext`] of a partition's replica. A macro, because it must borrow single fields while
+/// `replicas` is changed.
+macro_rules! replica_context {
     ($broker:ident, $partition:expr, $ctx:ident) => {
-        $crate::server::broker::Surroundings {
+        $crate::server::broker::ReplicaContext {
             me: $broker.id,
             now: $ctx.now(),
             lag_time_max_us: $broker.config.replica_lag_time_max_us,
@@ -63,7 +63,7 @@ pub use isr::IsrProposal;
 #[cfg(test)]
 pub(crate) use isr::ProposalOutcome;
 pub(crate) use replica::Truncation;
-pub use replica::{Readable, Replica, Surroundings};
+pub use replica::{Readable, Replica, ReplicaContext};
 
 use crate::base::{BrokerEpoch, BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId, ShortMap, TopicId};
 use crate::node::{Alarm, Ctx, Input, NodeCommand, ReplyTo};

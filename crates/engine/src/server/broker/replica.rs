@@ -56,7 +56,7 @@ pub struct Truncation {
 
 /// What a replica's rules need to know beside its own state.
 #[derive(Debug, Clone, Copy)]
-pub struct Surroundings<'a> {
+pub struct ReplicaContext<'a> {
     /// The replica's broker.
     pub me: BrokerId,
     /// The current time.
@@ -166,7 +166,7 @@ impl Replica {
     }
 }
 
-impl Surroundings<'_> {
+impl ReplicaContext<'_> {
     pub(super) fn has_bug(&self, bug: Bug) -> bool {
         self.bug == Some(bug)
     }
@@ -190,7 +190,7 @@ pub enum ReplicaChange {
 impl Replica {
     /// Applies a new partition state. A larger leader epoch changes the leadership; a larger partition epoch alone
     /// changes only the ISR (`Partition.makeLeader`, `Partition.makeFollower`).
-    pub fn apply(&mut self, state: &PartitionState, around: &Surroundings) -> ReplicaChange {
+    pub fn apply(&mut self, state: &PartitionState, around: &ReplicaContext) -> ReplicaChange {
         let is_known = !matches!(self.role, ReplicaRole::Waiting);
         if is_known && state.partition_epoch < self.partition_epoch {
             return ReplicaChange::None;
@@ -212,7 +212,7 @@ impl Replica {
 
     /// Becomes leader, or updates the ISR. A new leader keeps its log and its high watermark, starts its epoch at the
     /// log's end, and does not know the followers' progress.
-    fn lead(&mut self, state: &PartitionState, is_new_epoch: bool, around: &Surroundings) -> ReplicaChange {
+    fn lead(&mut self, state: &PartitionState, is_new_epoch: bool, around: &ReplicaContext) -> ReplicaChange {
         let (was_leader, mut leading) = match std::mem::take(&mut self.role) {
             ReplicaRole::Leader(leading) => (true, leading),
             ReplicaRole::Follower { .. } | ReplicaRole::Waiting => {

@@ -5,7 +5,7 @@
 
 use super::network::link::Parcel;
 use super::network::{Impairment, Network};
-use super::processes::{Process, Reach, Resident, WaitingInput};
+use super::processes::{Process, Reachability, Resident, WaitingInput};
 use super::queue::Due;
 use super::start::bootstrap;
 use super::{CutView, Node, ProcessState, World, post};
@@ -176,7 +176,7 @@ impl World {
             cause,
         } in messages.into_iter().chain(others)
         {
-            if self.processes.reach(node, incarnation, false) == Reach::Handled {
+            if self.processes.reach(node, incarnation, false) == Reachability::Handled {
                 self.hand_over(node, input, cause);
             }
         }
@@ -287,19 +287,19 @@ impl World {
         // A disconnect follows the requests of its connection, so it reaches the same incarnation of the receiver.
         let connects = matches!(message, Message::Request(_) | Message::Disconnect(_));
         match (self.processes.reach(to, incarnation, connects), message) {
-            (Reach::Handled, message) => self.hand_over(to, Input::Message { from, message }, cause),
-            (Reach::Waits, message) => self.wait(to, Input::Message { from, message }, cause),
-            (Reach::Void | Reach::Refused(_), Message::Disconnect(channel)) => {
+            (Reachability::Handled, message) => self.hand_over(to, Input::Message { from, message }, cause),
+            (Reachability::Waits, message) => self.wait(to, Input::Message { from, message }, cause),
+            (Reachability::Void | Reachability::Refused(_), Message::Disconnect(channel)) => {
                 self.network.never_heard(from, to, channel);
             }
-            (Reach::Refused(died), Message::Request(request)) => {
+            (Reachability::Refused(died), Message::Request(request)) => {
                 if let Channel::Socket(socket) = request.channel {
                     self.close_external_sockets(to, Some(socket), died);
                 } else if self.network.refuse(from, to, request.channel) {
                     self.close_connection(to, from, request.channel, died);
                 }
             }
-            (Reach::Void | Reach::Refused(_), _) => {}
+            (Reachability::Void | Reachability::Refused(_), _) => {}
         }
     }
 
@@ -307,9 +307,9 @@ impl World {
     pub(super) fn order(&mut self, node: NodeId, command: NodeCommand, cause: EventId) {
         let input = Input::Command(command);
         match self.processes.reach(node, self.processes.incarnation(node), false) {
-            Reach::Handled => self.tell(node, input, cause),
-            Reach::Waits => self.wait(node, input, cause),
-            Reach::Void | Reach::Refused(_) => {}
+            Reachability::Handled => self.tell(node, input, cause),
+            Reachability::Waits => self.wait(node, input, cause),
+            Reachability::Void | Reachability::Refused(_) => {}
         }
     }
 

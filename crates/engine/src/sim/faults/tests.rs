@@ -110,7 +110,7 @@ fn timers_of_an_earlier_life_are_void() {
         let Due::Timer { node, incarnation, .. } = due else {
             continue;
         };
-        assert_eq!(world.processes.reach(node, incarnation, false), Reach::Void);
+        assert_eq!(world.processes.reach(node, incarnation, false), Reachability::Void);
     }
 }
 

@@ -11,13 +11,13 @@ use crate::wire::PartitionState;
 /// Records found in the logs, by partition of the topic.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Audit {
-    partitions: Vec<Shelf>,
+    partitions: Vec<PartitionAudit>,
     repeats: Repeats,
 }
 
 /// Records found in the log of one partition.
 #[derive(Debug, Clone, Default)]
-struct Shelf {
+struct PartitionAudit {
     authoritative_replica: Option<AuthoritativeReplica>,
     read_to: Offset,
     /// [`Log::rewrites`] at that time.
@@ -50,7 +50,7 @@ impl Audit {
         for (id, state) in world.topic_partitions() {
             let index = usize::from(id.index);
             if index >= self.partitions.len() {
-                self.partitions.resize_with(index + 1, Shelf::default);
+                self.partitions.resize_with(index + 1, PartitionAudit::default);
             }
             if let Some((authoritative_replica, log)) = world.authoritative_replica(id, state)
                 && self.partitions[index].read(authoritative_replica, log)
@@ -111,7 +111,7 @@ impl Audit {
     }
 }
 
-impl Shelf {
+impl PartitionAudit {
     fn has_read(&self, authoritative_replica: AuthoritativeReplica, log: &Log) -> bool {
         (self.authoritative_replica, self.read_to, self.rewrites)
             == (Some(authoritative_replica), log.end(), log.rewrites())

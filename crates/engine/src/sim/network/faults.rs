@@ -98,12 +98,12 @@ impl Network {
     /// all nodes on the same machines. The caller must [hold](Network::hold) messages that are already in flight.
     pub(in crate::sim) fn cut(&mut self, shown: CutView, from: NodeSet, to: NodeSet) {
         let cut = Cut { shown, from, to };
-        let maker = &mut self.maker;
-        if !maker.faults.cuts.contains(&cut) {
-            maker.faults.cuts.push(cut);
+        let parameters = &mut self.parameters;
+        if !parameters.faults.cuts.contains(&cut) {
+            parameters.faults.cuts.push(cut);
         }
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
-            if cut.befalls(*from, *to) && !maker.is_within(*from, *to) {
+            if cut.befalls(*from, *to) && !parameters.is_within(*from, *to) {
                 link.trouble().is_cut = true;
             }
         }
@@ -111,12 +111,12 @@ impl Network {
 
     /// Adds delay and loss to the links between two sets of nodes, both ways. The latest impairment of a link applies.
     pub(in crate::sim) fn impair(&mut self, impairment: Impairment) {
-        let maker = &mut self.maker;
+        let parameters = &mut self.parameters;
         let same = |other: &Impairment| (other.from, other.to) == (impairment.from, impairment.to);
-        maker.faults.impairments.retain(|other| !same(other));
-        maker.faults.impairments.push(impairment);
+        parameters.faults.impairments.retain(|other| !same(other));
+        parameters.faults.impairments.push(impairment);
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
-            if impairment.befalls(*from, *to) && !maker.is_within(*from, *to) {
+            if impairment.befalls(*from, *to) && !parameters.is_within(*from, *to) {
                 impairment.befall(link);
             }
         }
@@ -124,7 +124,7 @@ impl Network {
 
     /// Ends all cuts and impairments. Returns the held messages with their new arrival times, link by link in order.
     pub(in crate::sim) fn heal(&mut self, now: Micros) -> Vec<(Micros, Parcel)> {
-        let faults = &mut self.maker.faults;
+        let faults = &mut self.parameters.faults;
         faults.cuts.clear();
         faults.impairments.clear();
         let mut released = Vec::new();
@@ -141,13 +141,13 @@ impl Network {
 
     /// Whether there is no cut and no impairment to heal.
     pub(in crate::sim) fn is_sound(&self) -> bool {
-        self.maker.faults.cuts.is_empty() && self.maker.faults.impairments.is_empty()
+        self.parameters.faults.cuts.is_empty() && self.parameters.faults.impairments.is_empty()
     }
 
     /// Cuts all links of a machine. What it still had to send is lost, except that its connections are gone.
     pub(in crate::sim) fn power_off(&mut self, machine: NodeSet) {
-        if !self.maker.faults.powerless.contains(&machine) {
-            self.maker.faults.powerless.push(machine);
+        if !self.parameters.faults.powerless.contains(&machine) {
+            self.parameters.faults.powerless.push(machine);
         }
         for (Direction { from, to, .. }, link) in self.links.iter_mut() {
             if crosses(machine, *from, *to) {
@@ -161,7 +161,7 @@ impl Network {
 
     /// Ends [`Network::power_off`]. Returns the held messages of the links that work again, as [`Network::heal`] does.
     pub(in crate::sim) fn power_on(&mut self, machine: NodeSet, now: Micros) -> Vec<(Micros, Parcel)> {
-        let (faults, mut released) = (&mut self.maker.faults, Vec::new());
+        let (faults, mut released) = (&mut self.parameters.faults, Vec::new());
         let Some(place) = faults.powerless.iter().position(|other| *other == machine) else {
             return released;
         };
@@ -177,12 +177,12 @@ impl Network {
 
     /// Returns whether the direction between two nodes is cut.
     pub(in crate::sim) fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
-        let maker = &self.maker;
-        maker.faults.cuts.iter().any(|cut| cut.befalls(from, to)) && !maker.is_within(from, to)
+        let parameters = &self.parameters;
+        parameters.faults.cuts.iter().any(|cut| cut.befalls(from, to)) && !parameters.is_within(from, to)
     }
 
     /// The cuts, as the commands named them.
     pub(crate) fn cuts(&self) -> impl Iterator<Item = CutView> {
-        self.maker.faults.cuts.iter().map(|cut| cut.shown)
+        self.parameters.faults.cuts.iter().map(|cut| cut.shown)
     }
 }

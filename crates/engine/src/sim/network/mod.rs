@@ -17,14 +17,14 @@ use tiny_sort::stable::sort;
 /// The links between nodes. Each direction of each pair is its own link, with its own random stream.
 #[derive(Debug, Clone)]
 pub(crate) struct Network {
-    maker: Maker,
+    parameters: LinkParameters,
     /// Boxed, so that a search reads little memory.
     links: ShortMap<Direction, Box<Link>>,
 }
 
 /// The parameters of new links.
 #[derive(Debug, Clone)]
-struct Maker {
+struct LinkParameters {
     config: NetworkConfig,
     seed: u64,
     /// Number of controllers that share a process with the broker of the same number.
@@ -53,7 +53,7 @@ const WITHIN_A_PROCESS: LinkConfig = LinkConfig {
 impl Network {
     pub(super) fn new(setup: &Setup) -> Self {
         Self {
-            maker: Maker {
+            parameters: LinkParameters {
                 config: setup.network.clone(),
                 seed: setup.seed,
                 combined: if setup.combined { setup.controllers } else { 0 },
@@ -171,13 +171,13 @@ impl Network {
     }
 
     fn link(&mut self, from: NodeId, to: NodeId) -> &mut Link {
-        let maker = &self.maker;
+        let parameters = &self.parameters;
         self.links
-            .or_insert_with(Direction::new(from, to), || Box::new(maker.link(from, to)))
+            .or_insert_with(Direction::new(from, to), || Box::new(parameters.link(from, to)))
     }
 }
 
-impl Maker {
+impl LinkParameters {
     #[cold]
     fn link(&self, from: NodeId, to: NodeId) -> Link {
         let random = Random::named(self.seed, &format!("link {from} {to}"));

@@ -120,9 +120,9 @@ pub struct Ledger {
     /// By producer, then by partition.
     lanes: Vec<Vec<Lane>>,
     lines: Chunked<SentLine>,
-    acknowledged: Chunked<Told>,
-    refused: Chunked<Told>,
-    retried: Chunked<Told>,
+    acknowledged: Chunked<ProduceResult>,
+    refused: Chunked<ProduceResult>,
+    retried: Chunked<ProduceResult>,
     elections: Vec<(PartitionId, LeaderEpoch, EventId)>,
     slowest_ack: Option<SlowestAck>,
 }
@@ -155,7 +155,7 @@ pub(crate) struct SentLine {
 
 /// An acknowledgement or an error for some records.
 #[derive(Debug, Clone)]
-pub(crate) struct Told {
+pub(crate) struct ProduceResult {
     pub(crate) producer: NodeId,
     pub(crate) partition: u16,
     pub(crate) ordinals: Range<u32>,
@@ -261,7 +261,7 @@ impl Ledger {
         };
         let new = intervals.add(ordinals.clone());
         if new > 0 && told.len() < Self::LINES {
-            told.push(Told {
+            told.push(ProduceResult {
                 producer: event.node,
                 partition: partition.index,
                 ordinals,
@@ -325,7 +325,7 @@ impl Ledger {
     }
 
     /// The entries that put records into a column, in order.
-    pub(crate) fn told(&self, column: LedgerColumn) -> impl Iterator<Item = &Told> {
+    pub(crate) fn told(&self, column: LedgerColumn) -> impl Iterator<Item = &ProduceResult> {
         let told = match column {
             LedgerColumn::Acknowledged => Some(&self.acknowledged),
             LedgerColumn::Refused => Some(&self.refused),

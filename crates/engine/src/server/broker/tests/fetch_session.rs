@@ -90,7 +90,7 @@ fn a_leader_without_the_session_reads_an_incremental_fetch_in_full() {
     // The followers do not notice that the leader has lost its sessions and all that it knew of them.
     lab.with(1, |broker, _| broker.replicas.restart());
     lab.with(1, |broker, ctx| {
-        let around = surroundings!(broker, PARTITION, ctx);
+        let around = replica_context!(broker, PARTITION, ctx);
         let replica = broker.replicas.or_default(PARTITION);
         replica.apply(&state(Some(1), 0, 0, &[1, 2, 3]), &around);
     });

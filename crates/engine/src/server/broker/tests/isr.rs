@@ -2,7 +2,7 @@
 
 use super::{SECOND, around, batch, registered, state, wanted};
 use crate::base::{BrokerId, BrokerSet, ErrorCode, Offset};
-use crate::server::broker::{IsrProposal, ProposalOutcome, Replica, Surroundings};
+use crate::server::broker::{IsrProposal, ProposalOutcome, Replica, ReplicaContext};
 use crate::wire::{AlteredPartition, FetchingReplica, LeaderRecovery};
 
 fn leader(isr: &[u8]) -> Replica {
@@ -12,7 +12,7 @@ fn leader(isr: &[u8]) -> Replica {
     replica
 }
 
-fn fetch(replica: &mut Replica, follower: u8, offset: Offset, around: &Surroundings) -> Option<IsrProposal> {
+fn fetch(replica: &mut Replica, follower: u8, offset: Offset, around: &ReplicaContext) -> Option<IsrProposal> {
     let by = FetchingReplica {
         broker: BrokerId(follower),
         epoch: 0,

@@ -7,7 +7,7 @@ mod leader_change;
 mod produce;
 mod truncation;
 
-use super::{Replica, Surroundings};
+use super::{Replica, ReplicaContext};
 use crate::base::{BrokerId, LeaderEpoch, Micros, PartitionId, ShortMap, TopicId};
 use crate::log::Batch;
 use crate::wire::{BrokerState, FetchPartition, PartitionState};
@@ -50,8 +50,8 @@ fn registered() -> ShortMap<BrokerId, BrokerState> {
     brokers(1..=3).into_iter().map(state).collect()
 }
 
-fn around(me: u8, now: Micros, brokers: &ShortMap<BrokerId, BrokerState>) -> Surroundings<'_> {
-    Surroundings {
+fn around(me: u8, now: Micros, brokers: &ShortMap<BrokerId, BrokerState>) -> ReplicaContext<'_> {
+    ReplicaContext {
         me: BrokerId(me),
         now,
         lag_time_max_us: 30 * SECOND,
