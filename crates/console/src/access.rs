@@ -114,8 +114,8 @@ impl Call<'_> {
         self.permissions().is_none_or(|user| api.check(&user, name).is_ok())
     }
 
-    /// Whether the user has a right. If not, a line of our own names it, because Kafka's errors do not.
-    pub(crate) fn has_right(&self, operation: AclOperation, resource_type: ResourceType, name: &str) -> bool {
+    /// Whether the user has a permission. If not, a line of our own names it, because Kafka's errors do not.
+    pub(crate) fn has_permission(&self, operation: AclOperation, resource_type: ResourceType, name: &str) -> bool {
         let is_allowed = (self.permissions()).is_none_or(|user| user.allows(operation, resource_type, name));
         if !is_allowed {
             self.note_missing((operation, resource_type), name);
@@ -125,8 +125,8 @@ impl Call<'_> {
 
     fn note_missing(&self, (operation, resource_type): (AclOperation, ResourceType), name: &str) {
         let user = self.user.as_deref().unwrap_or_default();
-        let right = Acl::allow(user, operation, resource_type, name);
-        self.screen.note_once(&format!("{user} lacks the ACL {right}."));
+        let permission = Acl::allow(user, operation, resource_type, name);
+        self.screen.note_once(&format!("{user} lacks the ACL {permission}."));
     }
 
     /// Checks a call. The error is the admin client's exception.
@@ -135,7 +135,7 @@ impl Call<'_> {
         if self.may(api, name) {
             return Ok(());
         }
-        self.note_missing(api.right(), name);
+        self.note_missing(api.permission(), name);
         let finding = |id: &str, kind: &str| {
             format!(
                 "FindCoordinator request for {id} `CoordinatorKey(idValue='{name}', type={kind})` failed due to \
@@ -144,7 +144,7 @@ impl Call<'_> {
         };
         // A real broker prints the whole request there.
         let needing = |operation: &str| format!("Request Request(...) needs {operation} permission.");
-        let usual = Thrown::from_error(api.right().1.error());
+        let usual = Thrown::from_error(api.permission().1.error());
         let message = match api {
             A::CreateTopics => "Authorization failed.".to_owned(),
             A::DescribeGroups => finding("groupId", "GROUP"),
@@ -163,7 +163,7 @@ impl Call<'_> {
     }
 
     /// The same as the result of a `KafkaFuture`.
-    pub(crate) fn need_right(&self, api: AdminApi, name: &str) -> Outcome {
+    pub(crate) fn need_permission(&self, api: AdminApi, name: &str) -> Outcome {
         Ok(self.authorize(api, name).map_err(Thrown::in_future)?)
     }
 

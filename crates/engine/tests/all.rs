@@ -4,7 +4,7 @@
 //! separate because they print a report.
 
 mod admin_client;
-mod admin_rights;
+mod admin_permissions;
 mod applications;
 mod capacity;
 mod clean_stop;

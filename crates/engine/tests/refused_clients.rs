@@ -1,10 +1,10 @@
-//! The built-in applications, when their user loses a right or a password. The test `stories` compares the clients
+//! The built-in applications, when their user loses a permission or a password. The test `stories` compares the clients
 //! with recordings.
 
 use crate::played::{figure, play};
 use partitura_engine::base::{ErrorCode, NodeId};
 use partitura_engine::sim::World;
-use partitura_engine::trace::{Fact, FatalError, Right};
+use partitura_engine::trace::{Fact, FatalError, Permission};
 use partitura_engine::wire::{AclOperation, ResourceType};
 
 const GROUP: &str = "readers:operation=Read,group=readers";
@@ -32,10 +32,10 @@ fn without(acl: &str, seconds: u64, settings: &[(&str, &str)]) -> World {
     secured(settings, &[(10_000, &remove), (back_ms, &add)], back_ms + 10_000)
 }
 
-/// The exceptions for missing rights, each with its second.
-fn exceptions(world: &World) -> Vec<(u64, NodeId, Right)> {
+/// The exceptions for missing permissions, each with its second.
+fn exceptions(world: &World) -> Vec<(u64, NodeId, Permission)> {
     let thrown = world.trace().since(0).filter_map(|event| match event.fact {
-        Fact::NotAuthorized { right, .. } => Some((event.at / 1_000_000, event.node, right)),
+        Fact::NotAuthorized { permission, .. } => Some((event.at / 1_000_000, event.node, permission)),
         _ => None,
     });
     thrown.collect()
@@ -60,7 +60,11 @@ fn a_consumer_without_read_throws_at_most_ten_times_a_second_and_skips_nothing()
         let world = without(READ, 5, settings);
         let thrown = exceptions(&world);
         assert!((20..=55).contains(&thrown.len()), "{settings:?}: {}", thrown.len());
-        assert!(thrown.iter().all(|(.., right)| right.operation == AclOperation::Read));
+        assert!(
+            thrown
+                .iter()
+                .all(|(.., permission)| permission.operation == AclOperation::Read)
+        );
         assert!(has_caught_up(&world), "{settings:?}");
     }
 }
@@ -68,9 +72,9 @@ fn a_consumer_without_read_throws_at_most_ten_times_a_second_and_skips_nothing()
 #[test]
 fn a_classic_consumer_notices_the_loss_of_its_group_when_its_session_is_over() {
     let world = without(GROUP, 50, &[("enable.auto.commit", "true")]);
-    let (second, _, right) = exceptions(&world)[0];
+    let (second, _, permission) = exceptions(&world)[0];
     assert!((51..=58).contains(&second), "{second}");
-    assert_eq!(right.resource_type, ResourceType::Group);
+    assert_eq!(permission.resource_type, ResourceType::Group);
     assert!(has_caught_up(&world) && figure(&world, "redelivered") > 150);
 }
 
@@ -143,8 +147,8 @@ fn the_leader_of_a_classic_group_needs_to_describe_the_topics_of_all_members() {
     ];
     let world = secured(&[], &actions, 24_000);
     let thrown = exceptions(&world);
-    let is_of_leader = |(_, node, right): &(u64, NodeId, Right)| {
-        (*node, right.operation) == (NodeId::Consumer(1), AclOperation::Describe)
+    let is_of_leader = |(_, node, permission): &(u64, NodeId, Permission)| {
+        (*node, permission.operation) == (NodeId::Consumer(1), AclOperation::Describe)
     };
     assert!(thrown.len() > 5 && thrown.iter().all(is_of_leader) && !has_caught_up(&world));
     assert!(has_caught_up(&secured(&[], &actions, 35_000)));

@@ -63,7 +63,7 @@ fn the_trace_names_brokers_only_by_their_ids() {
 }
 
 #[test]
-fn a_wrong_id_is_told_with_the_right_ones() {
+fn a_wrong_id_is_told_with_permission_ones() {
     let wrong = |right, wrong| {
         Scenario::parse(&file([70, 80, 90]).replace(right, wrong))
             .unwrap_err()

@@ -1,4 +1,4 @@
-//! A run on a secured cluster has the rights for all its clients, also for those that join it later.
+//! A run on a secured cluster has the permissions for all its clients, also for those that join it later.
 
 use crate::played::Played;
 use partitura_engine::setup::Setup;
@@ -41,7 +41,7 @@ fn no_client_of_a_lesson_is_refused() {
 }
 
 #[test]
-fn a_client_that_joins_later_gets_its_rights_first() {
+fn a_client_that_joins_later_gets_its_permissions_first() {
     for (id, settings, actions) in [
         ("empty-cluster", &[][..], &["group:audit:2"][..]),
         (
@@ -73,5 +73,5 @@ fn a_right_that_was_taken_away_stays_away_when_a_consumer_joins() {
     let setup = Played::setup("empty-cluster", &[("security.protocol", "SASL_SSL")], &actions);
     let Played(mut world) = Played::start(&setup);
     world.run_until(4_000_000);
-    assert_eq!(world.authoritative_image().acls.len() + 1, setup.least_rights().len());
+    assert_eq!(world.authoritative_image().acls.len() + 1, setup.required_acls().len());
 }

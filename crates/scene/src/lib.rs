@@ -18,12 +18,12 @@ pub mod marks;
 pub mod menu;
 pub mod palette;
 pub mod panel;
+mod permissions;
 #[cfg(test)]
 mod playing;
 pub mod process;
 mod rates;
 pub mod real_clients;
-mod rights;
 mod sessions;
 pub mod shown;
 pub mod slides;

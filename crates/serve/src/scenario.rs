@@ -78,7 +78,7 @@ fn or_set(settings: &mut Vec<(String, String)>, setting: &Setting, value: &str) 
     }
 }
 
-/// Lets the brokers tell users apart, for their rights and their quotas. Unless the scenario or a setting says
+/// Lets the brokers tell users apart, for their permissions and their quotas. Unless the scenario or a setting says
 /// otherwise, each user may use all that no ACL is about.
 pub(crate) fn with_authorizer((text, settings): &mut (String, Vec<(String, String)>)) -> Result<(), String> {
     let is_given = settings.iter().any(|(name, _)| name == Setting::SECURITY_PROTOCOL.name);

@@ -283,7 +283,7 @@ mod tests {
         "real_clients",
         "trouble_marks",
         "worst_first",
-        "rights",
+        "permissions",
         "sessions",
         "target",
         "choices",

@@ -2,7 +2,7 @@
 
 use crate::browser::{bring_into_view, focus_in_place};
 use partitura_engine::base::Micros;
-use partitura_run::why::{Cause, ChainEnd, ChainLink, RightStatus};
+use partitura_run::why::{Cause, ChainEnd, ChainLink, PermissionStatus};
 use partitura_scene::panel::events::Explanation;
 use partitura_words::{clock_ms, clock_us, counted};
 use std::rc::Rc;
@@ -94,7 +94,7 @@ fn told(cause: &Cause, first: bool, props: &WhyProps) -> Html {
         .right
         .as_ref()
         .filter(|_| first)
-        .map(RightStatus::cure);
+        .map(PermissionStatus::cure);
     let settings = cause.settings.iter().filter_map(|name| {
         let (_, value) = props.explanation.values.iter().find(|(of, _)| of == name)?;
         let name = *name;

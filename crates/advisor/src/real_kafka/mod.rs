@@ -1,4 +1,4 @@
-//! A design as files for a real Kafka: scripts for its topics and its rights, the settings of its clients, and a
+//! A design as files for a real Kafka: scripts for its topics and its permissions, the settings of its clients, and a
 //! compose file with its cluster. `tests/measured/real-kafka.sh` lets Kafka's own classes check them.
 //!
 //! **Invariant:** outside of comments, the files have only names that Kafka knows.
@@ -7,8 +7,8 @@ mod application;
 mod compose;
 mod consumer;
 mod lines;
+mod permissions;
 mod producer;
-mod rights;
 mod topics;
 mod values;
 
@@ -38,7 +38,7 @@ pub struct DesignFile {
 ///
 /// The setup's script is left out. [`Run::design`](partitura_run::Run::design) gives the setup of a later moment.
 pub fn design_files(setup: &Setup) -> Vec<DesignFile> {
-    let mut files = vec![topics::script(setup), compose::file(setup), rights::script(setup)];
+    let mut files = vec![topics::script(setup), compose::file(setup), permissions::script(setup)];
     let written = (0..setup.topics.len()).filter(|topic| has_producers(setup, *topic));
     let of_producers = written.map(|topic| producer::of_topic(setup, topic));
     let of_groups = (0..setup.groups.len()).flat_map(|group| consumer::of_group(setup, group));

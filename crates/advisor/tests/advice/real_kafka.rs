@@ -126,7 +126,7 @@ fn a_client_gets_what_it_had_in_the_run_and_comments_for_the_rest() {
 }
 
 #[test]
-fn the_rights_say_what_they_are_for_and_have_those_that_kafka_streams_needed() {
+fn the_permissions_say_what_they_are_for_and_have_those_that_kafka_streams_needed() {
     let files = files("more.topics=counts;stream.operation=count;app/output.topic=counts");
     let script = text(&files, "grant-rights.sh");
     let commands = script

@@ -32,7 +32,7 @@ mod nothing_passed_over;
 mod one_end_for_each_record;
 mod one_leader_per_epoch;
 mod one_owner_per_generation;
-mod only_with_the_right;
+mod only_with_permission;
 mod partials_add_up;
 mod producer_order;
 mod queue_keeps_messages;
@@ -88,7 +88,7 @@ pub(super) fn all(world: &World) -> Vec<(&'static str, Box<dyn Invariant>)> {
         ("result-for-each-input", EachGroup::<result_for_each_input::Rule>::new(world, exactly_once::is_promised)),
         ("consumers-notice-truncation", Box::new(consumers_notice_truncation::Rule::default())),
         ("keyed-where-hashed", Box::new(keyed_where_hashed::Rule::default())),
-        ("only-with-the-right", Box::new(only_with_the_right::Rule::default())),
+        ("only-with-the-right", Box::new(only_with_permission::Rule::default())),
         ("throttled-unread", Box::new(throttled_unread::check)),
         ("partials-add-up", EachGroup::<partials_add_up::Rule>::new(world, |_| true)),
         ("consumers-stay", Box::new(consumers_stay::check)),

@@ -279,7 +279,7 @@ pub(super) fn relief(setup: &Setup, faults: &[(Micros, Command)]) -> Vec<Command
                 Command::Poison(Vec::new())
             }
             _ => {
-                kills |= super::rights::ending(command).is_some();
+                kills |= super::permissions::ending(command).is_some();
                 continue;
             }
         };

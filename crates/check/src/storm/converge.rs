@@ -349,11 +349,11 @@ fn reads_count(world: Focus, checker: &Checker) -> bool {
         || world.reads().commits_timed_out > 0
         || was_overtaken(world)
         || world.denied_commits() > 0
-        || lacked_right_to_commit(world)
+        || lacked_permission_to_commit(world)
 }
 
 /// Whether a commit of one of the group's consumers was refused for a missing right.
-fn lacked_right_to_commit(focus: Focus) -> bool {
+fn lacked_permission_to_commit(focus: Focus) -> bool {
     let (world, ids) = (focus.world(), group_ids(focus));
     world.trace().since(0).any(|event| match event.fact {
         Fact::CoordinatorRefused {

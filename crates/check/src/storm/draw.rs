@@ -147,7 +147,7 @@ pub(super) fn storm(seed: u64) -> Storm {
     removals::add(&mut setup, calm_us, &mut faults);
     super::upgrades::add(&mut setup, calm_us, &mut faults);
     super::tiers::add(&mut setup, calm_us, &mut faults);
-    super::rights::add(&mut setup, calm_us, &mut faults);
+    super::permissions::add(&mut setup, calm_us, &mut faults);
     super::mistakes::add(&mut setup);
     Storm {
         theme,

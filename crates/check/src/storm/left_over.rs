@@ -34,9 +34,13 @@ fn left_over(world: &World) -> Vec<String> {
 /// (`findings/static-leader-misses-new-partitions.sh`). It then does not notice the new partitions. For a static
 /// leader, the same goes for a topic that it may describe again.
 pub(super) fn help(storm: &Storm, world: &World, now: Micros) -> Vec<(Micros, Command)> {
-    let mut commands = Vec::from_iter(super::rights::restarts(world).into_iter().map(|restart| (now, restart)));
+    let mut commands = Vec::from_iter(
+        super::permissions::restarts(world)
+            .into_iter()
+            .map(|restart| (now, restart)),
+    );
     let adds = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::AddPartitions(_));
-    let hides = |(_, command): &(Micros, Command)| super::rights::may_hide_topic(command);
+    let hides = |(_, command): &(Micros, Command)| super::permissions::may_hide_topic(command);
     for group in &storm.calm_setup.groups {
         let is_static = !group.consumer.instance_id.is_empty();
         if storm.faults.iter().any(adds) || is_static && storm.faults.iter().any(hides) {

@@ -13,6 +13,7 @@ mod left_over;
 mod logs;
 mod machines;
 mod mistakes;
+mod permissions;
 mod pipelines;
 mod play;
 mod quirks;
@@ -20,7 +21,6 @@ mod removals;
 mod results;
 mod retried;
 mod retries;
-mod rights;
 mod scenario;
 mod settled;
 mod sharing;
@@ -143,12 +143,12 @@ impl Storm {
         relief
     }
 
-    /// Removes client quotas and send limits, and gives rights back.
+    /// Removes client quotas and send limits, and gives permissions back.
     fn lifted(&self) -> Vec<Command> {
         let setup = &self.calm_setup;
         let mut lifted = Vec::new();
         lifted.extend(clients::quotas_lifted(&self.faults));
-        lifted.extend(rights::relief(&self.faults));
+        lifted.extend(permissions::relief(&self.faults));
         let limits = |(_, command): &(Micros, Command)| matches!(command.split().1, Command::SendLimits(_));
         for (index, topic) in setup.topics.iter().enumerate() {
             if !topic.workload.limits.is_empty() || self.faults.iter().any(limits) {

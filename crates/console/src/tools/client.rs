@@ -93,11 +93,11 @@ pub(super) fn authorize_metadata(call: &Call, client: &str, topic: &str) -> Resu
 /// The error of `send()` for a user who may not write. With `acks=0` there is none, and the record is lost.
 pub(super) fn authorize_send(call: &Call, client: &str, topic: &str, properties: &Fields) -> Result<(), Thrown> {
     if let Some(id) = properties.get(Setting::TRANSACTIONAL_ID)
-        && !call.has_right(AclOperation::Write, ResourceType::TransactionalId, id)
+        && !call.has_permission(AclOperation::Write, ResourceType::TransactionalId, id)
     {
         return Err(Thrown::from_error(ErrorCode::TransactionalIdAuthorizationFailed));
     }
-    let may_write = call.has_right(AclOperation::Write, ResourceType::Topic, topic);
+    let may_write = call.has_permission(AclOperation::Write, ResourceType::Topic, topic);
     authorize_metadata(call, client, topic)?;
     if may_write || properties.get(Setting::ACKS) == Some("0") {
         return Ok(());

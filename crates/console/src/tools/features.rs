@@ -60,7 +60,7 @@ fn run(call: &mut Call) -> Outcome {
         "describe" => call.connect().and_then(|()| describe(call)),
         command => {
             call.connect()?;
-            call.need_right(AdminApi::UpdateFeatures, "")?;
+            call.need_permission(AdminApi::UpdateFeatures, "")?;
             update(call, command)
         }
     }

@@ -44,7 +44,7 @@ fn run(call: &mut Call) -> Outcome {
     let described: Outcome<Vec<String>> = brokers.iter().map(|broker| describe(call, *broker, &topics)).collect();
     let described = described?.join(",");
     call.out("Querying brokers for log directories information");
-    call.need_right(AdminApi::DescribeLogDirs, "")?;
+    call.need_permission(AdminApi::DescribeLogDirs, "")?;
     call.out(&format!(
         "Received log directory information from brokers {}",
         call.ids(&brokers)

@@ -62,7 +62,7 @@ fn run(call: &mut Call) -> Outcome {
         return Err(thrown.in_future().into());
     }
     call.connect()?;
-    call.need_right(AdminApi::DescribeMetadataQuorum, "")?;
+    call.need_permission(AdminApi::DescribeMetadataQuorum, "")?;
     if command != "describe" {
         call.note("The voters of this cluster are fixed. The setting controllers changes their number.");
     }

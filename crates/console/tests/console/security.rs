@@ -63,7 +63,7 @@ fn start(id: &str) -> Cluster {
             format!("topic=orders,topic=payments,client.id=app,enable.auto.commit=false,group.protocol={protocol}");
         cluster.must(&format!("act console-consumer:{group}:{fields}"));
     }
-    // The producers of the run have got users and rights.
+    // The producers of the run have got users and permissions.
     for acl in cluster.world.metadata().acls.clone().iter() {
         cluster.world.command(&Command::for_acl(acl, false));
         let delete = format!("alter-configs:users/{}:SCRAM-SHA-256", acl.user());

@@ -301,12 +301,12 @@ const OF_CONSUMERS: &[DefaultsRow] = &[
     ),
 ];
 
-/// What a library does in another way than Java's client, when its user lacks a right or cannot authenticate.
+/// What a library does in another way than Java's client, when its user lacks a permission or cannot authenticate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Quirk {
     /// A consumer ends with its first such error.
     ConsumerEnds,
-    /// After its first missing right, an idempotent producer fails each record.
+    /// After its first missing permission, an idempotent producer fails each record.
     ProducerEnds,
     /// It only logs a failed authentication, and tries again. Records wait.
     WaitsForAuthentication,

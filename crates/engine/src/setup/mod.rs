@@ -14,7 +14,7 @@ mod loose_part;
 mod network;
 mod nodes;
 mod outputs;
-mod rights;
+mod permissions;
 mod setting;
 mod suggest;
 mod tool_fields;
@@ -30,7 +30,7 @@ pub(crate) use group::group_settings;
 pub(crate) use list::List;
 pub use loose_part::{LoosePart, PartKind};
 pub(crate) use network::{LinkConfig, NetworkConfig, link_settings};
-pub use rights::NeededRight;
+pub use permissions::RequiredAcl;
 pub use setting::{
     Area, MAX_KEY_BYTES, MAX_KEYS, OF_CLASSIC_GROUPS, ScopedSetting, Setting, SettingKind, apply_all, check_key,
     settings_without_effect,

@@ -1,4 +1,4 @@
-//! What the operator of a secured cluster does about users and rights.
+//! What the operator of a secured cluster does about users and permissions.
 
 use crate::base::{Dictionary, EventId, Micros, NodeId};
 use crate::node::NodeCommand;
@@ -9,20 +9,21 @@ use crate::wire::{
 };
 use std::sync::Arc;
 
-/// How long a new client waits for its rights to reach the brokers.
+/// How long a new client waits for its permissions to reach the brokers.
 const SPREAD_US: Micros = 250_000;
 
-/// The rights that the operator has given to clients. Each is given once, so a right that was taken away stays away.
+/// The permissions that the operator has given to clients. Each is given once, so a right that was taken away stays
+/// away.
 #[derive(Debug, Clone, Default)]
-pub(super) struct GivenRights {
+pub(super) struct GrantedAcls {
     acls: Vec<Acl>,
     /// When the last of them should have reached the brokers.
     ready_us: Micros,
 }
 
-impl GivenRights {
+impl GrantedAcls {
     pub(super) fn at_start(setup: &Setup) -> Self {
-        let acls = setup.broker.is_secured.then(|| setup.least_rights());
+        let acls = setup.broker.is_secured.then(|| setup.required_acls());
         Self {
             acls: acls.unwrap_or_default(),
             ready_us: 0,
@@ -31,13 +32,13 @@ impl GivenRights {
 }
 
 impl World {
-    /// Gives a client that joins a secured run its user and its rights. Returns the moment at which it may start.
-    pub(super) fn give_rights(&mut self, rights: &dyn Fn(&Setup) -> Vec<Acl>, cause: EventId) -> Micros {
+    /// Gives a client that joins a secured run its user and its permissions. Returns the moment at which it may start.
+    pub(super) fn grant_acls(&mut self, permissions: &dyn Fn(&Setup) -> Vec<Acl>, cause: EventId) -> Micros {
         if !self.setup.broker.is_secured {
             return self.now;
         }
-        for acl in rights(&self.setup) {
-            let given = &self.given_rights.acls;
+        for acl in permissions(&self.setup) {
+            let given = &self.granted_acls.acls;
             let of_user = || given.iter().filter(|own| own.principal == acl.principal);
             if of_user().any(|own| own.operation == acl.operation && own.covers(acl.resource_type, &acl.name)) {
                 continue;
@@ -46,12 +47,12 @@ impl World {
                 let password = vec![ConfigEntry::password(acl.user(), Some(Login::PASSWORD))];
                 self.ask_controller_for_client(AdminRequest::AlterDynamicConfigs(password), cause);
             }
-            self.given_rights.acls.push(acl.clone());
-            self.given_rights.ready_us = self.now + SPREAD_US;
+            self.granted_acls.acls.push(acl.clone());
+            self.granted_acls.ready_us = self.now + SPREAD_US;
             let request = self.alter_acl(acl, true);
             self.ask_controller_for_client(request, cause);
         }
-        self.given_rights.ready_us.max(self.now)
+        self.granted_acls.ready_us.max(self.now)
     }
 
     /// The authorizer with the newest ACLs. A broker applies them a moment later.
@@ -76,7 +77,8 @@ impl World {
         AdminRequest::AlterAcl { acl, is_added }
     }
 
-    /// Gives the producers of a topic all that they lack: a valid login, its password in the cluster, and their rights.
+    /// Gives the producers of a topic all that they lack: a valid login, its password in the cluster, and their
+    /// permissions.
     pub(super) fn fix_credentials(&mut self, topic: usize, command: &Command, cause: EventId) {
         let user = self.setup.user_of_producers(topic);
         let Some(valid) = self.setup.login(&user, Credentials::Valid) else {
@@ -84,7 +86,7 @@ impl World {
         };
         let is_wrong = |number: &u8| self.producer(*number).is_some_and(|own| own.login() != Some(&valid));
         let wrong: Vec<u8> = self.setup.producers_of(topic).filter(is_wrong).collect();
-        let mut missing = self.setup.rights_of_producers(topic);
+        let mut missing = self.setup.permissions_of_producers(topic);
         missing.retain(|acl| !self.image().acls.contains(acl));
         let has_password = self.image().configs.password_of(&user) == Some(Login::PASSWORD);
         if wrong.is_empty() && missing.is_empty() && has_password {

@@ -116,7 +116,7 @@ pub struct World {
     rolling: Option<Box<Rolling>>,
     /// The rate of the mirrored topic before its region went down. A failover continues with it.
     interrupted_rate: u32,
-    given_rights: access::GivenRights,
+    granted_acls: access::GrantedAcls,
 }
 
 impl World {

@@ -1,6 +1,6 @@
 //! Creates a world from its setup.
 
-use super::access::GivenRights;
+use super::access::GrantedAcls;
 use super::apps::source::Source;
 use super::apps::work_queue::WorkNodes;
 use super::availability::Availability;
@@ -78,7 +78,7 @@ impl World {
             alerts: Vec::new(),
             rolling: None,
             interrupted_rate: 0,
-            given_rights: GivenRights::at_start(setup),
+            granted_acls: GrantedAcls::at_start(setup),
             dictionary: Arc::new(dictionary),
             setup: Arc::new(setup.clone()),
         };

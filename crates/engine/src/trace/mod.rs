@@ -16,11 +16,11 @@ mod latest;
 mod ledger;
 mod merge;
 mod partials;
+mod permission;
 mod readable;
 mod reads;
 mod reason;
 mod recent;
-mod right;
 mod sent;
 mod share;
 mod statistics;
@@ -45,13 +45,13 @@ pub use ledger::{DeliveryOutcome, LedgerColumn, LedgerFigures, LedgerLine, Outco
 pub(crate) use ledger::{Ledger, SlowestAck};
 pub(crate) use merge::MergeFigures;
 pub use partials::PartialCount;
+pub use permission::{Permission, ResourceName};
 pub use readable::{Names, readable};
 pub(crate) use reads::{Reads, RetryCounters};
 pub(crate) use reason::{BatchWhy, ReconcileStep};
 pub use reason::{
     Election, EpochWhy, FenceProducerWhy, FenceWhy, GroupStateName, PauseWhy, Reason, ShareStep, WorkStep,
 };
-pub use right::{ResourceName, Right};
 pub use sent::Sent;
 pub(crate) use share::ShareCounters;
 pub use share::ShareFact;

@@ -29,7 +29,7 @@ pub(crate) enum Kind {
     RabbitMq,
     /// Pulsar: calls of its clients, and the deliveries.
     Pulsar,
-    /// Rights and passwords: acts of an operator, and what running clients see.
+    /// Permissions and passwords: acts of an operator, and what running clients see.
     Security,
 }
 

@@ -48,7 +48,7 @@ impl Entry {
 }
 
 #[test]
-fn rights_are_decided_as_in_kafka() {
+fn permissions_are_decided_as_in_kafka() {
     const FILE: &str = "authorizer.json";
     if files::is_left_out(FILE) {
         return;

@@ -7,7 +7,7 @@ mod assignors;
 mod authorizer;
 mod batch_sizes;
 mod builtin_partitioner;
-mod client_rights;
+mod client_permissions;
 mod clients;
 mod compaction;
 mod files;

@@ -1,7 +1,7 @@
 //! Clients that a secured cluster refuses.
 
 use super::{Observed, Severity, Trouble, TroubleKind};
-use crate::why::RightStatus;
+use crate::why::PermissionStatus;
 use partitura_engine::base::NodeId;
 
 pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
@@ -15,7 +15,7 @@ pub(super) fn find(observed: &Observed, list: &mut Vec<Trouble>) {
         add(client, format!("{} cannot authenticate", observed.name(client)));
     }
     for (client, denied) in refusals.denied().filter(|(client, _)| is_shown(client)) {
-        let right = RightStatus::for_denied(denied, world.world());
+        let right = PermissionStatus::for_denied(denied, world.world());
         if !right.is_held {
             add(client, right.sentence());
         }

@@ -10,7 +10,7 @@ mod words;
 
 pub(crate) use command::{command_words, command_words_of};
 pub use links::{Cause, ChainEnd, ChainLink, Why};
-pub use refusal::{RightStatus, right_words};
+pub use refusal::{PermissionStatus, permission_text};
 pub use silence::chain;
 pub use words::{Words, node};
 

@@ -1,13 +1,13 @@
-//! Finds the right behind a refusal. A broker often names another one: a producer without Write on its topic is
+//! Finds the permission behind a refusal. A broker often names another one: a producer without Write on its topic is
 //! refused IdempotentWrite on the cluster, and a consumer without Read is refused Describe.
 
 use partitura_engine::sim::World;
-use partitura_engine::trace::{Event, Fact, Right};
+use partitura_engine::trace::{Event, Fact, Permission};
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 
-/// The right that ends a refusal, and how it stands now.
+/// The permission that ends a refusal, and how it stands now.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct RightStatus {
+pub struct PermissionStatus {
     /// The ACL that gives it.
     pub acl: Acl,
     /// An ACL that denies it.
@@ -16,8 +16,8 @@ pub struct RightStatus {
     pub is_held: bool,
 }
 
-impl RightStatus {
-    /// The right of that ACL, with the newest ACLs of the cluster.
+impl PermissionStatus {
+    /// The permission of that ACL, with the newest ACLs of the cluster.
     pub fn new(acl: Acl, world: &World) -> Self {
         let user = world.authorizer().of_user(acl.user());
         let is_held = user.has(&acl);
@@ -25,8 +25,8 @@ impl RightStatus {
         Self { acl, deny, is_held }
     }
 
-    /// What the user needs for a request that was denied: one of its least rights, or else the denied one.
-    pub fn for_denied(denied: Right, world: &World) -> Self {
+    /// What the user needs for a request that was denied: one of its required ACLs, or else the denied one.
+    pub fn for_denied(denied: Permission, world: &World) -> Self {
         let denied = Self::new(denied.acl(world.names()), world);
         if denied.deny.is_some() {
             return denied;
@@ -42,18 +42,20 @@ impl RightStatus {
                     && (operation == acl.operation || operation == AclOperation::Describe)
             }
         };
-        let least = world.setup().least_rights().into_iter().filter(helps);
-        let missing_first = least.map(|acl| Self::new(acl, world)).min_by_key(|right| right.is_held);
+        let least = world.setup().required_acls().into_iter().filter(helps);
+        let missing_first = least
+            .map(|acl| Self::new(acl, world))
+            .min_by_key(|permission| permission.is_held);
         missing_first.unwrap_or(denied)
     }
 
-    /// The right behind a chain of causes, if a refusal is in it. The chain then leads to that refusal, and from there
-    /// to the change of the ACLs that has caused it, as far as the trace has them.
+    /// The permission behind a chain of causes, if a refusal is in it. The chain then leads to that refusal, and from
+    /// there to the change of the ACLs that has caused it, as far as the trace has them.
     pub fn behind(chain: &mut Vec<Event>, world: &World) -> Option<Self> {
         let (trace, first) = (world.trace(), *chain.first()?);
         let refused = |event: &Event| match event.fact {
-            Fact::Denied { client, right } => Some((client, right)),
-            Fact::NotAuthorized { right, .. } => Some((event.node, right)),
+            Fact::Denied { client, permission } => Some((client, permission)),
+            Fact::NotAuthorized { permission, .. } => Some((event.node, permission)),
             _ => None,
         };
         // A client remembers a refusal, and fails later records without a new request.
@@ -68,10 +70,10 @@ impl RightStatus {
         let needed = Self::for_denied(denied, world);
         let change = trace.before(chain[place].id).rev().find_map(|event| match event.fact {
             Fact::AclChanged {
-                right,
+                permission,
                 is_deny,
                 is_added,
-            } if right.acl(world.names()) == needed.acl => Some((event.id, is_deny == is_added)),
+            } if permission.acl(world.names()) == needed.acl => Some((event.id, is_deny == is_added)),
             _ => None,
         });
         if let Some((taken, true)) = change {
@@ -83,11 +85,11 @@ impl RightStatus {
 
     /// How it stands, without a full stop: `billing lacks Read on the group billing`.
     pub fn sentence(&self) -> String {
-        let (user, right) = (self.acl.user(), right_words(&self.acl));
+        let (user, permission) = (self.acl.user(), permission_text(&self.acl));
         match &self.deny {
-            Some(_) => format!("a Deny forbids the user {user} {right}"),
-            None if self.is_held => format!("the user {user} has {right}"),
-            None => format!("the user {user} lacks {right}"),
+            Some(_) => format!("a Deny forbids the user {user} {permission}"),
+            None if self.is_held => format!("the user {user} has {permission}"),
+            None => format!("the user {user} lacks {permission}"),
         }
     }
 
@@ -106,7 +108,7 @@ impl RightStatus {
 }
 
 /// `Read on the topic orders`.
-pub fn right_words(acl: &Acl) -> String {
+pub fn permission_text(acl: &Acl) -> String {
     let operation = acl.operation.name();
     let more = if acl.is_prefixed { "*" } else { "" };
     match acl.resource_type {

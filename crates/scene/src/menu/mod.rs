@@ -5,7 +5,7 @@ mod brokers;
 mod groups;
 pub mod more;
 pub mod parts;
-mod rights;
+mod permissions;
 
 use crate::destination::Destination;
 use crate::process::ProcessStatus;
@@ -155,7 +155,7 @@ pub fn menu_of(target: Target, view: &ClusterView, world: Focus) -> Option<Menu>
         Target::Group => Some(groups::group_menu(view, world)),
         Target::Producers => Some(producers_menu()),
         Target::System(part, inside) => Some(parts::menu(part, inside, world.world())),
-        Target::Right(place) => rights::menu(place, world.world()),
+        Target::Right(place) => permissions::menu(place, world.world()),
         _ => None,
     }
 }

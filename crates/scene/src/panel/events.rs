@@ -7,7 +7,7 @@ use partitura_engine::setup::Setting;
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::{Event, Fact};
 use partitura_run::Run;
-use partitura_run::why::{ChainLink, RightStatus, Why, Words, chain, sentence, subject};
+use partitura_run::why::{ChainLink, PermissionStatus, Why, Words, chain, sentence, subject};
 use partitura_words::clock_us;
 use std::rc::Rc;
 
@@ -42,7 +42,7 @@ pub struct Explanation {
     /// Names and values of the settings in the chain.
     pub values: Vec<(&'static str, String)>,
     /// The right that a refusal in the chain is about.
-    pub right: Option<RightStatus>,
+    pub right: Option<PermissionStatus>,
 }
 
 /// The causes of an event, as far as the trace still has them.
@@ -50,7 +50,7 @@ pub fn explain(run: &Run, event: &Event) -> Explanation {
     let world = run.focus();
     let words = words(world);
     let mut chain = chain(world.trace(), event);
-    let right = RightStatus::behind(&mut chain, world.world());
+    let right = PermissionStatus::behind(&mut chain, world.world());
     let why = Why::new(&chain, &words, |event| is_yours(event, run));
     let causes = why.links.iter().filter_map(|link| match link {
         ChainLink::Cause(cause) => Some(cause),

@@ -68,7 +68,7 @@ impl TroubleMark {
     }
 
     /// The worst trouble of what surrounds the brokers and the group: the network, other processes, another region,
-    /// the remote store, and rights.
+    /// the remote store, and permissions.
     pub fn from_surroundings(troubles: &Troubles) -> Option<Self> {
         use TroubleKind::{NetworkCut, NetworkSlow, ProcessDown, Refused, RegionDown, StoreFails};
         let mut all = troubles.iter();

@@ -50,7 +50,7 @@ fn admit(api: AdminApi, cx: &Context) -> Result<(), Outcome> {
             "No Authorizer is configured on the broker",
         ));
     }
-    let operation = api.right().0.name().to_ascii_uppercase();
+    let operation = api.permission().0.name().to_ascii_uppercase();
     (cx.authorize(api, "")).map_err(|_| refusal(ResponseError::ClusterAuthorizationFailed, &needing(&operation)))
 }
 

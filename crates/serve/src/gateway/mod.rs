@@ -122,7 +122,7 @@ impl Gateway {
         Ok(gateway)
     }
 
-    /// Gives it the users that can authenticate. Their rights and quotas need `security.protocol=SASL_SSL` in the
+    /// Gives it the users that can authenticate. Their permissions and quotas need `security.protocol=SASL_SSL` in the
     /// scenario.
     #[must_use]
     pub fn with_users(mut self, users: Users) -> Self {

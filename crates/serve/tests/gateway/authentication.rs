@@ -1,4 +1,4 @@
-//! SASL, and the users' rights. `tests/clients` of the project has SCRAM and TLS with real clients.
+//! SASL, and the users' permissions. `tests/clients` of the project has SCRAM and TLS with real clients.
 
 use crate::client::{Cluster, batch, produce, record};
 use crate::samples::{Known, sample, with};
@@ -98,7 +98,7 @@ fn a_wrong_password_ends_the_connection_and_no_password_is_kept() {
 }
 
 #[test]
-fn each_user_has_its_own_rights() {
+fn each_user_has_its_own_permissions() {
     let mut cluster = secured();
     let [anna, root] = ["anna", "root"].map(|user| authenticated(&mut cluster, user));
     assert_eq!([anna, root].map(|user| write(&mut cluster, user)), [Some(29), Some(0)]);

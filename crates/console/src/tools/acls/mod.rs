@@ -127,7 +127,7 @@ fn lines(acls: &[Acl]) -> String {
 
 fn list(call: &Call, patterns: &[Pattern]) -> Outcome {
     let principals = principals(call, "principal")?;
-    call.need_right(AdminApi::DescribeAcls, "")?;
+    call.need_permission(AdminApi::DescribeAcls, "")?;
     let mut acls = call.world().authorizer().acls.to_vec();
     acls.retain(|acl| patterns.is_empty() || patterns.iter().any(|pattern| pattern.selects(acl)));
     let print = |mut acls: Vec<Acl>| {
@@ -152,7 +152,7 @@ fn list(call: &Call, patterns: &[Pattern]) -> Outcome {
 }
 
 fn add(call: &mut Call, pattern: &Pattern, mut acls: Vec<Acl>) -> Outcome {
-    call.need_right(AdminApi::DescribeAcls, "")?;
+    call.need_permission(AdminApi::DescribeAcls, "")?;
     for acl in acls.extract_if(.., |acl| call.world().authorizer().acls.contains(acl)) {
         call.out(&format!(
             "Acl (pattern={pattern}, entry={}) already exists.",
@@ -195,7 +195,7 @@ fn remove(call: &mut Call, pattern: &Pattern, entries: &[Acl]) -> Outcome {
 }
 
 fn alter(call: &mut Call, acls: &[Acl], is_added: bool) -> Outcome {
-    call.need_right(AdminApi::AlterAcls, "")?;
+    call.need_permission(AdminApi::AlterAcls, "")?;
     for acl in acls {
         let done = call.try_act(&Command::for_acl(acl, is_added))?;
         done.map_err(|error| Thrown::from_error(error).in_future())?;

@@ -29,7 +29,7 @@ pub(super) fn alter(call: &mut Call, entities: &[Entity]) -> Outcome {
     } else {
         AdminApi::for_configs(&resource).1
     };
-    call.need_right(api, name)?;
+    call.need_permission(api, name)?;
     match &*entity.kind {
         "topics" if call.partitions(name).is_empty() => {
             return Err(Thrown::api(

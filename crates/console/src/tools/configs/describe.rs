@@ -59,7 +59,7 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
             (_, true) => format!("All configs for {kind} {name} are:"),
             _ => format!("Dynamic configs for {kind} {name} are:"),
         });
-        call.need_right(AdminApi::for_configs(&format!("{kind}s/")).0, name)?;
+        call.need_permission(AdminApi::for_configs(&format!("{kind}s/")).0, name)?;
         let mut configs = match kind {
             "topic" if call.partitions(name).is_empty() => {
                 return Err(Thrown::api("UnknownTopicOrPartition", "").in_future().into());

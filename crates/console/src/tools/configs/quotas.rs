@@ -201,10 +201,10 @@ pub(super) fn describe(call: &Call, entities: &[Entity]) -> Outcome {
         });
         lines.iter().for_each(|(_, line)| call.out(line));
     };
-    call.need_right(AdminApi::DescribeClusterConfigs, "")?;
+    call.need_permission(AdminApi::DescribeClusterConfigs, "")?;
     print("Quota", false);
     if matches!(entities, [user] if user.kind == "users" && user.name.as_deref() != Some("")) {
-        call.need_right(AdminApi::DescribeUserScramCredentials, "")?;
+        call.need_permission(AdminApi::DescribeUserScramCredentials, "")?;
         print("SCRAM credential", true);
     }
     Ok(())

@@ -134,7 +134,7 @@ pub(super) fn subscribe(
         let line = format!("[{client}] JoinGroup failed due to fatal error: {}", thrown.message);
         call.log("ERROR", &line, "clients.consumer.internals.ConsumerCoordinator");
     };
-    if fields.get("partition").is_none() && !call.has_right(AclOperation::Read, ResourceType::Group, group) {
+    if fields.get("partition").is_none() && !call.has_permission(AclOperation::Read, ResourceType::Group, group) {
         let thrown = Thrown::from_error(ErrorCode::GroupAuthorizationFailed);
         // Without Describe, the consumer does not even find its coordinator.
         if call.may(AdminApi::DescribeGroups, group) && fields.get(Setting::GROUP_PROTOCOL) != Some("consumer") {
@@ -149,7 +149,7 @@ pub(super) fn subscribe(
     }
     let unreadable = topics
         .iter()
-        .find(|topic| !call.has_right(AclOperation::Read, ResourceType::Topic, topic));
+        .find(|topic| !call.has_permission(AclOperation::Read, ResourceType::Topic, topic));
     Ok(unreadable.map_or(Ok(()), |topic| {
         let line = format!("[{client}] Not authorized to read from partition {topic}-0.");
         call.log("WARN", &line, "clients.consumer.internals.FetchCollector");

@@ -78,7 +78,7 @@ fn run(call: &mut Call) -> Outcome {
     } else if flags.has('P') || !flags.has('C') && call.input.is_some() {
         produce(call, name, &flags)
     } else {
-        if !call.has_right(AclOperation::Read, ResourceType::Topic, name) {
+        if !call.has_permission(AclOperation::Read, ResourceType::Topic, name) {
             return Err(not_authorized(name).into());
         }
         reading::start(call, name, &flags)

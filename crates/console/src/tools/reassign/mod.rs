@@ -86,7 +86,7 @@ fn run(call: &mut Call) -> Outcome {
         return plan::generate(call);
     }
     call.need_controller("listPartitionReassignments")?;
-    call.need_right(AdminApi::ListPartitionReassignments, "")?;
+    call.need_permission(AdminApi::ListPartitionReassignments, "")?;
     match action {
         "list" => list(call),
         "execute" => execute(call, &Plan::read(call)?)?,
@@ -220,7 +220,7 @@ fn cancel(call: &mut Call, plan: &Plan) -> Outcome {
         .into_iter()
         .partition(|one| plan.partitions().contains(one));
     for partition in &listed {
-        call.need_right(AdminApi::AlterPartitionReassignments, "")?;
+        call.need_permission(AdminApi::AlterPartitionReassignments, "")?;
         call.admin(AdminCall::MovePartition, &partition.to_string(), Fields::default())?;
     }
     call.out(&match listed.len() {

@@ -76,7 +76,7 @@ impl Plan {
     pub(super) fn current(call: &Call, partitions: Vec<TopicPartition>) -> Outcome<Self> {
         let mut plan = Vec::new();
         for partition in partitions {
-            call.need_right(AdminApi::DescribeTopics, &partition.topic)?;
+            call.need_permission(AdminApi::DescribeTopics, &partition.topic)?;
             let (_, state) = call
                 .state(&partition)
                 .ok_or_else(|| match call.partitions(&partition.topic).len() {

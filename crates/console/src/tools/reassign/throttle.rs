@@ -109,6 +109,6 @@ pub(super) fn clear(call: &mut Call, plan: &Plan) -> Outcome {
 
 fn alter(call: &mut Call, resource: &str, changes: Fields) -> Outcome {
     let (_, api, name) = AdminApi::for_configs(resource);
-    call.need_right(api, name)?;
+    call.need_permission(api, name)?;
     call.admin(AdminCall::AlterConfigs, resource, changes)
 }

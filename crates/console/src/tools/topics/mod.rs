@@ -72,7 +72,7 @@ fn run(call: &mut Call) -> Outcome {
             topics.iter().try_for_each(|topic| match action {
                 "alter" => create::add_partitions(call, topic),
                 _ => {
-                    call.need_right(AdminApi::DeleteTopics, topic)?;
+                    call.need_permission(AdminApi::DeleteTopics, topic)?;
                     call.admin(AdminCall::DeleteTopic, topic, Fields::default())
                 }
             })

@@ -27,7 +27,7 @@ pub(crate) enum CommitResult {
     Rebalancing,
     /// `TimeoutException`, after `default.api.timeout.ms`.
     TimedOut,
-    /// Its user lacks a right, or cannot authenticate. [`Consumer::throw`] has the exception.
+    /// Its user lacks a permission, or cannot authenticate. [`Consumer::throw`] has the exception.
     Refused,
 }
 

@@ -50,7 +50,7 @@ pub(super) struct Membership {
     pub(super) assigned_in: Option<u32>,
     pub(super) held: Option<Held>,
     pub(super) group_metadata: GroupMetadata,
-    /// Whether FindCoordinator was last refused for a missing right. `poll()` then does not get to the records.
+    /// Whether FindCoordinator was last refused for a missing permission. `poll()` then does not get to the records.
     pub(super) is_shut_out: bool,
     /// Whether `assigned` takes tasks away, and is not taken over yet.
     pub(super) is_revoking: bool,

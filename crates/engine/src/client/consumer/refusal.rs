@@ -1,4 +1,4 @@
-//! What a consumer does when its user lacks a right, or cannot authenticate. The recordings are in
+//! What a consumer does when its user lacks a permission, or cannot authenticate. The recordings are in
 //! `tests/stories/recorded/security.json`.
 
 use super::membership::{GroupMetadata, Held};
@@ -7,15 +7,15 @@ use super::{Call, CommitResult, Consumer, ConsumerEvent};
 use crate::base::{ErrorCode, EventId, TopicId};
 use crate::client::defaults::Quirk;
 use crate::node::Ctx;
-use crate::trace::{Fact, FatalError, Right};
+use crate::trace::{Fact, FatalError, Permission};
 use crate::wire::{AclOperation, Api, Channel, JoinGroupResponse, ResourceType};
 
 /// An exception that the application gets from its current call, or from its next `poll()`.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Refusal {
     error: ErrorCode,
-    /// The missing right; `None` if the consumer could not authenticate.
-    right: Option<Right>,
+    /// The missing permission; `None` if the consumer could not authenticate.
+    permission: Option<Permission>,
     cause: EventId,
     /// Whether the consumer is of no more use.
     is_fatal: bool,
@@ -37,13 +37,13 @@ impl Consumer {
     pub(crate) fn throw(&mut self, ctx: &mut Ctx) -> Option<ErrorCode> {
         let Refusal {
             error,
-            right,
+            permission,
             cause,
             is_fatal,
         } = *self.refusal.take()?;
         ctx.set_cause(cause);
-        ctx.record_as_cause(right.map_or(Fact::poll_cannot_authenticate(), |right| {
-            Fact::not_authorized(error, right)
+        ctx.record_as_cause(permission.map_or(Fact::poll_cannot_authenticate(), |permission| {
+            Fact::not_authorized(error, permission)
         }));
         if self.is_open() && (is_fatal || self.has(Quirk::ConsumerEnds)) {
             ctx.fatal_error(FatalError::Refused(error));
@@ -53,10 +53,10 @@ impl Consumer {
         Some(error)
     }
 
-    fn refuse(&mut self, error: ErrorCode, right: Option<Right>, ctx: &Ctx) -> &mut Refusal {
+    fn refuse(&mut self, error: ErrorCode, permission: Option<Permission>, ctx: &Ctx) -> &mut Refusal {
         self.refusal.get_or_insert(Box::new(Refusal {
             error,
-            right,
+            permission,
             cause: ctx.cause(),
             is_fatal: false,
         }))
@@ -64,8 +64,8 @@ impl Consumer {
 
     #[cold]
     pub(super) fn refuse_topic(&mut self, operation: AclOperation, topic: TopicId, ctx: &Ctx) {
-        let right = Right::on_topic(self.requests.user(), operation, topic, ctx.dictionary());
-        self.refuse(ErrorCode::TopicAuthorizationFailed, Some(right), ctx);
+        let permission = Permission::on_topic(self.requests.user(), operation, topic, ctx.dictionary());
+        self.refuse(ErrorCode::TopicAuthorizationFailed, Some(permission), ctx);
     }
 
     fn refuse_group(&mut self, ctx: &Ctx) -> &mut Refusal {
@@ -76,8 +76,8 @@ impl Consumer {
             AclOperation::Describe
         };
         let (user, group) = (self.requests.user(), &self.config.group);
-        let right = Right::new(user, operation, ResourceType::Group, group, ctx.dictionary());
-        self.refuse(ErrorCode::GroupAuthorizationFailed, Some(right), ctx)
+        let permission = Permission::new(user, operation, ResourceType::Group, group, ctx.dictionary());
+        self.refuse(ErrorCode::GroupAuthorizationFailed, Some(permission), ctx)
     }
 
     /// Makes a `commitSync()` throw that is waiting.
@@ -118,7 +118,7 @@ impl Consumer {
         }
     }
 
-    /// Handles a request that the coordinator has refused for a missing right.
+    /// Handles a request that the coordinator has refused for a missing permission.
     #[cold]
     pub(super) fn on_group_refusal(&mut self, api: Api, error: ErrorCode, ctx: &mut Ctx) {
         let refused = ctx.record_as_cause(Fact::CoordinatorRefused { api, error });

@@ -1,4 +1,4 @@
-//! What a producer does when its user lacks a right, or cannot authenticate. The recordings are in
+//! What a producer does when its user lacks a permission, or cannot authenticate. The recordings are in
 //! `tests/stories/recorded/security.json`.
 
 use super::{Caller, Pending, Producer};
@@ -6,7 +6,7 @@ use crate::base::{BrokerId, ErrorCode, Micros, TopicId};
 use crate::client::defaults::Quirk;
 use crate::local_call::Exception;
 use crate::node::Ctx;
-use crate::trace::{Fact, Right};
+use crate::trace::{Fact, Permission};
 use crate::wire::{AclOperation, AuthenticationFailure, Channel, Login, MetadataImage};
 use std::sync::Arc;
 
@@ -52,22 +52,23 @@ impl Producer {
         (self.refusals.has_given_up_id, self.refusals.ended_by) = (false, None);
     }
 
-    fn right_to_write(&self, topic: TopicId, ctx: &Ctx) -> Right {
-        Right::on_topic(self.requests.user(), AclOperation::Write, topic, ctx.dictionary())
+    fn permission_to_write(&self, topic: TopicId, ctx: &Ctx) -> Permission {
+        Permission::on_topic(self.requests.user(), AclOperation::Write, topic, ctx.dictionary())
     }
 
-    /// Records the right that a failed batch has lacked. The request for a producer id also needs Write on a topic.
+    /// Records the permission that a failed batch has lacked. The request for a producer id also needs Write on a
+    /// topic.
     #[cold]
     pub(super) fn on_batch_refused(&mut self, partition: u32, error: ErrorCode, ctx: &mut Ctx) {
         let Some(id) = self.metadata.partition_id(partition) else {
             return;
         };
-        let right = match error {
-            ErrorCode::TransactionalIdAuthorizationFailed => self.right_of_transaction(error, ctx),
-            _ => Some(self.right_to_write(id.topic, ctx)),
+        let permission = match error {
+            ErrorCode::TransactionalIdAuthorizationFailed => self.permission_of_transaction(error, ctx),
+            _ => Some(self.permission_to_write(id.topic, ctx)),
         };
-        if let Some(right) = right {
-            ctx.record(Fact::not_authorized(error, right));
+        if let Some(permission) = permission {
+            ctx.record(Fact::not_authorized(error, permission));
         }
         self.end_by_quirk(id.topic);
     }
@@ -95,7 +96,7 @@ impl Producer {
             producer.end_by_quirk(topic);
             Some(Fact::NotAuthorized {
                 error,
-                right: producer.right_to_write(topic, ctx),
+                permission: producer.permission_to_write(topic, ctx),
                 fails_send: true,
             })
         };

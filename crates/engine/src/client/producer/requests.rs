@@ -94,7 +94,7 @@ impl Producer {
         } else {
             self.ask_for_id_later(ctx);
         }
-        // Without an id no batch can be sent, and a missing right does not go away (`Sender.maybeAbortBatches`).
+        // Without an id no batch can be sent, and a missing permission does not go away (`Sender.maybeAbortBatches`).
         for partition in
             (0..self.accumulator.partitions()).filter(|_| answer.error == ErrorCode::ClusterAuthorizationFailed)
         {

@@ -94,7 +94,7 @@ impl ShareConsumer {
         let mut failed = false;
         for part in &fetched.partitions {
             failed |= part.error != ErrorCode::None || part.acknowledge_error == ErrorCode::NotLeaderOrFollower;
-            // A missing right on the group shows with the next heartbeat.
+            // A missing permission on the group shows with the next heartbeat.
             if part.error == ErrorCode::TopicAuthorizationFailed {
                 self.throw_if_refused(part.error, ctx);
             }

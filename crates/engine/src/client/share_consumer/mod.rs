@@ -20,7 +20,7 @@ use crate::client::common::{InFlightRequest, Metadata, NetworkClient};
 use crate::log::{FailureWhy, Record};
 use crate::node::{AppCtx, AppTimer, ClientTimer, Ctx, Input, NodeCommand, Timer};
 use crate::server::share::AcknowledgementMode;
-use crate::trace::{Fact, FatalError, Right};
+use crate::trace::{Fact, FatalError, Permission};
 use crate::wire::AclOperation::Read;
 use crate::wire::{
     AcknowledgeType, AcknowledgementBatch, Api, Channel, Message, ResourceType, Response, ResponseBody, ShareMember,
@@ -152,17 +152,19 @@ impl ShareConsumer {
         }
     }
 
-    /// Makes `poll()` throw, if the error is a missing right on the group or on the topic.
+    /// Makes `poll()` throw, if the error is a missing permission on the group or on the topic.
     fn throw_if_refused(&self, error: ErrorCode, ctx: &mut Ctx) {
         let (config, user, names) = (&self.config.consumer, self.requests.user(), ctx.dictionary());
-        let right = match (error, self.metadata.subscribed(&config.topics)) {
+        let permission = match (error, self.metadata.subscribed(&config.topics)) {
             (ErrorCode::GroupAuthorizationFailed, _) => {
-                Right::new(user, Read, ResourceType::Group, &config.group, names)
+                Permission::new(user, Read, ResourceType::Group, &config.group, names)
             }
-            (ErrorCode::TopicAuthorizationFailed, Some((topics, _))) => Right::on_topic(user, Read, topics[0], names),
+            (ErrorCode::TopicAuthorizationFailed, Some((topics, _))) => {
+                Permission::on_topic(user, Read, topics[0], names)
+            }
             _ => return,
         };
-        ctx.record_as_cause(Fact::not_authorized(error, right));
+        ctx.record_as_cause(Fact::not_authorized(error, permission));
     }
 
     fn on_timer(&mut self, timer: ClientTimer, ctx: &mut Ctx) {

@@ -106,7 +106,7 @@ impl Broker {
 
     /// Whether the broker accepts requests. A restarted process does so once it has caught up with the metadata
     /// (`SocketServer.enableRequestProcessing`). At the start of a run only a secured broker waits, because the users
-    /// and their rights are metadata.
+    /// and their permissions are metadata.
     pub(super) fn is_open(&self) -> bool {
         self.has_caught_up || self.incarnations == 0 && !self.config.is_secured
     }

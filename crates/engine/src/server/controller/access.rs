@@ -3,7 +3,7 @@
 use super::Controller;
 use crate::base::ErrorCode;
 use crate::node::Ctx;
-use crate::trace::{Fact, Right};
+use crate::trace::{Fact, Permission};
 use crate::wire::{Acl, MetadataRecord};
 
 impl Controller {
@@ -28,7 +28,7 @@ impl Controller {
             return Err(ErrorCode::PolicyViolation);
         }
         let cause = ctx.record_as_cause(Fact::AclChanged {
-            right: Right::new(
+            permission: Permission::new(
                 acl.user(),
                 acl.operation,
                 acl.resource_type,

@@ -109,7 +109,7 @@ fn texts_only_use_values_of_their_command() {
     }
 }
 
-/// Whether the command is about rights, versions or the remote store.
+/// Whether the command is about permissions, versions or the remote store.
 fn is_newest(command: &Command) -> bool {
     use crate::trace::AdminCall::{CreateAcl, DeleteAcl, UpdateFeatures};
     matches!(

@@ -147,7 +147,7 @@ impl World {
         if self.setup.topics[topic].producers == 0 {
             return;
         }
-        let ready_us = self.give_rights(&|setup| setup.rights_of_producers(topic), cause);
+        let ready_us = self.grant_acls(&|setup| setup.permissions_of_producers(topic), cause);
         let at = self.setup.topics[topic].producers_start_us.max(ready_us);
         for node in self.setup.producers_of(topic).map(NodeId::Producer) {
             self.queue.push(at, Due::Start { node, cause });

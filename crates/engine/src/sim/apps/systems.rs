@@ -221,7 +221,7 @@ impl World {
             if self.system(system).is_none() {
                 self.processes.add_system(system, self.now);
                 let node = self.add_system(system);
-                let at = self.give_rights(&|setup| setup.rights_of_system(system), cause);
+                let at = self.grant_acls(&|setup| setup.permissions_of_system(system), cause);
                 self.queue.push(at, Due::Start { node, cause });
             }
         }

@@ -48,8 +48,8 @@ impl World {
             return self.had_no_effect(command, "the producer has no transactional.id");
         }
         let user = self.producer(producer).and_then(|own| Some(own.login()?.user.clone()));
-        let right = user.map(|user| Acl::allow(&user, AclOperation::Write, ResourceType::TransactionalId, id));
-        let ready_us = self.give_rights(&|_| right.iter().cloned().collect(), cause);
+        let permission = user.map(|user| Acl::allow(&user, AclOperation::Write, ResourceType::TransactionalId, id));
+        let ready_us = self.grant_acls(&|_| permission.iter().cloned().collect(), cause);
         if ready_us > self.now {
             return self.schedule(ready_us, command.clone());
         }

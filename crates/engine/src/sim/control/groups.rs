@@ -85,7 +85,7 @@ impl World {
         let mut residents = vec![node];
         residents.extend(relay.as_ref().map(|_| NodeId::Relay(number)));
         self.nodes.relays.push(relay);
-        let ready_us = self.give_rights(&|setup| setup.rights_of_group(group), cause);
+        let ready_us = self.grant_acls(&|setup| setup.permissions_of_group(group), cause);
         let at = self.setup.groups[group].consumers_start_us.max(ready_us);
         for &node in &residents {
             self.queue.push(at, Due::Start { node, cause });

@@ -35,7 +35,7 @@ use super::reason::{
     WorkStep,
 };
 use super::text::{Field, FieldValue};
-use super::{CommandFact, Right, Sent, ShareFact, WorkFact};
+use super::{CommandFact, Permission, Sent, ShareFact, WorkFact};
 use crate::base::{
     BrokerId, BrokerList, BrokerSet, ErrorCode, KeyId, LeaderEpoch, Micros, NodeId, Offset, PartitionId, ProducerEpoch,
     ProducerId, QuorumEpoch, TopicId,
@@ -288,10 +288,10 @@ mod tests {
             for field in named.filter(is_name) {
                 let is_part = matches!(*name, "Share" | "Work");
                 let is_exception = field == "exception" && fields.contains(&"why");
-                let is_of_right =
+                let is_of_permission =
                     ["user", "operation", "resource_type", "resource"].contains(&field) && fields.contains(&"right");
                 assert!(
-                    is_part || is_exception || is_of_right || fields.contains(&field),
+                    is_part || is_exception || is_of_permission || fields.contains(&field),
                     "{name} has no field {field}"
                 );
             }

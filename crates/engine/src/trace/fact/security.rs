@@ -7,19 +7,19 @@ macro_rules! security { ([$next:ident $($later:ident)*] $($before:tt)*) => { $ne
         page "refused {client}: {why}",
         settings &["credentials", "security.protocol"],
         event "client refused" "a broker refuses a client's certificate or password",
-    /// Broker: the user of a client lacks a right for its request.
-    249 Denied { client: NodeId, right: Right } =>
+    /// Broker: the user of a client lacks a permission for its request.
+    249 Denied { client: NodeId, permission: Permission } =>
         trace "denies {client}: {user} has no {operation} on {resource_type} {resource}",
         page "refused {client}: the user {user} is not authorized to {operation} the {resource_type} {resource}",
         event "denied" "a broker refuses a request, because no ACL authorizes its user",
     /// Client: its application gets an exception, because no ACL authorizes its user. `right` is the one to grant.
     /// With `fails_send`, `send()` has not taken a record. A failed batch has a `RecordsFailed`, too.
-    251 NotAuthorized { error: ErrorCode, right: Right, fails_send: bool } =>
+    251 NotAuthorized { error: ErrorCode, permission: Permission, fails_send: bool } =>
         trace "throws {error}: {user} has no {operation} on {resource_type} {resource}",
         page "got the error {error}: the user {user} is not authorized to {operation} the {resource_type} {resource}",
         event "not authorized" "an application gets an exception, because no ACL authorizes its user",
     /// Controller: an ACL is added or removed.
-    250 AclChanged { right: Right, is_deny: bool, is_added: bool } is MILESTONE =>
+    250 AclChanged { permission: Permission, is_deny: bool, is_added: bool } is MILESTONE =>
         trace match (is_added, is_deny) {
             (true, false) => "adds ACL: {user} may {operation} {resource_type} {resource}",
             (true, true) => "adds ACL: {user} must not {operation} {resource_type} {resource}",

@@ -84,7 +84,7 @@ impl ResourceType {
         }
     }
 
-    /// The error for a request without a right on such a resource.
+    /// The error for a request without a permission on such a resource.
     pub fn error(self) -> ErrorCode {
         match self {
             Self::Topic => ErrorCode::TopicAuthorizationFailed,

@@ -1,4 +1,4 @@
-//! The right that each call of Kafka's admin client needs (`KafkaApis`, `ControllerApis`). Brokers, the console's
+//! The permission that each call of Kafka's admin client needs (`KafkaApis`, `ControllerApis`). Brokers, the console's
 //! tools and the gateway for real clients read this table.
 
 use super::{Acl, AclOperation, Need, Permissions, ResourceType};
@@ -30,7 +30,7 @@ pub enum AdminApi {
     DescribeTransactions,
     FenceProducers,
     AbortTransaction,
-    /// Without this right, `listGroups` has only the groups that the user may describe.
+    /// Without this permission, `listGroups` has only the groups that the user may describe.
     ListAllGroups,
     DescribeAcls,
     DescribeLogDirs,
@@ -51,7 +51,7 @@ pub enum AdminApi {
 
 impl AdminApi {
     /// The operation that the call needs, and the kind of its resource.
-    pub fn right(self) -> (AclOperation, ResourceType) {
+    pub fn permission(self) -> (AclOperation, ResourceType) {
         use AclOperation::{Alter, AlterConfigs, Create, Delete, Describe, DescribeConfigs, Read, Write};
         use ResourceType::{Cluster, Group, Topic, TransactionalId};
         match self {
@@ -99,11 +99,11 @@ impl AdminApi {
     /// Checks the call on the resource with that name. A call on the cluster ignores the name.
     ///
     /// # Errors
-    /// Kafka's error for the missing right.
+    /// Kafka's error for the missing permission.
     pub fn check(self, user: &Permissions, name: &str) -> Result<(), ErrorCode> {
         let need = self.need(name);
         let is_allowed = match self {
-            // No right on the cluster stands in here.
+            // No permission on the cluster stands in here.
             Self::DeleteRecords => user.allows(need.operation, need.resource_type, name),
             _ => need.is_met(user),
         };
@@ -111,7 +111,7 @@ impl AdminApi {
     }
 
     pub(super) fn need(self, name: &str) -> Need<'_> {
-        let (operation, resource_type) = self.right();
+        let (operation, resource_type) = self.permission();
         let is_cluster = resource_type == ResourceType::Cluster;
         Need {
             operation,

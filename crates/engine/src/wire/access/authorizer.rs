@@ -78,16 +78,17 @@ impl<'a> Permissions<'a> {
     }
 
     /// Whether the principal may do what that ACL allows.
-    pub fn has(&self, right: &Acl) -> bool {
-        self.allows(right.operation, right.resource_type, &right.name)
+    pub fn has(&self, permission: &Acl) -> bool {
+        self.allows(permission.operation, permission.resource_type, &permission.name)
     }
 
     /// The ACLs that allow or deny the principal what `right` allows.
-    pub fn deciding(self, right: &Acl) -> impl Iterator<Item = &'a Acl> {
+    pub fn deciding(self, permission: &Acl) -> impl Iterator<Item = &'a Acl> {
         self.authorizer.acls.iter().filter(move |acl| {
-            acl.covers(right.resource_type, &right.name)
+            acl.covers(permission.resource_type, &permission.name)
                 && self.is_meant_by(acl)
-                && (is_about(acl, right.operation) || (!acl.is_deny && implies(acl.operation, right.operation)))
+                && (is_about(acl, permission.operation)
+                    || (!acl.is_deny && implies(acl.operation, permission.operation)))
         })
     }
 

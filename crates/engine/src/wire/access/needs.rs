@@ -1,11 +1,11 @@
-//! The rights that each request needs (`KafkaApis`, `ControllerApis`).
+//! The permissions that each request needs (`KafkaApis`, `ControllerApis`).
 
 use super::{Acl, AclOperation, AdminApi, Permissions, ResourceType};
 use crate::base::PartitionId;
 use crate::wire::{FetchPartition, ForwardedRequest, RequestBody};
 use AclOperation::{ClusterAction, Create, Delete, Describe, IdempotentWrite, Read, Write};
 
-/// A right without which a whole request is refused.
+/// A permission without which a whole request is refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Need<'r> {
     pub(crate) operation: AclOperation,
@@ -14,7 +14,7 @@ pub(crate) struct Need<'r> {
 }
 
 impl Need<'_> {
-    /// Whether a user has the right, or one that stands in for it.
+    /// Whether a user has the permission, or one that stands in for it.
     pub(crate) fn is_met(self, user: &Permissions) -> bool {
         user.allows(self.operation, self.resource_type, self.name)
             || match (self.operation, self.resource_type) {
@@ -51,7 +51,7 @@ fn cluster(operation: AclOperation) -> Option<Need<'static>> {
 }
 
 impl RequestBody {
-    /// The rights that the request needs as a whole, in the order in which Kafka checks them.
+    /// The permissions that the request needs as a whole, in the order in which Kafka checks them.
     pub(crate) fn needs(&self) -> impl Iterator<Item = Need<'_>> {
         let second = match self {
             Self::AddOffsetsToTxn(request) => group(Read, &request.group),
@@ -96,7 +96,7 @@ impl RequestBody {
             Self::EndTxn(request) => transaction(&request.producer.id),
             Self::WriteTxnMarkers(_) => Some(AdminApi::AbortTransaction.need("")),
             Self::Envelope(envelope) => Some(envelope.request.need()),
-            // These need rights for their topics and groups only, or none.
+            // These need permissions for their topics and groups only, or none.
             Self::Metadata
             | Self::TopicMetadata(_)
             | Self::ListOffsets(_)

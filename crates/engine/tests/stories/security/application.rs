@@ -334,8 +334,8 @@ fn matching(pattern: &str, user: &str, world: &World) -> Result<Vec<Arc<str>>, N
     let names: Vec<_> = names
         .filter(|name| prefix.is_some_and(|prefix| name.starts_with(prefix)))
         .collect();
-    let rights = world.authorizer().of_user(user);
-    let is_visible = |name: &Arc<str>| rights.allows(AclOperation::Describe, ResourceType::Topic, name);
+    let permissions = world.authorizer().of_user(user);
+    let is_visible = |name: &Arc<str>| permissions.allows(AclOperation::Describe, ResourceType::Topic, name);
     if names.is_empty() || !names.iter().all(is_visible) {
         return Err("a subscription by pattern".into());
     }

@@ -19,8 +19,12 @@ impl Player<'_> {
         let readers = self.applications.values().filter(|own| !own.writes()).count();
         // The real one threw for 18 s after it had the right again, and read no record twice. This one reads at once.
         let has_lost_read = |own: &Application| {
-            let rights = world.authorizer().of_user(text(&own.step["user"]));
-            let may = |operation| own.topics.iter().all(|topic| rights.allows(operation, Topic, topic));
+            let permissions = world.authorizer().of_user(text(&own.step["user"]));
+            let may = |operation| {
+                own.topics
+                    .iter()
+                    .all(|topic| permissions.allows(operation, Topic, topic))
+            };
             own.role == Role::Share && may(Describe) && !may(Read) && !own.done(world).is_empty()
         };
         if self.applications.values().any(has_lost_read) {
@@ -28,13 +32,17 @@ impl Player<'_> {
         }
         for own in self.applications.values_mut().filter(|_| library != "java") {
             let (user, config) = (text(&own.step["user"]), &own.step["config"]);
-            let (rights, is_new) = (world.authorizer().of_user(user), own.started_us == world.now());
-            let lacks = |operation| own.topics.iter().any(|topic| !rights.allows(operation, Topic, topic));
+            let (permissions, is_new) = (world.authorizer().of_user(user), own.started_us == world.now());
+            let lacks = |operation| {
+                own.topics
+                    .iter()
+                    .any(|topic| !permissions.allows(operation, Topic, topic))
+            };
             let (reads, is_hidden) = (!own.writes(), lacks(Describe));
             let password = world.metadata().configs.password_of(user);
             let is_unknown = password != Some(text(&own.step["password"]));
             let authenticates_again = own.step.get("connections.max.reauth.ms").is_some();
-            let lacks_group = reads && !rights.allows(Read, Group, text(&own.step["group"]));
+            let lacks_group = reads && !permissions.allows(Read, Group, text(&own.step["group"]));
             let has_acks_0 = config["acks"] == 0 || config["acks"] == "0" || config.get("RequiredAcks").is_some();
             own.seconds_without_group += if lacks_group { seconds } else { 0 };
             let situations = [

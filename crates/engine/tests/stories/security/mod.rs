@@ -1,4 +1,4 @@
-//! Stories about running clients whose rights and passwords come and go.
+//! Stories about running clients whose permissions and passwords come and go.
 
 mod application;
 mod compare;
@@ -42,7 +42,7 @@ impl<'s> Player<'s> {
             differences: Vec::new(),
         };
         player.wait(5 * SECOND);
-        // A secured cluster starts with the least rights of its applications, and a story with none.
+        // A secured cluster starts with the required ACLs of its applications, and a story with none.
         for acl in player.world.metadata().acls.clone().iter() {
             player.world.command(&Command::for_acl(acl, false));
         }

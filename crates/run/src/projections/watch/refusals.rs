@@ -1,7 +1,7 @@
 //! The last refusal of each client, and the last exception that its application has got.
 
 use partitura_engine::base::{ErrorCode, Micros, NodeId, ShortMap};
-use partitura_engine::trace::{Event, Fact, Right};
+use partitura_engine::trace::{Event, Fact, Permission};
 use partitura_engine::wire::AuthenticationFailure;
 
 /// A refused client tries again within this time.
@@ -12,7 +12,7 @@ const QUIET_US: Micros = 2_500_000;
 pub struct Refusals {
     /// When each client could not authenticate for the last time.
     shut_out_us: ShortMap<NodeId, Micros>,
-    denied: ShortMap<NodeId, Right>,
+    denied: ShortMap<NodeId, Permission>,
     /// Since the last change of the ACLs.
     exceptions: ShortMap<NodeId, (Event, &'static str)>,
 }
@@ -23,7 +23,7 @@ impl Refusals {
         let mut thrown = |exception| _ = self.exceptions.insert(event.node, (*event, exception));
         match event.fact {
             Fact::ClientRefused { client, .. } => _ = self.shut_out_us.insert(client, event.at),
-            Fact::Denied { client, right } => _ = self.denied.insert(client, right),
+            Fact::Denied { client, permission } => _ = self.denied.insert(client, permission),
             Fact::AclChanged { .. } => self.exceptions.clear(),
             Fact::AuthenticationFailed { exception } => thrown(exception),
             Fact::SendTimedOut => thrown("TimeoutException: not present in metadata"),
@@ -34,14 +34,14 @@ impl Refusals {
             Fact::CallThrew { exception, .. } if exception == ErrorCode::SaslAuthenticationFailed.name() => {
                 thrown(AuthenticationFailure::Password.exception());
             }
-            Fact::NotAuthorized { error, right, .. } => {
+            Fact::NotAuthorized { error, permission, .. } => {
                 thrown(match error {
                     ErrorCode::GroupAuthorizationFailed => "GroupAuthorizationException",
                     ErrorCode::TopicAuthorizationFailed => "TopicAuthorizationException",
                     ErrorCode::TransactionalIdAuthorizationFailed => "TransactionalIdAuthorizationException",
                     _ => "ClusterAuthorizationException",
                 });
-                self.denied.insert(event.node, right);
+                self.denied.insert(event.node, permission);
             }
             _ => {}
         }
@@ -53,9 +53,9 @@ impl Refusals {
         lately.filter_map(move |(client, at_us)| (now_us < at_us + QUIET_US).then_some(*client))
     }
 
-    /// Each client that was ever denied a request, with the right of the last one.
-    pub fn denied(&self) -> impl Iterator<Item = (NodeId, Right)> {
-        self.denied.iter().map(|(client, right)| (*client, *right))
+    /// Each client that was ever denied a request, with the permission of the last one.
+    pub fn denied(&self) -> impl Iterator<Item = (NodeId, Permission)> {
+        self.denied.iter().map(|(client, permission)| (*client, *permission))
     }
 
     /// The last exception of a client, with its event. Unless the client is still refused, it counts only for a moment.

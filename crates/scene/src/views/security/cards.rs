@@ -29,7 +29,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
         // The applications that need a right on it, each with that right and its road.
         let mut users: Vec<(&Application, &Acl, &Road)> = Vec::new();
         for (application, row) in applications.iter().zip(&places.rows) {
-            let own = application.rights.iter().zip(&row.roads);
+            let own = application.permissions.iter().zip(&row.roads);
             let own = own.filter(|(_, road)| road.resource == place);
             users.extend(own.map(|((_, right), road)| (application, &right.acl, road)));
         }
@@ -260,8 +260,9 @@ fn other_resource(
         .filter(|_| acl.resource_type == ResourceType::Group);
     let radius = (room.w.min(room.h) / 2.0).min(48.0);
     if let (Some((_, group)), Some((application, ..)), true) = (group, users.first(), radius >= 9.0) {
-        let mut rights = application.rights.iter();
-        let is_refused = !application.passes(Gate::Password) || rights.any(|(_, own)| own.acl == *acl && !own.is_held);
+        let mut permissions = application.permissions.iter();
+        let is_refused =
+            !application.passes(Gate::Password) || permissions.any(|(_, own)| own.acl == *acl && !own.is_held);
         let session = application.nodes.iter().find_map(|node| group.session_of(*node));
         let (left_us, whole_us) =
             session.map_or((0, 1), |own| (own.end.saturating_sub(sheet.now), own.end - own.start));

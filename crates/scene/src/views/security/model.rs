@@ -1,14 +1,14 @@
-//! The applications of a run, with their rights and what has become of their records.
+//! The applications of a run, with their permissions and what has become of their records.
 
 use super::gate::Gate;
 use crate::drawing::Sheet;
-use crate::rights;
+use crate::permissions;
 use partitura_engine::base::{EventId, NodeId};
 use partitura_engine::sim::Focus;
 use partitura_engine::trace::GroupStateName;
 use partitura_engine::wire::{Acl, AclOperation, Proof};
 use partitura_lesson::Target;
-use partitura_run::why::RightStatus;
+use partitura_run::why::PermissionStatus;
 use partitura_words::capitalised;
 
 /// The producers of one topic, the consumers of one group, a consumer from the console, or other clients of one user.
@@ -18,15 +18,15 @@ pub(super) struct Application<'w> {
     pub(super) user: String,
     pub(super) work: Work<'w>,
     pub(super) nodes: Vec<NodeId>,
-    /// Each with its place among the rights that the run needs.
-    pub(super) rights: Vec<(u16, RightStatus)>,
+    /// Each with its place among the permissions that the run needs.
+    pub(super) permissions: Vec<(u16, PermissionStatus)>,
     /// The gate that refuses it now.
     pub(super) closed: Option<Gate>,
     /// Why it cannot authenticate; empty if it can.
     pub(super) note: &'static str,
     /// Whether it leads a group whose members read different topics.
     pub(super) is_leader: bool,
-    /// Whether it writes or reads, as far as its rights let it.
+    /// Whether it writes or reads, as far as its permissions let it.
     pub(super) is_at_work: bool,
     /// What it has got lately, with the message.
     pub(super) exception: Option<(EventId, &'static str)>,
@@ -38,7 +38,7 @@ pub(super) enum Work<'w> {
     Writes(Focus<'w>),
     /// It reads these topics. Each has the records that it has read once, and those that it has read again.
     Reads(Vec<(Focus<'w>, u64, u64)>),
-    /// The picture has only its rights.
+    /// The picture has only its permissions.
     Other,
 }
 
@@ -46,7 +46,7 @@ impl<'w> Application<'w> {
     /// Those that the open step marks, or else all that have started.
     pub(super) fn shown(sheet: &Sheet<'w>) -> Vec<Self> {
         let world = sheet.world.world();
-        let (setup, needed) = (world.setup(), rights::needed(world));
+        let (setup, needed) = (world.setup(), permissions::needed(world));
         let (mut all, mut rest) = (Vec::new(), needed.clone());
         let mut add = |name: String, work, nodes: Vec<NodeId>, acls: &[Acl]| {
             all.extend(Self::new(sheet, name, work, nodes, acls, &needed));
@@ -61,7 +61,7 @@ impl<'w> Application<'w> {
             })
         };
         for topic in world.topics() {
-            let acls = setup.rights_of_producers(topic.topic);
+            let acls = setup.permissions_of_producers(topic.topic);
             let name = format!("producers of {}", topic.topic().name);
             rest.retain(|acl| !acls.contains(acl));
             if topic.topic().producers_start_us <= sheet.now || is_marked(&name, &[]) {
@@ -76,7 +76,7 @@ impl<'w> Application<'w> {
             consumers.extend(login.map(|login| (number, &*login.user)));
         }
         for group in 0..setup.groups.len() {
-            let mut acls = setup.rights_of_group(group);
+            let mut acls = setup.permissions_of_group(group);
             let read = |topic: usize| {
                 let (own, effects) = (world.on(topic, group), world.on(topic, group).effects());
                 let again = effects.repeated + effects.ignored;
@@ -88,7 +88,7 @@ impl<'w> Application<'w> {
             let members = consumers.extract_if(.., is_own);
             let nodes: Vec<NodeId> = members.map(|(number, _)| NodeId::Consumer(number)).collect();
             if let Some(first) = nodes.first() {
-                acls.extend(rights::of_consumer(first.number(), world));
+                acls.extend(permissions::of_consumer(first.number(), world));
                 let work = Work::Reads(setup.topics_of(group).into_iter().map(read).collect());
                 add(
                     format!("consumers of {}", setup.groups[group].name()),
@@ -100,7 +100,7 @@ impl<'w> Application<'w> {
             rest.retain(|acl| !acls.contains(acl));
         }
         for (number, _) in consumers {
-            let acls = rights::of_consumer(number, world);
+            let acls = permissions::of_consumer(number, world);
             rest.retain(|acl| !acls.contains(acl));
             let read = world.consumer_app(number).and_then(|app| {
                 let topic = setup.find_topic(app.consumer().config().topics.first()?)?;
@@ -131,9 +131,9 @@ impl<'w> Application<'w> {
         needed: &[Acl],
     ) -> Option<Self> {
         let (world, refusals) = (sheet.world.world(), &sheet.run.projections().watch.refusals);
-        let mut rights: Vec<(u16, RightStatus)> = Vec::new();
+        let mut permissions: Vec<(u16, PermissionStatus)> = Vec::new();
         for (place, acl) in (0..).zip(needed).filter(|(_, acl)| acls.contains(acl)) {
-            rights.push((place, RightStatus::new(acl.clone(), world)));
+            permissions.push((place, PermissionStatus::new(acl.clone(), world)));
         }
         let shut_out = refusals.shut_out(sheet.now).find(|client| nodes.contains(client));
         let proof = |node: NodeId| match node {
@@ -141,7 +141,7 @@ impl<'w> Application<'w> {
             _ => None,
         };
         let mut denied = refusals.denied().filter(|(client, _)| nodes.contains(client));
-        let is_denied = denied.any(|(_, right)| !RightStatus::for_denied(right, world).is_held);
+        let is_denied = denied.any(|(_, right)| !PermissionStatus::for_denied(right, world).is_held);
         let (closed, note) = match shut_out.map(proof) {
             Some(Some(Proof::ExpiredCertificate)) => (Some(Gate::Tls), "expired"),
             Some(Some(Proof::NoPassword)) => (Some(Gate::Password), "no SASL"),
@@ -162,12 +162,12 @@ impl<'w> Application<'w> {
         let exception = |node: &NodeId| refusals.exception(*node, closed.is_some(), sheet.now);
         Some(Self {
             name,
-            user: rights.first()?.1.acl.user().to_owned(),
+            user: permissions.first()?.1.acl.user().to_owned(),
             work,
             exception: nodes.iter().find_map(exception).map(|(event, text)| (event.id, text)),
             is_leader: describes && nodes.iter().any(leads),
             nodes,
-            rights,
+            permissions,
             closed,
             note,
             is_at_work: works && shut_out.is_none(),

@@ -25,7 +25,7 @@ pub(super) struct Places<'a> {
 /// The places of one application. Its exception is above its card.
 pub(super) struct Row {
     pub(super) card: Rect,
-    /// In the order of its rights.
+    /// In the order of its permissions.
     pub(super) roads: Vec<Road>,
 }
 
@@ -71,7 +71,7 @@ impl<'a> Places<'a> {
         let sign = (height * 0.08).min(width * 0.07).clamp(18.0, 46.0);
         let (top, head) = (sign + sheet.font + 10.0, sheet.font + 12.0);
         // A card needs more room than one right.
-        let units = |application: &Application| (application.rights.len() as f64).max(1.8);
+        let units = |application: &Application| (application.permissions.len() as f64).max(1.8);
         let (all, heads) = (
             applications.iter().map(units).sum::<f64>(),
             head * applications.len() as f64,
@@ -108,8 +108,8 @@ impl<'a> Places<'a> {
             let card = Rect::new(margin, y + head, side - margin, pitch * units(application));
             y = card.bottom();
             let mut roads = Vec::new();
-            for (place, (_, right)) in application.rights.iter().enumerate() {
-                let y = card.y + card.h * (place as f64 + 0.5) / application.rights.len() as f64;
+            for (place, (_, right)) in application.permissions.iter().enumerate() {
+                let y = card.y + card.h * (place as f64 + 0.5) / application.permissions.len() as f64;
                 let is_same =
                     |other: &Acl| (other.resource_type, &other.name) == (right.acl.resource_type, &right.acl.name);
                 let resource = resources

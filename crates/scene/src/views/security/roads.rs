@@ -11,7 +11,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
     let (mut idle, mut live, mut stopped) = (PathData::default(), PathData::default(), PathData::default());
     let (mut arrows, mut barred) = (PathData::default(), PathData::default());
     for (application, row) in applications.iter().zip(&places.rows) {
-        for ((_, right), road) in application.rights.iter().zip(&row.roads) {
+        for ((_, right), road) in application.permissions.iter().zip(&row.roads) {
             let courses = road.courses();
             let passes = application.is_at_work && right.is_held && right.acl.operation != AclOperation::Describe;
             let is_barred = application.closed == Some(Gate::Acl) && !right.is_held;

@@ -7,7 +7,7 @@ use crate::drawing::{Click, Sheet};
 use crate::target::Target;
 use partitura_draw::signs::{Badge, cross_sign, no_entry_sign, tick_sign};
 use partitura_draw::{Ink, PathData, Point, Rect, Shape, around, words_at};
-use partitura_run::why::RightStatus;
+use partitura_run::why::PermissionStatus;
 use partitura_words::capitalised;
 use tiny_sort::stable::sort_by_key;
 
@@ -28,7 +28,7 @@ pub(super) fn draw(sheet: &mut Sheet, applications: &[Application], places: &Pla
                 }
                 continue;
             }
-            for ((place, right), road) in application.rights.iter().zip(&row.roads) {
+            for ((place, right), road) in application.permissions.iter().zip(&row.roads) {
                 doors.push((road.door.y, right.is_held, refuses && !right.is_held));
                 shapes.extend(ticket(right, refuses, road, places.font));
                 let rect = road.ticket.union(&around(road.door, wall.w + 4.0, road.ticket.h));
@@ -82,7 +82,7 @@ fn door(rect: Rect, shut: f64, is_open: bool, refuses: bool) -> Vec<Shape> {
 }
 
 /// A right that is held has a tick. A missing one leaves a gap, and a Deny has its own sign.
-fn ticket(right: &RightStatus, is_refused: bool, road: &Road, font: f64) -> Vec<Shape> {
+fn ticket(right: &PermissionStatus, is_refused: bool, road: &Road, font: f64) -> Vec<Shape> {
     let (rect, radius) = (road.ticket, font * 0.55);
     let centre = Point::new(rect.x + font * 0.9, road.door.y);
     let ink = match (right.is_held, is_refused) {

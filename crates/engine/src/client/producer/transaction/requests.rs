@@ -6,7 +6,7 @@ use crate::client::producer::Producer;
 use crate::client::producer::idempotence::Identity;
 use crate::local_call::Exception;
 use crate::node::{ClientTimer, Ctx};
-use crate::trace::{Fact, Right};
+use crate::trace::{Fact, Permission};
 use crate::wire::AclOperation::{Read, Write};
 use crate::wire::{
     AddOffsetsRequest, AddPartitionsRequest, Api, EndTransactionRequest, InitTransactionsRequest, RequestBody,
@@ -199,8 +199,8 @@ impl Producer {
             }
             Some(body) if error != ErrorCode::None => {
                 let (exception, is_fatal) = transactions.exception_for(body.api(), error);
-                if let Some(right) = self.right_of_transaction(error, ctx) {
-                    ctx.record_as_cause(Fact::not_authorized(error, right));
+                if let Some(permission) = self.permission_of_transaction(error, ctx) {
+                    ctx.record_as_cause(Fact::not_authorized(error, permission));
                 }
                 self.enter_error(exception, is_fatal, ctx);
             }
@@ -210,17 +210,25 @@ impl Producer {
     }
 
     /// The right whose lack gives the transaction this error.
-    pub(in crate::client::producer) fn right_of_transaction(&self, error: ErrorCode, ctx: &Ctx) -> Option<Right> {
+    pub(in crate::client::producer) fn permission_of_transaction(
+        &self,
+        error: ErrorCode,
+        ctx: &Ctx,
+    ) -> Option<Permission> {
         let (own, user, names) = (self.transactions.as_ref()?, self.requests.user(), ctx.dictionary());
         let commit = own.offsets.as_ref().map(|(commit, _)| commit);
         Some(match error {
             ErrorCode::TransactionalIdAuthorizationFailed => {
-                Right::new(user, Write, ResourceType::TransactionalId, &own.id, names)
+                Permission::new(user, Write, ResourceType::TransactionalId, &own.id, names)
             }
-            ErrorCode::GroupAuthorizationFailed => Right::new(user, Read, ResourceType::Group, &commit?.group, names),
+            ErrorCode::GroupAuthorizationFailed => {
+                Permission::new(user, Read, ResourceType::Group, &commit?.group, names)
+            }
             ErrorCode::TopicAuthorizationFailed => match own.unadded.first() {
-                Some(partition) => Right::on_topic(user, Write, self.metadata.partition_id(*partition)?.topic, names),
-                None => Right::on_topic(user, Read, commit?.offsets.first()?.0.topic, names),
+                Some(partition) => {
+                    Permission::on_topic(user, Write, self.metadata.partition_id(*partition)?.topic, names)
+                }
+                None => Permission::on_topic(user, Read, commit?.offsets.first()?.0.topic, names),
             },
             _ => return None,
         })

@@ -3,7 +3,7 @@
 use super::{Broker, RefusedPartition};
 use crate::base::{ErrorCode, PartitionId};
 use crate::node::{Bug, Ctx, ReplyTo};
-use crate::trace::{Fact, Right};
+use crate::trace::{Fact, Permission};
 use crate::wire::{Acks, AclOperation, Need, RequestBody, ResourceType, ResponseBody};
 
 impl Broker {
@@ -16,14 +16,17 @@ impl Broker {
         ctx: &mut Ctx,
     ) -> Option<RequestBody> {
         let permissions = self.authorizer().of_user(user);
-        let deny = |right: Right, ctx: &mut Ctx| {
-            ctx.record_as_cause(Fact::Denied { client: to.node, right });
-            right.resource_type.error()
+        let deny = |permission: Permission, ctx: &mut Ctx| {
+            ctx.record_as_cause(Fact::Denied {
+                client: to.node,
+                permission,
+            });
+            permission.resource_type.error()
         };
         let missing = body.needs().find(|need| !need.is_met(&permissions));
         let of_request = missing.map(|need| {
-            let right = Right::new(user, need.operation, need.resource_type, need.name, ctx.dictionary());
-            deny(right, ctx)
+            let permission = Permission::new(user, need.operation, need.resource_type, need.name, ctx.dictionary());
+            deny(permission, ctx)
         });
         let (operation, partitions) = body.partitions().unwrap_or((AclOperation::Describe, Vec::new()));
         let operation = if ctx.has_bug(Bug::DescribeIsEnough) {
@@ -37,8 +40,8 @@ impl Broker {
             let error = of_request.or(of_same_topic.map(|before| before.error)).or_else(|| {
                 // The request itself finds out that a topic does not exist.
                 let name = &self.image.topics.get(&partition.topic)?.name;
-                let right = Right::on_topic(user, operation, partition.topic, ctx.dictionary());
-                (!permissions.allows(operation, ResourceType::Topic, name)).then(|| deny(right, ctx))
+                let permission = Permission::on_topic(user, operation, partition.topic, ctx.dictionary());
+                (!permissions.allows(operation, ResourceType::Topic, name)).then(|| deny(permission, ctx))
             });
             refused.extend(error.map(|error| RefusedPartition {
                 place,

@@ -22,7 +22,7 @@ impl Broker {
         match body {
             ResponseBody::Metadata(image) | ResponseBody::TopicMetadata(image) => {
                 hide_topics(image, &user);
-                // Without the right, a user does not learn that a topic is missing.
+                // Without the permission, a user does not learn that a topic is missing.
                 let is_secret = |name: &&Arc<str>| self.config.auto_create_topics || !may_see(&user, name);
                 for name in withheld.iter().filter(is_secret) {
                     Arc::make_mut(image).unauthorized.push((name.clone(), None));

@@ -1,5 +1,5 @@
-//! A secured cluster in a storm, with rights and passwords that go and come back. Drawn from a random stream of its
-//! own, so that the rest of the storm does not change.
+//! A secured cluster in a storm, with permissions and passwords that go and come back. Drawn from a random stream of
+//! its own, so that the rest of the storm does not change.
 
 use super::draw::Draw;
 use partitura_engine::base::{Micros, NodeId};
@@ -22,11 +22,11 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     if draw.percent(50) {
         setup.broker.max_reauth_us = draw.millis(500, 5_000);
     }
-    let rights = setup.least_rights();
+    let permissions = setup.required_acls();
     for _ in 0..draw.small(1, 8) {
         // Some come before a client's first request.
         let at = draw.between(500_000, calm_us - 1_000_000);
-        let fault = fault(&draw.one_of(&rights), &mut draw);
+        let fault = fault(&draw.one_of(&permissions), &mut draw);
         let until = at + draw.millis(50, 8_000);
         let end = ending(&fault).filter(|_| until < calm_us);
         faults.push((at, fault));
@@ -35,19 +35,19 @@ pub(super) fn add(setup: &mut Setup, calm_us: Micros, faults: &mut Vec<(Micros, 
     faults.sort_by_key(|(at, _)| *at);
 }
 
-/// An action that takes this right away, alone or with others.
-fn fault(right: &Acl, draw: &mut Draw) -> Command {
+/// An action that takes this permission away, alone or with others.
+fn fault(permission: &Acl, draw: &mut Draw) -> Command {
     let mut deny = Acl {
         is_deny: true,
-        ..right.clone()
+        ..permission.clone()
     };
     match draw.below(12) {
-        0..4 => return Command::for_acl(right, false),
-        4 => return password(right.user(), "=changed"),
-        5 => return password(right.user(), ""),
+        0..4 => return Command::for_acl(permission, false),
+        4 => return password(permission.user(), "=changed"),
+        5 => return password(permission.user(), ""),
         6 => deny.operation = draw.one_of(&[AclOperation::All, AclOperation::Describe]),
         7 => deny.principal = "User:*".into(),
-        8 => (deny.name, deny.is_prefixed) = draw.one_of(&[(right.name[..1].into(), true), ("*".into(), false)]),
+        8 => (deny.name, deny.is_prefixed) = draw.one_of(&[(permission.name[..1].into(), true), ("*".into(), false)]),
         _ => {}
     }
     Command::for_acl(&deny, true)
@@ -59,7 +59,7 @@ fn password(user: &str, value: &str) -> Command {
     parse_action(&action).expect("invariant storm-has-valid-actions")
 }
 
-/// The action that gives back what a fault has taken; `None` if it takes no right.
+/// The action that gives back what a fault has taken; `None` if it takes no permission.
 pub(super) fn ending(fault: &Command) -> Option<Command> {
     let Command::Admin { call, resource, value } = fault else {
         return None;
@@ -96,7 +96,7 @@ pub(super) fn restarts(world: &World) -> Vec<Command> {
     stuck.map(NodeId::Consumer).flat_map(restart).collect()
 }
 
-/// Gives all rights and passwords back.
+/// Gives all permissions and passwords back.
 pub(super) fn relief(faults: &[(Micros, Command)]) -> impl Iterator<Item = Command> {
     faults.iter().filter_map(|(_, fault)| ending(fault))
 }

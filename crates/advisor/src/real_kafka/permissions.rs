@@ -1,4 +1,4 @@
-//! `grant-rights.sh`: the least rights of a design. It has only comments and commands, so that it can be pasted.
+//! `grant-rights.sh`: the required ACLs of a design. It has only comments and commands, so that it can be pasted.
 
 use super::DesignFile;
 use super::lines::Lines;
@@ -15,7 +15,7 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
     lines.comment("It is for a cluster with an authorizer and these users. Authenticate as an administrator:");
     lines.comment("export BOOTSTRAP=\"kafka-1:9092 --command-config admin.properties\"");
     let mut said = String::new();
-    for right in setup.rights_of_design() {
+    for right in setup.permissions_of_design() {
         let sentence = format!("The user {} {}.", right.acl.user(), right.purpose);
         if sentence != said {
             lines.paragraph(&sentence);
@@ -33,7 +33,7 @@ pub(super) fn script(setup: &Setup) -> DesignFile {
     lines.into_file("grant-rights.sh".to_owned())
 }
 
-/// The rights for changelogs and repartition topics (the recording `streams-internal-topics`).
+/// The permissions for changelogs and repartition topics (the recording `streams-internal-topics`).
 fn of_kafka_streams(lines: &mut Lines, setup: &Setup, group: usize) {
     let (own, user) = (&setup.groups[group], setup.user_of_group(group));
     let stream = &own.application.stream;

@@ -1,4 +1,4 @@
-//! A right, as a trace keeps it.
+//! A permission, as a trace keeps it.
 
 use super::text::{Field, FieldValue};
 use super::{Fact, Names};
@@ -9,7 +9,7 @@ use crate::wire::{Acl, AclOperation, ResourceType};
 /// `resource`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[allow(missing_docs)]
-pub struct Right {
+pub struct Permission {
     pub user: Option<KeyId>,
     pub operation: AclOperation,
     pub resource_type: ResourceType,
@@ -25,8 +25,8 @@ pub enum ResourceName {
     Text(Option<KeyId>),
 }
 
-impl Right {
-    /// The right on a resource with that name. The dictionary has the names of all requests with a login.
+impl Permission {
+    /// The permission on a resource with that name. The dictionary has the names of all requests with a login.
     pub(crate) fn new(
         user: &str,
         operation: AclOperation,
@@ -53,7 +53,7 @@ impl Right {
         Acl::allow(text(self.user), self.operation, self.resource_type, name)
     }
 
-    /// The right on a topic that exists.
+    /// The permission on a topic that exists.
     pub(crate) fn on_topic(user: &str, operation: AclOperation, topic: TopicId, dictionary: &Dictionary) -> Self {
         Self {
             user: dictionary.find_key(user),
@@ -64,7 +64,7 @@ impl Right {
     }
 }
 
-impl Field for Right {
+impl Field for Permission {
     #[inline(never)]
     fn tell(self, _: &'static str, tell: &mut dyn FnMut(&'static str, FieldValue)) {
         tell("user", FieldValue::Key(self.user));
@@ -79,10 +79,10 @@ impl Field for Right {
 
 impl Fact {
     /// An exception that fails no record by itself.
-    pub(crate) fn not_authorized(error: ErrorCode, right: Right) -> Self {
+    pub(crate) fn not_authorized(error: ErrorCode, permission: Permission) -> Self {
         Self::NotAuthorized {
             error,
-            right,
+            permission,
             fails_send: false,
         }
     }

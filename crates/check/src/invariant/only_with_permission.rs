@@ -1,4 +1,4 @@
-//! No record is written or read without the right.
+//! No record is written or read without the permission.
 
 use crate::{Broken, Invariant, Moment};
 use partitura_engine::base::{BrokerId, ErrorCode, EventId, Micros, NodeId, PartitionId};

@@ -1,4 +1,4 @@
-//! The users of a setup, and the least rights that they need.
+//! The users of a setup, and the required ACLs that they need.
 //!
 //! MirrorMaker and Kafka's tools have no user. They belong to the operator, who is a super user.
 
@@ -14,15 +14,15 @@ use std::sync::Arc;
 
 /// An ACL that a client needs, and what for.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NeededRight {
+pub struct RequiredAcl {
     /// It allows one operation to the client's user.
     pub acl: Acl,
     /// What the user does with it, as the rest of a sentence: `writes its results`.
     pub purpose: &'static str,
 }
 
-fn needed(purpose: &'static str, acl: Acl) -> NeededRight {
-    NeededRight { acl, purpose }
+fn needed(purpose: &'static str, acl: Acl) -> RequiredAcl {
+    RequiredAcl { acl, purpose }
 }
 
 impl Setup {
@@ -65,26 +65,26 @@ impl Setup {
         self.broker.is_secured.then(|| Login::with(user, credentials))
     }
 
-    /// The least rights of a topic's producers. Write also lets them describe the topic, and get a producer id.
+    /// The required ACLs of a topic's producers. Write also lets them describe the topic, and get a producer id.
     #[must_use]
-    pub fn rights_of_producers(&self, topic: usize) -> Vec<Acl> {
+    pub fn permissions_of_producers(&self, topic: usize) -> Vec<Acl> {
         without_purposes(self.needs_of_producers(topic))
     }
 
-    /// The least rights of a group's application.
+    /// The required ACLs of a group's application.
     #[must_use]
-    pub fn rights_of_group(&self, group: usize) -> Vec<Acl> {
+    pub fn permissions_of_group(&self, group: usize) -> Vec<Acl> {
         without_purposes(self.needs_of_group(group))
     }
 
-    pub(crate) fn rights_of_system(&self, system: System) -> Vec<Acl> {
+    pub(crate) fn permissions_of_system(&self, system: System) -> Vec<Acl> {
         without_purposes(self.needs_of_system(system))
     }
 
-    /// The least rights of the design, each once. Without any one of them, records are refused or are not processed.
+    /// The required ACLs of the design, each once. Without any one of them, records are refused or are not processed.
     /// A group without consumers has none, and neither have producers that leave their topic to an application.
     #[must_use]
-    pub fn rights_of_design(&self) -> Vec<NeededRight> {
+    pub fn permissions_of_design(&self) -> Vec<RequiredAcl> {
         let systems = &self.systems;
         let is_left_to_others = |topic: usize| {
             let name = &self.topics[topic].name;
@@ -102,10 +102,10 @@ impl Setup {
         )
     }
 
-    /// The ACLs with which a secured cluster starts: the least rights of all its clients. A client without work has
+    /// The ACLs with which a secured cluster starts: the required ACLs of all its clients. A client without work has
     /// them, too, because it connects, and may get work at any moment.
     #[must_use]
-    pub fn least_rights(&self) -> Vec<Acl> {
+    pub fn required_acls(&self) -> Vec<Acl> {
         let has_clients = |group: usize| match self.serves_clients {
             // The first ACL of a topic would lock the real clients out.
             true => self.groups[group].consumers > 0,
@@ -120,7 +120,7 @@ impl Setup {
         topic_counts: &dyn Fn(usize) -> bool,
         group_counts: &dyn Fn(usize) -> bool,
         system_counts: &dyn Fn(System) -> bool,
-    ) -> Vec<NeededRight> {
+    ) -> Vec<RequiredAcl> {
         let mut all = Vec::new();
         for topic in (0..self.topics.len()).filter(|topic| self.topics[*topic].producers > 0 && topic_counts(*topic)) {
             all.extend(self.needs_of_producers(topic));
@@ -144,7 +144,7 @@ impl Setup {
         each_once(all)
     }
 
-    fn needs_of_producers(&self, topic: usize) -> Vec<NeededRight> {
+    fn needs_of_producers(&self, topic: usize) -> Vec<RequiredAcl> {
         let (own, mut all) = (&self.topics[topic], Vec::new());
         let others = own.own_producers.iter().map(|(_, producer)| producer);
         for producer in [&own.producer].into_iter().chain(others) {
@@ -160,7 +160,7 @@ impl Setup {
         all
     }
 
-    fn needs_of_system(&self, system: System) -> Vec<NeededRight> {
+    fn needs_of_system(&self, system: System) -> Vec<RequiredAcl> {
         let (Some(user), topic) = (self.user_of_system(system), &*self.systems.service_topic) else {
             return Vec::new();
         };
@@ -179,7 +179,7 @@ impl Setup {
         }
     }
 
-    fn needs_of_group(&self, group: usize) -> Vec<NeededRight> {
+    fn needs_of_group(&self, group: usize) -> Vec<RequiredAcl> {
         let (user, own) = (self.user_of_group(group), &self.groups[group]);
         let (application, mut all) = (&own.application, Vec::new());
         let mut add = |purpose, operation, kind, name: &str| {
@@ -222,15 +222,15 @@ impl Setup {
         all
     }
 
-    /// The first users and ACLs of a secured cluster: [`Setup::least_rights`], except for `credentials=read-only`.
+    /// The first users and ACLs of a secured cluster: [`Setup::required_acls`], except for `credentials=read-only`.
     pub(crate) fn first_access(&self) -> Vec<MetadataRecord> {
         if !self.broker.is_secured {
             return Vec::new();
         }
-        let mut acls = self.least_rights();
+        let mut acls = self.required_acls();
         for (topic, own) in self.topics.iter().enumerate() {
             if own.producer.credentials == Credentials::ReadOnly {
-                let needed = self.rights_of_producers(topic);
+                let needed = self.permissions_of_producers(topic);
                 acls.retain(|acl| !needed.contains(acl));
                 acls.push(Acl::allow(&self.user_of_producers(topic), Read, Topic, &own.name));
             }
@@ -252,21 +252,21 @@ impl Setup {
     }
 }
 
-/// The right on the transactional ids of several instances: `pay-1`, `pay-2`.
+/// The permission on the transactional ids of several instances: `pay-1`, `pay-2`.
 fn numbered_ids(user: &str, stem: &str) -> Acl {
     Acl::allow(user, Write, TransactionalId, &format!("{stem}-")).prefixed()
 }
 
-fn each_once(all: Vec<NeededRight>) -> Vec<NeededRight> {
-    let mut kept: Vec<NeededRight> = Vec::new();
-    for right in all {
-        if kept.iter().all(|other| other.acl != right.acl) {
-            kept.push(right);
+fn each_once(all: Vec<RequiredAcl>) -> Vec<RequiredAcl> {
+    let mut kept: Vec<RequiredAcl> = Vec::new();
+    for permission in all {
+        if kept.iter().all(|other| other.acl != permission.acl) {
+            kept.push(permission);
         }
     }
     kept
 }
 
-fn without_purposes(all: Vec<NeededRight>) -> Vec<Acl> {
-    each_once(all).into_iter().map(|right| right.acl).collect()
+fn without_purposes(all: Vec<RequiredAcl>) -> Vec<Acl> {
+    each_once(all).into_iter().map(|permission| permission.acl).collect()
 }

@@ -2,11 +2,11 @@
 
 use super::{Menu, MenuAction, entry};
 use partitura_engine::sim::{Command, World};
-use partitura_run::why::right_words;
+use partitura_run::why::permission_text;
 
 /// The menu of the right with that place among the needed ones.
 pub(super) fn menu(place: u16, world: &World) -> Option<Menu> {
-    let right = crate::rights::needed(world).into_iter().nth(place.into())?;
+    let right = crate::permissions::needed(world).into_iter().nth(place.into())?;
     let mut entries = Vec::new();
     let mut is_given = false;
     for acl in world.authorizer().of_user(right.user()).deciding(&right) {
@@ -19,6 +19,6 @@ pub(super) fn menu(place: u16, world: &World) -> Option<Menu> {
         let note = format!("Adds the ACL “{right}” of {}.", right.principal);
         entries.push(entry("Give it", note, MenuAction::Act(Command::for_acl(&right, true))));
     }
-    let title = format!("{}: {}", right.user(), right_words(&right));
+    let title = format!("{}: {}", right.user(), permission_text(&right));
     Some(Menu { title, entries })
 }

@@ -1,13 +1,13 @@
-//! The rights that the clients of a run need now.
+//! The permissions that the clients of a run need now.
 
 use partitura_engine::base::NodeId;
 use partitura_engine::client::consumer::Protocol;
 use partitura_engine::sim::World;
 use partitura_engine::wire::{Acl, AclOperation, ResourceType};
 
-/// The least rights of the setup, and then those that only consumers from the console have brought with them.
+/// The required ACLs of the setup, and then those that only consumers from the console have brought with them.
 pub(crate) fn needed(world: &World) -> Vec<Acl> {
-    let mut all = world.setup().least_rights();
+    let mut all = world.setup().required_acls();
     for acl in (1..=world.consumer_count() as u8).flat_map(|number| of_consumer(number, world)) {
         if !all.contains(&acl) {
             all.push(acl);
@@ -16,8 +16,8 @@ pub(crate) fn needed(world: &World) -> Vec<Acl> {
     all
 }
 
-/// The rights of one consumer with a user, without those of its application. Any member of a classic group can become
-/// its leader, and then must describe the topics of all members.
+/// The permissions of one consumer with a user, without those of its application. Any member of a classic group can
+/// become its leader, and then must describe the topics of all members.
 pub(crate) fn of_consumer(number: u8, world: &World) -> Vec<Acl> {
     let is_there = |number: u8| world.is_there(NodeId::Consumer(number));
     let consumer = world.consumer(number).filter(|_| is_there(number));

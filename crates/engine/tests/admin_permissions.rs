@@ -1,4 +1,5 @@
-//! The rights of the admin client's calls, as recorded with Kafka 4.4.0. The gateway's tests send the real requests.
+//! The permissions of the admin client's calls, as recorded with Kafka 4.4.0. The gateway's tests send the real
+//! requests.
 
 #[allow(clippy::enum_glob_use)] // The table names nearly all.
 use partitura_engine::wire::AdminApi::{self, *};
@@ -45,8 +46,8 @@ fn steps(call: &str) -> Option<&'static [AdminApi]> {
 }
 
 /// Reads `Describe Topic orders`.
-fn acl(right: &Value) -> Acl {
-    let words: Vec<&str> = right.as_str().unwrap().split(' ').collect();
+fn acl(permission: &Value) -> Acl {
+    let words: Vec<&str> = permission.as_str().unwrap().split(' ').collect();
     let operation = AclOperation::ALL.into_iter().find(|one| one.name() == words[0]);
     let resource_type = ResourceType::ALL.into_iter().find(|one| one.name() == words[1]);
     let name = words.get(2).unwrap_or(&Acl::CLUSTER);
@@ -54,7 +55,7 @@ fn acl(right: &Value) -> Acl {
 }
 
 #[test]
-fn each_call_needs_exactly_the_recorded_rights() {
+fn each_call_needs_exactly_the_recorded_permissions() {
     let calls: Vec<Value> = serde_json::from_str(include_str!("vectors/requests.json")).unwrap();
     for call in &calls {
         let name = call["call"].as_str().unwrap();
@@ -68,7 +69,7 @@ fn each_call_needs_exactly_the_recorded_rights() {
                 allows_everyone: false,
             };
             let ours = steps.iter().try_for_each(|step| {
-                let resource = match step.right().1 {
+                let resource = match step.permission().1 {
                     ResourceType::Topic if name.starts_with("createTopics") => "new",
                     ResourceType::Topic => "orders",
                     ResourceType::Group => "shop",
@@ -78,7 +79,7 @@ fn each_call_needs_exactly_the_recorded_rights() {
             });
             let is_same = match (ours, case["throws"].as_str()) {
                 (Err(error), Some(thrown)) => thrown.starts_with(&format!("{error:?}").replace("Failed", "Exception")),
-                // A list is silent about what it leaves out. The last case has all rights.
+                // A list is silent about what it leaves out. The last case has all permissions.
                 (ours, None) => ours.is_ok() == (case["returns"] == cases[cases.len() - 1]["returns"]),
                 (Ok(()), Some(_)) => false,
             };

@@ -1,4 +1,4 @@
-//! A design runs with exactly the rights of its export, and fails without each of them.
+//! A design runs with exactly the permissions of its export, and fails without each of them.
 
 use partitura_advisor::real_kafka::design_files;
 use partitura_engine::apps::application::{Poison, PoisonWhat, RetryDelays, Role};
@@ -65,15 +65,15 @@ fn exercise(design: &Setup) -> Setup {
     setup
 }
 
-/// Plays the exercise with only these rights. Returns the first thing that its records lack in the end.
-fn harm(exercise: &Setup, rights: &[&Acl]) -> Option<String> {
+/// Plays the exercise with only these permissions. Returns the first thing that its records lack in the end.
+fn harm(exercise: &Setup, permissions: &[&Acl]) -> Option<String> {
     let mut world = World::new(exercise);
-    for acl in exercise.least_rights().iter().filter(|acl| !rights.contains(acl)) {
+    for acl in exercise.required_acls().iter().filter(|acl| !permissions.contains(acl)) {
         world.command(&Command::for_acl(acl, false));
     }
     world.run_until(10 * SECOND);
     let image = world.authoritative_image();
-    assert_eq!(image.acls.len(), rights.len());
+    assert_eq!(image.acls.len(), permissions.len());
     let end_of = |name: &str| {
         let partition = image.topic(name)?.0.partition_at(0);
         Some(world.broker_of(image.leader(partition)?)?.replica(partition)?.log.end())
@@ -103,17 +103,21 @@ fn harm(exercise: &Setup, rights: &[&Acl]) -> Option<String> {
     (exercise.share_groups().any(is_unshared)).then(|| "the share group has processed nothing".to_owned())
 }
 
-fn needs_exactly_its_rights(name: &str, design: &Setup) {
+fn needs_exactly_its_permissions(name: &str, design: &Setup) {
     let files = design_files(design);
     let script = &files.iter().find(|file| file.name == "grant-rights.sh").unwrap().text;
     let commands: Vec<&str> = script.lines().filter(|line| line.starts_with("kafka-acls")).collect();
-    let (exercise, known) = (exercise(design), design.least_rights());
-    let rights: Vec<&Acl> = known.iter().filter(|acl| commands.contains(&&*acl.command())).collect();
+    let (exercise, known) = (exercise(design), design.required_acls());
+    let permissions: Vec<&Acl> = known.iter().filter(|acl| commands.contains(&&*acl.command())).collect();
     let only_for_real_streams = 3 * script.matches("A real Kafka Streams").count();
-    assert_eq!(rights.len() + only_for_real_streams, commands.len(), "{name}: {script}");
-    assert_eq!(harm(&exercise, &rights), None, "{name} with all rights");
-    for missing in &rights {
-        let others: Vec<&Acl> = rights.iter().copied().filter(|acl| acl != missing).collect();
+    assert_eq!(
+        permissions.len() + only_for_real_streams,
+        commands.len(),
+        "{name}: {script}"
+    );
+    assert_eq!(harm(&exercise, &permissions), None, "{name} with all rights");
+    for missing in &permissions {
+        let others: Vec<&Acl> = permissions.iter().copied().filter(|acl| acl != missing).collect();
         let user = missing.user();
         assert!(
             harm(&exercise, &others).is_some(),
@@ -123,21 +127,21 @@ fn needs_exactly_its_rights(name: &str, design: &Setup) {
 }
 
 #[test]
-fn each_model_design_needs_exactly_its_rights() {
+fn each_model_design_needs_exactly_its_permissions() {
     for (id, _) in CHALLENGES {
         let challenge = Scenario::built_in(id).unwrap();
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/designs").join(id);
         for path in fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
             if path.file_name().unwrap().to_str().unwrap().starts_with("pass-") {
                 let design = challenge.read_design(&fs::read_to_string(&path).unwrap()).unwrap();
-                needs_exactly_its_rights(&path.display().to_string(), &design);
+                needs_exactly_its_permissions(&path.display().to_string(), &design);
             }
         }
     }
 }
 
 #[test]
-fn other_designs_need_exactly_their_rights() {
+fn other_designs_need_exactly_their_permissions() {
     let results = "more.topics=results;app/output.topic=results";
     for settings in [
         "transactional.id=pay;group.protocol=consumer;share.groups=workers:1;share.auto.offset.reset=earliest",
@@ -153,6 +157,6 @@ fn other_designs_need_exactly_their_rights() {
         }
         design.broker.is_secured = true;
         assert_eq!(validate(&design), Ok(()), "{settings}");
-        needs_exactly_its_rights(settings, &design);
+        needs_exactly_its_permissions(settings, &design);
     }
 }

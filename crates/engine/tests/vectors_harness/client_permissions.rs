@@ -1,4 +1,4 @@
-//! The rights that the calls of a producer and of a consumer need, and the exception without each of them.
+//! The permissions that the calls of a producer and of a consumer need, and the exception without each of them.
 
 use partitura_engine::base::{ErrorCode, Micros, NodeId, PartitionId};
 use partitura_engine::client::consumer::{ConsumerConfig, Protocol};
@@ -31,7 +31,7 @@ struct Case {
     throws: Option<String>,
 }
 
-/// A secured cluster in which `orders` has records, `shop` has committed offset 1, and alice has no right.
+/// A secured cluster in which `orders` has records, `shop` has committed offset 1, and alice has no permission.
 fn cluster() -> World {
     let mut setup = Setup::new(1, "orders");
     for (name, value) in [
@@ -67,9 +67,9 @@ struct Client {
 }
 
 impl Client {
-    fn open(mut world: World, call: &str, rights: &[String]) -> Self {
-        for right in rights {
-            let words: Vec<&str> = right.split(' ').collect();
+    fn open(mut world: World, call: &str, permissions: &[String]) -> Self {
+        for permission in permissions {
+            let words: Vec<&str> = permission.split(' ').collect();
             let operation = AclOperation::ALL.into_iter().find(|one| one.name() == words[0]);
             let resource_type = ResourceType::ALL.into_iter().find(|one| one.name() == words[1]);
             let name = words.get(2).unwrap_or(&Acl::CLUSTER);
@@ -215,7 +215,7 @@ fn class(exception: Exception) -> &'static str {
 }
 
 #[test]
-fn each_call_of_a_client_needs_the_recorded_rights() {
+fn each_call_of_a_client_needs_the_recorded_permissions() {
     const FILE: &str = "requests.json";
     if files::is_left_out(FILE) {
         return;

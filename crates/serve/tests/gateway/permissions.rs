@@ -22,9 +22,9 @@ fn secured() -> Cluster {
     cluster
 }
 
-/// Adds or removes a right such as `Read Topic t`.
-fn grant(cluster: &mut Cluster, verb: &str, right: &str) {
-    let (operation, resource) = right.split_once(' ').unwrap();
+/// Adds or removes a permission such as `Read Topic t`.
+fn grant(cluster: &mut Cluster, verb: &str, permission: &str) {
+    let (operation, resource) = permission.split_once(' ').unwrap();
     let resource = resource.to_lowercase().replace("lid", "l-id").replace(' ', "=");
     let action = format!("{verb}-acl:ANONYMOUS:operation={operation},{resource}");
     cluster.gateway.act(&action).unwrap();
@@ -35,7 +35,7 @@ fn name(name: &'static str) -> m::TopicName {
     StrBytes::from(name).into()
 }
 
-/// The first error for a missing right in the answer of a broker, or 0.
+/// The first error for a missing permission in the answer of a broker, or 0.
 fn refusal<Q: Request<Response: std::fmt::Debug>>(cluster: &mut Cluster, request: &Q, version: i16) -> i16 {
     let answer = format!("{:?}", cluster.call(1, request, version).unwrap());
     let is_there = |code: &i16| answer.contains(&format!("error_code: {code},"));
@@ -140,12 +140,18 @@ fn each_request_of_an_admin_client_is_refused_as_recorded() {
         // The topic `t` has to stay.
         let orders = if name == "deleteTopics" { "u" } else { "t" };
         for case in call["cases"].as_array().unwrap() {
-            let here = |right: &Value| {
-                let right = right.as_str().unwrap().replace("orders", orders).replace("new", "u");
-                right.replace("shop", "g").replace("pay", "x")
+            let here = |permission: &Value| {
+                let permission = permission
+                    .as_str()
+                    .unwrap()
+                    .replace("orders", orders)
+                    .replace("new", "u");
+                permission.replace("shop", "g").replace("pay", "x")
             };
-            let rights = Vec::from_iter(case["has"].as_array().unwrap().iter().map(here));
-            rights.iter().for_each(|right| grant(cluster, "add", right));
+            let permissions = Vec::from_iter(case["has"].as_array().unwrap().iter().map(here));
+            permissions
+                .iter()
+                .for_each(|permission| grant(cluster, "add", permission));
             for request in case["wire"].as_array().unwrap() {
                 let real = match request["errors"][0].as_str() {
                     Some("TOPIC_AUTHORIZATION_FAILED") => 29,
@@ -162,10 +168,12 @@ fn each_request_of_an_admin_client_is_refused_as_recorded() {
                 assert_eq!(
                     send(cluster, name, request),
                     real,
-                    "{request} of {name} with {rights:?}"
+                    "{request} of {name} with {permissions:?}"
                 );
             }
-            rights.iter().for_each(|right| grant(cluster, "remove", right));
+            permissions
+                .iter()
+                .for_each(|permission| grant(cluster, "remove", permission));
         }
     }
 }
@@ -192,8 +200,8 @@ fn metadata_tells_only_of_topics_that_may_be_described() {
 #[test]
 fn offsets_are_refused_topic_by_topic() {
     let cluster = &mut secured();
-    for right in ["Read Group g", "Read Topic t", "Read Topic v"] {
-        grant(cluster, "add", right);
+    for permission in ["Read Group g", "Read Topic t", "Read Topic v"] {
+        grant(cluster, "add", permission);
     }
     let coordinator = cluster.coordinator(0, &"g".into());
     let errors = |cluster: &mut Cluster| {
@@ -268,7 +276,7 @@ fn a_cluster_without_an_authorizer_has_no_acls_and_allows_all() {
 }
 
 #[test]
-fn a_share_group_needs_rights_on_the_group_and_on_its_topics() {
+fn a_share_group_needs_permissions_on_the_group_and_on_its_topics() {
     let mut cluster = secured();
     grant(&mut cluster, "add", "Describe Topic t");
     let fetch = share::fetch("m", 0, share::topic_id(&mut cluster), &[]);
